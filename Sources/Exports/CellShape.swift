@@ -35,6 +35,10 @@ struct CellShape {
             self.strokes = strokes
             return
         }
+        if let lines = CellShape.doubleLines(scalar, right, bottom, center) {
+            (kind, strokes, isClosed) = (.line(width: 1), lines, false)
+            return
+        }
         if let dashes = CellShape.dashes(scalar, right, bottom, center) {
             (kind, strokes, isClosed) = (.line(width: 2), dashes, false)
             return
@@ -61,6 +65,20 @@ struct CellShape {
         return ["u", "d", "l", "r"].map { row.1.holds($0) }
     }
 
+    /// The strokes of a trunk and its joints.
+    private static func doubleLines(
+        _ scalar: Unicode.Scalar, _ right: Int, _ bottom: Int, _ center: (x: Int, y: Int)
+    ) -> [[(x: Int, y: Int)]]? {
+        guard "═║╗╣╝╖╢╜".unicodeScalars.contains(scalar) else { return nil }
+        func isOne(of symbols: String) -> Bool { symbols.unicodeScalars.contains(scalar) }
+        let (top, end) = (isOne(of: "╗╖") ? center.y : 0, isOne(of: "╝╜") ? center.y : bottom)
+        let columns = scalar == "═" ? [] : [center.x - 2, center.x + 2]
+        let rows =
+            isOne(of: "═╗╣╝") ? [center.y - 2, center.y + 2] : scalar == "║" ? [] : [center.y]
+        return columns.map { [(x: $0, y: top), (x: $0, y: end)] }
+            + rows.map { [(x: 0, y: $0), (x: columns.last ?? right, y: $0)] }
+    }
+
     private static func dashes(
         _ scalar: Unicode.Scalar, _ right: Int, _ bottom: Int, _ center: (x: Int, y: Int)
     ) -> [[(x: Int, y: Int)]]? {
@@ -72,13 +90,6 @@ struct CellShape {
                     (x: part * right / 3 + right / 6, y: center.y),
                 ]
             }
-        case "┊":
-            return (0..<4).map { part in
-                [
-                    (x: center.x, y: part * bottom / 4 + 1),
-                    (x: center.x, y: part * bottom / 4 + bottom / 8 + 1),
-                ]
-            }
         default: return nil
         }
     }
@@ -86,29 +97,26 @@ struct CellShape {
     private static func area(
         _ scalar: Unicode.Scalar, _ right: Int, _ bottom: Int, _ center: (x: Int, y: Int)
     ) -> (percent: Int, corners: [(x: Int, y: Int)])? {
-        func box(_ left: Int, _ right: Int, _ percent: Int) -> (Int, [(x: Int, y: Int)]) {
-            // A small gap between rows keeps the bars of two nodes apart.
-            let (top, bottom) = (4, bottom - 4)
-            return (
-                percent,
-                [
-                    (x: left, y: top), (x: right, y: top), (x: right, y: bottom),
-                    (x: left, y: bottom),
-                ]
-            )
+        func box(
+            _ left: Int, _ right: Int, _ percent: Int, isHalf: Bool = false
+        ) -> (Int, [(x: Int, y: Int)]) {
+            let bottom = isHalf ? center.y : bottom
+            let corners = [(left, 0), (right, 0), (right, bottom), (left, bottom)]
+            return (percent, corners.map { (x: $0, y: $1) })
         }
         switch scalar {
         case "█": return box(0, right, 100)
         case "▓": return box(0, right, 75)
         case "▒": return box(0, right, 50)
         case "░": return box(0, right, 25)
+        case "▀": return box(0, right, 100, isHalf: true)
         case "▌": return box(0, center.x, 100)
         case "▐": return box(center.x, right, 100)
-        case "▶":
+        case "►":
             return (
                 100, [(x: 0, y: center.y - 6), (x: right, y: center.y), (x: 0, y: center.y + 6)]
             )
-        case "◀":
+        case "◄":
             return (
                 100,
                 [(x: right, y: center.y - 6), (x: 0, y: center.y), (x: right, y: center.y + 6)]

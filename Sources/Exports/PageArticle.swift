@@ -84,7 +84,7 @@ struct PageArticle {
     private func table(of world: Simulation, caption: String? = nil) -> String {
         let reading = RowsReading(world)
         let hasCommands = world.nodes.contains { node in
-            newest(of: node).contains { !$0.isEmpty }
+            newest(of: node).contains { !$0.isNoOp }
         }
         var table = SVGText()
         table.element("table") { table in

@@ -63,14 +63,4 @@ extension Words {
         }
         return waiting.first.map { say("export.waiting", count: waiting.count, ["client": $0.id]) }
     }
-
-    /// An entry's command, as its log cell shows it.
-    func plain(_ entry: Entry) -> String {
-        entry.isEmpty ? say("rows.emptyEntry") : short(entry)
-    }
-}
-
-extension Entry {
-    /// Whether this is the empty entry with which a leader begins its term.
-    var isEmpty: Bool { payload.isEmpty && change == nil }
 }

@@ -174,7 +174,7 @@ struct PageTexts {
                 json.value(entry.term)
                 json.value(Text.visible(words.plain(entry)))
                 json.value(Text.visible(words.command(entry.told)))
-                if entry.isEmpty { json.value(1) }
+                if entry.isNoOp { json.value(1) }
             }
         }
     }

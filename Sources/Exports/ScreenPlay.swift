@@ -22,6 +22,8 @@ package struct ScreenPlay: Sequence, IteratorProtocol {
         package var hasCaptions = true
         /// Whether frames are drawn. If not, the film yields only captions and marks.
         package var hasFrames = true
+        /// Whether the format has enough colors for pale backgrounds.
+        package var hasTints = false
 
         package init() {}
     }
@@ -72,6 +74,7 @@ package struct ScreenPlay: Sequence, IteratorProtocol {
             showing: SessionRunner(history: scout), size: settings.size, glyphs: settings.glyphs)
         model.speak(script.catalogue)
         model.look.layout = .rows
+        model.look.hasTints = settings.hasTints
         if let speed = settings.speed { model.show(speed: speed) }
         stage = Stage(script, settings.size, hasCaptions: settings.hasCaptions)
         for case .item(let item) in script.legs[..<span.firstLeg] {

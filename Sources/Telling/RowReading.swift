@@ -7,7 +7,7 @@ package struct RowReading: Sendable {
     /// A message between two lanes.
     package struct Arrow: Hashable, Sendable {
         package let message: Int
-        /// Two to four letters.
+        /// The short name of its kind.
         package let label: String
         package let from: NodeID
         package let to: NodeID
@@ -119,7 +119,7 @@ extension RowReading.Arrow {
                 arrives: true, cargo: .messageSnapshot)
         case .transfer(.replyDelivered(let message, _, _, let from)):
             self.init(
-                message: message, label: "\(words.shortName(.snapshot))+", from: from,
+                message: message, label: words.letters(.chunkReply), from: from,
                 to: event.node, arrives: true, cargo: .messageReply)
         default: return nil
         }
@@ -195,7 +195,9 @@ extension Event.Kind {
             .fact(.follower(.conflictTruncated)),
             .fact(.leader(.proposalDropped)):
             .messageReplyNo
-        case .order(.crashed), .network(.lost), .network(.linkChanged(_, _, true)): .messageLost
+        case .order(.crashed): .roleDown
+        case .network(.partitioned), .network(.isolated): .linkCut
+        case .network(.lost), .network(.linkChanged(_, _, true)): .messageLost
         case .violated, .order(.broke), .order(.wentOn): .invariantBroken
         case .termLost: .roleCandidate
         case .observed(let news): news.tone

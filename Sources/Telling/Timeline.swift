@@ -18,6 +18,7 @@ package struct Timeline: Sendable {
     }
 
     package private(set) var turns: [Turn] = []
+    package private(set) var roles = RoleHistory()
     /// Every row of the story with the moves that it took.
     package private(set) var rows: [Row] = []
     /// The events of these rows, in row order.
@@ -52,6 +53,7 @@ package struct Timeline: Sendable {
         guard known < history.tipMoves else { return }
         if history.isAtTip, let first = history.firstMoveInFull, first <= known + 1 {
             takeNewRows(history, story, words)
+            roles.follow(history)
         } else {
             isBehind = true
         }
@@ -70,6 +72,7 @@ package struct Timeline: Sendable {
         branch = history.current
         known = min(known, old.map { history.sharedMoves(of: $0, history.branch) } ?? 0)
         forget(from: known + 1)
+        roles.forget(after: known)
     }
 
     private mutating func forget(from moves: Int) {
@@ -162,6 +165,7 @@ package struct Timeline: Sendable {
         var moves = known
         history.forEachMove(of: history.current, from: known) { move in
             moves += 1
+            roles.take(move, ofMove: moves)
             for event in move {
                 events.append(event)
                 movesOfEvents.append(moves)

@@ -1,26 +1,15 @@
 import RaftSim
-import TerminalUI
 
-/// An entry is always written in the same order: index, term, command. A cell omits the index if
-/// its column already shows it.
+/// Short forms of commands, keys and values, for the cells of a log.
 extension Words {
-    /// A log cell: `signs` such as `!`, then `t3 x=3`. The command is cut first to make it fit.
-    package func cell(
-        _ entry: Entry, signs: String = "", columns: Int, _ glyphs: Glyphs
-    ) -> String {
-        let term = "\(signs)t\(entry.term)"
-        let room = columns - Text.width(term, glyphs: glyphs) - 1
-        let empty = say("rows.emptyEntry")
-        // An empty entry, with which a leader begins its term, is named if there is room.
-        let isNamed =
-            entry.payload.isEmpty && entry.change == nil
-            && Text.width(empty, glyphs: glyphs) <= room
-        let command = isNamed ? empty : short(entry)
-        // An ellipsis alone says nothing.
-        guard room > 1 || Text.width(command, glyphs: glyphs) <= room else {
-            return Text.cut(term, columns: columns, glyphs: glyphs)
-        }
-        return "\(term) \(Text.cut(command, columns: room, glyphs: glyphs))"
+    /// An entry's command, as its log cell shows it.
+    package func plain(_ entry: Entry) -> String {
+        entry.isNoOp ? say("rows.emptyEntry") : short(entry)
+    }
+
+    /// A key with its value, such as `x=1`.
+    package func pair(_ key: [UInt8], _ value: [UInt8]) -> String {
+        "\(short(key))=\(shortValue(value))"
     }
 
     /// The short form of a simple put, such as `x=1`; nil for any other command.
@@ -36,7 +25,7 @@ extension Words {
         else { return text(payload) }
         let more = command.operations.count > 1 ? "+" : ""
         switch first {
-        case .put(let key, let value): return "\(short(key))=\(shortValue(value))\(more)"
+        case .put(let key, let value): return pair(key, value) + more
         case .get(let key): return "?\(short(key))\(more)"
         case .delete(let key): return "-\(short(key))\(more)"
         case .scan(let range): return "?\(short(range.start))..\(more)"
@@ -60,4 +49,9 @@ extension Words {
                 ? rest.isEmpty ? "0" : String(rest) : String(word)
         }.joined(separator: " ")
     }
+}
+
+extension Entry {
+    /// Whether this is the empty entry with which a leader begins its term.
+    package var isNoOp: Bool { payload.isEmpty && change == nil }
 }

@@ -19,7 +19,7 @@ extension Words {
         switch kind {
         case .message(let kind): shortName(kind)
         case .chunk: shortName(.snapshot)
-        case .chunkReply: "\(shortName(.snapshot))+"
+        case .chunkReply: say("network.chunkReply")
         }
     }
 

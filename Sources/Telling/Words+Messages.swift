@@ -101,9 +101,10 @@ extension Words {
         }
     }
 
-    /// Two to four letters for an arrow.
+    /// The name on an arrow. A reply is just "reply", since its request is next to it.
     package func shortName(_ kind: MessageKind) -> String {
-        switch kind {
+        guard wording == .paper else { return name(kind) }
+        return switch kind {
         case .append: say("message.short.append")
         case .appendResponse: say("message.short.appendResponse")
         case .vote: say("message.short.vote")

@@ -89,7 +89,7 @@ package struct Words: Sendable {
             ["chunks": reply.firstMissing, "transfer": reply.transfer])
     }
 
-    /// A short form of `contents` for a figure, where space is tight: `AE prev 3 t1 +2`.
+    /// A short form of `contents` for a figure: `AppendEntries prev 3 t1 +2`.
     package func shortContents(_ flight: Flight) -> String {
         let message = flight.message
         if flight.logged != nil { return "\(shortName(message.kind)) \(payload(flight))" }
@@ -104,7 +104,7 @@ package struct Words: Sendable {
                     "name": shortName(.snapshot), "chunk": chunk.number + 1,
                     "chunks": chunk.count,
                 ])
-        case .reply: return "\(shortName(.snapshot))+ \(contents(flight))"
+        case .reply: return contents(flight)
         }
     }
 

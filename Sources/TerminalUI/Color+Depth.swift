@@ -27,6 +27,16 @@ extension Color {
         return .indexed(best)
     }
 
+    /// A mixture of this color with a background; nil if either is the terminal's default.
+    func mixed(percent: Int, into background: Color) -> Color? {
+        guard let front = components, let back = background.components else { return nil }
+        func mix(_ front: Int, _ back: Int) -> UInt8 {
+            UInt8((front * percent + back * (100 - percent) + 50) / 100)
+        }
+        return .rgb(
+            mix(front.red, back.red), mix(front.green, back.green), mix(front.blue, back.blue))
+    }
+
     /// The same colour as red, green and blue; nil for the terminal's default colour.
     var trueColor: Color? {
         components.map { .rgb(UInt8($0.red), UInt8($0.green), UInt8($0.blue)) }

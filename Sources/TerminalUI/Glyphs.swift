@@ -6,19 +6,12 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     case unicode, ascii
 
     package var leader: Character { pick("★", " ") }
-    /// A node that still leads although a higher term has a leader.
-    package var oldLeader: Character { pick("☆", " ") }
     package var candidate: Character { pick("◆", " ") }
-    package var preCandidate: Character { pick("◇", " ") }
     package var follower: Character { pick("●", " ") }
-    package var learner: Character { pick("○", " ") }
     package var down: Character { pick("✗", " ") }
     package var paused: Character { pick("‖", "=") }
-    package var commitBoundary: Character { pick("┃", "|") }
-    package var appliedBoundary: Character { pick("┊", ":") }
-    package var conflict: Character { pick("‼", "!") }
     package var missing: Character { pick("·", ".") }
-    package var now: Character { pick("▶", ">") }
+    package var now: Character { pick("►", ">") }
     /// Marks the next event, the one after `now`.
     package var next: Character { pick("▷", "-") }
     package var mark: Character { pick("◆", "*") }
@@ -33,19 +26,35 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     package var barRest: Character { pick("░", ".") }
     /// Between empty and full: a part that is on its way, and one that arrived out of turn.
     package var barUnderWay: Character { pick("▒", ">") }
-    package var truncated: Character { pick("█", "=") }
-    /// In the log: entries that an incoming snapshot covers.
-    package var incoming: Character { pick("»", ">") }
-    /// In the log: a leader's match index and next index for a peer.
-    package var match: Character { pick("•", "<") }
-    package var nextIndex: Character { pick("›", ">") }
+    /// In a log: an entry in flight, the compacted range, and the bar under applied entries.
+    package var inFlight: Character { pick("▒", ":") }
+    package var compacted: Character { pick("░", "/") }
+    package var applied: Character { pick("▀", "=") }
+    /// Under a log: the leader's matchIndex and nextIndex for it.
+    package var matchIndex: Character { pick("▲", "^") }
+    package var nextIndex: Character { pick("↑", ">") }
+    package var bracketEnd: Character { pick("┤", "|") }
+    package var leftHalf: Character { pick("▌", "|") }
+    package var rightHalf: Character { pick("▐", "|") }
+    /// A message that carries no entries.
+    package var dot: Character { pick("•", "*") }
+    /// In the timeline: a candidate, a tick of the time axis, and the present.
+    package var campaign: Character { pick("◊", "?") }
+    package var tick: Character { pick("┬", "+") }
+    package var present: Character { pick("▼", "v") }
+    /// The double line from a leader or candidate to its wires.
+    package var trunk: Character { pick("═", "=") }
+    package var trunkDown: Character { pick("║", "|") }
+    /// Where that line, and where a wire, joins the trunk: at its top, middle and bottom.
+    package var trunkJoints: [Character] { pick(["╗", "╣", "╝"], ["+", "+", "+"]) }
+    package var wireJoints: [Character] { pick(["╖", "╢", "╜"], ["+", "+", "+"]) }
     /// A required vote or confirmation: received, and still missing.
     package var boxFull: Character { pick("■", "#") }
     package var boxEmpty: Character { pick("□", "_") }
     /// Marks a place that no message gets through.
-    package var wall: Character { pick("╳", "X") }
-    /// Half a cell at the end of a bar that is drawn as a line.
-    package var halfBar: Character { pick("╸", "-") }
+    package var wall: Character { pick("×", "X") }
+    /// Half a box, at the end of a timer's bar.
+    package var halfBox: Character { pick("▪", ":") }
     /// The dash in a range of numbers.
     package var dash: Character { pick("–", "-") }
     package var barArrived: Character { pick("▓", "+") }
@@ -54,8 +63,8 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     package var barClose: String { pick("", "]") }
 
     package var way: Character { pick("─", "-") }
-    package var wayRight: Character { pick("▶", ">") }
-    package var wayLeft: Character { pick("◀", "<") }
+    package var wayRight: Character { pick("►", ">") }
+    package var wayLeft: Character { pick("◄", "<") }
     package var lostWay: Character { pick("┄", ".") }
     package var lostEnd: Character { pick("✗", "?") }
     package var arrow: Character { pick("→", ">") }

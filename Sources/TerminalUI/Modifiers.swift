@@ -19,6 +19,9 @@ package struct Modifiers: OptionSet, Hashable, Sendable {
     /// Marks a cell as part of a large character, which an underline or a background colour would
     /// break apart. This modifier is never sent to the terminal.
     static let large = Modifiers(rawValue: 32)
+    /// Puts the text on a tint of its own color, where the terminal has enough colors. The theme
+    /// resolves this modifier; it is never sent to the terminal.
+    package static let pale = Modifiers(rawValue: 64)
 
     static let named: [(name: String, modifier: Modifiers)] = [
         ("bold", .bold), ("dim", .dim), ("underlined", .underlined), ("reversed", .reversed),

@@ -2,6 +2,7 @@
 package protocol Terminal {
     var size: Size { get }
     var glyphs: Glyphs { get }
+    var depth: ColorDepth { get }
 
     /// Shows a screen; only what differs from the last one is written.
     /// - Parameter cursor: where the terminal's own cursor stands; nil hides it.
@@ -35,6 +36,7 @@ package protocol Terminal {
 
 extension Terminal {
     // Defaults for terminals that do not need these features.
+    package var depth: ColorDepth { .mono }
     package mutating func show(_ theme: Theme) {}
     package mutating func useMouse(_ isOn: Bool) {}
     package var bytesOfFrame: Int { 0 }

@@ -12,6 +12,9 @@ extension Theme {
         styles[Int(ColorDepth.trueColor.rawValue)].contains { $0.foreground != nil }
     }
 
+    /// Whether pale cells get a background of their own at this depth.
+    package func hasTints(at depth: ColorDepth) -> Bool { depth >= .colors256 && hasColors }
+
     /// The same theme with its `paper` colours in place of the terminal's default colours.
     private var painted: Theme {
         let tables = ColorDepth.allCases.map { depth in

@@ -12,6 +12,13 @@ package struct Theme: Equatable, Sendable {
     package let paper: Paper
     /// One table for each depth, with one style for each tone, in the order of the cases.
     let styles: [[Style]]
+    /// The backgrounds of pale cells, in true color and as the nearest of the 256 colors.
+    private var tints: [Tone: Tint] = [:]
+
+    private struct Tint: Equatable {
+        let exact: Color
+        let indexed: Color
+    }
 
     /// - Parameter styles: each tone's own style at each depth; `style(of:depth:)` combines them.
     init(name: String, kind: Kind, promise: Promise, paper: Paper, styles: [[Style]]) {
@@ -20,6 +27,11 @@ package struct Theme: Equatable, Sendable {
         self.promise = promise
         self.paper = paper
         self.styles = styles
+        for tone in Tone.logTerms + [.textDim, .linkCut, .messageSnapshot] {
+            let tint = style(for: tone, depth: .trueColor).foreground?
+                .mixed(percent: kind == .dark ? 24 : 16, into: paper.background)
+            tints[tone] = tint.map { Tint(exact: $0, indexed: $0.quantizedTo256) }
+        }
     }
 
     /// Whether the background is dark with light text, or light with dark text.
@@ -53,7 +65,12 @@ package struct Theme: Equatable, Sendable {
         var style = Style(
             foreground: own.foreground ?? text.foreground ?? .default,
             background: own.background ?? ground.background ?? .default,
-            modifiers: own.modifiers.union(cell.modifiers.subtracting(.large)))
+            modifiers: own.modifiers.union(cell.modifiers.subtracting([.large, .pale])))
+        if cell.modifiers.contains(.pale), depth >= .colors256, let tint = tints[cell.tone] {
+            style.background = depth == .trueColor ? tint.exact : tint.indexed
+            // A tint is part of the cell's meaning, so a row's or menu's background stays behind it.
+            if cell.overlay == .row || cell.overlay == .menu { return style }
+        }
         guard let overlay = cell.overlay else { return style.readable(text.foreground) }
         let upper = table[Int(overlay.rawValue)]
         if own.background != nil, upper.background != nil {

@@ -15,7 +15,7 @@ package enum Tone: UInt8, CaseIterable, Sendable {
     case row
     case log, logCommitted, logApplied, logUncommitted, logConflict, logMissing, logSnapshot
     case logBoundary, logGround
-    case logTerm0, logTerm1, logTerm2, logTerm3, logTerm4, logTerm5
+    case logTerm0, logTerm1, logTerm2, logTerm3, logTerm4, logTerm5, logTerm6, logTerm7
     case timer, timerLow, timerMid, timerHigh
     case message, messageVote, messageAppend, messageHeartbeat, messageSnapshot
     case messageReply, messageReplyOK, messageReplyNo, messageLost, messageDelayed
@@ -40,13 +40,13 @@ package enum Tone: UInt8, CaseIterable, Sendable {
     /// The tone whose style is used where a theme gives none for this one.
     package var parent: Tone? { Self.parents[Int(rawValue)] }
 
-    /// The tones of log terms, cycled by term number, so neighbours in time look different.
-    package static func logTerm(_ term: UInt64) -> Tone {
-        logTerms[Int(term % UInt64(logTerms.count))]
+    /// The color of a term. Terms take eight colors in turn; term 0 is gray.
+    package static func term(_ term: Int) -> Tone {
+        term > 0 ? logTerms[term % logTerms.count] : .textDim
     }
 
     package static let logTerms: [Tone] = [
-        .logTerm0, .logTerm1, .logTerm2, .logTerm3, .logTerm4, .logTerm5,
+        .logTerm0, .logTerm1, .logTerm2, .logTerm3, .logTerm4, .logTerm5, .logTerm6, .logTerm7,
     ]
 }
 
@@ -77,7 +77,8 @@ extension Tone {
         (.logTerm0, "log.term.0", "0"), (.logTerm1, "log.term.1", "1"),
         (.logTerm2, "log.term.2", "2"), (.logTerm3, "log.term.3", "3"),
         (.logTerm4, "log.term.4", "4"), (.logTerm5, "log.term.5", "5"),
-        (.timer, "timer", "i"), (.timerLow, "timer.low", "6"), (.timerMid, "timer.mid", "7"),
+        (.logTerm6, "log.term.6", "6"), (.logTerm7, "log.term.7", "7"),
+        (.timer, "timer", "i"), (.timerLow, "timer.low", "("), (.timerMid, "timer.mid", ")"),
         (.timerHigh, "timer.high", "8"),
         (.message, "msg", "M"), (.messageVote, "msg.vote", "v"),
         (.messageAppend, "msg.append", "A"), (.messageHeartbeat, "msg.heartbeat", "H"),

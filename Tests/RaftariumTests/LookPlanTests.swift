@@ -77,11 +77,11 @@ struct LookPlanTests {
     func layout() {
         let set = plan {
             $0.config.layout = .onePane
-            $0.flags.layout = .boxes
+            $0.flags.layout = .medium
         }
-        #expect(set.layout.value == .boxes && set.layout.why == "--layout")
+        #expect(set.layout.value == .medium && set.layout.why == "--layout")
         #expect(plan { $0.flags.isHall = true }.layout.value == .hall)
-        #expect(plan { $0.config.layout = .wall }.layout.value == .wall)
+        #expect(plan { $0.config.layout = .large }.layout.value == .large)
         #expect(plan { _ in }.layout.value == .rows)
     }
 

@@ -107,7 +107,12 @@ struct ShippedThemeTests {
         let visions: [ColorVision?] = [nil] + theme.promise.visions
         #expect(name.hasPrefix("cvd") == false || visions.count == 4)
         let limit = visions.count > 1 ? Self.promised : Self.usual
-        for group in [Self.verdicts, Tone.logTerms] {
+        // A theme for color vision has six term colors, which all stay apart; in the others, any
+        // two terms that are at most two apart do.
+        let terms =
+            visions.count > 1
+            ? [Array(Tone.logTerms[..<6])] : (1...8).map { ($0...$0 + 2).map(Tone.term) }
+        for group in [Self.verdicts] + terms {
             for vision in visions {
                 let seen = try group.map { tone in
                     let color = try #require(theme.style(for: tone, depth: depth).foreground)
@@ -124,6 +129,65 @@ struct ShippedThemeTests {
                 }
             }
         }
+    }
+
+    @Test(
+        "the number in a pale or solid cell has a contrast of 4.5:1, and pale differs from solid",
+        arguments: Themes.all.map(\.name).filter { $0 != "mono" },
+        [ColorDepth.trueColor, .colors256])
+    func cells(name: String, depth: ColorDepth) throws {
+        let theme = try resolved(name).theme
+        for tone in Tone.logTerms {
+            var cell = Cell(scalar: "1", width: 1, tone: tone, modifiers: .pale)
+            cell.overlay = .row
+            let pale = theme.style(of: cell, depth: depth)
+            let (color, tint) = (try #require(pale.foreground), try #require(pale.background))
+            // The text of a pale cell has the color of a solid one, so this covers both claims.
+            #expect(try #require(color.contrast(with: tint)) >= 4.5, "\(name) \(tone)")
+            let band = try #require(theme.style(for: .row, depth: depth).background)
+            #expect(try #require(color.contrast(with: band)) >= 4.5, "\(name) \(tone)")
+            #expect(tint != band && tint != theme.paper.background, "\(name) \(tone)")
+        }
+    }
+
+    @Test(
+        "neighboring terms differ at every depth, also when pale",
+        arguments: Themes.all.map(\.name).filter { $0 != "mono" })
+    func neighbors(name: String) throws {
+        let theme = try resolved(name).theme
+        for term in 1...8 {
+            let cells = [term, term + 1].map {
+                Cell(scalar: "1", width: 1, tone: .term($0), modifiers: .pale)
+            }
+            for depth in [ColorDepth.colors16, .colors256] {
+                let colors = cells.map { theme.style(of: $0, depth: depth).foreground }
+                #expect(colors[0] != colors[1], "\(name) term \(term) \(depth)")
+            }
+            let tints = try cells.map { cell in
+                let tint = try #require(theme.style(of: cell, depth: .trueColor).background)
+                return try #require(SeenColor(tint, by: nil))
+            }
+            #expect(tints[0].difference(from: tints[1]) >= 6, "\(name) term \(term)")
+        }
+    }
+
+    @Test("a theme with the tones and palette names of the earlier screen loads, and colors terms")
+    func olderTheme() throws {
+        let base = try Themes.all.filter { ["default-dark", "mono"].contains($0.name) }
+            .sorted { $0.name < $1.name }.map { try ThemeSource(toml: $0.toml) }
+        let toml = """
+            [raft]
+            "log.ground" = { bg = "done" }
+            "log.boundary" = "accent"
+            "log.term" = ["t0", "t1", "t2", "t3", "t4", "t5"]
+            "timer.low" = "ok"
+            "role.follower" = "follower"
+            [palette]
+            t1 = "#123456"
+            """
+        let (theme, problems) = Theme.resolve(try ThemeSource(toml: toml), inheriting: base)
+        #expect(problems == [])
+        #expect(theme.style(for: .term(1), depth: .trueColor).foreground == .rgb(0x12, 0x34, 0x56))
     }
 
     @Test("a theme of the other kind brings its own background, and one that fits does not")

@@ -27,11 +27,10 @@ struct ToneTests {
         #expect(Tone.text.parent == nil)
     }
 
-    @Test("terms take the six tones in turn")
+    @Test("terms take eight colors in turn, and term 0 is gray")
     func terms() {
-        #expect(Tone.logTerm(0) == .logTerm0)
-        #expect(Tone.logTerm(7) == .logTerm1)
-        #expect(Tone.logTerm(UInt64.max) == .logTerm3)
+        #expect(Tone.term(0) == .textDim)
+        #expect((1...9).map(Tone.term) == Array(Tone.logTerms[1...]) + [.logTerm0, .logTerm1])
     }
 }
 
@@ -184,7 +183,7 @@ struct ThemeTests {
             source(raft: [.init("log.term", .list([.text("red"), .text("blue")]))]))
         #expect(
             Tone.logTerms.map { theme.style(for: $0, depth: .colors16).foreground }
-                == [1, 4, 1, 4, 1, 4].map { Color.indexed($0) })
+                == [1, 4, 1, 4, 1, 4, 1, 4].map { Color.indexed($0) })
     }
 
     @Test("mono uses the modifiers that the theme names for it")

@@ -30,9 +30,9 @@ struct KeptLayout: CustomStringConvertible, Sendable {
         switch arrangement {
         case .panes, .onePane: Size(width: 45, height: 14)
         case .hall: Size(width: 70, height: 20)
-        case .rows, .rules: Size(width: 80, height: 24)
-        case .boxes: Size(width: 120, height: 40)
-        case .wall: Size(width: 200, height: 60)
+        case .rows, .small: Size(width: 80, height: 24)
+        case .medium: Size(width: 120, height: 40)
+        case .large: Size(width: 200, height: 60)
         }
     }
 
@@ -120,20 +120,14 @@ struct LayoutScreenTests {
 
     @Test("all states are on it", arguments: [5, 9])
     func states(nodes: Int) throws {
-        let model = try #require(KeptLayout.models[nodes])
-        let letters = Set(
-            model.world.nodes.map { node in
-                NodeRole(node, NodeStatus(node), model.words, .unicode).letter
-            })
-        let wanted: Set = nodes == 9 ? ["F", "C", "P", "L", "X", "=", "N"] : ["F", "C", "L", "X"]
-        #expect(letters == wanted)
         let screen = KeptLayout(
-            arrangement: .wall, size: Size(width: 200, height: 60), glyphs: .unicode, nodes: nodes
+            arrangement: .large, size: Size(width: 200, height: 60), glyphs: .unicode, nodes: nodes
         ).rendered()
-        for sign in ["»", "!t1 lo", "┃", "·", "•", "›", "✓"] {
-            #expect(screen.contains(sign), "\(sign)")
+        let roles = ["follower", "candidate", "LEADER", "crashed"]
+        let more = nodes == 9 ? ["pre-vote", "frozen", "learner"] : []
+        for text in roles + more + ["compacted", "chunks", "conflict", "▲", "↑", "× partition"] {
+            #expect(screen.contains(text), "\(text)")
         }
-        #expect(screen.contains(/\.\.\d+ t1/))
     }
 
     @Test("the size decides, a wish goes first, and gives way where there is no room")
@@ -143,12 +137,12 @@ struct LayoutScreenTests {
         }
         #expect(fitting(39, 12) == nil && fitting(40, 11) == nil)
         #expect(fitting(40, 12) == .onePane && fitting(59, 60) == .onePane)
-        #expect(fitting(60, 16) == .rules && fitting(200, 29) == .rules)
-        #expect(fitting(100, 30) == .boxes && fitting(159, 60) == .boxes)
-        #expect(fitting(160, 50) == .wall)
-        #expect(fitting(200, 60, .hall) == .hall && fitting(69, 20, .hall) == .rules)
+        #expect(fitting(60, 16) == .small && fitting(200, 29) == .small)
+        #expect(fitting(100, 30) == .medium && fitting(159, 60) == .medium)
+        #expect(fitting(160, 50) == .large)
+        #expect(fitting(200, 60, .hall) == .hall && fitting(69, 20, .hall) == .small)
         #expect(fitting(60, 16, .rows) == .rows && fitting(59, 16, .rows) == .onePane)
-        #expect(fitting(120, 40, .rules) == .rules && fitting(80, 24, .wall) == .rules)
+        #expect(fitting(120, 40, .small) == .small && fitting(80, 24, .large) == .small)
     }
 
     @Test(
@@ -161,13 +155,13 @@ struct LayoutScreenTests {
                 for wish in Arrangement.allCases {
                     model.pin(wish)
                     guard let layout = model.layout else { continue }
-                    let overlap = layout.isBoxed ? 1 : 0
                     for place in layout.places {
                         let isInside = place.rect.intersection(Rect(model.size)) == place.rect
-                        #expect(isInside && place.rect.height >= 2, "\(place) \(model.size)")
+                        let least = place.pane == .time ? 1 : 2
+                        #expect(isInside && place.rect.height >= least, "\(place) \(model.size)")
                         for other in layout.places where other.pane != place.pane {
                             let shared = place.rect.intersection(other.rect)
-                            #expect(shared.isEmpty || min(shared.width, shared.height) <= overlap)
+                            #expect(shared.isEmpty)
                         }
                     }
                 }
@@ -175,34 +169,27 @@ struct LayoutScreenTests {
         }
     }
 
-    @Test("a pane that a smaller screen does not show has the focus again once there is room")
-    func focusReturns() {
-        let (large, small) = (Size(width: 120, height: 40), Size(width: 80, height: 24))
-        var model = Model(size: large)
-        model.selection.focus = .time
-        model.handle(.resize(small))
-        #expect(model.selection.focus == .nodes)
-        model.handle(.character("j"))
-        model.handle(.resize(large))
-        #expect(model.selection.focus == .time)
-        model.handle(.resize(small))
-        model.selection.focus = .log
-        model.handle(.resize(large))
-        #expect(model.selection.focus == .log, "it was moved meanwhile")
+    @Test(
+        "every pane that has the focus is on the screen, in every layout", arguments: [1, 5, 9, 63])
+    func focused(nodes: Int) {
+        for wish in Arrangement.allCases {
+            for size in [wish.smallest, Size(width: 80, height: 24), Size(width: 250, height: 70)] {
+                var model = Model(setup: ClusterSetup(nodeCount: nodes), size: size)
+                model.pin(wish)
+                for pane in PaneName.allCases {
+                    model.focus(on: pane)
+                    let rect = model.layout?.rect(of: pane == .log ? .nodes : pane)
+                    #expect(rect?.height ?? 0 >= 2, "\(pane) in \(wish) at \(size)")
+                }
+            }
+        }
     }
 
-    @Test("up to nine nodes need no scrolling at 120x40", arguments: [1, 3, 5, 7, 9])
-    func nine(nodes: Int) {
-        let size = Size(width: 120, height: 40)
-        var model = Model(setup: ClusterSetup(nodeCount: nodes), size: size)
+    @Test("up to fifteen nodes are all shown at 80x24", arguments: [1, 3, 5, 7, 9, 15])
+    func fifteen(nodes: Int) {
+        var model = Model(setup: ClusterSetup(nodeCount: nodes), size: Size(width: 80, height: 24))
         model.perform("run 300ms")
-        var buffer = Buffer(size: size)
-        RootView(model).render(in: buffer.bounds, on: &buffer)
-        for number in 1...nodes {
-            let rows = buffer.text.split(separator: "\n").count { row in
-                row.hasPrefix("│  n\(number) ")
-            }
-            #expect(rows == 2, "n\(number) has a row in Nodes and in Log")
-        }
+        let rows = screen(of: model).text.split(separator: "\n")
+        for number in 1...nodes { #expect(rows.count { $0.hasPrefix("  n\(number) ") } == 1) }
     }
 }

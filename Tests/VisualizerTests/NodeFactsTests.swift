@@ -43,17 +43,16 @@ struct NodeFactsTests {
         #expect(lines.contains { $0.contains("Note: entry 2 is not on its disk yet.") })
     }
 
-    @Test("with much room a node has its card beside the table, and the reason keeps its place")
+    @Test("a node's card takes the place of the history, and the reason keeps its place")
     func card() throws {
         var wide = model(NodeFactsTests.proposed, 200, 60)
         let layout = try #require(wide.layout)
-        #expect(layout.places.map(\.pane) == [.nodes, .history, .why])
-        let card = try #require(layout.card)
-        #expect(screen(of: wide).text(in: card).hasPrefix(" Node n3"))
+        #expect(layout.places.map(\.pane) == [.nodes, .time, .history, .why])
+        let card = try #require(layout.rect(of: .history))
         press("5", on: &wide)
+        #expect(screen(of: wide).text(in: card).contains("Node n5"))
         #expect(screen(of: wide).text(in: card).contains("it lacks entry 2 of n3's log"))
         #expect(wide.layout?.places == layout.places)
-        #expect(model(NodeFactsTests.proposed, 120, 40).layout?.card == nil)
     }
 
     @Test("the numbers of the entries stand above the logs, each over its entry")
@@ -101,16 +100,21 @@ struct NodeFactsTests {
         #expect(headline.more.hasPrefix("needed votes: n1 has "))
     }
 
-    @Test("help explains the signs that are there, and no others")
-    func signs() {
-        var model = model(NodeFactsTests.proposed)
-        func meanings() -> String { RowSigns(model).signs.map(\.meaning).joined(separator: "\n") }
-        #expect(meanings().contains("a pale entry is not on the node's disk yet"))
-        #expect(meanings().contains("messages in this row go to n3, or come from it"))
-        #expect(!meanings().contains("no message passes"))
+    @Test("the legend and help explain the symbols that are there, and no others")
+    func symbols() throws {
+        var model = model(NodeFactsTests.proposed, 120, 40)
+        func legend() throws -> String {
+            screen(of: model).text(in: try #require(model.layout?.legend))
+        }
+        func help() -> String {
+            var model = model
+            press("?", on: &model)
+            return screen(of: model).text
+        }
+        #expect(try legend().contains("in memory") && legend().contains("number and color: term"))
+        #expect(help().contains("a crash would lose it"))
         model.perform("run 200ms")
-        #expect(!meanings().contains("a pale entry"))
-        model.perform("isolate n1")
-        #expect(meanings().contains("no message passes"))
+        #expect(try !legend().contains("in memory") && legend().contains("committed"))
+        #expect(!help().contains("a crash would lose it"))
     }
 }

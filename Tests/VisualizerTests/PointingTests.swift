@@ -238,7 +238,7 @@ struct PointingTests {
         type(":layout auto\n", into: &model)
         #expect(model.layout?.arrangement == .rows)
         type(":layout panes\n", into: &model)
-        #expect(model.layout?.arrangement == .boxes)
+        #expect(model.layout?.arrangement == .medium)
     }
 
     @Test("g shows what may follow; gl selects the leader")

@@ -35,16 +35,72 @@ struct RowsTests {
     @Test("each node says its term, its vote, and how far it has committed and applied")
     func numbers() throws {
         let model = rows(RowsTests.partitioned)
-        // Below the sentence and the titles.
-        let lines = Array(lines(model).dropFirst(4))
+        let lines = lines(model)
         for node in model.world.nodes {
             let status = NodeStatus(node)
-            let place = try #require(lines.firstIndex { $0.dropFirst(3).hasPrefix("\(node.id) ") })
-            let words = lines[place].split(separator: " ").map(String.init)
-            #expect(words.contains("\(status.term)"), "\(lines[place])")
-            #expect(words.contains("\(status.vote)"), "\(lines[place])")
-            let numbers = "commit \(status.commit)  applied \(status.applied)"
-            #expect(lines[place + 1].hasSuffix(numbers), "\(lines[place + 1])")
+            let place = try #require(lines.firstIndex { $0.hasPrefix("  \(node.id) ") })
+            let words = (lines[place] + " " + lines[place + 1]).split(separator: " ").joined(
+                separator: " ")
+            #expect(words.contains("t\(status.term) commit \(status.commit) "), "\(words)")
+            #expect(words.contains("voted \(status.vote) applied \(status.applied)"), "\(words)")
+        }
+        #expect(lines[2].contains("n3 leads; n2 is a stale leader of term 1"))
+    }
+
+    @Test("from 120 columns a follower has the matchIndex and nextIndex of its own leader")
+    func progress() throws {
+        let model = rows(RowsTests.partitioned, 120, 40)
+        let lines = lines(model)
+        for (follower, leader) in [(1, 2), (4, 3), (5, 3)] {
+            let known = try #require(
+                model.world.nodes[leader - 1].peer.raft.progress(of: NodeID(follower)))
+            let place = try #require(lines.firstIndex { $0.hasPrefix("  n\(follower) ") })
+            let words = lines[place + 2].split(separator: " ").prefix(4)
+            #expect(words == ["matchIndex", "\(known.match)", "nextIndex", "\(known.next)"])
+        }
+    }
+
+    @Test(
+        "messages have their real names",
+        arguments: [
+            ("paper", ["RequestVote", "AppendEntries"]),
+            ("tinykv", ["MsgRequestVote", "MsgAppend"]),
+        ], [(80, 24), (120, 40)])
+    func names(words: (String, [String]), size: (Int, Int)) throws {
+        var model = rows(
+            "cluster nodes=3 latency=10ms words=\(words.0)\ncampaign n1\nrun 8ms", size.0, size.1)
+        let table = try #require(model.layout?.table)
+        #expect(screen(of: model).text(in: table).contains(words.1[0]))
+        for line in ["run until leader", "run 8ms"] { model.perform(line) }
+        #expect(screen(of: model).text(in: table).contains(words.1[1]))
+    }
+
+    @Test(
+        "a read that waits is in its leader's row",
+        arguments: [(5, 80, 24), (15, 80, 24), (5, 200, 55)])
+    func waitingRead(nodes: Int, width: Int, height: Int) throws {
+        var model = rows(
+            "cluster nodes=\(nodes)\ncampaign n1\nrun 100ms\nisolate n1\nread n1 a\nrun 20ms",
+            width, height)
+        let layout = try #require(model.layout)
+        let top = try #require(RowsView(model, layout)?.point(of: NodeID(1))?.y)
+        #expect(lines(model)[top..<top + layout.shape.lines].joined().contains("a read waits"))
+        for line in ["heal", "run 80ms"] { model.perform(line) }
+        #expect(!lines(model).dropFirst(3).joined().contains("a read waits"))
+    }
+
+    @Test("joint configurations, learners, frozen nodes and held messages are named")
+    func states() {
+        var model = rows(
+            "cluster nodes=5 learners=n4,n5 latency=10ms\ncampaign n1\nrun 100ms\nfreeze n2\n"
+                + "change n1 v4 r3 transition=explicit\nrun 200ms\npropose n1 put x 1\nrun 5ms",
+            120, 40)
+        if let flight = model.world.network.flights.first(where: { !$0.isWaiting }) {
+            model.perform("hold m\(flight.number)")
+        }
+        let text = lines(model).joined(separator: "\n")
+        for part in ["n2 frozen", "leaving", "joining", "n5 learner", "joint consensus", "‖"] {
+            #expect(text.contains(part), "\(part)\n\(text)")
         }
     }
 
@@ -53,9 +109,9 @@ struct RowsTests {
         var model = rows(RowsTests.partitioned)
         func order() -> [String] {
             lines(model).compactMap { line in
-                line.contains("no message passes")
+                line.contains("× partition ×")
                     ? "wall"
-                    : line.firstMatch(of: #/\ (n\d)\ +(LEADER|old|foll|cand)/#).map { "\($0.1)" }
+                    : line.firstMatch(of: #/\ (n\d)\ +(LEADER|stale|foll|cand)/#).map { "\($0.1)" }
             }
         }
         #expect(order() == ["n1", "n2", "wall", "n3", "n4", "n5"])
@@ -66,21 +122,21 @@ struct RowsTests {
         model.perform("heal")
         model.perform("cut n3 -> n1")
         #expect(order() == ["n1", "n2", "n3", "n4", "n5"])
-        #expect(lines(model).contains { $0.contains("nothing from n3") })
+        #expect(
+            lines(model).contains { $0.contains("n1 ") && $0.contains(/× (cut|nothing from n3) ×/) }
+        )
     }
 
     @Test("a word travels from its sender to its receiver while time goes on")
     func travelling() throws {
         var model = rows(
-            "cluster nodes=3 latency=10ms\ncampaign n1\nrun until leader == n1\nrun 60ms")
-        model.perform("propose n1 put x 1")
-        model.perform("run until n1.applied >= 1")
+            "cluster nodes=3 latency=10ms\ncampaign n1\nrun until leader == n1\nrun 60ms", 200, 60)
         model.perform("propose n1 put x 2")
         var columns: [Int] = []
         for _ in 0..<8 {
-            if let line = lines(model).first(where: { $0.contains("◀ entr") }) {
+            if let line = lines(model).first(where: { $0.contains("◄ x=2") }) {
                 columns.append(
-                    line.distance(from: line.startIndex, to: try #require(line.firstIndex(of: "◀")))
+                    line.distance(from: line.startIndex, to: try #require(line.firstIndex(of: "◄")))
                 )
             }
             model.perform("run 1ms")
@@ -89,17 +145,17 @@ struct RowsTests {
         #expect(columns == columns.sorted(by: >), "it never goes back")
     }
 
-    @Test("what the last step took away stays in sight until the next one")
+    @Test("what the last step took away is noted until the next one")
     func removed() {
         var model = rows(
             "cluster nodes=3 disk=50ms\ncampaign n1\nrun until leader == n1\nrun 300ms")
         model.playback.isPlaying = false
         model.perform("propose n1 put x 1")
         model.perform("crash n1 keep=0")
-        #expect(lines(model).contains { $0.contains("✗t1 x=1") && $0.contains("not on its disk") })
+        #expect(lines(model).dropFirst(3).contains { $0.contains("was not on its disk") })
         #expect(lines(model)[0].contains("n1 crashes, and x=1 is lost"))
         press("s", on: &model)
-        #expect(!lines(model).contains { $0.contains("✗t1 x=1") })
+        #expect(!lines(model).dropFirst(3).contains { $0.contains("was not on its disk") })
     }
 
     @Test(
@@ -111,30 +167,18 @@ struct RowsTests {
                 + "propose n1 put x 1\nrun 5ms", width, height)
         let lines = lines(model)
         func target(_ text: String) throws -> Target? {
-            let y = try #require(lines.firstIndex { $0.contains(text) })
+            let y = try #require(lines.dropFirst(3).firstIndex { $0.contains(text) })
             let range = try #require(lines[y].firstRange(of: text))
             let x = lines[y].distance(from: lines[y].startIndex, to: range.lowerBound)
             return RootView(model).target(at: Point(x: x, y: y))
         }
         #expect(try target("n2 follower") == .node(NodeID(2)))
-        #expect(try target("t1 x=1") == .entry(NodeID(1), 2))
-        guard case .message(let number)? = try target("◀ entry 2") else {
+        #expect(try target(width < 100 ? "[t1" : "[ t1") == .entry(NodeID(1), 2))
+        guard case .message(let number)? = try target("◄") else {
             Issue.record("no message there")
             return
         }
         #expect(model.world.network.flight(number)?.message.kind == .append)
-    }
-
-    @Test("the cursor goes through a long log without scrolling the table")
-    func cursor() throws {
-        var model = rows("cluster nodes=3 gc-limit=1000\nworkload clients=5 puts=100%\nrun 900ms")
-        model.playback.isPlaying = false
-        model.selection.focus = .log
-        for _ in 0..<30 { model.handle(.left) }
-        #expect(model.selection.logOffset == 0)
-        let point = try #require(RootView(model).cursor(in: Rect(model.size)))
-        let index = try #require(model.selection.logCursor)
-        #expect(RootView(model).target(at: point) == .entry(model.target, index))
     }
 
     @Test("a node whose log ends before the leader's begins can be looked at")
@@ -159,66 +203,43 @@ struct RowsTests {
         #expect(lines(model).contains { $0.contains("n33 LEADER") })
     }
 
-    @Test("whatever happens, the columns stay, and no row is wider than the screen")
-    func columns() {
+    @Test("the rows and columns stay in place while the logs grow, and the wires move once at most")
+    func stable() throws {
         for (width, height) in [(60, 16), (80, 24), (100, 30), (120, 40), (200, 60)] {
-            var model = rows("cluster nodes=5 seed=11 prevote=on gc-limit=5", width, height)
-            let table = model.layout?.rect(of: .nodes)?.width ?? width
-            let titles = lines(model)[3].prefix(table)
-            for line in [
-                "run 300ms", "crash leader", "run 300ms", "isolate n2", "run 200ms",
-                "workload clients=3 keys=4", "run 300ms", "restart all", "heal", "run 100ms",
-                "change leader r5", "run 100ms", "freeze n3", "run 100ms",
-            ] {
-                model.perform(line)
-                #expect(lines(model)[3].prefix(table) == titles, "\(line) at \(width)")
-                #expect(lines(model).allSatisfy { Text.width($0) <= width })
+            var model = rows(
+                "cluster nodes=5 seed=11 gc-limit=1000\nrun until leader", width, height)
+            var (places, grids, wires): (Set<[ScreenLayout.Place]>, Set<Int>, Set<Int>) = (
+                [], [], []
+            )
+            for _ in 0..<30 {
+                for key in 0..<3 { model.perform("propose leader put k\(key) 1") }
+                model.perform("run 30ms")
+                let layout = try #require(model.layout)
+                let table = try #require(RowsView(model, layout))
+                places.insert(layout.places)
+                grids.insert(try #require(table.axis).start)
+                wires.insert(table.wires)
             }
-        }
-    }
-}
-
-@Suite("Entries that share a cell")
-struct LogRunsTests {
-    private func statuses(_ session: String) -> [NodeStatus] {
-        modelAfter(session).world.nodes.map(NodeStatus.init)
-    }
-
-    @Test("each entry stands in one cell, in order, and there are no more cells than room")
-    func whole() {
-        let statuses = statuses(
-            "cluster nodes=5 seed=3 gc-limit=1000\nworkload clients=5 keys=9 puts=100%\n"
-                + "run 1500ms\ncrash leader\nrun 900ms\nisolate n2\nrun 300ms")
-        let last = statuses.map(\.log.lastIndex).max() ?? 0
-        #expect(last > 60)
-        for room in 1...12 {
-            for cursor in [nil, 1, 2, last / 2, last - 1, last] {
-                let runs = LogRuns(statuses, room: { _ in room }, cursor: cursor, offset: 0).runs
-                #expect(runs.count <= max(room, 6), "\(room) \(runs)")
-                #expect(runs.first?.lowerBound == 1 && runs.last?.upperBound == last)
-                let isWhole = zip(runs, runs.dropFirst()).allSatisfy {
-                    $0.upperBound + 1 == $1.lowerBound
-                }
-                #expect(isWhole, "\(runs)")
-                if let cursor, room >= 5 { #expect(runs.contains(cursor...cursor), "\(runs)") }
-            }
+            #expect(places.count == 1 && grids.count == 1 && wires.count <= 2, "\(width)")
         }
     }
 
-    @Test("how far a log is committed and where it ends is the end of a cell")
-    func marks() {
-        // One node stays behind, with entries that it does not know to be committed.
-        let statuses = statuses(
-            "cluster nodes=3 gc-limit=1000\ncampaign n1\nworkload clients=5 keys=9 puts=100%\n"
-                + "run 900ms\nisolate n3\nrun 600ms")
-        let behind = statuses[2]
-        #expect(behind.commit < behind.log.lastIndex)
-        #expect(behind.log.lastIndex + 10 < statuses[0].commit)
-        let runs = LogRuns(statuses, room: { _ in 8 }, cursor: nil, offset: 0).runs
-        for status in statuses {
-            for mark in [status.commit, status.log.lastIndex] {
-                #expect(runs.contains { $0.upperBound == mark }, "\(mark) in \(runs)")
-            }
+    @Test(
+        "role, term, vote, timer, commit and applied are there at every size",
+        arguments: [3, 15, 63])
+    func everySize(nodes: Int) throws {
+        for (width, height) in [(60, 16), (80, 24), (120, 40), (250, 70)] {
+            let model = rows("cluster nodes=\(nodes)\ncampaign n2\nrun 90ms", width, height)
+            let layout = try #require(model.layout)
+            let table = try #require(RowsView(model, layout))
+            let top = try #require(table.point(of: NodeID(1))?.y)
+            let band = Rect(
+                x: 0, y: top, width: try #require(table.axis).start, height: layout.shape.lines)
+            let words = screen(of: model).text(in: band).split(whereSeparator: \.isWhitespace)
+            #expect(words.contains("follower") && words.contains("n2"), "\(words)")
+            #expect(words.contains("t1") || words.contains("term"), "\(words)")
+            #expect(
+                words.contains { $0.hasPrefix("■") } && words.count { $0 == "1" } >= 2, "\(words)")
         }
     }
 }

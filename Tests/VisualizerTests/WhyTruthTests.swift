@@ -81,8 +81,6 @@ struct WhyTruthTests {
         let page = model.words.whyNotCommitted(last.index, in: model.world).lines
         #expect(page.contains { $0.contains("1 of 3 have it") })
         #expect(page.count { $0.contains("is still writing it") } == 2)
-        let grid = LogGrid(model: model, world: model.world, columns: 100)
-        #expect(grid.nodes(of: .copies, at: last.index)?.count == 1)
         #expect(model.words.commentary(model.world).contains("1 of 3 have it"))
     }
 

@@ -121,7 +121,6 @@ extension Model {
         cluster.keepHabits(of: self)
         cluster.size = size
         self = cluster
-        keepFocusInSight()
         say(words.say("lessons.back"))
     }
 

@@ -265,8 +265,8 @@ extension Model {
             guard let node = world.resolve(reference), world.node(node) != nil else { return }
             selectedNode = node
         case .log(let index):
-            selection.focus = .log
-            selection.logOffset = index.map(logOffset(showing:)) ?? 0
+            selection.logCursor = index
+            focus(on: PaneName.log)
         case .pane(let pane):
             selection.isZoomed = false
             focus(on: pane)
@@ -283,7 +283,7 @@ extension Model {
         if let view = SideView(rawValue: pane.rawValue) {
             show(view)
         } else if let pane = PaneName(rawValue: pane.rawValue) {
-            selection.focus = pane
+            focus(on: pane)
         }
     }
 
@@ -291,15 +291,5 @@ extension Model {
         selection.focus = .messages
         selection.side = view
         selection.sideOffset = 0
-    }
-
-    /// How far the log must be scrolled back to put an index in the middle of the pane.
-    private func logOffset(showing index: LogIndex) -> Int {
-        let grid = LogGrid(model: self, world: world, columns: size.width - LogView.nameWidth - 2)
-        let shown = grid.indexes.count
-        let last = world.nodes.map { NodeStatus($0).log.lastIndex }.max() ?? 0
-        let end = max(shown, last + 1)
-        guard index <= end - shown else { return 0 }
-        return min(max(0, end - index - shown / 2), max(0, last - 1))
     }
 }

@@ -38,11 +38,10 @@ extension Words {
     func spokenNodes(_ model: Model) -> [String] {
         let headline = headline(of: model.world, model.history.events)
         let reading = RowsReading(model)
-        let lanes = Lanes(model, reading)
         let nodes = reading.groups.flatMap(Array.init)
         return [linear(.now, "\(closed(headline.text)) \(headline.more.capitalizedFirst)")]
             + nodes.map { node in
-                spoken(NodeFacts(node, in: reading, self, model.glyphs, lane: lanes[node]))
+                spoken(NodeFacts(node, in: reading, self, model.glyphs))
             }
     }
 

@@ -159,7 +159,9 @@ package struct App<Screen: Terminal> {
     private mutating func showTheme() {
         guard shownTheme != model.look.themes.chosen else { return }
         shownTheme = model.look.themes.chosen
-        terminal.show(model.look.themes.entry.theme)
+        let theme = model.look.themes.entry.theme
+        model.look.hasTints = theme.hasTints(at: terminal.depth)
+        terminal.show(theme)
     }
 
     /// Shows the previous frame's cost at the end of the last row: this frame's is not known yet.

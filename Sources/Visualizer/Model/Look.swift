@@ -8,6 +8,8 @@ package struct Look: Sendable {
     package var keyMap = KeyMap.standard
     /// The pane arrangement that the user chose.
     package var layout = Arrangement.panes
+    /// Whether the terminal and the theme have enough colors for pale backgrounds.
+    package var hasTints = false
     /// Whether a step animates the messages.
     package var hasMotion = true
     /// Whether bytes and milliseconds of each frame are shown.

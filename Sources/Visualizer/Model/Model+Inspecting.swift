@@ -25,8 +25,7 @@ extension Model {
 
     /// All the facts about a node.
     func facts(of node: NodeID) -> NodeFacts {
-        let reading = RowsReading(self)
-        return NodeFacts(node, in: reading, words, glyphs, lane: Lanes(self, reading)[node])
+        NodeFacts(node, in: RowsReading(self), words, glyphs)
     }
 
     /// Opens a node's page.

@@ -51,7 +51,7 @@ extension Model {
         return max(1, (inside?.height ?? 10) - 2)
     }
 
-    /// In the Log pane the cursor goes from entry to entry; elsewhere the log is scrolled.
+    /// In the log the cursor goes from entry to entry; elsewhere the log is scrolled.
     private mutating func moveInLog(by change: Int) {
         guard selection.focus == .log else {
             selection.logOffset = min(max(0, selection.logOffset - change), max(0, longestLog - 1))
@@ -59,34 +59,25 @@ extension Model {
         }
         let last = max(1, longestLog)
         selection.logCursor = selection.logCursor.map { min(max(1, $0 + change), last) } ?? last
-        keepCursorInSight()
-    }
-
-    /// Scrolls the log so that its cursor is visible.
-    private mutating func keepCursorInSight() {
-        // The layout with rows always shows the cell under the cursor.
-        guard let logCursor = selection.logCursor, let layout,
-            !layout.arrangement.hasRows || selection.isZoomed,
-            let rect = layout.rect(of: .log)
-        else { return }
-        let columns = rect.width - LogView.nameWidth - (layout.isBoxed ? 2 : 0)
-        let grid = LogGrid(model: self, world: world, columns: columns)
-        guard let first = grid.indexes.first, let last = grid.indexes.last else { return }
-        let shown = grid.indexes.count
-        if logCursor < first { selection.logOffset = grid.newest - (logCursor + shown - 1) }
-        if logCursor > last { selection.logOffset = grid.newest - logCursor }
     }
 
     private mutating func moveFocus(by change: Int) {
         let all = layout?.reachable ?? PaneName.allCases
         let place = all.firstIndex(of: selection.focus) ?? 0
-        selection.focus = all[(place + change + all.count) % all.count]
+        focus(on: all[(place + change + all.count) % all.count])
+    }
+
+    /// Moves the focus. In the log, the cursor starts at the newest entry.
+    mutating func focus(on pane: PaneName) {
+        selection.focus = pane
+        selection.logCursor =
+            pane == .log && longestLog > 0 ? selection.logCursor ?? longestLog : nil
     }
 
     /// Copies the text of the focused pane to the clipboard.
     private mutating func copyFocusedPane() {
-        guard let layout, let place = layout.places.first(where: { $0.pane == selection.focus })
-        else {
+        let pane = selection.focus == .log ? .nodes : selection.focus
+        guard let layout, let place = layout.places.first(where: { $0.pane == pane }) else {
             return
         }
         var buffer = Buffer(size: size, glyphs: glyphs)
@@ -118,8 +109,8 @@ extension Model {
     }
 
     private mutating func show(changedBy change: Int) {
-        // Only one pane fits below the rows, so first bring back the side view shown last.
-        let isHidden = layout?.arrangement.hasRows == true && selection.focus != .messages
+        // If the side view is not on the screen, first bring back the one that was shown last.
+        let isHidden = layout?.rect(of: .messages) == nil
         if isHidden { selection.focus = .messages }
         selection.side = selection.side.moved(by: isHidden ? 0 : change)
         selection.sideOffset = 0

@@ -7,7 +7,6 @@ extension Model {
     package mutating func handle(_ key: Key) {
         if case .resize(let new) = key {
             size = new
-            keepFocusInSight()
             return lookAhead()
         }
         if case .background(let kind) = key { return follow(background: kind) }
@@ -78,7 +77,6 @@ extension Model {
             case .presenting: model.updatePresenting(action)
             }
             model.follow()
-            model.keepFocusInSight()
         }
         lookAhead()
     }
@@ -203,7 +201,7 @@ extension Model {
     /// Backs out one level: first the zoom, then the selections.
     private mutating func stepOut() {
         if stepOutOfCause() || returnFromAnswer() { return }
-        if layout?.arrangement.hasRows == true, selection.focus != .nodes {
+        if selection.focus != .nodes {
             // Show the story again, whichever pane had replaced it.
             (selectedRow, selection.message, selection.logCursor) = (nil, nil, nil)
             (selection.focus, selection.isZoomed) = (.nodes, false)

@@ -26,9 +26,7 @@ package struct Playback: Sendable {
 
 /// What the user has selected, focused and scrolled to.
 package struct Selection: Equatable, Sendable {
-    package internal(set) var focus = PaneName.nodes { didSet { outOfSight = nil } }
-    /// The pane that had the focus until the screen grew too small for it.
-    var outOfSight: PaneName?
+    package internal(set) var focus = PaneName.nodes
     package internal(set) var isZoomed = false
     /// What the pane beside the nodes shows.
     package internal(set) var side = SideView.messages
@@ -44,7 +42,7 @@ package struct Selection: Equatable, Sendable {
     var row: Int?
     var rowKey: RowKey?
     var filter = HistoryFilter()
-    /// Columns by which the log is scrolled back from its end.
+    /// How many entries before the end of the logs the grid keeps cells, if it has to fold them.
     package internal(set) var logOffset = 0
     /// The index that the log's cursor stands on; its row is that of the selected node.
     package internal(set) var logCursor: LogIndex?

@@ -59,67 +59,18 @@ extension Words {
     }
 
     fileprivate func signs(_ glyphs: Glyphs) -> [String] {
-        signsOfRows(glyphs) + signsOfNodes(glyphs) + signsOfLog(glyphs) + signsOfNetwork(glyphs)
+        signsOfRows(glyphs) + signsOfNetwork(glyphs)
             + signsOfSnapshots(glyphs) + signsOfHistory(glyphs)
     }
 
-    /// The signs in the node rows, worded as `?` explains the ones currently on screen.
+    /// The symbols of the table and the timeline, worded as `?` explains those on the screen.
     private func signsOfRows(_ glyphs: Glyphs) -> [String] {
-        let boxes = "\(glyphs.boxFull)\(glyphs.boxEmpty)"
-        let signs: [(sign: String, meaning: String)] = [
-            ("\(glyphs.leader)", say("rows.sign.leader")),
-            ("\(glyphs.candidate)", say("rows.sign.candidate", ["boxes": boxes])),
-            ("\(glyphs.follower)", say("rows.sign.follower")),
-            ("\(glyphs.down)", say("rows.sign.down")),
-            (String(repeating: glyphs.horizontalFocus, count: 3), say("rows.sign.timer")),
-            ("\(glyphs.wayLeft) \(glyphs.way)", say("rows.sign.message")),
-            (String(repeating: glyphs.wall, count: 3), say("rows.sign.wall")),
-            ("t1\(glyphs.commitBoundary)", say("rows.sign.commit")),
-            ("t1", say("rows.sign.notOnDisk")),
-            ("t1 \(say("rows.emptyEntry"))", say("rows.sign.empty")),
-            (boxes, say("rows.sign.boxes")),
-            ("!t1", say("rows.sign.conflict")),
-            ("\(glyphs.barUnderWay)", say("rows.sign.truncated")),
-        ]
-        return [say("help.signs.rows")] + signs.map { "\($0.sign): \($0.meaning)" }
-    }
-
-    private func signsOfNodes(_ glyphs: Glyphs) -> [String] {
-        [
-            say("help.signs.nodes"),
-            say(
-                "help.signs.roles",
-                [
-                    "leader": glyphs.leader, "candidate": glyphs.candidate,
-                    "preCandidate": glyphs.preCandidate, "follower": glyphs.follower,
-                    "learner": glyphs.learner, "down": glyphs.down, "paused": glyphs.paused,
-                ]),
-            say("help.signs.heartbeat"),
-            say("help.signs.progress"),
-        ]
-    }
-
-    private func signsOfLog(_ glyphs: Glyphs) -> [String] {
-        [
-            say("help.signs.log"),
-            say("help.signs.entries"),
-            say("help.signs.onDisk"),
-            say("help.signs.conflict", ["missing": glyphs.missing]),
-            say(
-                "help.signs.boundaries",
-                [
-                    "commitBoundary": glyphs.commitBoundary,
-                    "appliedBoundary": glyphs.appliedBoundary,
-                ]),
-            say(
-                "help.signs.truncated",
-                [
-                    "truncated": glyphs.truncated, "barUnderWay": glyphs.barUnderWay,
-                    "incoming": glyphs.incoming,
-                ]),
-            say(
-                "help.signs.copies",
-                ["check": glyphs.check, "match": glyphs.match, "next": glyphs.nextIndex]),
+        let symbols = Symbol.allCases.map { symbol in
+            let sample = symbol.sample(term: 1, glyphs, hasTints: false).map(\.text).joined()
+            return "\(sample.filter { $0 != " " }): \(meanings(of: symbol)[0])"
+        }
+        return [say("help.signs.rows")] + symbols + [
+            say("help.signs.entries"), say("help.signs.wall", ["wall": glyphs.wall]),
         ]
     }
 
@@ -155,11 +106,10 @@ extension Words {
     private func signsOfHistory(_ glyphs: Glyphs) -> [String] {
         [
             say("help.signs.history"),
-            say("help.signs.messages"),
             say("help.signs.happenings"),
             say("help.signs.marks", ["mark": glyphs.mark, "next": glyphs.next]),
             say("help.signs.everywhere"),
-            say("help.signs.changes", ["cross": glyphs.cross]),
+            say("help.signs.changed"),
             say("help.signs.places"),
         ]
     }

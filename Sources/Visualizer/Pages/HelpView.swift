@@ -84,22 +84,22 @@ struct HelpView: View {
         return result
     }
 
-    /// A legend for the signs that the node rows currently show.
+    /// Explains the symbols that the table and the timeline show now.
     private func signs(columns: Int) -> [Line] {
-        guard filter.isEmpty, model.arrangement?.hasRows == true else { return [] }
-        let signs = RowSigns(model).signs
-        // A blank on each side of the longest one.
-        let width = 2 + (signs.map { Text.width($0.sign, glyphs: model.glyphs) }.max() ?? 0)
-        let lines = signs.flatMap { sign in
-            Text.wrap(sign.meaning, columns: columns - width, glyphs: model.glyphs).enumerated()
+        guard filter.isEmpty, let layout = model.layout else { return [] }
+        let shown = PanesView(model: model, layout: layout).symbols
+        let (term, glyphs) = (RowsReading(model).exampleTerm, model.glyphs)
+        let indent = 8
+        let lines = Symbol.allCases.filter(shown.contains).flatMap { symbol in
+            let meaning = model.words.meanings(of: symbol)[0]
+            return Text.wrap(meaning, columns: columns - indent, glyphs: glyphs).enumerated()
                 .map { place, text in
-                    let head = place == 0 ? sign.sign : ""
-                    let rest = width - 1 - Text.width(head, glyphs: model.glyphs)
-                    return Line([
-                        Line.Span(" "), Line.Span(head, sign.tone, sign.modifiers),
-                        Line.Span(String(repeating: " ", count: max(0, rest))),
-                        Line.Span(text, .menu),
-                    ])
+                    let sample =
+                        place == 0
+                        ? symbol.sample(term: term, glyphs, hasTints: model.hasTints) : []
+                    let rest = indent - 1 - Text.width(sample.map(\.text).joined(), glyphs: glyphs)
+                    let gap = Line.Span(String(repeating: " ", count: max(1, rest)))
+                    return Line([Line.Span(" ")] + sample + [gap, Line.Span(text, .menu)])
                 }
         }
         return [Line(model.words.say("rows.sign.title"), .titleFocus, .bold)] + lines

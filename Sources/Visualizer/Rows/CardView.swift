@@ -2,8 +2,7 @@ import RaftSim
 import Telling
 import TerminalUI
 
-/// A card with details of the node or entry under the cursor, below the table. On a wide screen a
-/// node's card is beside the table, and the story stays visible.
+/// A card with details of the node or entry under the cursor, below the table.
 struct CardView: View {
     let page: Page
     /// The hint that names the key for the full page.
@@ -24,7 +23,7 @@ struct CardView: View {
 
     /// The card that replaces the story below the table.
     /// - Returns: nil if there is no card to show there.
-    init?(below layout: ScreenLayout, in model: Model, _ reading: RowsReading) {
+    init?(in model: Model, _ reading: RowsReading) {
         let words = model.words
         more = CardView.more(model)
         if let first = model.pageOfFirstMinute {
@@ -42,22 +41,13 @@ struct CardView: View {
                 return
             }
             page = words.page(of: story, in: model.world)
-        } else if layout.card == nil, model.selection.focus == .nodes,
+        } else if model.selection.focus == .nodes,
             let node = model.selectedNode
         {
             page = CardView(of: node, in: model, reading).page
         } else {
             return nil
         }
-    }
-
-    /// Whether it takes the place of a pane.
-    func standsIn(_ pane: PaneName) -> Bool { pane == .log || pane == .history }
-
-    /// Draws the card with its title, for places without a frame.
-    func renderWhole(in rect: Rect, on buffer: inout Buffer) {
-        Line(" \(page.title)", .titleFocus, .bold).render(in: rect.row(0), on: &buffer)
-        render(in: rect.dropFirst(rows: 1), on: &buffer)
     }
 
     func render(in rect: Rect, on buffer: inout Buffer) {

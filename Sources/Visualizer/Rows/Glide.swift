@@ -21,7 +21,7 @@ package struct Glide: Sendable {
     /// - Returns: nil if there is nothing to animate.
     init?(from start: Start, to model: Model) {
         let (here, now) = (model.history.place, model.world.now)
-        guard model.look.hasMotion, model.arrangement?.hasRows == true, !model.playback.isPlaying,
+        guard model.look.hasMotion, !model.playback.isPlaying,
             model.typing.overlay == nil, here.branch == start.place.branch, now != start.time,
             abs(here.moves - start.place.moves) <= Glide.mostMoves
         else { return nil }
@@ -42,11 +42,10 @@ package struct Glide: Sendable {
     func frames(on screen: Buffer) -> [Buffer] {
         models.map { model in
             var buffer = screen
-            guard let layout = model.layout, let table = layout.rect(of: .nodes) else {
-                return buffer
-            }
+            guard let layout = model.layout, let table = layout.table else { return buffer }
             buffer.fill(table)
-            RowsView(model: model, layout.shape, width: table.width).render(in: table, on: &buffer)
+            RowsView(model, layout)?.render(on: &buffer)
+            if layout.arrangement == .hall { HallLetters.brighten(in: table, on: &buffer) }
             return buffer
         }
     }

@@ -59,7 +59,8 @@ struct HallLetters: View {
     static func brighten(in rect: Rect, on buffer: inout Buffer) {
         buffer.retone(rect) { tone in
             switch tone {
-            case .textDim, .eventFuture, .hint, .messageHeartbeat, .logMissing, .logSnapshot:
+            case .textDim, .eventFuture, .hint, .messageHeartbeat, .logSnapshot, .logBoundary,
+                .timer:
                 .text
             default: tone
             }

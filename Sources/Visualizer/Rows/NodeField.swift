@@ -50,17 +50,9 @@ package struct NodeFacts {
     let role: RowRole
     private let reading: RowsReading
     private let words: Words
-    private let lane: Lane?
 
     package init(_ id: NodeID, in reading: RowsReading, _ words: Words, _ glyphs: Glyphs) {
-        self.init(id, in: reading, words, glyphs, lane: nil)
-    }
-
-    /// - Parameter lane: the messages in flight between the node and the leader.
-    init(
-        _ id: NodeID, in reading: RowsReading, _ words: Words, _ glyphs: Glyphs, lane: Lane?
-    ) {
-        (self.reading, self.words, self.lane) = (reading, words, lane)
+        (self.reading, self.words) = (reading, words)
         status = reading.status(of: id)
         role = RowRole(reading.world.nodes[id.arrayIndex], in: reading, words, glyphs)
     }
@@ -114,7 +106,9 @@ package struct NodeFacts {
         case .last where status.knows(.last): [last]
         case .leader where [.none, status.id].contains(status.leader): []
         case .timer: reading.world.timer(of: status.id).map { [words.spoken($0)] } ?? []
-        case .messages: lane.map { words.spoken($0, in: reading.world) } ?? []
+        case .messages:
+            words.spokenMessages(
+                of: status.id, in: reading.flights.sorted { $0.number < $1.number })
         case .links: words.links(of: status.id, in: reading.world)
         case .log: status.knows(.inside) ? words.log(of: status, in: reading.world) : []
         case .snapshot: status.snapshot == .zero ? [] : ["\(status.snapshot)"]

@@ -1,82 +1,100 @@
 import Telling
 import TerminalUI
 
-/// The positions of the table's columns. They depend on its size and the longest name, not on the
-/// cluster's state, so that nothing shifts while it runs.
+/// Where the values to the left of the grid are. This depends on the table's size and on the widths
+/// of names and indices, not on the cluster's state, so nothing shifts while it runs.
 struct RowColumns {
-    let width: Int
-    /// The column at which the names start.
-    static let name = 3
-    let nameWidth: Int
-    let role: Int
-    let roleWidth: Int
-    /// The column at which the term ends.
-    let term: Int
-    let vote: Int
-    /// Where the commit and applied indexes end; nil if a node has a second row, which shows them.
-    let commit: Int?
-    let applied: Int?
-    /// The timer: where it starts, the width of its bar, and where the remaining time ends.
-    let timer: Int
-    let bar: Int
-    let timerEnd: Int
-    /// The lane of the messages.
-    let lane: Int
-    let laneEnd: Int
-    /// The width of the last entry, which is shown if a node has no row for its log.
-    let lastEntry: Int
+    /// A value that has a place of its own.
+    enum Field: Hashable { case term, vote, timer, commit, applied, matchIndex, nextIndex, store }
 
-    /// - Parameter names: the width of the longest name.
-    init(width: Int, names: Int, isTall: Bool) {
-        self.width = width
-        nameWidth = min(max(2, names), max(2, width / 8))
-        role = RowColumns.name + nameWidth + 1
-        let size: Size =
-            switch width {
-            case 120...: .wide
-            case 100...: .middle
-            default: width < 80 || !isTall ? .narrow : .usual
-            }
-        roleWidth = size == .wide ? 16 : size == .middle ? 15 : 14
-        term = role + roleWidth + 3
-        vote = term + 1
-        let numbers = vote + 4
-        if isTall {
-            (commit, applied) = (nil, nil)
-            timer = numbers + 1
-        } else {
-            (commit, applied) = (numbers + 7, numbers + 15)
-            timer = numbers + 16
-        }
-        bar = !isTall ? 0 : size == .wide ? 24 : size == .middle ? 16 : size == .usual ? 8 : 0
-        timerEnd = timer + bar + (bar > 0 ? 1 : 0) + 5
-        lane = timerEnd + (isTall ? 1 : 2)
-        lastEntry = width < 80 ? 9 : 10
-        laneEnd = width - 1 - (isTall ? 0 : lastEntry + 1)
+    struct Slot {
+        let field: Field
+        let x: Int
+        let width: Int
+        /// The line within the node's band.
+        var line = 0
+        var end: Int { x + width }
     }
 
-    private enum Size { case narrow, usual, middle, wide }
+    private(set) var slots: [Slot] = []
+    /// The column at which the names start.
+    static let name = 2
+    let nameWidth: Int
+    /// The column after the name and role.
+    private(set) var roleEnd: Int
+    /// The column at which the grid starts.
+    private(set) var grid: Int
+    /// Whether the values have labels beside them. If not, they have titles above them.
+    let hasLabels: Bool
 
-    func renderTitles(_ words: Words, in rect: Rect, on buffer: inout Buffer) {
-        func put(_ text: String, endsAt end: Int) {
-            let width = Text.width(text, glyphs: buffer.glyphs)
-            put(text, at: end - width)
+    /// - Parameters:
+    ///   - names: the width of the longest name.
+    ///   - digits: the number of digits in the highest index.
+    ///   - lines: the lines of a node's band; 0 for names only.
+    init(width: Int, names: Int, digits: Int, lines: Int) {
+        nameWidth = min(max(2, names), max(3, width / 8))
+        hasLabels = lines > 1
+        roleEnd = RowColumns.name + nameWidth + 1
+        grid = roleEnd + 1
+        let digits = max(width < 100 ? 2 : 3, digits)
+        if lines > 1 { placeLabeled(width, digits, lines) }
+        if lines == 1 { placeInOneLine(width, digits) }
+    }
+
+    private mutating func placeLabeled(_ width: Int, _ digits: Int, _ lines: Int) {
+        let block = nameWidth + (width < 80 ? 14 : width < 100 ? 19 : width < 160 ? 24 : 31)
+        let (term, vote) = (width < 100 ? 4 : 8, nameWidth + 6)
+        let numbers = (width < 80 ? 4 : 8) + digits
+        roleEnd = block - term
+        slots = [
+            Slot(field: .term, x: roleEnd, width: term),
+            Slot(field: .timer, x: RowColumns.name, width: block - vote - 3, line: 1),
+            Slot(field: .vote, x: block - vote, width: vote, line: 1),
+            Slot(field: .commit, x: block + (width < 100 ? 1 : 2), width: numbers),
+            Slot(field: .applied, x: block + (width < 100 ? 1 : 2), width: numbers, line: 1),
+        ]
+        var end = slots[3].end
+        if lines > 2 {
+            slots += [
+                Slot(field: .matchIndex, x: RowColumns.name, width: 11 + digits, line: 2),
+                Slot(field: .nextIndex, x: 15 + digits, width: 10 + digits, line: 2),
+            ]
+        } else if width >= 120 {
+            slots += [
+                Slot(field: .matchIndex, x: end + 2, width: 6 + digits),
+                Slot(field: .nextIndex, x: end + 2, width: 6 + digits, line: 1),
+            ]
+            end += 8 + digits
         }
-        func put(_ text: String, at x: Int) {
-            buffer.put(
-                text, at: Point(x: rect.x + x, y: rect.y), tone: .textDim,
-                maxWidth: rect.width - x)
+        if width >= 190 {
+            slots.append(Slot(field: .store, x: end + 2, width: 16))
+            end += 18
         }
-        put(words.title(of: .term), endsAt: term)
-        put(words.title(of: .vote), at: vote)
-        if let commit { put(words.title(of: .commit), endsAt: commit) }
-        if let applied { put(words.title(of: .applied), endsAt: applied) }
-        if bar > 0 {
-            put(words.title(of: .timer), at: timer)
-        } else {
-            put(words.title(of: .timer), endsAt: timerEnd)
+        grid = end + (width < 100 ? 1 : 2)
+    }
+
+    private mutating func placeInOneLine(_ width: Int, _ digits: Int) {
+        roleEnd += width < 100 ? 9 : 13
+        var fields: [(Field, Int)] = [
+            (.term, 4), (.vote, max(4, nameWidth)), (.timer, width < 100 ? 5 : 14),
+            (.commit, max(digits, width < 100 ? 3 : 6)),
+            (.applied, max(digits, width < 100 ? 3 : 7)),
+        ]
+        if width >= 120 { fields += [(.matchIndex, max(5, digits)), (.nextIndex, max(4, digits))] }
+        grid = roleEnd
+        for (field, width) in fields {
+            slots.append(Slot(field: field, x: grid, width: width))
+            grid += width + 1
         }
-        if laneEnd - lane > 10 { put(words.title(of: NodeField.messages), at: lane) }
-        if commit != nil { put(words.say("rows.logEnds"), at: laneEnd + 1) }
+    }
+
+    /// The width that the wires want, and the least that they accept.
+    static func wires(in width: Int) -> (wish: Int, least: Int) {
+        switch width {
+        case ..<80: (16, 6)
+        case ..<100: (22, 10)
+        case ..<160: (width * 3 / 10, 24)
+        default: (width * 3 / 10, 34)
+        }
     }
 }

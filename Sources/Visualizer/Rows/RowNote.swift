@@ -8,17 +8,26 @@ struct RowNote {
     /// The forms of the note, longest first.
     let forms: [String]
     var tone: Tone = .textDim
+    /// Whether it must be shown even if it covers a wire.
+    var isUrgent = false
 
     /// - Returns: nil where nothing is special.
     init?(_ node: Node, in reading: RowsReading, _ words: Words) {
         let status = reading.status(of: node.id)
         guard status.knows(.inside) else { return nil }
         let lost = reading.changes?.firstRemoved(of: status)
-        if !node.isUp {
-            guard lost != nil else { return nil }
+        let conflict = reading.logs[node.id.arrayIndex].conflict
+        if !node.isUp, lost != nil {
             (forms, tone) = (words.forms("rows.notWritten"), .noticeError)
         } else if let lost, status.log.lastIndex <= status.stable {
             (forms, tone) = (words.forms("rows.deleted", ["index": lost.index]), .noticeError)
+        } else if node.isUp, node.waitingReads > 0 {
+            forms = words.forms("grid.readsWait", count: node.waitingReads)
+            (tone, isUrgent) = (.noticeWarning, true)
+        } else if let leader = reading.leaders.first, conflict != nil {
+            (forms, tone) = (words.forms("rows.contradicts", ["leader": leader]), .logConflict)
+        } else if !node.isUp {
+            return nil
         } else if node.isFrozen {
             let count = reading.world.network.flights.count {
                 $0.isWaiting && $0.message.to == node.id
@@ -52,16 +61,25 @@ struct RowNote {
         {
             return words.forms("rows.writesVote")
         }
-        if let leader = reading.leaders.first, leader != node.id,
-            reading.isConflicting(status.log, with: reading.status(of: leader).log)
-        {
-            return words.forms("rows.contradicts", ["leader": leader])
+        if node.peer.raft.transferee != .none {
+            return words.forms("grid.transfersTo", ["node": node.peer.raft.transferee])
+        }
+        // Links to a leader are on the wires, and a partition has its wall.
+        let side = reading.groups.first { $0.contains(node.id) } ?? []
+        let cut = side.subtracting(reading.hubs).filter { reading.world.network[node.id, $0].isCut }
+        if !cut.isEmpty, !reading.hubs.contains(node.id) {
+            return words.forms("rows.nothingTo", ["node": words.list(NodeSet(cut))])
         }
         if node.clockRate != Node.trueClock {
             return words.forms("node.clock", ["rate": words.share(node.clockRate)])
         }
         return node.bugs.isEmpty ? [] : words.forms("rows.bug")
     }
+}
+
+extension Node {
+    /// How many reads wait until a majority confirms that this node still leads.
+    fileprivate var waitingReads: Int { peer.raft.reads.waiting.count }
 }
 
 extension Changes {

@@ -2,85 +2,81 @@ import RaftSim
 import Telling
 import TerminalUI
 
-/// A node's current state, as a sign and in words. It says more than the role only if that matters.
+/// A node's role in words. It says more than the role only if that matters.
 struct RowRole {
-    let sign: Character
-    let text: String
+    /// The longest form first.
+    let forms: [String]
+    /// For a leader or candidate, the table uses the color of its term instead.
     let tone: Tone
-    var modifiers: Modifiers = []
     /// The text for a screen reader, which cannot convey capitals or boxes.
-    private(set) var spoken: String
+    let spoken: String
+
+    var text: String { forms[0] }
 
     init(_ node: Node, in reading: RowsReading, _ words: Words, _ glyphs: Glyphs) {
         let status = reading.status(of: node.id)
         guard node.isUp else {
-            self.init(glyphs.down, words.say("rows.crashed"), .noticeError)
+            self.init([words.say("rows.crashed")], .roleDown)
             return
         }
         guard status.knows(.role), let role = status.role else {
-            self.init("?", words.say("seen.notLogged"), .textDim)
+            self.init([words.say("seen.notLogged"), "?"], .textDim)
             return
         }
         if node.isFrozen {
-            self.init(glyphs.paused, words.say("rows.frozen"), .textDim)
+            let both = words.say("grid.frozen", ["role": words.name(role)])
+            self.init([both, words.say("nodes.frozen")], .rolePaused)
             return
         }
         switch role {
+        case .leader where status.term < reading.status(of: reading.leaders[0]).term:
+            self.init(words.forms("rows.oldLeader"), .text)
         case .leader:
-            let isNewest = reading.leaders.first == node.id
-            self.init(
-                isNewest ? glyphs.leader : glyphs.oldLeader,
-                words.say(isNewest ? "rows.leader" : "rows.oldLeader"), .roleLeader, .bold,
-                spoken: isNewest ? words.say("linear.leader") : nil)
+            self.init([words.say("rows.leader")], .text, spoken: words.say("linear.leader"))
         case .candidate, .preCandidate:
-            let isAsking = role == .preCandidate
-            let name = words.say(isAsking ? "rows.asksFirst" : "rows.candidate")
+            let name = words.say(role == .preCandidate ? "rows.asksFirst" : "rows.candidate")
             // A watched cluster's log output does not say who voted for the candidate.
             guard status.knows(.inside) else {
-                self.init(glyphs.candidate, name, .roleCandidate, .bold)
+                self.init([name], .text)
                 return
             }
             let votes = node.peer.raft.grants
             self.init(
-                isAsking ? glyphs.preCandidate : glyphs.candidate,
-                "\(name) \(words.boxes(votes, of: reading.quorum, glyphs))", .roleCandidate, .bold,
+                ["\(name) \(words.boxes(votes, of: reading.quorum, glyphs))", name], .text,
                 spoken: words.say(
                     "rows.hasVotes",
                     ["role": name, "share": words.tally(votes, of: reading.quorum)]))
         case .follower:
-            let (sign, text, tone) = RowRole.follower(status, in: reading, words, glyphs)
-            self.init(sign, text, tone)
+            let (forms, tone) = RowRole.follower(status, in: reading, words)
+            self.init(forms, tone)
         }
     }
 
-    private init(
-        _ sign: Character, _ text: String, _ tone: Tone, _ modifiers: Modifiers = [],
-        spoken: String? = nil
-    ) {
-        (self.sign, self.text, self.tone, self.modifiers) = (sign, text, tone, modifiers)
-        self.spoken = spoken ?? text
+    private init(_ forms: [String], _ tone: Tone, spoken: String? = nil) {
+        (self.forms, self.tone, self.spoken) = (forms, tone, spoken ?? forms[0])
     }
 
     private static func follower(
-        _ status: NodeStatus, in reading: RowsReading, _ words: Words, _ glyphs: Glyphs
-    ) -> (Character, String, Tone) {
+        _ status: NodeStatus, in reading: RowsReading, _ words: Words
+    ) -> ([String], Tone) {
         let (id, members) = (status.id, reading.members)
         guard reading.world.isObserved || members.members.contains(id) else {
             let text = words.say(status.log.lastIndex == 0 ? "rows.newcomer" : "rows.removed")
-            return (glyphs.missing, text, .textDim)
+            return ([text], .textDim)
         }
         if members.learners.contains(id), !members.outgoing.contains(id) {
-            return (glyphs.learner, words.say("rows.learner"), .roleLearner)
+            return ([words.say("rows.learner")], .roleLearner)
         }
         if members.isJoint, !members.voters.contains(id) {
-            return (glyphs.follower, words.say("rows.leaving"), .text)
+            return (words.forms("rows.leaving"), .text)
+        }
+        if members.isJoint, !members.outgoing.contains(id) {
+            return (words.forms("rows.joining"), .text)
         }
         // Name its leader only if there is more than one.
-        if reading.leaders.count > 1, status.leader != .none {
-            let text = words.say("rows.follows", ["leader": status.leader])
-            return (glyphs.follower, text, .text)
-        }
-        return (glyphs.follower, words.say("rows.follower"), .text)
+        let follower = words.say("rows.follower")
+        guard reading.leaders.count > 1, status.leader != .none else { return ([follower], .text) }
+        return ([words.say("rows.follows", ["leader": status.leader]), follower], .text)
     }
 }
 

@@ -5,9 +5,12 @@ import Telling
 package struct RowsReading {
     @Shared var world: Simulation
     let statuses: [NodeStatus]
+    let logs: [NodeLog]
+    /// The messages in flight.
+    let flights: [Flight]
     /// Who leads, the highest term first.
     let leaders: [NodeID]
-    /// Leaders and candidates, which are the far ends of the lanes.
+    /// Leaders and candidates, which are the far ends of the wires.
     let hubs: NodeSet
     /// The sides of a partition; one group if there is none.
     package let groups: [NodeSet]
@@ -27,6 +30,9 @@ package struct RowsReading {
         let statuses = world.nodes.map(NodeStatus.init)
         self.statuses = statuses
         leaders = statuses.filter { $0.role == .leader }.sorted { $0.term > $1.term }.map(\.id)
+        let newest = leaders.first.map { statuses[$0.arrayIndex] }
+        logs = statuses.map { NodeLog($0, leader: newest) }
+        flights = world.network.flights
         hubs = NodeSet(
             statuses.filter { $0.role != nil && $0.role != .follower }.map(\.id))
         groups = world.groupsApart
@@ -37,24 +43,17 @@ package struct RowsReading {
         self.changes = changes
     }
 
-    /// The highest index that the last step removed from the end of a log; 0 if it removed none.
-    var removed: LogIndex {
-        statuses.compactMap { status in
-            changes?.firstRemoved(of: status).flatMap { _ in
-                changes?.before(status.id)?.log.lastIndex
-            }
-        }.max() ?? 0
-    }
-
     func status(of node: NodeID) -> NodeStatus { statuses[node.arrayIndex] }
 
-    /// Whether the end of a log contradicts the leader's.
-    func isConflicting(_ log: EntryLog, with leader: EntryLog) -> Bool {
-        let last = min(log.lastIndex, leader.lastIndex)
-        guard last > 0, let term = log.term(at: last), let other = leader.term(at: last) else {
-            return false
-        }
-        return term != other
+    /// What a leader knows of a node's log: the leader of the node's own term if there is one,
+    /// otherwise the newest. Nil for that leader itself, and for a watched cluster.
+    func progress(of node: NodeID) -> (leader: NodeStatus, progress: Progress)? {
+        let term = status(of: node).term
+        guard let id = leaders.first(where: { status(of: $0).term == term }) ?? leaders.first,
+            id != node, !world.isObserved,
+            let progress = world.nodes[id.arrayIndex].peer.raft.progress(of: node)
+        else { return nil }
+        return (status(of: id), progress)
     }
 
     /// The leader that a node can hear, other than itself.
@@ -69,16 +68,6 @@ package struct RowsReading {
         return group.compactMap { node in
             world.timer(of: node).flatMap { $0.kind == .election ? $0.left : nil }
         }.min()
-    }
-
-    /// The node whose row shows a message: the end that is not a leader or candidate.
-    func row(of kind: MessageKind, from: NodeID, to: NodeID) -> NodeID {
-        switch (hubs.contains(from), hubs.contains(to)) {
-        case (true, false): to
-        case (false, true): from
-        // A response appears in the same row as its request.
-        default: kind.isResponse ? from : to
-        }
     }
 }
 

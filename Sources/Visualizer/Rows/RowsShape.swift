@@ -1,62 +1,71 @@
 import RaftCore
 
-/// How tall the table of nodes is, given the number of nodes and the height that the table shares
-/// with the region below it.
+/// How tall the table of nodes is. It depends on the screen and the number of nodes, not on what
+/// the logs hold, so the rows stay in place while the cluster runs.
 struct RowsShape: Hashable {
-    /// Whether a node has a second row for its log.
-    let isTall: Bool
-    /// Whether a blank row separates the nodes.
-    let isAiry: Bool
+    /// The lines of a node's band: 1 has the cells, 2 adds the rail, 3 a second line of cells, and
+    /// 4 a blank line.
+    let lines: Int
     /// How many nodes there is room for.
     let shown: Int
+    /// The rows of the headings and nodes, without the legend.
+    let height: Int
 
-    /// Rows that stay free: a title and two lines below the table, and one for a partition.
-    private static let below = 3
-    private static let wall = 1
+    static let headings = 2
 
-    init(nodes: Int, height: Int) {
-        let spare = height - RowsShape.below - RowsShape.wall
-        // The 2 extra rows are for the column titles and the entry numbers.
-        isTall = 2 * nodes + 2 <= spare
-        isAiry = 3 * nodes + 11 <= spare
-        shown = isTall ? nodes : min(nodes, max(3, spare - 1))
-    }
-
-    func height(walls: Int) -> Int {
-        let gaps = isAiry ? max(0, shown - 1 - walls) : 0
-        return 1 + shown * (isTall ? 2 : 1) + walls + gaps + (isTall ? 1 : 0)
+    /// - Parameters:
+    ///   - rows: the height that the table shares with everything below it.
+    ///   - isAlone: whether nothing but the legend is below it.
+    ///   - reserved: the rows below the table that a focused pane needs.
+    init(
+        nodes: Int, walls: Int, width: Int, rows: Int, isAlone: Bool, mostLines: Int, reserved: Int
+    ) {
+        // One wall is always allowed for, so that a partition does not change the shape.
+        let room = rows - RowsShape.headings - max(1, walls)
+        let tallest = min(mostLines, width < 100 ? 2 : 4)
+        let choices = [(lines: 4, below: 22), (lines: 3, below: 7), (lines: 2, below: 1)]
+        lines =
+            choices.first {
+                $0.lines <= tallest
+                    && $0.lines * nodes + max(isAlone ? 1 : $0.below, reserved) <= room
+            }?.lines ?? 1
+        let single = rows - RowsShape.headings - walls - reserved
+        shown = lines > 1 || nodes <= single ? nodes : min(nodes, max(2, single - 1))
+        // The blank line after the last node is left out; hidden nodes take a row to be counted.
+        height =
+            RowsShape.headings + shown * lines + walls - (lines == 4 ? 1 : 0)
+            + (shown < nodes ? 1 : 0)
     }
 }
 
-/// What each row of the table shows, below the titles of its columns.
+/// The row at which each node and each wall of the table starts, counted from its top.
 struct RowsPlan {
-    enum Row: Hashable {
-        case node(NodeID)
-        /// The second row of a node.
-        case log(NodeID)
-        /// The line between two sides of a partition.
-        case wall(above: NodeSet, below: NodeSet)
-        case gap
-        /// The numbers of the entries.
-        case entries
-    }
-
-    let rows: [Row]
+    private(set) var nodes: [(id: NodeID, y: Int)] = []
+    private(set) var walls: [(above: NodeSet, below: NodeSet, y: Int)] = []
 
     /// - Parameters:
     ///   - groups: the sides of a partition; one group if there is none.
     ///   - shown: the nodes that there is room for.
     init(_ shape: RowsShape, groups: [NodeSet], shown: NodeSet) {
-        // The entry numbers go above the logs, like column titles.
-        var rows: [Row] = shape.isTall ? [.entries] : []
+        var y = RowsShape.headings
         for (place, group) in groups.enumerated() {
-            if place > 0 { rows.append(.wall(above: groups[place - 1], below: group)) }
-            for (number, node) in group.intersection(shown).enumerated() {
-                if number > 0, shape.isAiry { rows.append(.gap) }
-                rows.append(.node(node))
-                if shape.isTall { rows.append(.log(node)) }
+            if place > 0 {
+                walls.append((groups[place - 1], group, y))
+                y += 1
+            }
+            for node in group.intersection(shown) {
+                nodes.append((node, y))
+                y += shape.lines
             }
         }
-        self.rows = rows
     }
+
+    /// The same plan with the rows of the nodes counted from the top of the screen.
+    func moved(by rows: Int) -> RowsPlan {
+        var plan = self
+        plan.nodes = nodes.map { ($0.id, $0.y + rows) }
+        return plan
+    }
+
+    func y(of node: NodeID) -> Int? { nodes.first { $0.id == node }?.y }
 }

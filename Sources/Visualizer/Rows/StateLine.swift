@@ -7,66 +7,66 @@ struct StateLine: View {
     @Shared var model: Model
 
     func render(in rect: Rect, on buffer: inout Buffer) {
-        let (left, right) = (left, right)
-        let width = right.reduce(0) { $0 + Text.width($1.text, glyphs: buffer.glyphs) + 3 }
-        // Parts that do not fit are dropped whole, starting with the last.
-        var room = rect.width - 1
-        var line = Line(" ")
-        for (place, part) in left.enumerated() {
-            let needed = Text.width(part.text, glyphs: buffer.glyphs) + 3
-            guard needed <= room else { break }
-            room -= needed
-            if place > 0 { line.append("   ") }
-            line.spans.append(part)
-        }
-        line.render(in: rect, on: &buffer)
-        var shown = right
-        var needed = width
-        while let first = shown.first, needed > room {
-            needed -= Text.width(first.text, glyphs: buffer.glyphs) + 3
-            shown.removeFirst()
-        }
-        var x = rect.maxX - needed + 2
-        for part in shown {
-            x +=
-                3
-                + buffer.put(
-                    part.text, at: Point(x: x, y: rect.y), tone: part.tone,
-                    modifiers: part.modifiers)
+        Canvas.draw(in: rect, on: &buffer, hasTints: false) { canvas in
+            canvas.fill(canvas.glyphs.horizontal, rect.x, rect.maxX, rect.y, .border)
+            var end = rect.maxX - 1
+            func putRight(_ part: Line.Span, after x: Int) {
+                guard end - canvas.width(part.text) - 2 > x else { return }
+                end = canvas.put(" \(part.text) ", before: end, rect.y, part.tone, part.modifiers)
+            }
+            for part in warnings { putRight(part, after: rect.x) }
+            // Parts that do not fit are left out, the least important first.
+            var x = rect.x + 1
+            let time = canvas.width(model.words.time(model.world.now)) + 2
+            for (place, (forms, tone, style)) in left.enumerated() {
+                let text = canvas.fitting(forms, end - x - 3 - (place > 1 ? time : 0))
+                if !text.isEmpty { x = canvas.put(" \(text) ", x, rect.y, tone, style) + 1 }
+            }
+            for part in right.reversed() { putRight(part, after: x - 1) }
         }
     }
 
-    private var left: [Line.Span] {
+    /// The parts on the left, each with its forms from long to short.
+    private var left: [(forms: [String], tone: Tone, style: Modifiers)] {
         let (world, words) = (model.world, model.words)
         let statuses = world.nodes.map(NodeStatus.init)
-        let leaders = statuses.filter { $0.role == .leader }
-        let who =
-            switch leaders.count {
-            case 0: words.say("rows.nobodyLeads")
-            case 1: words.say("rows.leads", ["node": leaders[0].id])
-            case 2: words.say("rows.twoLead")
-            default: words.say("rows.manyLead", ["count": leaders.count])
-            }
-        var parts = [Line.Span(who, leaders.isEmpty ? .text : .roleLeader, .bold)]
+        let leaders = statuses.filter { $0.role == .leader }.sorted { $0.term > $1.term }
+        var parts: [(forms: [String], tone: Tone, style: Modifiers)] = []
         // Prefer the leader's term; a candidate's may be higher.
         if let term = leaders.greatest(.term, { $0.term }) ?? statuses.greatest(.term, { $0.term })
         {
-            parts.insert(Line.Span(words.say("status.term", ["term": term]), .text, .bold), at: 0)
+            parts.append(([words.say("status.term", ["term": term])], .term(term), .bold))
         }
+        parts.append((words.leadership(leaders), .text, .bold))
         guard !world.isObserved else { return parts }
         let quorum = world.quorum
         let majority =
             quorum.outgoing.map { old in
-                words.say(
+                words.forms(
                     "rows.twoMajorities",
                     [
                         "old": old.needed, "oldVoters": old.voters.count,
                         "new": quorum.incoming.needed, "newVoters": quorum.incoming.voters.count,
                     ])
             }
-            ?? words.say(
+            ?? words.forms(
                 "rows.majority", ["needed": quorum.needed, "voters": quorum.voters.count])
-        return parts + [Line.Span(majority, .textDim)]
+        return parts + [(majority, .textDim, [])]
+    }
+
+    /// What is wrong with the run or its recording. It is shown before anything else.
+    private var warnings: [Line.Span] {
+        let (world, words) = (model.world, model.words)
+        var texts = model.record.problem == nil ? [] : [words.say("status.notRecorded")]
+        if world.isObserved {
+            texts += words.verdict(on: world).map { [$0] } ?? []
+        } else if let violation = world.violation {
+            texts.append(
+                words.say("status.violated", ["invariant": words.name(violation.invariant)]))
+        } else if let broken = world.overruled.last {
+            texts.append(words.say("status.overruled", ["invariant": words.name(broken.invariant)]))
+        }
+        return texts.map { Line.Span($0, .invariantBroken, .bold) }
     }
 
     /// The parts on the right, least important first.
@@ -80,15 +80,28 @@ struct StateLine: View {
             let name = Text.cut(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(Line.Span(words.say("status.on", ["name": name]), .textDim))
         }
-        if model.record.problem != nil {
-            parts.append(
-                Line.Span(" \(words.say("status.notRecorded")) ", .invariantBroken, .bold))
-        }
         return parts
     }
 }
 
 extension Words {
+    /// Who leads, the longest form first.
+    /// - Parameter leaders: the highest term first.
+    fileprivate func leadership(_ leaders: [NodeStatus]) -> [String] {
+        guard let newest = leaders.first else { return [say("rows.nobodyLeads")] }
+        let stale = leaders.filter { $0.term < newest.term }
+        guard stale.count == leaders.count - 1 else {
+            return [say("grid.leadOneTerm", ["nodes": list(NodeSet(leaders.prefix(2).map(\.id)))])]
+        }
+        let leads = say("rows.leads", ["node": newest.id])
+        guard let other = stale.first else { return [leads] }
+        let others =
+            stale.count == 1
+            ? forms("grid.staleLeader", ["node": other.id, "term": other.term])
+            : forms("grid.staleLeaders", ["count": stale.count])
+        return others.map { "\(leads); \($0)" } + [leads]
+    }
+
     /// How much slower than real time the cluster is shown.
     func pace(_ divisor: Int) -> String {
         divisor == 1 ? say("rows.realTime") : say("rows.slower", ["factor": divisor])

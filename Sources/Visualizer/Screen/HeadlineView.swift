@@ -7,22 +7,12 @@ import TerminalUI
 struct HeadlineView: View {
     @Shared var model: Model
 
-    /// The headline's height when there are no captions.
-    static func rows(in arrangement: Arrangement, height: Int) -> Int {
-        switch arrangement {
-        case .panes, .onePane: 0
-        case .rules: height < 20 ? 1 : 2
-        case .rows, .hall, .boxes, .wall: 2
-        }
-    }
-
     func render(in rect: Rect, on buffer: inout Buffer) {
         guard rect.height > 0 else { return }
         buffer.fill(rect, tone: .text)
+        // Leave room for the badge at the end of the first row.
+        let badge = PauseSign(model: model).width(buffer.glyphs) + 1
         guard model.world.violation != nil && !explainsBrokenRule || !isTold else {
-            // Leave room for the badge with the lesson's page number.
-            let hasRows = model.arrangement?.hasRows == true
-            let badge = hasRows ? PauseSign(model: model).width(buffer.glyphs) + 1 : 0
             return CaptionView(model: model, badge: badge).render(in: rect, on: &buffer)
         }
         // Leave room for the "why" key at the end of the second line.
@@ -32,7 +22,7 @@ struct HeadlineView: View {
             of: model.world, model.history.events, tellsNext: model.tellsNext)
         let tone: Tone = headline.isBroken ? .invariantBroken : .text
         for (place, line) in [headline.text, headline.more].prefix(rect.height).enumerated() {
-            let room = rect.width - 2 - (place == 0 ? 0 : width)
+            let room = rect.width - 2 - (place == 0 ? badge : width)
             let text = Text.cut(line, columns: room, glyphs: buffer.glyphs)
             Line(" \(text)", tone, place == 0 ? .bold : [])
                 .render(in: rect.row(place), on: &buffer)
@@ -44,7 +34,7 @@ struct HeadlineView: View {
                 Line.Span(" \(model.words.say("status.why")) ", .hint),
             ]).render(in: place, on: &buffer)
         }
-        if model.arrangement?.hasRows == true { buffer.overlay(rect, tone: .row, replacing: false) }
+        buffer.overlay(rect, tone: .row, replacing: false)
     }
 
     /// Whether the page's caption replaces the broken rule. It does in a story, where every

@@ -6,15 +6,16 @@ package struct KeptPanes {
     struct Drawn {
         let place: ScreenLayout.Place
         let sight: PaneSight
-        let frame: Pane
         /// What the Why pane says, and the question that it offers to answer.
         let reading: WhyReading?
         let question: WhyQuestion?
+        let symbols: Set<Symbol>
     }
 
     private var sight: ScreenSight?
     private var panes: [Drawn] = []
-    private var screen: Buffer?
+    /// The last frame before its overlays were drawn.
+    private(set) var screen: Buffer?
     /// The last frame, including its overlays.
     var shown: Buffer?
     /// The panes that the last frame had to draw.
@@ -33,16 +34,6 @@ package struct KeptPanes {
     /// The cached pane, if the part of the selection that it shows is unchanged.
     func pane(at place: ScreenLayout.Place, seeing sight: PaneSight) -> Drawn? {
         panes.first { $0.place == place && $0.sight == sight }
-    }
-
-    /// The whole screen as it was, if it had the same frames with the same titles.
-    func screen(framedAs frames: [Pane]) -> Buffer? {
-        panes.map(\.frame) == frames ? screen : nil
-    }
-
-    /// Copies an area from the cached screen.
-    func render(in rect: Rect, on buffer: inout Buffer) {
-        if let screen { buffer.copy(rect, from: screen) }
     }
 
     /// Caches a frame, before any overlays are drawn on it.

@@ -14,6 +14,9 @@ struct ScreenSight: Equatable {
     private let isASCII: Bool
     private let arrangement: Arrangement
     private let places: [ScreenLayout.Place]
+    private let legend: Rect
+    /// The pane that the row of tabs marks.
+    private let focus: PaneName?
     private let search: String
     private let isRecorded: Bool
     private let runner: ChangeMark
@@ -29,6 +32,8 @@ struct ScreenSight: Equatable {
         (self.buffer, size) = (buffer.size, model.size)
         (glyphs, isASCII) = (buffer.glyphs, model.isASCII)
         (arrangement, places) = (layout.arrangement, layout.places)
+        legend = layout.legend
+        focus = layout.tabs.isEmpty ? nil : model.selection.focus
         search = model.typing.search
         isRecorded = model.record.problem == nil
         (runner, latest, timeline) = (model.$runner, model.$latest, model.$timeline)
@@ -39,50 +44,22 @@ struct ScreenSight: Equatable {
 
 /// The part of the selection that one pane shows, without the cursors drawn on top of it.
 struct PaneSight: Equatable {
-    private let selection: Selection
-    /// The index of the first visible node.
-    private let firstNode: Int
+    private var selection: Selection
 
-    init(of place: ScreenLayout.Place, _ layout: ScreenLayout, in model: Model) {
-        // In arrangements with rows, the table depends on the whole selection, usually except the
-        // node. The pane below it depends on the node too, unless the node's card is elsewhere.
-        let hasRows = layout.arrangement.hasRows
-        let isBelow = place.pane != .nodes
-        if hasRows, !isBelow || layout.card == nil || model.selection.focus == .log {
-            var seen = model.selection
-            let hasAll = layout.shape.shown >= model.world.nodes.count
-            if !isBelow, hasAll, seen.focus != .log { seen.node = nil }
-            (selection, firstNode) = (seen, 0)
-            return
-        }
-        let inside = layout.inside(place)
-        var seen = model.selection
-        var first = 0
-        switch place.pane {
+    init(of pane: PaneName, _ layout: ScreenLayout, in model: Model) {
+        selection = model.selection
+        switch pane {
         case .nodes:
-            (seen.node, seen.logCursor, seen.logOffset) = (nil, nil, 0)
-            first = NodesView(model: model).rows(in: inside).window.lowerBound
-        case .log:
-            // The node matters only with a cursor: the pane tells that entry's story on this node.
-            if seen.logCursor == nil { seen.node = nil }
-            first = LogView(model: model).rows(in: inside).window.lowerBound
-        case .why:
-            if seen.focus != .log { (seen.node, seen.logCursor) = (nil, nil) }
-            seen.logOffset = 0
-        case .messages:
-            if seen.side == .messages { seen.node = nil }
-            (seen.logCursor, seen.logOffset) = (nil, 0)
-        case .snapshots, .history, .invariants, .time:
-            (seen.node, seen.logCursor, seen.logOffset) = (nil, nil, 0)
+            // The selected node matters only for the cursor in the log, and for which nodes fit.
+            let hasAll = layout.shape.shown >= model.world.nodes.count
+            if hasAll, selection.focus != .log { selection.node = nil }
+            (selection.row, selection.rowKey, selection.sideOffset) = (nil, nil, 0)
+        case .time, .invariants:
+            selection = Selection()
+            selection.focus = model.selection.focus
+        case .why where selection.focus != .log: selection.node = nil
+        case .messages where selection.side == .messages: selection.node = nil
+        case .why, .messages, .snapshots, .history, .log: break
         }
-        if place.pane != .messages {
-            (seen.message, seen.request, seen.sideOffset) = (nil, nil, 0)
-        }
-        if place.pane != .snapshots { seen.snapshotsOffset = 0 }
-        if place.pane != .history, place.pane != .why {
-            (seen.row, seen.rowKey) = (nil, nil)
-        }
-        selection = seen
-        firstNode = first
     }
 }

@@ -12,6 +12,8 @@ enum Target: Hashable {
     case row(Int)
     case action(Action)
     case tab(PaneName)
+    /// A moment of the current branch: a number of moves and, between two moves, a time.
+    case moment(moves: Int, time: VirtualTime?)
 }
 
 extension RootView {
@@ -33,16 +35,8 @@ extension RootView {
 
     private func target(at point: Point, of pane: PaneName, in inside: Rect) -> Target? {
         switch pane {
-        case .nodes where rows != nil: return rows?.target(at: point, in: inside)
-        case .nodes:
-            let (rows, window) = NodesView(model: model).rows(in: inside)
-            let number = window.lowerBound + point.y - rows.y
-            guard rows.contains(point), window.contains(number) else { return nil }
-            return .node(NodeID(number + 1))
-        case .log:
-            let view = LogView(model: model)
-            guard let (node, index) = view.cell(at: point, in: inside) else { return nil }
-            return index.map { .entry(node, $0) } ?? .node(node)
+        case .nodes: return rows?.target(at: point)
+        case .time: return TimeView(model, in: inside).target(at: point)
         case .messages where model.selection.side == .messages:
             return MessagesView(model: model).message(at: point, in: inside).map(Target.message)
         case .history:
@@ -51,22 +45,13 @@ extension RootView {
                 case .row(let row) = lines[point.y - past.y]
             else { return nil }
             return .row(row)
-        case .messages, .snapshots, .why, .invariants, .time: return nil
+        case .messages, .snapshots, .why, .invariants, .log: return nil
         }
     }
 
-    /// The node table, in the arrangements that give each node a row.
-    private var rows: RowsView? {
-        guard let layout = model.layout, layout.arrangement.hasRows,
-            let table = layout.rect(of: .nodes)
-        else { return nil }
-        return RowsView(model: model, layout.shape, width: table.width)
-    }
+    private var rows: RowsView? { model.layout.flatMap { RowsView(model, $0) } }
 
-    private var history: HistoryView {
-        let isTitled = model.arrangement.map { !$0.isBoxed } ?? false
-        return HistoryView(model: model, titleRow: isTitled ? Rect(Size(width: 0, height: 0)) : nil)
-    }
+    private var history: HistoryView { HistoryView(model: model, titleRow: nil) }
 
     /// The position of the terminal's cursor: in the prompt if one is open, otherwise on the
     /// selection in the focused pane.
@@ -75,10 +60,12 @@ extension RootView {
             return BottomLine(model: model).cursor(in: rect.row(rect.height - 1))
         }
         guard model.typing.overlay == nil, let layout = model.layout else { return nil }
-        if let rows, let table = layout.rect(of: .nodes),
-            [.nodes, .messages, .log].contains(model.selection.focus)
-        {
-            return rows.cursor(in: table)
+        let isInTable = model.selection.focus == .log || model.selectedNode != nil
+        switch model.selection.focus {
+        case .nodes, .log: return isInTable ? rows?.cursor : nil
+        case .messages where model.selection.message != nil:
+            if let point = rows?.cursor { return point }
+        default: break
         }
         guard
             let place = layout.places.first(where: { $0.pane == model.selection.focus })
@@ -89,25 +76,15 @@ extension RootView {
     /// The position of the menu's subject, which is the selected message or else a node; nil if it
     /// is not visible.
     var menuSubject: Point? {
-        let pane: PaneName = model.messageInFocus == nil ? .nodes : .messages
+        guard model.messageInFocus != nil else { return rows?.point(of: model.target) }
         guard let layout = model.layout,
-            let place = layout.places.first(where: { $0.pane == pane })
+            let place = layout.places.first(where: { $0.pane == .messages })
         else { return nil }
-        let inside = layout.inside(place)
-        return pane == .nodes ? row(of: model.target, in: inside) : selection(of: pane, in: inside)
-    }
-
-    private func row(of node: NodeID, in inside: Rect) -> Point? {
-        if let rows { return rows.point(of: node, in: inside) }
-        let (rows, window) = NodesView(model: model).rows(in: inside)
-        guard window.contains(node.arrayIndex) else { return nil }
-        return Point(x: rows.x, y: rows.y + node.arrayIndex - window.lowerBound)
+        return selection(of: .messages, in: layout.inside(place))
     }
 
     private func selection(of pane: PaneName, in inside: Rect) -> Point? {
         switch pane {
-        case .nodes: return model.selectedNode.flatMap { row(of: $0, in: inside) }
-        case .log: return LogView(model: model).cursor(in: inside)
         case .messages where model.selection.side == .messages:
             return MessagesView(model: model).cursor(in: inside)
         case .history:
@@ -117,7 +94,7 @@ extension RootView {
                 if case .row(let row) = line { row <= selected } else { false }
             }
             return place.map { Point(x: past.x, y: past.y + $0) }
-        case .messages, .snapshots, .why, .invariants, .time: return nil
+        case .nodes, .log, .messages, .snapshots, .why, .invariants, .time: return nil
         }
     }
 }
@@ -141,7 +118,7 @@ extension Model {
             // The wheel scrolls the pane under the pointer; the focus stays where it is.
             let focused = selection.focus
             selection.focus = pane
-            if pane == .log {
+            if case .entry? = target {
                 let change = event.kind == .wheelUp ? 1 : -1
                 selection.logOffset = min(
                     max(0, selection.logOffset + change), max(0, longestLog - 1))
@@ -165,7 +142,10 @@ extension Model {
         switch target {
         case .action(let action): return carryOut(action)
         case nil: return
-        case .pane(let pane), .tab(let pane): selection.focus = pane
+        case .pane(let pane), .tab(let pane): focus(on: pane)
+        case .moment(let moves, let time):
+            jump(toMove: moves, clock: time)
+            tellPlace()
         case .node(let node): (selectedNode, typing.chosenNode) = (node, node)
         case .entry(let node, let index):
             selection.focus = .log

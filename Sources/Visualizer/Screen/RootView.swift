@@ -19,9 +19,8 @@ package struct RootView: View {
         panes.look(at: ScreenSight(model, layout, on: buffer))
         PanesView(model: model, layout: layout).render(on: &buffer, keeping: &panes)
         HeadlineView(model: model).render(in: layout.captions, on: &buffer)
-        if layout.arrangement.hasRows {
-            PauseSign(model: model).render(in: layout.captions.row(0), on: &buffer)
-        }
+        let top = layout.captions.isEmpty ? layout.status : layout.captions.row(0)
+        PauseSign(model: model).render(in: top, on: &buffer)
         if layout.arrangement == .hall {
             HallLetters(model: model).render(in: layout.letters, on: &buffer)
             HallLetters.brighten(in: rect, on: &buffer)

@@ -39,52 +39,26 @@ extension Words {
         }
     }
 
-    func cluster(_ world: Simulation) -> String {
-        let up = world.nodes.count(where: \.isUp)
-        let quorum = shortNeeded(world.quorum)
-        let nodes = say(
-            "screen.nodesUpQuorum", count: world.nodes.count, ["up": up, "quorum": quorum])
-        let engine = world.setup.engine
-        guard engine != .newest else { return nodes }
-        return "\(nodes)  \(say("screen.engine", ["engine": engine.rawValue]))"
-    }
-
     /// A notice that the cluster runs on an earlier engine; nil for the newest engine.
     package func earlierEngine(of world: Simulation) -> String? {
         let engine = world.setup.engine
         return engine == .newest ? nil : say("notice.earlierEngine", ["engine": engine.rawValue])
     }
 
-    /// Names the leaders. A sole leader's term is shown only if it is not the highest term.
-    func leaders(_ leaders: [(node: NodeID, term: Term)], in highest: Term) -> String {
-        guard let first = leaders.first else { return say("screen.noLeader") }
-        if leaders.count == 1 {
-            return first.term == highest
-                ? say("screen.leader", ["node": first.node])
-                : say("screen.leaderOfTerm", ["node": first.node, "term": first.term])
-        }
-        return say("screen.leaders") + " "
-            + leaders.map { "\(name($0.node)) t\($0.term)" }.joined(separator: " ")
-    }
-
     func underWay(_ count: Int) -> String { say("screen.underWay", count: count) }
     func open(_ count: Int) -> String { say("screen.open", count: count) }
     var checkedAfterEveryStep: String { say("screen.checkedAfterEveryStep") }
-    func branchNote(_ name: String) -> String { say("screen.branch", ["name": name]) }
 
     /// Level of detail, filter, and whether the newest row is followed.
     func historyNote(_ model: Model) -> String {
-        // Below the node table, only mention settings that differ from the default.
-        let hasRows = model.arrangement?.hasRows == true
-        var parts = hasRows && model.playback.detail == .story ? [] : [name(model.playback.detail)]
+        // Only mention settings that differ from the default.
+        var parts = model.playback.detail == .story ? [] : [name(model.playback.detail)]
         if !model.filter.isEmpty {
             parts.append(say("screen.filter", ["filter": text(model.filter)]))
         }
         let rows = model.visibleRows
         if let place = model.selectedRow.flatMap(rows.place) {
             parts.append("\(place + 1)/\(rows.count)")
-        } else if !hasRows {
-            parts.append(say("screen.follow"))
         }
         return parts.joined(separator: "  ")
     }
@@ -121,8 +95,6 @@ extension Words {
 
     // MARK: Ladder and hall
 
-    var ladderPlaceTitles: String { "   " + say("screen.stepTime") }
-    var ladderStepTitle: String { "   " + say("screen.step") }
     func name(_ lane: Ladder.Lane) -> String {
         switch lane {
         case .clients: say("screen.cl")
@@ -141,25 +113,8 @@ extension Words {
             ["arrangement": arrangement.rawValue, "smallest": arrangement.smallest, "size": size])
     }
 
-    /// A hint on how to use the log cursor, shown while there is no cursor.
-    var logCursorHint: String {
-        say(
-            "screen.tabGoesToThe",
-            ["next": key(.nextPane), "left": shortKey(.left), "right": shortKey(.right)])
-    }
-
-    /// The label of a row of counts, at most seven letters long.
-    func name(_ count: LogGrid.Count) -> String {
-        switch count {
-        case .copies: say("screen.copies")
-        case .acknowledged: say("screen.acked")
-        case .applied: say("screen.applied")
-        }
-    }
-
     // MARK: Time
 
-    var stepZero: String { say("screen.step2") }
     var noMarks: String { say("screen.noMarkOnThis") }
     var branchesTitle: String { say("screen.branches") }
 

@@ -86,8 +86,7 @@ extension Words {
             ),
             (
                 say("theme.terms"),
-                Tone.logTerms.enumerated().map { ("t\($0)", $1) }
-                    + [("4:g!", .logConflict), (say("theme.missing"), .logMissing)]
+                (1...Tone.logTerms.count).map { ("t\($0)", Tone.term($0)) } + [("!", .logConflict)]
             ),
             (
                 say("theme.messages"),

@@ -187,11 +187,12 @@ struct Export: ParsableCommand, Checked {
         settings.idleLimit = idleLimit.microseconds
         settings.speed = speed
         settings.hasCaptions = captions
+        let depth = kind == .cast ? ColorDepth(name: color) ?? .trueColor : .trueColor
+        settings.hasTints = kind != .frame && theme.hasTints(at: depth)
         switch kind {
         case .cast:
             return ScreenPlay.asciicast(
-                script, span: span, settings: settings, theme: theme,
-                depth: ColorDepth(name: color) ?? .trueColor)
+                script, span: span, settings: settings, theme: theme, depth: depth)
         case .vtt: return ScreenPlay.subtitles(script, span: span, settings: settings)
         case .film:
             return MovingFigure(

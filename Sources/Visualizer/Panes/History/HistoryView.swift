@@ -2,41 +2,33 @@ import RaftSim
 import Telling
 import TerminalUI
 
-/// The History pane: step, time and a sentence for each event, newest last. If there is room, a
-/// ladder has a lane for each node and shows messages as arrows.
+/// The History pane: the time and a sentence for each event, newest last, with a stripe in the
+/// color of the term. On request, a ladder has a lane for each node and shows messages as arrows.
 struct HistoryView: View {
     @Shared var model: Model
-    /// The pane's title row, if its frame is just a horizontal line: the lane names go there.
-    var titleRow: Rect?
+    /// The pane's title row, which gets the names of the ladder's lanes.
+    let titleRow: Rect?
 
     /// The maximum number of forecast rows.
     static let mostForecast = 6
 
     func render(in rect: Rect, on buffer: inout Buffer) {
         let parts = parts(in: rect)
-        if let ladder = parts.ladder {
-            ladder.renderHeader(
-                in: titleRow ?? rect.row(0), isTitle: titleRow != nil, on: &buffer)
-        }
+        if let titleRow { parts.ladder?.renderHeader(in: titleRow, on: &buffer) }
         renderPast(parts.ladder, in: parts.past, on: &buffer)
         if !parts.future.isEmpty { renderFuture(parts.ladder, in: parts.future, on: &buffer) }
     }
 
-    /// Whether the story has a lane for each node at this width.
-    func hasLadder(width: Int) -> Bool {
-        !isPlain(width) && Ladder(model: model, width: width) != nil
-    }
-
-    /// How the pane is divided.
+    /// How the pane is divided. The ladder is shown when the pane has the focus or lists messages.
     private func parts(in rect: Rect) -> (ladder: Ladder?, past: Rect, future: Rect) {
-        let ladder = isPlain(rect.width) ? nil : Ladder(model: model, width: rect.width)
-        let body = ladder == nil || titleRow != nil ? rect : rect.dropFirst(rows: 1)
-        let future = futureRows(in: body.height)
-        return (ladder, body.dropLast(rows: future), body.suffix(rows: future))
+        let isAsked = model.selection.focus == .history || model.playback.detail > .story
+        let hasLadder = isAsked && (model.arrangement != .small || model.selection.isZoomed)
+        let future = futureRows(in: rect.height)
+        return (
+            hasLadder ? Ladder(model: model, width: rect.width) : nil, rect.dropLast(rows: future),
+            rect.suffix(rows: future)
+        )
     }
-
-    /// Whether to show only time and sentence: below the node rows, unless the pane is very wide.
-    private func isPlain(_ width: Int) -> Bool { model.arrangement?.hasRows == true && width < 120 }
 
     /// The visible lines of the past, top to bottom, and the area that they are drawn in.
     func shownLines(in rect: Rect) -> (lines: [PastLine], past: Rect) {
@@ -90,7 +82,10 @@ struct HistoryView: View {
         let isSelected = number == model.selectedRow
         var pen = ColumnPen(rect)
         pen.put(isNow || isSelected ? "\(buffer.glyphs.now)" : "", 1, .eventNow, on: &buffer)
-        renderPlace(row, .textDim, ladder, with: &pen, on: &buffer)
+        pen.right(model.words.time(row.time), 8, .textDim, on: &buffer)
+        let term = Tone.term(
+            model.timeline.roles.highestTerm(at: model.moves(ofRow: number).upperBound))
+        pen.put(" \(buffer.glyphs.leftHalf)", 3, term, on: &buffer)
         let reading = RowReading(row, of: events, model.words)
         if let ladder {
             ladder.render(reading, in: pen.take(ladder.lanesWidth), on: &buffer)
@@ -99,7 +94,10 @@ struct HistoryView: View {
         let place = pen.take(pen.left)
         let sentence = self.sentence(
             reading, row, of: events, columns: place.width, buffer.glyphs)
-        Line(sentence, reading.tone, isNow ? .bold : []).render(in: place, on: &buffer)
+        // Roles have no colors of their own: an election is told in the color of its term.
+        let isElection = [.roleLeader, .roleCandidate, .rolePreCandidate].contains(reading.tone)
+        Line(sentence, isElection ? term : reading.tone, isNow ? .bold : []).render(
+            in: place, on: &buffer)
         if isSelected { buffer.overlay(rect, tone: .selection) }
         markMatch(sentence, in: place, on: &buffer)
     }
@@ -126,20 +124,6 @@ struct HistoryView: View {
         let length = Text.width(String(lowered[found]), glyphs: glyphs)
         let place = rect.dropFirst(columns: start).prefix(columns: length)
         buffer.overlay(place, tone: .match)
-    }
-
-    private func renderPlace(
-        _ row: StoryRow, _ tone: Tone, _ ladder: Ladder?, with pen: inout ColumnPen,
-        on buffer: inout Buffer
-    ) {
-        let isPlain = ladder == nil && model.arrangement?.hasRows == true
-        if !isPlain {
-            pen.right(String(row.step), 5, tone, on: &buffer)
-            pen.skip(1)
-        }
-        guard isPlain || ladder?.hasTime == true else { return }
-        pen.right(model.words.time(row.time), 8, tone, on: &buffer)
-        pen.skip(isPlain ? 2 : 1)
     }
 
     // MARK: What follows
@@ -170,7 +154,8 @@ struct HistoryView: View {
             var pen = ColumnPen(line)
             pen.put(
                 place == 0 ? "\(buffer.glyphs.next)" : "", 1, .eventFuture, on: &buffer)
-            renderPlace(row, .eventFuture, ladder, with: &pen, on: &buffer)
+            pen.right(model.words.time(row.time), 8, .eventFuture, on: &buffer)
+            pen.skip(3)
             let reading = RowReading(row, of: forecast.events, words)
             if let ladder {
                 let lanes = pen.take(ladder.lanesWidth)
@@ -180,9 +165,8 @@ struct HistoryView: View {
             }
             let sentence = self.sentence(
                 reading, row, of: forecast.events, columns: pen.left, buffer.glyphs)
-            let isPlain = ladder == nil && model.arrangement?.hasRows == true
             let text =
-                isPlain ? model.words.say("rows.next", ["sentence": sentence]) : sentence
+                ladder == nil ? model.words.say("rows.next", ["sentence": sentence]) : sentence
             pen.put(text, pen.left, .eventFuture, .italic, on: &buffer)
         }
     }

@@ -13,27 +13,22 @@ struct Ladder {
 
     let lanes: [Lane]
     let laneWidth: Int
-    /// Whether rows show their time beside their step.
-    let hasTime: Bool
     private let words: Words
 
-    /// Columns before the lanes: for step and time, or for the step alone.
-    private static let stepAndTimeWidth = 16
-    private static let stepWidth = 7
+    /// The column at which the lanes begin, counted from the start of a row.
+    private static let start = 12
     /// The minimum number of columns left for sentences.
-    private static let sentenceWidth = 29
-    private static let laneWidths = 4...10
+    private static let sentenceWidth = 36
+    private static let laneWidths = 4...17
 
     init?(model: Model, width: Int) {
         words = model.words
-        hasTime = width >= 76
         let nodes = model.world.nodes.map { Lane.node($0.id) }
-        let place = hasTime ? Ladder.stepAndTimeWidth : Ladder.stepWidth
-        let room = width - place - Ladder.sentenceWidth
+        let room = width - Ladder.start - Ladder.sentenceWidth
         // The clients' lane is dropped first when space is short.
         for lanes in [[.clients] + nodes, nodes] where !nodes.isEmpty {
             let laneWidth = min(Ladder.laneWidths.upperBound, room / lanes.count)
-            let isGenerous = laneWidth > Ladder.laneWidths.lowerBound || lanes == nodes
+            let isGenerous = laneWidth >= 8 || lanes == nodes
             guard isGenerous, laneWidth >= Ladder.laneWidths.lowerBound else { continue }
             self.lanes = lanes
             self.laneWidth = laneWidth
@@ -44,17 +39,10 @@ struct Ladder {
 
     var lanesWidth: Int { laneWidth * lanes.count }
 
-    /// The column at which the lanes begin, counted from the start of a row.
-    private var lanesStart: Int { hasTime ? Ladder.stepAndTimeWidth : Ladder.stepWidth }
-
-    func renderHeader(in rect: Rect, isTitle: Bool, on buffer: inout Buffer) {
-        if !isTitle {
-            let text = hasTime ? words.ladderPlaceTitles : words.ladderStepTitle
-            Line(text, .textDim).render(in: rect, on: &buffer)
-        }
+    func renderHeader(in rect: Rect, on buffer: inout Buffer) {
         for lane in lanes {
             let name = words.name(lane)
-            let start = rect.x + lanesStart + center(of: lane)
+            let start = rect.x + Ladder.start + center(of: lane)
             buffer.put(
                 name, at: Point(x: start, y: rect.y), tone: .textDim, maxWidth: laneWidth - 1)
         }
@@ -107,15 +95,16 @@ struct Ladder {
         let head =
             arrives ? (step > 0 ? glyphs.wayRight : glyphs.wayLeft) : glyphs.lostEnd
         buffer.put(String(head), at: Point(x: end - step, y: rect.y), tone: tone, maxWidth: 1)
-        let room = abs(end - start) - 3
-        guard room > 1 else { return }
-        // A label that does not fit is left out: half of it would say nothing.
-        let text = Text.width(label) <= room ? label : ""
-        let width = Text.width(text, glyphs: glyphs)
-        // Centre the label, but never cover the arrowhead.
-        let first = min(start, end) + (step < 0 ? 2 : 1)
-        buffer.put(
-            text, at: Point(x: max(first, (start + end) / 2 - width / 2), y: rect.y), tone: tone,
-            maxWidth: width)
+        // A label that does not fit on the arrow goes beside it; half of it would say nothing.
+        let (left, right) = (min(start, end), max(start, end))
+        let width = Text.width(label, glyphs: glyphs)
+        let places = [
+            width <= right - left - 3 ? max(left + 2, (left + right - width + 1) / 2) : .max,
+            right + 2, left - 1 - width,
+        ]
+        guard let place = places.first(where: { $0 >= rect.x && $0 <= rect.maxX - width }) else {
+            return
+        }
+        buffer.put(label, at: Point(x: place, y: rect.y), tone: tone, maxWidth: width)
     }
 }

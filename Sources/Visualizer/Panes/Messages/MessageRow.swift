@@ -50,7 +50,7 @@ struct MessageRow {
     let to: NodeID
     /// The names of the sender and the receiver.
     private let ends: (from: String, to: String)
-    /// The message's kind, abbreviated to two to four letters; `name` is its full name.
+    /// The message's kind in short, as on the ladder; `name` is its full name.
     let letters: String
     let name: String
     /// A brief description of the payload; `shortPayloads` are even shorter forms.

@@ -150,7 +150,8 @@ struct MessageColumns {
             payload = min(44, max(24, (left - id - kind) * 3 / 5))
             way = left - id - kind - payload
         } else {
-            kind = 5
+            let shortNames = MessageKind.allCases.map { words.shortName($0).count }.max() ?? 0
+            kind = min(shortNames + 1, max(5, left - 4))
             let hasNumber = left - kind - number >= 5
             id = hasNumber ? number : 0
             let rest = max(0, left - id - kind)

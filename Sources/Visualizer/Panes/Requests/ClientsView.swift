@@ -107,38 +107,6 @@ extension ClientReading {
     }
 }
 
-/// All clients in one row, below the nodes.
-struct ClientsLine: View {
-    @Shared var model: Model
-
-    func render(in rect: Rect, on buffer: inout Buffer) {
-        let readings = model.world.clients.map {
-            ClientReading($0, in: model.world, model.words)
-        }
-        let title = "  " + model.words.say("clients.title") + "  "
-        var line = Line(title, .textDim)
-        let room = rect.width - Text.width(title, glyphs: buffer.glyphs)
-        // Use the longest form in which all fit; else show those that do and count the rest.
-        for form in 0..<3 {
-            let texts = readings.map { $0.text(form) }
-            let width = texts.reduce(0) { $0 + Text.width($1, glyphs: buffer.glyphs) }
-            guard width <= room || form == 2 else { continue }
-            var used = 0
-            for (place, text) in texts.enumerated() {
-                used += Text.width(text, glyphs: buffer.glyphs)
-                if width > room, used + 9 > room {
-                    line.append(
-                        model.words.say("clients.more", count: texts.count - place), .textDim)
-                    break
-                }
-                line.append(text, readings[place].tone)
-            }
-            break
-        }
-        line.render(in: rect, on: &buffer)
-    }
-}
-
 extension ClientsView: SidePane {
     init(beside model: Model) { self.init(model: model) }
     static func note(_ model: Model) -> String { "\(model.world.clients.count)" }

@@ -217,3 +217,15 @@ extension Words {
         }
     }
 }
+
+extension Words {
+    /// What a node's ready loop is doing; nil when it is idle, sending or advancing.
+    fileprivate func phase(_ phase: ReadyPhase) -> String? {
+        switch phase {
+        case .idle, .send, .advance: nil
+        case .install: say("node.installing")
+        case .persist: say("node.writing")
+        case .apply: say("node.applying")
+        }
+    }
+}

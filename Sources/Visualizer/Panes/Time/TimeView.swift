@@ -2,120 +2,161 @@ import RaftSim
 import Telling
 import TerminalUI
 
-/// The whole branch in one row: when nodes were elected, crashed and restarted, where the marks
-/// are, and where the current moment is.
-struct TimeView: View {
+/// The timeline: a lane for each node with its terms, elections, leaderships, crashes and
+/// partitions. In a single row it shows the terms and their leaders, like Figure 5 of the paper.
+struct TimeView {
     @Shared var model: Model
+    private let rect: Rect
+    private let scale: TimeScale
 
-    func render(in rect: Rect, on buffer: inout Buffer) {
-        let strip = TimeStrip(model: model, columns: rect.width - 2)
-        let inner = rect.inset(columns: 1)
-        let hasAxis = rect.height >= 4
-        if hasAxis { renderAxis(strip, in: inner.row(0), on: &buffer) }
-        renderStrip(strip, in: inner.row(hasAxis ? 1 : 0), on: &buffer)
-        renderMarks(strip, in: inner.row(hasAxis ? 2 : 1), on: &buffer)
-        renderBranches(in: inner.row(hasAxis ? 3 : 2), on: &buffer)
+    init(_ model: Model, in rect: Rect) {
+        _model = Shared(wrappedValue: model)
+        self.rect = rect
+        let names = model.world.nodes.map { Text.width(model.words.name($0.id)) }.max() ?? 2
+        let title = model.words.say(rect.height > 1 ? "screen.time" : "time.terms")
+        let start = rect.x + max(min(names, rect.width / 8) + 4, Text.width(title) + 3)
+        scale = TimeScale(model, from: start, to: rect.maxX - 1)
     }
 
-    private func renderAxis(_ strip: TimeStrip, in rect: Rect, on buffer: inout Buffer) {
-        let parts = 8
-        var last = -1
-        for part in 0..<parts {
-            let x = rect.x + strip.columns * part / parts
-            let step = strip.steps * part / parts
-            // A short branch has fewer steps than the axis has labels.
-            guard step != last else { continue }
-            last = step
-            let text = part == 0 ? model.words.stepZero : String(step)
-            buffer.put(
-                text, at: Point(x: x, y: rect.y), tone: .textDim, maxWidth: rect.maxX - x)
+    /// - Returns: the symbols that were drawn.
+    func render(on buffer: inout Buffer) -> Set<Symbol> {
+        let lanes = model.world.nodes.map { TimeLane(of: $0.id, scale, model) }
+        return Canvas.draw(in: rect, on: &buffer, hasTints: model.hasTints) { canvas in
+            guard rect.height > 1 else { return drawTerms(lanes, on: &canvas) }
+            drawRule(on: &canvas)
+            // If not all lanes fit, the one of the selected node does.
+            let rows = rect.height - 1
+            let first = min(max(0, model.target.arrayIndex - rows / 2), max(0, lanes.count - rows))
+            for (row, lane) in lanes.dropFirst(first).prefix(rows).enumerated() {
+                let name = Text.cut(
+                    model.words.name(lane.node), columns: scale.start - rect.x - 3,
+                    glyphs: canvas.glyphs)
+                canvas.put(name, rect.x + 2, rect.y + 1 + row, .logUncommitted, .bold)
+                lane.draw(from: scale.start, rect.y + 1 + row, model.words, on: &canvas)
+            }
+            drawMarks(rect.y + 1 + lanes.count, on: &canvas)
+            drawBranches(rect.y + 2 + lanes.count, on: &canvas)
         }
     }
 
-    private func renderStrip(_ strip: TimeStrip, in rect: Rect, on buffer: inout Buffer) {
-        let glyphs = buffer.glyphs
-        for column in 0..<strip.columns {
-            let point = Point(x: rect.x + column, y: rect.y)
-            guard column != strip.now else {
-                buffer.put("\(glyphs.now)", at: point, tone: .eventNow, modifiers: .bold)
+    /// The moment that a click goes to: a mark in that column, or else the end of its time.
+    func target(at point: Point) -> Target? {
+        guard point.x >= scale.start else { return nil }
+        if let mark = marks.first(where: { $0.x == point.x })?.mark {
+            return .moment(moves: mark.place.moves, time: nil)
+        }
+        return scale.moment(at: point.x, in: model.history)
+    }
+
+    /// The marks that the scale covers, with their columns.
+    private var marks: [(mark: Mark, x: Int)] {
+        model.marksHere.compactMap { mark in
+            guard let place = model.position(ofMove: mark.place.moves, on: scale) else {
+                return nil
+            }
+            return (mark, scale.x(of: place))
+        }
+    }
+
+    private func drawRule(on canvas: inout Canvas) {
+        let (glyphs, y) = (canvas.glyphs, rect.y)
+        let isFocused = model.selection.focus == .time
+        canvas.fill(
+            isFocused ? glyphs.horizontalFocus : glyphs.horizontal, rect.x, rect.maxX, y,
+            isFocused ? .borderFocus : .border)
+        let title = "\(isFocused ? glyphs.focus : " ")\(model.words.say("screen.time")) "
+        canvas.put(title, rect.x + 1, y, isFocused ? .titleFocus : .title)
+        let now = scale.x(of: scale.now)
+        let label = " \(model.words.say("screen.now")) "
+        let width = canvas.width(label)
+        let left = now - width < scale.start ? now + 1 : now - width
+        for (place, text) in scale.ticks {
+            let x = scale.x(of: place)
+            let end = x + text.count + 3
+            guard end <= min(left, now) || x > max(now, left + width), end < rect.maxX else {
                 continue
             }
-            if let sign = strip.sign(at: column) {
-                let isAhead = column > strip.now
-                buffer.put(
-                    sign.text, at: point, tone: isAhead ? .eventFuture : sign.tone,
-                    modifiers: isAhead ? [] : .bold, maxWidth: 1)
-            } else {
-                let way = column < strip.now ? glyphs.way : glyphs.lostWay
-                buffer.put("\(way)", at: point, tone: .border, maxWidth: 1)
+            canvas.put(glyphs.tick, at: x, y, .border)
+            canvas.put(" \(text) ", x + 1, y, .textDim)
+        }
+        canvas.put(label, left, y, .eventNow, .bold)
+        for (_, x) in marks { canvas.put(glyphs.mark, at: x, y, .eventMark) }
+        canvas.put(glyphs.present, at: now, y, .eventNow, .bold)
+    }
+
+    /// Draws one block for each term: solid while it has a leader, and pale while it has none.
+    private func drawTerms(_ lanes: [TimeLane], on canvas: inout Canvas) {
+        let words = model.words
+        canvas.put(words.say("time.terms"), rect.x + 1, rect.y, .textDim)
+        let slices = (0..<scale.covered).map { column -> TermSlice in
+            var newest = TermSlice(term: 0, leader: nil)
+            var highest = 0
+            for lane in lanes {
+                guard let slice = lane.slices[column] else { continue }
+                highest = max(highest, slice.term)
+                if slice.role == .leader, slice.term >= newest.term {
+                    newest = TermSlice(term: slice.term, leader: lane.node)
+                }
             }
+            // A candidate with a higher term that cannot win does not end a leader's term.
+            let isLed =
+                lanes.count { ($0.slices[column]?.term ?? 0) > newest.term } * 2 < lanes.count
+            return newest.leader != nil && isLed ? newest : TermSlice(term: highest, leader: nil)
+        }
+        for (columns, slice) in slices.stretches {
+            let (x, end) = (scale.start + columns.lowerBound, scale.start + columns.upperBound)
+            let (tone, term) = (Tone.term(slice.term), slice.term)
+            guard let leader = slice.leader else {
+                canvas.fill(canvas.glyphs.missing, x, end, rect.y, tone, .pale)
+                let label = canvas.fitting([" \(words.say("rows.nobodyLeads")) "], end - x)
+                canvas.put(label, x, rect.y, tone, .pale)
+                if label.isEmpty { canvas.symbols.insert(.noLeader) }
+                continue
+            }
+            let forms = words.forms("time.termLedBy", ["term": term, "node": leader])
+            canvas.fill(" ", x, end, rect.y, tone, .solid)
+            let label = canvas.fitting(
+                forms.dropLast(2).map { " " + $0 } + forms.suffix(3), end - x)
+            canvas.put(label, x, rect.y, tone, [.solid, .bold])
+        }
+        if scale.now < scale.last {
+            canvas.put(canvas.glyphs.present, at: scale.x(of: scale.now), rect.y, .eventNow, .bold)
         }
     }
 
-    /// Draws each mark's name below its step, moved right if it would overlap the previous one.
-    private func renderMarks(_ strip: TimeStrip, in rect: Rect, on buffer: inout Buffer) {
-        let marks = model.marksHere.prefix(strip.columns)
+    /// Draws each mark's name below its moment, moved right if it would overlap the previous one.
+    private func drawMarks(_ y: Int, on canvas: inout Canvas) {
+        guard y < rect.maxY else { return }
+        let marks = marks
+        if marks.isEmpty { canvas.put(model.words.noMarks, rect.x + 2, y, .textDim) }
         let missteps = model.timeline.turns.filter { $0.event.kind.misstep != nil }
-        guard !marks.isEmpty else {
-            Line(model.words.noMarks, .textDim).render(in: rect, on: &buffer)
-            return
-        }
         var end = rect.x
-        for mark in marks {
-            let x = max(end, rect.x + strip.column(of: mark.step))
-            let text = "\(buffer.glyphs.mark) \(mark.name)"
-            guard x + 3 < rect.maxX else { break }
-            let isHere = mark.place.moves == model.history.moves
+        for (mark, x) in marks {
+            let text = "\(canvas.glyphs.mark) \(mark.name)"
+            let start = max(end, min(x, rect.maxX - canvas.width(text)))
             let isBreach = missteps.contains { $0.event.step == mark.step }
-            end =
-                x
-                + buffer.put(
-                    Text.cut(text, columns: rect.maxX - x, glyphs: buffer.glyphs),
-                    at: Point(x: x, y: rect.y), tone: isBreach ? .invariantBroken : .eventMark,
-                    modifiers: isHere ? .bold : [])
-                + 2
+            let style: Modifiers = mark.place.moves == model.history.moves ? .bold : []
+            end = canvas.put(text, start, y, isBreach ? .invariantBroken : .eventMark, style) + 2
         }
     }
 
-    private func renderBranches(in rect: Rect, on buffer: inout Buffer) {
+    private func drawBranches(_ y: Int, on canvas: inout Canvas) {
+        guard y < rect.maxY else { return }
         let history = model.history
-        var line = Line(model.words.branchesTitle, .textDim)
+        var x = canvas.put(model.words.branchesTitle, rect.x + 2, y, .textDim)
         for branch in history.branches {
-            let isHere = branch.id == history.current
-            line.append(
-                "  \(branch.name) \(branch.tip.steps)",
-                branch.parent == nil ? .branchMain : .branchOther, isHere ? .bold : [])
-            if branch.parent != nil { line.append(" @\(branch.forkStep)", .textDim) }
+            x = canvas.put(
+                "  \(branch.name) \(branch.tip.steps)", x, y,
+                branch.parent == nil ? .branchMain : .branchOther,
+                branch.id == history.current ? .bold : [])
+            if branch.parent != nil { x = canvas.put(" @\(branch.forkStep)", x, y, .textDim) }
         }
-        line.render(in: rect, on: &buffer)
     }
 }
 
-/// A branch's steps spread over columns, with the most important sign in each column. The scale is
-/// steps, not time: a one-millisecond election can be as wide as an idle second.
-struct TimeStrip {
-    let columns: Int
-    /// The column of the current moment.
-    let now: Int
-    let steps: Int
-    private var signs: [RowReading.Sign?]
-
-    init(model: Model, columns: Int) {
-        let history = model.history
-        self.columns = max(1, columns)
-        steps = max(1, history.tipStepCount)
-        signs = Array(repeating: nil, count: self.columns)
-        now = min(self.columns - 1, history.stepCount * (self.columns - 1) / steps)
-        for turn in model.shownTurns {
-            let column = self.column(of: turn.event.step)
-            guard let sign = RowReading.Sign(turn.event.kind, model.words) else { continue }
-            if signs[column].map({ $0.weight <= sign.weight }) ?? true { signs[column] = sign }
-        }
-    }
-
-    func column(of step: Int) -> Int { min(columns - 1, step * (columns - 1) / steps) }
-
-    func sign(at column: Int) -> RowReading.Sign? { signs[column] }
+private struct TermSlice: Equatable {
+    let term: Term
+    let leader: NodeID?
 }
 
 extension Model {
@@ -124,18 +165,14 @@ extension Model {
         playback.isForecastShown
             ? timeline.turns : timeline.turns.filter { $0.moves <= history.moves }
     }
-}
 
-extension RowReading.Sign {
-    /// The sign's priority: if several fall into one column, the highest is shown.
-    fileprivate var weight: Int {
-        switch tone {
-        case .invariantBroken: 6
-        case .roleLeader: 5
-        case .roleDown: 4
-        case .roleFollower, .logConflict: 3
-        case .roleCandidate: 2
-        default: 1
-        }
+    /// Where a move is on a scale; nil if the scale does not reach it.
+    fileprivate func position(ofMove moves: Int, on scale: TimeScale) -> Int? {
+        guard moves <= scale.lastMove else { return nil }
+        guard scale.isTimed else { return moves }
+        // A mark has no time of its own; the story's last row before it is close enough.
+        let rows = timeline.rowCount(within: moves)
+        if moves == history.moves { return scale.now }
+        return rows == 0 ? 0 : timeline.rows[rows - 1].row.time.microseconds
     }
 }

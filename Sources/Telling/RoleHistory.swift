@@ -1,0 +1,105 @@
+import RaftSim
+
+/// Each node's role, term and cut links over a whole branch, stored as a list of changes per node.
+///
+/// It takes memory in proportion to the number of elections and faults, not of steps.
+package struct RoleHistory: Sendable {
+    /// A node's state from one move until its next change.
+    package struct Phase: Sendable {
+        package var moves = 0
+        package var time = VirtualTime.start
+        package var role = Role.follower
+        package var term: Term = 0
+        package var isUp = true
+        /// The nodes that it cannot send to, and those that it cannot receive from.
+        package var cutTo: NodeSet = []
+        package var cutFrom: NodeSet = []
+        /// The voters as this node knows them; nil until its configuration first changes.
+        package var voters: NodeSet?
+    }
+
+    /// For each node, its phases in order. A node that has not changed yet has none.
+    private var phases: [[Phase]] = []
+    /// The move at which each node was added; the first nodes are not listed.
+    private var additions: [(node: NodeID, moves: Int)] = []
+    /// How many moves have been taken in.
+    private(set) var known = 0
+
+    package func phases(of node: NodeID) -> [Phase] {
+        node.arrayIndex < phases.count ? phases[node.arrayIndex] : []
+    }
+
+    /// The highest term that any node was in after a number of moves.
+    package func highestTerm(at moves: Int) -> Term {
+        phases.map { phases in
+            let count = phases.partitioningIndex { $0.moves > moves }
+            return count > 0 ? phases[count - 1].term : 0
+        }.max() ?? 0
+    }
+
+    /// Whether the node was added while the cluster ran. Its first phase is then its arrival.
+    package func wasAdded(_ node: NodeID) -> Bool { additions.contains { $0.node == node } }
+
+    /// Takes in the moves after `known`, all of which `history` must hold in full.
+    mutating func follow(_ history: History) {
+        let events = history.events
+        let first = events.indices.partitioningIndex { history.move(ofEvent: $0) > known }
+        for index in first..<events.endIndex {
+            take(events[index], moves: history.move(ofEvent: index))
+        }
+        known = history.moves
+    }
+
+    /// Takes in one move, unless it is known already.
+    mutating func take(_ events: some Sequence<Event>, ofMove moves: Int) {
+        guard moves > known else { return }
+        for event in events { take(event, moves: moves) }
+        known = moves
+    }
+
+    mutating func forget(after moves: Int) {
+        known = min(known, moves)
+        additions.removeAll { $0.moves > moves }
+        for place in phases.indices {
+            while let last = phases[place].last, last.moves > moves { phases[place].removeLast() }
+        }
+    }
+
+    private mutating func take(_ event: Event, moves: @autoclosure () -> Int) {
+        func change(_ node: NodeID, _ body: (inout Phase) -> Void) {
+            guard node != .none else { return }
+            while phases.count <= node.arrayIndex { phases.append([]) }
+            var phase = phases[node.arrayIndex].last ?? Phase()
+            body(&phase)
+            // One partition cuts many links in one move; only the result is kept.
+            if case .network = event.kind, phases[node.arrayIndex].last?.moves == moves() {
+                phases[node.arrayIndex].removeLast()
+            }
+            (phase.moves, phase.time) = (moves(), event.time)
+            phases[node.arrayIndex].append(phase)
+        }
+        switch event.kind {
+        case .fact(.election(.roleChanged(let new))):
+            change(event.node) { ($0.role, $0.term) = (new.to, new.term) }
+        case .fact(.membership(.configurationAdopted(let voters, _, _, _, _))):
+            change(event.node) { $0.voters = voters }
+        case .order(.crashed), .observed(.killed):
+            change(event.node) { ($0.isUp, $0.role) = (false, .follower) }
+        case .order(.restarted(let term, _)):
+            change(event.node) { ($0.isUp, $0.term) = (true, term) }
+        case .observed(.started): change(event.node) { ($0.isUp, $0.role) = (true, .follower) }
+        case .observed(.became(let role, let term)):
+            change(event.node) { ($0.isUp, $0.role, $0.term) = (true, role, term ?? $0.term) }
+        case .observed(.termRose(let term)): change(event.node) { $0.term = term }
+        case .cluster(.added):
+            additions.append((event.node, moves()))
+            change(event.node) { _ in }
+        case .network(.linkChanged(let from, let to, let isCut)):
+            change(from) { $0.cutTo = isCut ? $0.cutTo.union([to]) : $0.cutTo.subtracting([to]) }
+            change(to) {
+                $0.cutFrom = isCut ? $0.cutFrom.union([from]) : $0.cutFrom.subtracting([from])
+            }
+        default: break
+        }
+    }
+}

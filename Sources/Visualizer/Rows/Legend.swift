@@ -1,0 +1,100 @@
+import RaftSim
+import Telling
+import TerminalUI
+
+/// Something on the screen that needs explaining. The cases are in order of importance.
+enum Symbol: String, CaseIterable {
+    case term, committed, stored, conflicting, memory, narrowMemory, inFlight, applied
+    case underlinedApplied, compacted, unknown, elided, folded, matchIndex, nextIndex, acknowledged
+    case candidate, noLeader, held, moreMessages, message, timer
+
+    init(_ state: EntryState) {
+        self =
+            switch state {
+            case .committed: .committed
+            case .stored: .stored
+            case .memory: .memory
+            case .conflicting: .conflicting
+            }
+    }
+
+    static func appliedBar(_ canvas: Canvas) -> Character {
+        canvas.hasTints ? canvas.glyphs.applied : canvas.glyphs.trunk
+    }
+
+    /// How it looks, with `term` as the example of a term.
+    func sample(term: Term, _ glyphs: Glyphs, hasTints: Bool) -> [Line.Span] {
+        let (tone, name) = (Tone.term(term), "t\(term)")
+        func twice(_ symbol: Character) -> String { "\(symbol)\(symbol)" }
+        return switch self {
+        case .term: [Line.Span(name, tone, .bold)]
+        case .committed: [Line.Span(" \(name) ", tone, [.solid, .bold])]
+        case .stored: [Line.Span(hasTints ? " \(name) " : "[\(name)]", tone, [.pale, .bold])]
+        case .conflicting: [Line.Span("!", .logConflict, [.solid, .bold])]
+        case .memory: [Line.Span("(\(name))", tone)]
+        case .narrowMemory: [Line.Span("\(term)", tone, .underlined)]
+        case .inFlight: [Line.Span(twice(glyphs.inFlight), tone)]
+        case .applied: [Line.Span(twice(hasTints ? glyphs.applied : glyphs.trunk), .logApplied)]
+        case .underlinedApplied: [Line.Span(" \(name) ", tone, [.solid, .underlined])]
+        case .compacted: [Line.Span(twice(glyphs.compacted), .logSnapshot)]
+        case .unknown: [Line.Span("?", .textDim)]
+        case .elided: [Line.Span("\(glyphs.ellipsis)", .textDim)]
+        case .folded: [Line.Span("1\(glyphs.dash)9", tone), Line.Span(" \(glyphs.times)9", tone)]
+        case .matchIndex: [Line.Span("\(glyphs.matchIndex)", tone)]
+        case .nextIndex: [Line.Span("\(glyphs.nextIndex)", tone, .bold)]
+        case .acknowledged: [Line.Span("\(glyphs.boxFull)\(glyphs.boxEmpty)", tone)]
+        case .candidate: [Line.Span("\(glyphs.campaign)", tone, [.pale, .bold])]
+        case .noLeader: [Line.Span(twice(glyphs.missing), tone, .pale)]
+        case .held: [Line.Span("\(glyphs.paused)", .messageDelayed, .bold)]
+        case .moreMessages: [Line.Span("+2", .text, .bold)]
+        case .message: [Line.Span("\(glyphs.wayLeft)\(glyphs.dot)", tone)]
+        case .timer: [Line.Span(twice(glyphs.boxFull) + "\(glyphs.missing)", .timer)]
+        }
+    }
+}
+
+extension Words {
+    /// What a symbol means: a sentence for help, then shorter forms for the legend.
+    func meanings(of symbol: Symbol) -> [String] {
+        let isTruncated = symbol == .compacted && wording == .tinykv
+        return forms(.member(isTruncated ? "truncated" : symbol.rawValue, of: "legend"))
+    }
+}
+
+/// The rows below the table that explain the symbols on the screen.
+struct Legend: View {
+    let symbols: Set<Symbol>
+    /// The term that serves as the example.
+    let term: Term
+    let hasTints: Bool
+    let words: Words
+
+    func render(in rect: Rect, on buffer: inout Buffer) {
+        guard !rect.isEmpty else { return }
+        let glyphs = buffer.glyphs
+        let items = Symbol.allCases.filter(symbols.contains).map { symbol in
+            (symbol.sample(term: term, glyphs, hasTints: hasTints), words.meanings(of: symbol))
+        }
+        func lines(longer count: Int) -> [Line] {
+            var (lines, used) = ([Line()], 0)
+            for (place, (sample, meanings)) in items.enumerated() {
+                let meaning = meanings[place < count ? 1 : meanings.count - 1]
+                let width = Text.width(sample.map(\.text).joined() + meaning, glyphs: glyphs) + 2
+                if used + width > rect.width {
+                    lines.append(Line())
+                    used = 0
+                }
+                used += width + 1
+                lines[lines.count - 1].spans +=
+                    [Line.Span(used > width + 1 ? "  " : " ")] + sample
+                    + [Line.Span(" \(meaning)", .textDim)]
+            }
+            return lines
+        }
+        // Use the longer meanings for all, or for the entries. What does not fit at all is in help.
+        let fitting = [items.count, 3].map(lines).first { $0.count <= rect.height }
+        for (row, line) in (fitting ?? lines(longer: 0)).prefix(rect.height).enumerated() {
+            line.render(in: rect.row(row), on: &buffer)
+        }
+    }
+}

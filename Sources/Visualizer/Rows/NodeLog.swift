@@ -1,0 +1,88 @@
+import RaftSim
+
+/// The state of an entry in one node's log.
+enum EntryState: Hashable {
+    /// Committed as far as this node knows.
+    case committed
+    /// On this node's disk, but not known here to be committed.
+    case stored
+    /// Not on this node's disk yet.
+    case memory
+    /// It, or an entry before it, differs from the newest leader's.
+    case conflicting
+}
+
+/// One node's log as the grid shows it. Nothing here takes time in proportion to its length.
+struct NodeLog {
+    let status: NodeStatus
+    /// The indices of the entries whose terms are known; nil if there are none. A watched node may
+    /// report only its last entry.
+    let held: ClosedRange<LogIndex>?
+    /// The last compacted index; 0 if there is none.
+    let compacted: LogIndex
+    /// The first entry that differs from the newest leader's.
+    let conflict: LogIndex?
+
+    init(_ status: NodeStatus, leader: NodeStatus?) {
+        self.status = status
+        let last = status.knows(.last) ? status.log.lastIndex : 0
+        compacted = status.knows(.log) ? status.log.base.index : 0
+        let first = status.knows(.log) ? compacted + 1 : max(1, last)
+        held = first <= last ? first...last : nil
+        conflict = leader.flatMap { NodeLog.firstConflict(of: status, with: $0) }
+    }
+
+    var last: LogIndex { held?.upperBound ?? compacted }
+
+    /// - Precondition: `held` contains the index.
+    func term(at index: LogIndex) -> Term { status.log.term(at: index) ?? 0 }
+
+    /// - Precondition: `held` contains the index.
+    func state(at index: LogIndex) -> EntryState {
+        if let conflict, index >= conflict { return .conflicting }
+        if status.knows(.inside), index > status.stable { return .memory }
+        return status.knows(.commit) && index <= status.commit ? .committed : .stored
+    }
+
+    /// The indices after which the state of the entries changes.
+    var stateEnds: [LogIndex] {
+        [status.commit, status.applied, status.stable, (conflict ?? 1) - 1]
+    }
+
+    /// The last index of each term but the newest, newest first and at most `limit` of them.
+    func termEnds(limit: Int) -> [LogIndex] {
+        guard let held else { return [] }
+        var ends: [LogIndex] = []
+        var index = held.upperBound
+        while ends.count < limit {
+            let term = term(at: index)
+            index = (held.lowerBound..<index).partitioningIndex { self.term(at: $0) >= term } - 1
+            guard index >= held.lowerBound else { break }
+            ends.append(index)
+        }
+        return ends
+    }
+
+    private static func firstConflict(of status: NodeStatus, with leader: NodeStatus) -> LogIndex? {
+        let (log, other) = (status.log, leader.log)
+        let first = max(log.base.index + 1, other.base.index)
+        let last = min(log.lastIndex, other.lastIndex)
+        guard status.knows(.log), leader.knows(.log), first <= last,
+            log.digest(at: last) != other.digest(at: last)
+        else { return nil }
+        // Digests cover everything before an index, so they differ from some point on.
+        let start = (first..<last).partitioningIndex { log.digest(at: $0) != other.digest(at: $0) }
+        let found = (start...last).first { index in
+            guard let own = log.term(at: index), let theirs = other.term(at: index) else {
+                return false
+            }
+            // A watched log has term 0 where the term was not reported.
+            return own != theirs && own > 0 && theirs > 0
+        }
+        // A leader of an older term cannot replace newer or committed entries.
+        guard let found,
+            leader.term >= status.term || log.last.term <= leader.term && found > status.commit
+        else { return nil }
+        return found
+    }
+}

@@ -1,0 +1,82 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("The timeline")
+struct TimelineTests {
+    private func model(_ width: Int = 120, _ height: Int = 40) -> Model {
+        var model = modelAfter(
+            """
+            cluster nodes=3 seed=2
+            campaign n1
+            run 300ms
+            mark "cut"
+            isolate n1
+            campaign n2
+            run 300ms
+            heal
+            run 100ms
+            crash n3
+            run 300ms
+            """, size: Size(width: width, height: height))
+        model.pin(.rows)
+        model.forgetNotice()
+        return model
+    }
+
+    private func lanes(_ model: Model) throws -> [String] {
+        let rect = try #require(model.layout?.rect(of: .time))
+        return screen(of: model).text(in: rect).split(separator: "\n").map(String.init)
+    }
+
+    private func click(_ text: String, on model: inout Model) throws {
+        let (rect, lanes) = (try #require(model.layout?.rect(of: .time)), try lanes(model))
+        let row = try #require(lanes.firstIndex { $0.contains(text) })
+        let range = try #require(lanes[row].firstRange(of: text))
+        let x = lanes[row].distance(from: lanes[row].startIndex, to: range.lowerBound)
+        model.handle(.mouse(MouseEvent(.click, at: Point(x: x, y: rect.y + row))))
+    }
+
+    @Test("each lane shows the node's elections, terms, isolation and crash in order")
+    func order() throws {
+        let lanes = try lanes(model())
+        #expect(lanes[1].contains(/n1 +◊+ leads term 1 +× isolated ×+.*t2─+$/), "\(lanes[1])")
+        #expect(lanes[2].contains(/n2 .*t1─+◊+ leads term 2/), "\(lanes[2])")
+        #expect(lanes[3].contains(/n3 .*t1─+t2─+× crashed ·+$/), "\(lanes[3])")
+    }
+
+    @Test("a narrow screen has the terms and their leaders in one row")
+    func terms() throws {
+        let row = try #require(lanes(model(80, 24)).first)
+        #expect(row.contains(/terms .*term 1: n1 leads.*term 2: n2 leads/), "\(row)")
+    }
+
+    @Test("a click goes to that moment, back and forward, and makes no new moves")
+    func clicking() throws {
+        var model = model()
+        let tip = model.history.tipMoves
+        try click("isolated", on: &model)
+        #expect(model.world.isIsolated(NodeID(1)) && model.world.nodes[2].isUp)
+        try click("crashed", on: &model)
+        #expect(!model.world.nodes[2].isUp)
+        try click("◆", on: &model)
+        #expect(model.history.place == model.marksHere[0].place)
+        let rect = try #require(model.layout?.rect(of: .time))
+        model.handle(.mouse(MouseEvent(.click, at: Point(x: rect.maxX - 1, y: rect.y + 1))))
+        #expect(model.history.moves == tip && model.history.tipMoves == tip)
+    }
+
+    @Test("the future is hidden when the forecast is, and a new branch forgets the old one")
+    func future() throws {
+        var model = model()
+        model.jump(to: model.marksHere[0])
+        #expect(try lanes(model)[3].contains("crashed"))
+        model.playback.isForecastShown = false
+        #expect(try !lanes(model).joined().contains(/crashed|isolated|term 2/))
+        model.playback.isForecastShown = true
+        for line in ["propose n1 put x 1", "run 900ms"] { model.perform(line) }
+        #expect(try !lanes(model).joined().contains(/crashed|isolated|term 2/))
+    }
+}
