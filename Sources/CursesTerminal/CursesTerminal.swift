@@ -22,8 +22,6 @@ package struct CursesTerminal: Terminal {
     private var shownCursor: TerminalUI.Point?
     /// Numbers of colour pairs, so that ncurses is asked once for each.
     private var pairs: [Colors: Int32] = [:]
-    /// The colour pair of the last cell; neighbouring cells usually share it.
-    private var last: (colors: Colors, pair: Int32)?
     private var row: [cc_cell] = []
     private var keyboard: Keyboard
 
@@ -184,20 +182,30 @@ extension CursesTerminal {
         let first = cells.startIndex + columns.lowerBound
         let end = cells.startIndex + min(columns.upperBound, size.width)
         row.removeAll(keepingCapacity: true)
-        var before: TerminalUI.Style?
+        // Most cells look like the one before, so a style is looked up once for each run.
+        var looked: (cell: Cell, style: TerminalUI.Style)?
+        var used: (style: TerminalUI.Style, pair: Int32)?
+        var (isUsed, keepsBlanks) = (false, false)
         // Leading blanks may take their style from a cell to the left of `columns`.
-        let start = cells[...first].lastIndex { !$0.isBlank } ?? cells.startIndex
-        for place in start..<max(start, end) {
+        var place = cells[...first].lastIndex { !$0.isBlank } ?? cells.startIndex
+        while place < end {
             let cell = cells[place]
-            var style = theme.style(of: cell, depth: depth)
-            if cell.isBlank, let before, style.isSameForBlanks(as: before) { style = before }
-            before = style
-            guard place >= first else { continue }
+            defer { place += 1 }
+            if looked?.cell.hasStyle(of: cell) != true {
+                let style = theme.style(of: cell, depth: depth)
+                looked = (cell, style)
+                isUsed = false
+                keepsBlanks = used.map { style.isSameForBlanks(as: $0.style) } ?? false
+            }
+            if !isUsed, !cell.isBlank || !keepsBlanks, let style = looked?.style {
+                (used, isUsed) = ((style, pair(of: style)), true)
+            }
+            guard place >= first, let used else { continue }
             row.append(
                 cc_cell(
                     scalar: cell.scalar.value, first_mark: cell.firstMark.value,
-                    second_mark: cell.secondMark.value, pair: pair(of: style),
-                    width: cell.width, modifiers: style.modifiers.rawValue))
+                    second_mark: cell.secondMark.value, pair: used.pair,
+                    width: cell.width, modifiers: used.style.modifiers.rawValue))
         }
         cc_put_row(Int32(y), Int32(columns.lowerBound), row, Int32(row.count))
     }
@@ -205,10 +213,8 @@ extension CursesTerminal {
     private mutating func pair(of style: TerminalUI.Style) -> Int32 {
         let colors = Colors(
             foreground: number(of: style.foreground), background: number(of: style.background))
-        if let last, last.colors == colors { return last.pair }
         let pair = pairs[colors] ?? cc_pair(colors.foreground, colors.background)
         pairs[colors] = pair
-        last = (colors, pair)
         return pair
     }
 

@@ -27,12 +27,19 @@ package struct Buffer: Equatable, Sendable {
     /// `before` is nil or has another size, the whole row counts as changed.
     package func columnsChanged(since before: Buffer?, inRow y: Int) -> Range<Int>? {
         guard let before, before.size == size else { return 0..<size.width }
-        let start = y * size.width
-        let columns = 0..<size.width
-        guard let first = columns.first(where: { cells[start + $0] != before.cells[start + $0] }),
-            let last = columns.last(where: { cells[start + $0] != before.cells[start + $0] })
-        else { return nil }
-        return first..<last + 1
+        // A cell is two machine words without padding, and most rows are unchanged.
+        return cells.withUnsafeBytes { new in
+            before.cells.withUnsafeBytes { old in
+                guard let new = new.baseAddress?.assumingMemoryBound(to: UInt64.self),
+                    let old = old.baseAddress?.assumingMemoryBound(to: UInt64.self)
+                else { return nil }
+                let start = 2 * y * size.width
+                var (first, end) = (start, start + 2 * size.width)
+                while first < end, new[first] == old[first] { first += 1 }
+                while first < end, new[end - 1] == old[end - 1] { end -= 1 }
+                return first < end ? (first - start) / 2..<(end - start + 1) / 2 : nil
+            }
+        }
     }
 
     /// Writes text on one row and returns how many columns it took.
@@ -66,8 +73,28 @@ package struct Buffer: Equatable, Sendable {
         let area = rect.intersection(bounds)
         let scalar = drawable(character)
         let cell = Cell(scalar: scalar, width: 1, tone: tone, modifiers: modifiers)
+        guard !area.isEmpty else { return }
+        // Only the cells at the two edges can cut a wide character in half.
         for y in area.y..<area.maxY {
-            for x in area.x..<area.maxX { set(cell, x, y) }
+            set(cell, area.x, y)
+            set(cell, area.maxX - 1, y)
+        }
+        if area.width > 2 { change(area) { $0 = cell } }
+    }
+
+    /// Changes every cell of a rectangle in place.
+    private mutating func change(_ rect: Rect, _ body: (inout Cell) -> Void) {
+        let (area, width) = (rect.intersection(bounds), size.width)
+        cells.withUnsafeMutableBufferPointer { cells in
+            guard let cells = cells.baseAddress else { return }
+            for y in area.y..<area.maxY {
+                var index = y * width + area.x
+                let end = y * width + area.maxX
+                while index < end {
+                    body(&cells[index])
+                    index += 1
+                }
+            }
         }
     }
 
@@ -76,43 +103,15 @@ package struct Buffer: Equatable, Sendable {
     /// - Parameter replacing: if false, cells that already have an overlay keep it. That is how a
     ///   menu keeps its selected row highlighted.
     package mutating func overlay(_ rect: Rect, tone: Tone, replacing: Bool = true) {
-        let area = rect.intersection(bounds)
-        for y in area.y..<area.maxY {
-            for x in area.x..<area.maxX {
-                let index = y * size.width + x
-                if replacing || cells[index].overlay == nil { cells[index].overlay = tone }
-            }
-        }
+        change(rect) { if replacing || $0.overlay == nil { $0.overlay = tone } }
     }
 
     /// Gives what is drawn another tone, and keeps the characters.
-    package mutating func paint(_ rect: Rect, tone: Tone) {
-        let area = rect.intersection(bounds)
-        for y in area.y..<area.maxY {
-            for x in area.x..<area.maxX { cells[y * size.width + x].tone = tone }
-        }
-    }
+    package mutating func paint(_ rect: Rect, tone: Tone) { change(rect) { $0.tone = tone } }
 
-    /// Replaces each cell's tone with the result of `change`, and keeps the characters.
-    package mutating func retone(_ rect: Rect, _ change: (Tone) -> Tone) {
-        let area = rect.intersection(bounds)
-        for y in area.y..<area.maxY {
-            for x in area.x..<area.maxX {
-                let index = y * size.width + x
-                cells[index].tone = change(cells[index].tone)
-            }
-        }
-    }
-
-    /// Copies a rectangle from another screen of the same size.
-    package mutating func copy(_ rect: Rect, from other: Buffer) {
-        let area = rect.intersection(bounds)
-        guard other.size == size, area.width > 0 else { return }
-        for y in area.y..<area.maxY {
-            for x in area.x..<area.maxX {
-                cells[y * size.width + x] = other.cells[y * size.width + x]
-            }
-        }
+    /// Replaces each cell's tone with the result of `new`, and keeps the characters.
+    package mutating func retone(_ rect: Rect, _ new: (Tone) -> Tone) {
+        change(rect) { $0.tone = new($0.tone) }
     }
 
     func index(_ x: Int, _ y: Int) -> Int? {

@@ -27,6 +27,12 @@ package struct Cell: Equatable, Sendable {
     /// Whether the cell is an empty space.
     package var isBlank: Bool { scalar == " " && width == 1 && firstMark == "\0" }
 
+    /// Whether a theme gives both cells the same style.
+    package func hasStyle(of other: Cell) -> Bool {
+        tone == other.tone && modifiers.rawValue == other.modifiers.rawValue
+            && overlay == other.overlay
+    }
+
     mutating func add(mark: Unicode.Scalar) {
         if firstMark == "\0" {
             firstMark = mark

@@ -6,9 +6,25 @@ package struct Modifiers: OptionSet, Hashable, Sendable {
         self.rawValue = rawValue
     }
 
-    /// Replaces the generic `OptionSet` initialiser, which would slow down each `[]` in a frame.
+    // These replace the generic functions of `OptionSet`, which are slow without optimization and
+    // run for most cells of a frame.
     package init(arrayLiteral modifiers: Modifiers...) {
-        rawValue = modifiers.reduce(0) { $0 | $1.rawValue }
+        var (bits, place): (UInt8, Int) = (0, 0)
+        while place < modifiers.count {
+            bits |= modifiers[place].rawValue
+            place += 1
+        }
+        rawValue = bits
+    }
+
+    package func contains(_ other: Modifiers) -> Bool {
+        rawValue & other.rawValue == other.rawValue
+    }
+    package func union(_ other: Modifiers) -> Modifiers {
+        Modifiers(rawValue: rawValue | other.rawValue)
+    }
+    package func subtracting(_ other: Modifiers) -> Modifiers {
+        Modifiers(rawValue: rawValue & ~other.rawValue)
     }
 
     package static let bold = Modifiers(rawValue: 1)

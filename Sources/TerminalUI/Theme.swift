@@ -28,8 +28,9 @@ package struct Theme: Equatable, Sendable {
         self.paper = paper
         self.styles = styles
         for tone in Tone.logTerms + [.textDim, .linkCut, .messageSnapshot] {
+            let percent = (kind == .dark ? 24 : 16) + (promise.visions.isEmpty ? 0 : 8)
             let tint = style(for: tone, depth: .trueColor).foreground?
-                .mixed(percent: kind == .dark ? 24 : 16, into: paper.background)
+                .mixed(percent: percent, into: paper.background)
             tints[tone] = tint.map { Tint(exact: $0, indexed: $0.quantizedTo256) }
         }
     }
@@ -68,7 +69,9 @@ package struct Theme: Equatable, Sendable {
             modifiers: own.modifiers.union(cell.modifiers.subtracting([.large, .pale])))
         if cell.modifiers.contains(.pale), depth >= .colors256, let tint = tints[cell.tone] {
             style.background = depth == .trueColor ? tint.exact : tint.indexed
-            // A tint is part of the cell's meaning, so a row's or menu's background stays behind it.
+            // The colors that stay apart in every kind of vision are too dark for their own tints.
+            if !promise.visions.isEmpty { style.foreground = text.foreground ?? .default }
+            // A tint has a meaning, so the background of a row or menu stays behind it.
             if cell.overlay == .row || cell.overlay == .menu { return style }
         }
         guard let overlay = cell.overlay else { return style.readable(text.foreground) }

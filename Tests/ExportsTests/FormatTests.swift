@@ -67,7 +67,7 @@ struct FormatTests {
     func figure() throws {
         var buffer = Buffer(size: TerminalUI.Size(width: 24, height: 3))
         buffer.put("<a href=\"x\">&amp; \u{1B}", at: TerminalUI.Point(x: 0, y: 0), tone: .title)
-        buffer.put("城 │█▶ two  words", at: TerminalUI.Point(x: 0, y: 1))
+        buffer.put("城 │█► two  words", at: TerminalUI.Point(x: 0, y: 1))
         let svg = ScreenFigure(theme: TerminalEncoderTests.theme, title: "<t>").svg(buffer)
         let reader = TreeReader()
         let parser = XMLParser(data: Data(svg.utf8))

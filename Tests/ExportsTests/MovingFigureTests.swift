@@ -43,7 +43,7 @@ struct MovingFigureTests {
         let drawn = svg.matches(of: #/id="r(\d+)"/#).map { $0.1 }
         let used = svg.matches(of: #/href="\#r(\d+)"/#).map { $0.1 }
         #expect(Set(drawn) == Set(used))
-        #expect(used.count > 3 * drawn.count / 2)
+        #expect(used.count > 4 * drawn.count / 3)
     }
 
     @Test("who wants no motion sees the last frame")

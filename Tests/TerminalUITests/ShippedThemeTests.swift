@@ -25,7 +25,7 @@ struct ShippedThemeTests {
     /// What is drawn in lines and shapes, or says the same beside it in words.
     private static let quiet: Set<Tone> = [
         .border, .scrollbar, .progressRest, .textDim, .hint, .roleLearner, .logMissing,
-        .logSnapshot, .messageHeartbeat, .eventFuture,
+        .logSnapshot, .messageHeartbeat, .eventFuture, .logApplied, .logBoundary, .timer,
     ]
     /// The tones that views lay over others.
     private static let overlays: [Tone?] = [nil, .selection, .menu, .match]
@@ -141,11 +141,14 @@ struct ShippedThemeTests {
             var cell = Cell(scalar: "1", width: 1, tone: tone, modifiers: .pale)
             cell.overlay = .row
             let pale = theme.style(of: cell, depth: depth)
-            let (color, tint) = (try #require(pale.foreground), try #require(pale.background))
-            // The text of a pale cell has the color of a solid one, so this covers both claims.
-            #expect(try #require(color.contrast(with: tint)) >= 4.5, "\(name) \(tone)")
+            let (text, tint) = (try #require(pale.foreground), try #require(pale.background))
+            let least = theme.promise.isHighContrast ? 7 : 4.5
+            #expect(try #require(text.contrast(with: tint)) >= least, "\(name) \(tone)")
+            // A solid cell is reversed, so its text has the color of the band.
+            let solid = try #require(theme.style(for: tone, depth: depth).foreground)
             let band = try #require(theme.style(for: .row, depth: depth).background)
-            #expect(try #require(color.contrast(with: band)) >= 4.5, "\(name) \(tone)")
+            #expect(try #require(solid.contrast(with: band)) >= 4.5, "\(name) \(tone)")
+            #expect(try #require(solid.contrast(with: tint)) >= 2.5, "\(name) \(tone)")
             #expect(tint != band && tint != theme.paper.background, "\(name) \(tone)")
         }
     }
@@ -160,7 +163,7 @@ struct ShippedThemeTests {
                 Cell(scalar: "1", width: 1, tone: .term($0), modifiers: .pale)
             }
             for depth in [ColorDepth.colors16, .colors256] {
-                let colors = cells.map { theme.style(of: $0, depth: depth).foreground }
+                let colors = cells.map { theme.style(for: $0.tone, depth: depth).foreground }
                 #expect(colors[0] != colors[1], "\(name) term \(term) \(depth)")
             }
             let tints = try cells.map { cell in

@@ -101,7 +101,9 @@ struct StyleTests {
             let words = body.split(separator: " ").prefix { !$0.contains("(") || $0 == "init(" }
             let isFunction =
                 words.contains("func") || body.hasPrefix("init(") || body.hasPrefix("public init(")
-            guard isFunction, !body.hasPrefix("//") else { continue }
+            // A requirement of a protocol has no body.
+            let hasBody = lines[number...].prefix { !$0.isEmpty }.contains { $0.contains("{") }
+            guard isFunction, hasBody, !body.hasPrefix("//") else { continue }
             let closing = String(repeating: " ", count: line.count - body.count) + "}"
             guard !line.hasSuffix("}"),
                 let end = lines[number...].firstIndex(where: { $0 == closing })

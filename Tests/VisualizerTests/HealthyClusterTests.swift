@@ -76,6 +76,7 @@ struct HealthyClusterTests {
         model.perform("run 50ms")
         let file = try #require(model.world.node(leader)?.peer.disk.files.first)
         #expect(file.bytes.count > 2 * model.world.options.chunk)
+        model.handle(.resize(Size(width: 200, height: 40)))
         #expect(screen(of: model).text.contains("j2=1K"))
     }
 

@@ -41,13 +41,13 @@ struct LectureTests {
         lecture.wait(seconds: 3)
         lecture.point("isolate, propose, rejoin, campaign", most: 8) { lecture in
             lecture.type("5i")
-            lecture.expect("no message passes")
+            lecture.expect("above 4 of 5")
             // The ten commands go to the leader, though n5 is still selected.
             lecture.type("P")
             lecture.wait(seconds: 5)
             lecture.expect("11")
             lecture.type("5i")
-            lecture.expect("no message passes", false)
+            lecture.expect("above 4 of 5", false)
             lecture.type("ec")
             lecture.expect("n5 its vote")
             lecture.expect("its own log is longer")
@@ -63,15 +63,15 @@ struct LectureTests {
         lecture.point("partition, propose on both sides, heal", most: 14) { lecture in
             // The leader is n3: it stays alone with n4.
             lecture.type("|34\n")
-            lecture.expect("no message passes")
+            lecture.expect("× partition ×")
             lecture.type("3p\n⎋")
-            lecture.wait(for: "leaders")
+            lecture.wait(for: "stale LEADER")
             lecture.type("p\n")
             lecture.wait(seconds: 5)
-            lecture.expect("!t1 x=1")
+            lecture.expect("conflict")
             lecture.type("H")
             lecture.wait(seconds: 15)
-            lecture.expect("!t1 x=1", false)
+            lecture.expect("conflict", false)
         }
     }
 
@@ -112,10 +112,10 @@ struct LectureTests {
         lecture.point("crash between writing and sending", most: 7) { lecture in
             lecture.type("p\n")
             // The leader has it in memory alone.
-            lecture.expect("_t1 x=1")
+            lecture.expect("( t1  )")
             lecture.type("x")
-            lecture.expect(", loses ")
-            lecture.expect("✗t1 x=1")
+            lecture.expect("x=1 is lost")
+            lecture.expect("entry 2 is lost: it was not on its disk")
         }
     }
 

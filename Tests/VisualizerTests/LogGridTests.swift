@@ -72,8 +72,9 @@ private struct GridReader {
             expect(
                 column.kind == .gap || isApplied == (last <= node.applied),
                 "\(node.id): the fold \(column.indices) hides the applied index")
-            if let before = blocks.last, !before.isCell, !column.isCell,
-                before.columns.upperBound == column.x, truth[first - 2] == truth[first - 1],
+            if let before = blocks.last,
+                !before.isCell && !column.isCell || last <= node.log.base.index,
+                before.indices.upperBound + 1 == first, truth[first - 2] == truth[first - 1],
                 lines > 1 || isApplied == (first - 1 <= node.applied)
             {
                 blocks[blocks.count - 1].columns = before.columns.lowerBound..<column.end
@@ -87,8 +88,7 @@ private struct GridReader {
             let (term, seen) = truth[block.indices.lowerBound - 1]
             let found = read(block.columns, y)
             expect(
-                found.seen == seen
-                    || seen == .compacted && found.seen == .absent && block.columns.count < 8,
+                found.seen == seen,
                 "\(node.id) \(block.indices) is \(seen), but looks \(found.seen)")
             guard term > 0 else { continue }
             expect(found.tones == [.term(term)], "\(node.id) \(block.indices) has \(found.tones)")
@@ -215,7 +215,8 @@ struct LogGridTests {
         let commands = [
             "run \(random.next(in: 1...12))ms", "run \(random.next(in: 20...400))ms", "step",
             "propose \(node) put x \(random.next(below: 10))", "propose leader put long 1234",
-            "crash \(node)", "restart all", "isolate leader", "isolate \(node)", "heal",
+            "crash \(node)", "restart \(node)", "restart \(node)", "isolate leader",
+            "isolate \(node)", "heal",
             "campaign \(node)", "campaign \(node)", "workload off",
             "workload clients=3 keys=4 puts=100% rate=150/s",
         ]
@@ -266,13 +267,13 @@ struct LogGridTests {
         model.pin(.rows)
         let reader = try #require(GridReader(model))
         #expect(reader.faults == [])
-        #expect(reader.axis.columns.contains { $0.kind == .elided } == (width <= 80))
+        #expect(reader.axis.columns.contains { $0.kind == .elided } == (width == 60))
     }
 
     @Test("the cursor's entry keeps a cell wherever it is in a long log")
     func cursor() throws {
         var model = modelAfter(
-            "cluster nodes=3 gc-limit=1000\nworkload clients=5 puts=100%\nrun 900ms",
+            "cluster nodes=3 gc-limit=1000\nworkload clients=5 puts=100%\nrun 1500ms",
             size: Size(width: 80, height: 24))
         model.focus(on: .log)
         #expect(model.selection.logCursor == model.longestLog && model.longestLog > 100)

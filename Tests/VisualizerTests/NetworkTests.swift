@@ -57,7 +57,7 @@ struct NetworkTests {
                 var buffer = Buffer(size: Size(width: 31, height: 1))
                 row.way.render(in: buffer.bounds, on: &buffer)
                 let drawn = buffer.text
-                let head = try #require(drawn.firstIndex(of: "▶"))
+                let head = try #require(drawn.firstIndex(of: "►"))
                 let place = drawn.distance(from: drawn.startIndex, to: head)
                 let gone = (model.world.now - flight.sentAt).microseconds
                 let total = (flight.arrivesAt - flight.sentAt).microseconds
@@ -84,7 +84,7 @@ struct NetworkTests {
         model.handle(.character("v"))
         let hidden = NetworkTests.pane(model)
         #expect(!hidden.contains("✗") && !hidden.contains("lost  "))
-        #expect(hidden.contains("▶"))
+        #expect(hidden.contains("►"))
         let flight = try #require(model.world.network.flights.first { $0.willBeLost })
         let progress = FlightProgress(flight, at: flight.arrivesAt)
         #expect(progress.head(in: 20) == 10, "it vanishes in the middle of its way")
@@ -123,7 +123,7 @@ struct NetworkTests {
             model.playback.changes = nil
             before.append(NetworkTests.pane(model))
         }
-        #expect(before.contains { $0.contains(" lost\n") && $0.contains("▶┄") })
+        #expect(before.contains { $0.contains(" lost\n") && $0.contains("►┄") })
         for expected in before.dropLast().reversed() {
             model.handle(.character("S"))
             model.playback.changes = nil
@@ -201,7 +201,7 @@ struct NetworkTests {
         for place in stride(from: 0, to: list.count, by: 97) {
             model.selection.message = list.number(at: place)
             let lines = NetworkTests.pane(model, width: 60, height: 12).split(separator: "\n")
-            #expect(lines.contains { $0.hasPrefix("▶") })
+            #expect(lines.contains { $0.hasPrefix("►") })
             let lanes = lines.dropFirst().prefix(8).compactMap { line in
                 line.lastIndex(of: "│").map { line.distance(from: line.startIndex, to: $0) }
             }

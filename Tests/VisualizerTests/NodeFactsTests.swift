@@ -39,7 +39,7 @@ struct NodeFactsTests {
             }
             #expect(page.lines.count >= 7)
         }
-        #expect(lines.contains { $0.contains("Messages: m28 from n3: entry 2.") })
+        #expect(lines.contains { $0.contains("m28 from n3: AppendEntries prev 1 t1 +1.") })
         #expect(lines.contains { $0.contains("Note: entry 2 is not on its disk yet.") })
     }
 
@@ -61,11 +61,11 @@ struct NodeFactsTests {
             let model = model(NodeFactsTests.proposed, width, height)
             let lines = screen(of: model).text.split(
                 separator: "\n", omittingEmptySubsequences: false)
-            #expect(lines[4].hasPrefix("entry 1 ✓     2 ■□□"))
-            let entry = try #require(lines.first { $0.contains("t1 x=1") })
-            let place = try #require(entry.firstRange(of: "t1 x=1")).lowerBound
-            let column = entry.distance(from: entry.startIndex, to: place)
-            #expect(lines[4].dropFirst(column).hasPrefix("2 ■□□"))
+            #expect(lines[3].contains(#/index +1 +2 /#))
+            let boxes = try #require(lines[4].firstIndex(of: "■"))
+            let point = Point(x: lines[4].distance(from: lines[4].startIndex, to: boxes), y: 5)
+            #expect(lines[4][boxes...].hasPrefix("■□□"))
+            #expect(RootView(model).target(at: point) == .entry(NodeID(1), 2))
         }
     }
 

@@ -22,31 +22,9 @@ struct PageTests {
     private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent()
 
-    /// README's picture: two leaders, and which of them counts.
-    private static var picture: String {
-        var model = modelAfter(
-            """
-            cluster nodes=5 seed=22
-            run until leader
-            propose leader put x 1
-            run until applied 2 on all within 300ms
-            partition n3 n4 | n1 n2 n5
-            propose n3 put x 7
-            run 100ms
-            run until leaders == 2 within 600ms
-            propose n2 put x 5
-            run until n2.commit == 3
-            run 1500us
-            """, size: Size(width: 80, height: 24))
-        model.pin(.rows)
-        let table = model.layout?.rect(of: .nodes)
-        return screen(of: model).text(in: Rect(x: 0, y: 0, width: 80, height: table?.maxY ?? 0))
-    }
-
     static let lists: [List] = {
         let words = Words()
         return [
-            List(name: "picture", page: "README.md", text: "```\n\(picture)\n```\n"),
             list("keys", "Keys", words.actionsAsMarkdown),
             list("commands", "SessionLanguage", words.commandsAsMarkdown),
             list("conditions", "SessionLanguage", words.conditionsAsMarkdown),

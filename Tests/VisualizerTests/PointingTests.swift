@@ -49,10 +49,10 @@ struct PointingTests {
     @Test("a click selects a node, and so does a second one; esc lets it go")
     func node() throws {
         var model = model()
-        try click("n4  F", on: &model)
+        try click("n4 follower", on: &model)
         #expect(model.selectedNode == NodeID(4))
         #expect(model.selection.focus == .nodes)
-        try click("n4  F", on: &model)
+        try click("n4 follower", on: &model)
         #expect(model.selectedNode == NodeID(4))
         press("⎋", on: &model)
         #expect(model.selectedNode == nil)
@@ -61,7 +61,7 @@ struct PointingTests {
     @Test("a click in the log puts its cursor there, and the story of the entry is told")
     func entry() throws {
         var model = model()
-        try click("t1 x=1", on: &model)
+        try click("x=1   ", on: &model)
         #expect(model.selection.focus == .log && model.selection.logCursor == 2)
         #expect(screen(model).text.contains("put x 1"))
         #expect(RootView(model).cursor(in: Rect(model.size)) != nil)
@@ -128,8 +128,8 @@ struct PointingTests {
             model.handle(.character("z"))
             model.handle(.tab)
             model.handle(.character("z"))
-            let layout = model.layout
-            #expect(layout?.places.contains { $0.pane == model.selection.focus } == true)
+            let focus = model.selection.focus
+            #expect(model.layout?.rect(of: focus == .log ? .nodes : focus) != nil)
         }
     }
 
@@ -146,7 +146,7 @@ struct PointingTests {
         }
     }
 
-    @Test("learners count for no majority, and an old term's entry gets no tick")
+    @Test("the acknowledgments of learners fill no box")
     func counts() throws {
         var model = Model(size: Size(width: 200, height: 60))
         for line in [
@@ -155,19 +155,17 @@ struct PointingTests {
         ] {
             model.perform(line)
         }
-        let rows = screen(model).text.split(separator: "\n").map(String.init)
-        let copies = try #require(rows.first { $0.contains("copies") })
-        #expect(copies.contains("3✓") && copies.contains("1 "))
-        #expect(copies.filter { $0 == "✓" }.count == 1)
+        #expect(model.world.nodes[3...].allSatisfy { $0.peer.raft.log.entries.lastIndex == 2 })
+        #expect(screen(model).text.split(separator: "\n")[4].hasSuffix("┤   ■□"))
     }
 
     @Test("the wheel turns what lies under it and leaves the focus")
     func wheel() throws {
         var model = model()
-        let point = try place(of: "n3 leads term 1", in: model)
+        let point = try place(of: "n4 votes for n3", in: model)
         model.handle(.mouse(MouseEvent(.wheelUp, at: point)))
         #expect(model.selectedRow != nil && model.selection.focus == .nodes)
-        let log = try place(of: "copies", in: model)
+        let log = try place(of: "noop", in: model)
         model.handle(.mouse(MouseEvent(.wheelUp, at: log)))
         #expect(model.selection.logOffset == 1)
         model.handle(.mouse(MouseEvent(.wheelDown, at: log)))

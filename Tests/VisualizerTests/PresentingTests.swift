@@ -51,10 +51,10 @@ struct PresentingTests {
         var model = try Self.model()
         #expect(said(model) == ["A crash"])
         #expect(!model.playback.isPlaying && !model.playback.isForecastShown)
-        #expect(screen(of: model).text.contains(" 5 pages "))
+        #expect(screen(of: model).text.contains(" 5 pages\n"))
         model.handle(.pageDown)
         #expect(said(model) == ["One leader."])
-        #expect(screen(of: model).text.contains(" page 1 of 5 "))
+        #expect(screen(of: model).text.contains(" page 1 of 5\n"))
         let first = model.history.place
         model.handle(.pageDown)
         #expect(model.playback.isPlaying)
@@ -191,7 +191,7 @@ struct PresentingTests {
             for _ in 0..<12 {
                 let text = screen(of: model).text.split(
                     separator: "\n", omittingEmptySubsequences: false)
-                rows.insert(text.firstIndex { $0.contains("History") } ?? -1)
+                rows.insert(text.firstIndex { $0.contains("election timer") } ?? -1)
                 model.handle(.pageDown)
             }
             #expect(rows.count == 1)

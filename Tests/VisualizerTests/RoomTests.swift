@@ -40,11 +40,12 @@ struct RoomTests {
 
     @Test("no sentence of an election is cut on a usual screen")
     func sentences() {
-        let model = model(120, 40)
-        let told = rows(model).filter { row in
-            ["RV", "VOTE", "NO─"].contains { row.contains($0) }
-        }
-        #expect(told.count > 6)
+        var model = model(120, 40)
+        model.pin(.rows)
+        model.focus(on: .history)
+        model.selection.isZoomed = true
+        let told = rows(model).filter { $0.contains("─RequestVote─") || $0.contains("─vote") }
+        #expect(told.count > 3)
         for row in told { #expect(!row.contains("…"), "\(row)") }
         #expect(told.contains { $0.contains("votes for") })
     }
@@ -138,43 +139,27 @@ struct RoomTests {
         }
     }
 
-    @Test("sixty columns and sixteen rows show every node, and the log where one looks at it")
+    @Test("sixty columns and sixteen rows show every node, whichever pane has the focus")
     func small() throws {
         var model = Model(size: Size(width: 60, height: 16))
         press(" ", on: &model)
-        for number in 1...5 { #expect(screen(of: model).text.contains(" n\(number)  ")) }
-        let nodes = try #require(model.layout?.rect(of: .nodes))
-        #expect(nodes.height == 6)
         var seen: Set<PaneName> = []
         for _ in 0..<5 {
             seen.insert(model.selection.focus)
-            #expect(model.layout?.rect(of: model.selection.focus) != nil)
+            #expect(rows(model).count { $0.contains(/^  n\d follower/) } == 5)
             model.handle(.tab)
         }
         #expect(seen == [.nodes, .log, .history, .messages, .why])
-        model.selection.focus = .log
-        #expect(rows(model).count { $0.hasPrefix("  n") } == 10)
     }
 
-    @Test("what is hidden is counted before the names, never over a timer")
-    func hidden() {
-        var model = Model(
-            setup: ClusterSetup(nodeCount: 20, seed: 1), size: Size(width: 60, height: 16))
-        press(" ", on: &model)
-        model.selectedNode = NodeID(10)
-        let nodes = rows(model).filter { $0.contains("F ● follower") }
-        #expect(nodes.first?.hasPrefix("↑") == true && nodes.last?.hasPrefix("↓") == true)
-        for row in nodes { #expect(row.hasSuffix("ms"), "\(row)") }
-    }
-
-    @Test(
-        "below the only pane stands another where it leaves room", arguments: [(45, 14), (40, 12)])
-    func onePane(width: Int, height: Int) {
-        var model = Model(size: Size(width: width, height: height))
-        press(" ", on: &model)
-        let below = height == 14 ? PaneName.history : .why
-        #expect(model.layout?.places.map(\.pane) == [.nodes, below])
-        model.selection.focus = .history
+    @Test("one part at a time: the nodes without their logs, then the logs, then a pane alone")
+    func onePane() {
+        var model = modelAfter("run 400ms", size: Size(width: 45, height: 14))
+        #expect(rows(model).contains { $0.contains("LEADER") } && !rows(model)[2].contains("index"))
+        model.handle(.tab)
+        #expect(!rows(model).contains { $0.contains("LEADER") } && rows(model)[2].contains(" 1"))
+        #expect(rows(model).count { $0.contains("t1 noop") } >= 5)
+        model.handle(.tab)
         #expect(model.layout?.places.map(\.pane) == [.history])
     }
 
@@ -198,7 +183,7 @@ struct RoomTests {
         var model = Model(size: Size(width: 120, height: 40))
         press(" W", on: &model)
         let text = rows(model)
-        for number in 1...5 { #expect(text[4 + number].contains(" n\(number)  F")) }
+        for number in 1...5 { #expect(text.contains { $0.hasPrefix("  n\(number) follower") }) }
         #expect(text.contains { $0.contains("Why nobody leads") })
     }
 

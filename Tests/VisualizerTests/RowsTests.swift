@@ -152,10 +152,10 @@ struct RowsTests {
         model.playback.isPlaying = false
         model.perform("propose n1 put x 1")
         model.perform("crash n1 keep=0")
-        #expect(lines(model).dropFirst(3).contains { $0.contains("was not on its disk") })
+        #expect(lines(model).dropFirst(3).contains { $0.contains("entry 2 is lost") })
         #expect(lines(model)[0].contains("n1 crashes, and x=1 is lost"))
         press("s", on: &model)
-        #expect(!lines(model).dropFirst(3).contains { $0.contains("was not on its disk") })
+        #expect(!lines(model).dropFirst(3).contains { $0.contains("entry 2 is lost") })
     }
 
     @Test(

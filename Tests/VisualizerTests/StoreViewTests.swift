@@ -138,10 +138,10 @@ struct StoreViewTests {
             run 200ms
             compact n1 2
             """)
-        #expect(StoreViewTests.text(model).contains("truncated, still on disk"))
+        #expect(StoreViewTests.text(model).contains("are still on its disk"))
         model.perform("run 100ms")
-        #expect(!StoreViewTests.text(model).contains("truncated, still on disk"))
-        #expect(StoreViewTests.text(model).contains("..2 t1"))
+        #expect(!StoreViewTests.text(model).contains("are still on its disk"))
+        #expect(StoreViewTests.text(model).contains("1–2"))
     }
 
     @Test("every view beside the nodes is drawn in every state of a crashed and a lagging node")

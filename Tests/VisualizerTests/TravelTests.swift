@@ -162,34 +162,28 @@ struct TravelTests {
         #expect(model.typing.notice?.text.contains("leader") == true)
     }
 
-    @Test("the last step is reversed in every pane, without colour too")
+    @Test("a commit index that the last step changed is bold, and no other")
     func changes() throws {
         var model = lived()
         press("gg", on: &model)
-        var seen = Set<String>()
+        var changed = 0
         for _ in 0..<12 {
             press("s", on: &model)
             let changes = try #require(model.playback.changes)
-            let screen = screen(of: model)
+            let table = try #require(model.layout.flatMap { RowsView(model, $0) })
+            let (screen, end) = (screen(of: model), try #require(table.axis).start)
             for node in model.world.nodes {
-                let status = NodeStatus(node)
-                let row = 4 + node.id.arrayIndex + 1
-                let cells = (0..<54).filter { screen[$0, row].modifiers.contains(.reversed) }
-                let isChanged =
-                    changes.areIn(\.term, of: status) || changes.areIn(\.vote, of: status)
-                    || changes.areIn(\.commit, of: status) || changes.areIn(\.role, of: status)
-                    || changes.areIn(\.applied, of: status)
-                    || changes.areIn(\.log.lastIndex, of: status)
-                #expect(isChanged == !cells.isEmpty, "\(node.id)")
-                if changes.areIn(\.role, of: status) { seen.insert("role") }
-                if changes.areIn(\.commit, of: status) { seen.insert("commit") }
-                if changes.cell(1, of: status) == .new { seen.insert("entry") }
+                let y = try #require(table.point(of: node.id)).y
+                let digit = try #require((0..<end).last { !screen[$0, y].isBlank })
+                let isChanged = changes.areIn(\.commit, of: NodeStatus(node))
+                #expect(screen[digit, y].modifiers.contains(.bold) == isChanged, "\(node.id)")
+                changed += isChanged ? 1 : 0
             }
         }
-        #expect(seen == ["role", "commit", "entry"])
+        #expect(changed > 0)
     }
 
-    @Test("an entry that a step removed is still to be seen, struck out")
+    @Test("entries that a step deleted are named in their node's row")
     func removed() {
         var model = Model(size: Size(width: 120, height: 40))
         press(" ", on: &model)
@@ -198,16 +192,9 @@ struct TravelTests {
         for _ in 0..<30 where !isSeen {
             press("s", on: &model)
             isSeen =
-                model.playback.changes.map { changes in
-                    model.world.nodes.contains { node in
-                        guard case .removed = changes.cell(4, of: NodeStatus(node)) else {
-                            return false
-                        }
-                        return true
-                    }
-                } == true
+                model.playback.changes?.firstRemoved(of: NodeStatus(model.world.nodes[0])) != nil
+            #expect(isSeen == screen(of: model).text.contains("entry 2 was deleted"))
         }
-        #expect(isSeen == screen(of: model).text.contains("✗t1"))
         #expect(isSeen)
     }
 
@@ -245,8 +232,8 @@ struct TravelTests {
             let paused = screen(of: model).text.split(separator: "\n")
             press(" ", on: &model)
             let playing = screen(of: model).text.split(separator: "\n")
-            let row = paused.firstIndex { $0.contains("▶ ") }
-            #expect(row != nil && row == playing.firstIndex { $0.contains("▶ ") })
+            let row = paused.firstIndex { $0.contains("► ") }
+            #expect(row != nil && row == playing.firstIndex { $0.contains("► ") })
         }
     }
 }
@@ -265,14 +252,14 @@ struct BranchScreenTests {
         press("b", on: &model)
         #expect(
             model.typing.prompt == nil && model.typing.notice?.text.contains("one branch") == true)
-        #expect(!screen(of: model).text.prefix(200).contains("branch main"))
+        #expect(!screen(of: model).text.contains("on main"))
         model = forked()
-        #expect(screen(of: model).text.contains("branch what-if-1"))
+        #expect(screen(of: model).text.contains("on what-if-1"))
         press("b", on: &model)
         model.handle(.control("u"))
         press("two down\n", on: &model)
         #expect(model.history.branch.name == "two down")
-        #expect(screen(of: model).text.contains("branch two down"))
+        #expect(screen(of: model).text.contains("on two down"))
         model.perform("run 1ms")
         press("b\n", on: &model)
         #expect(model.history.branch.name == "two down")

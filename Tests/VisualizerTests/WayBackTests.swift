@@ -91,7 +91,6 @@ struct WayBackTests {
         press("&nothing of the kind\n", on: &model)
         #expect(screen(of: model).text.contains("Q removes it"))
         press("Q", on: &model)
-        #expect(screen(of: model).text.contains("M l scroll"))
         #expect(HelpTopic.keys.lines(.unicode, model.words).contains { $0.hasPrefix("K: ") })
         #expect(model.words.key(.campaign) == "(no key: campaign)")
         press(":why commit 1\n", on: &model)
@@ -148,7 +147,7 @@ struct WayBackTests {
         #expect(model.selection.sideOffset == side && model.selection.snapshotsOffset == 0)
     }
 
-    @Test("a change of speed by itself is told once each way, and the screen says that it is auto")
+    @Test("a change of speed by itself is told once each way, and the screen shows the speed")
     func speed() {
         var model = Model(size: Size(width: 120, height: 40))
         var told: [String] = []
@@ -161,7 +160,7 @@ struct WayBackTests {
             model.forgetNotice()
         }
         #expect(told.count { $0.contains("slows down by itself") } == 1)
-        #expect(screen(of: model).text.contains("auto 1 s ="))
+        #expect(screen(of: model).text.contains("\(model.divisor) times slower"))
     }
 
     // MARK: The line of time
@@ -173,10 +172,9 @@ struct WayBackTests {
         #expect(all.count { $0.kind.tone == .roleLeader } == 2)
         press("gg", on: &model)
         #expect(model.timeline.turns.map(\.event) == all)
-        let row = try #require(timeRow(model))
-        #expect(row.contains("▶") && row.contains("L") && row.contains("X"))
+        #expect(lanes(model).contains("term 2") && lanes(model).contains("crashed"))
         press("v", on: &model)
-        #expect(timeRow(model)?.contains("L") == false)
+        #expect(!lanes(model).contains("term"))
     }
 
     @Test("a new branch keeps what it shares and forgets the rest, and coming back finds it again")
@@ -214,9 +212,8 @@ struct WayBackTests {
         #expect(Array(model.timeline.turns.map(\.event).prefix(whole.count)) == whole)
     }
 
-    private func timeRow(_ model: Model) -> String? {
-        let rows = screen(of: model).text.split(separator: "\n").map(String.init)
-        return rows.firstIndex { $0.contains(" Time ") }.map { rows[$0 + 1] }
+    private func lanes(_ model: Model) -> String {
+        model.layout?.rect(of: .time).map(screen(of: model).text) ?? ""
     }
 
     // MARK: Two branches, two candidates

@@ -72,7 +72,7 @@ struct WhySelectionTests {
         model.selectedNode = old
         press("\n", on: &model)
         var text = page(model)
-        #expect(text.hasPrefix("Node \(old)\nRole: old leader\nTerm: 1\n"))
+        #expect(text.hasPrefix("Node \(old)\nRole: stale leader\nTerm: 1\n"))
         #expect(text.contains("entry 2: \(leader) has something else there, and its next append"))
         #expect(text.contains("cut off from ") && text.contains("figure-8: "))
         press("⎋", on: &model)

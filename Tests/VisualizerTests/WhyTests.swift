@@ -115,9 +115,9 @@ struct WhyTests {
         #expect(model.typing.notice?.text == model.words.noCause)
     }
 
-    @Test("on 80x24 w shows the pane whole, and esc leaves it")
+    @Test("on a small screen w shows the pane whole, and esc leaves it")
     func zoom() {
-        var model = modelAfter("run until leader", size: Size(width: 80, height: 24))
+        var model = modelAfter("run until leader", size: Size(width: 80, height: 20))
         model.handle(.character("w"))
         #expect(model.selection.isZoomed && model.selection.focus == .why)
         model.handle(.escape)

@@ -14,15 +14,6 @@ package struct Changes: Sendable {
         lastMessage = world.network.sentCount
     }
 
-    /// What happened at one index of a node's log.
-    enum CellChange: Hashable {
-        case none, new
-        /// The entry that was there is gone.
-        case removed(Entry)
-        /// The entry went into a snapshot.
-        case truncated
-    }
-
     /// A node's state before the step; nil if the node did not exist.
     func before(_ node: NodeID) -> NodeStatus? {
         before.indices.contains(node.arrayIndex) ? before[node.arrayIndex] : nil
@@ -40,13 +31,4 @@ package struct Changes: Sendable {
     }
 
     func isNew(message number: Int) -> Bool { number > lastMessage }
-
-    func cell(_ index: LogIndex, of now: NodeStatus) -> CellChange {
-        guard let old = before(now.id) else { return .none }
-        if index <= now.log.base.index { return index > old.log.base.index ? .truncated : .none }
-        let stood = index > old.log.base.index && index <= old.log.lastIndex
-        if index > now.log.lastIndex { return stood ? .removed(old.log[index]) : .none }
-        guard stood else { return index > old.log.lastIndex ? .new : .none }
-        return old.log.digest(at: index) == now.log.digest(at: index) ? .none : .new
-    }
 }

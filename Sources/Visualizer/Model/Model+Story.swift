@@ -19,9 +19,10 @@ extension Model {
     var visibleRows: VisibleRows {
         let rows = story.rows
         let events = history.events
-        let shown = latest.rows.indices.filter { number in
-            let row = latest.rows[number]
-            return row.level <= playback.detail
+        let (recent, detail, filter) = (latest.rows, playback.detail, filter)
+        let shown = recent.indices.filter { number in
+            let row = recent[number]
+            return row.level <= detail
                 && (filter.isEmpty || filter.shows(row, of: events, words))
         }
         return VisibleRows(

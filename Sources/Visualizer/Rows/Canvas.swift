@@ -19,6 +19,8 @@ struct Canvas {
         in area: Rect, on buffer: inout Buffer, hasTints: Bool, _ body: (inout Canvas) -> Void
     ) -> Set<Symbol> {
         var canvas = Canvas(buffer: buffer, area: area, hasTints: hasTints)
+        // The canvas holds the only reference to the cells now, so drawing does not copy them.
+        buffer = Buffer(size: Size(width: 0, height: 0))
         body(&canvas)
         buffer = canvas.buffer
         return canvas.symbols

@@ -4,9 +4,25 @@ import TerminalUI
 
 /// Something on the screen that needs explaining. The cases are in order of importance.
 enum Symbol: String, CaseIterable {
-    case term, committed, stored, conflicting, memory, narrowMemory, inFlight, applied
-    case underlinedApplied, compacted, unknown, elided, folded, matchIndex, nextIndex, acknowledged
-    case candidate, noLeader, held, moreMessages, message, timer
+    case term, committed, stored, conflicting
+    // Messages whose names have no room on their wires.
+    case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
+    case memory, narrowMemory, inFlight, applied, underlinedApplied, compacted, unknown, elided
+    case folded, matchIndex, nextIndex, acknowledged, candidate, noLeader, held, moreMessages
+    case message, timer
+
+    /// The kind of message that it stands for.
+    fileprivate var kind: MessageKind? {
+        switch self {
+        case .appendEntries: .append
+        case .installSnapshot: .snapshot
+        case .requestVote: .vote
+        case .noEntries: .heartbeat
+        case .appendReply: .appendResponse
+        case .voteReply: .voteResponse
+        default: nil
+        }
+    }
 
     init(_ state: EntryState) {
         self =
@@ -26,7 +42,17 @@ enum Symbol: String, CaseIterable {
     func sample(term: Term, _ glyphs: Glyphs, hasTints: Bool) -> [Line.Span] {
         let (tone, name) = (Tone.term(term), "t\(term)")
         func twice(_ symbol: Character) -> String { "\(symbol)\(symbol)" }
+        func packet(_ head: String, isOutbound: Bool = true) -> [Line.Span] {
+            let tip = Line.Span("\(isOutbound ? glyphs.wayLeft : glyphs.wayRight)", tone)
+            let block = Line.Span(head, tone, [.solid, .bold])
+            return isOutbound ? [tip, block] : [block, tip]
+        }
         return switch self {
+        case .appendEntries: packet("x=1")
+        case .installSnapshot: [Line.Span("\(glyphs.wayLeft)\(glyphs.boxFull)", .messageSnapshot)]
+        case .requestVote: packet("n1?")
+        case .appendReply: packet("ok", isOutbound: false)
+        case .voteReply: packet("yes", isOutbound: false)
         case .term: [Line.Span(name, tone, .bold)]
         case .committed: [Line.Span(" \(name) ", tone, [.solid, .bold])]
         case .stored: [Line.Span(hasTints ? " \(name) " : "[\(name)]", tone, [.pale, .bold])]
@@ -47,7 +73,7 @@ enum Symbol: String, CaseIterable {
         case .noLeader: [Line.Span(twice(glyphs.missing), tone, .pale)]
         case .held: [Line.Span("\(glyphs.paused)", .messageDelayed, .bold)]
         case .moreMessages: [Line.Span("+2", .text, .bold)]
-        case .message: [Line.Span("\(glyphs.wayLeft)\(glyphs.dot)", tone)]
+        case .message, .noEntries: [Line.Span("\(glyphs.wayLeft)\(glyphs.dot)", tone)]
         case .timer: [Line.Span(twice(glyphs.boxFull) + "\(glyphs.missing)", .timer)]
         }
     }
@@ -57,7 +83,9 @@ extension Words {
     /// What a symbol means: a sentence for help, then shorter forms for the legend.
     func meanings(of symbol: Symbol) -> [String] {
         let isTruncated = symbol == .compacted && wording == .tinykv
-        return forms(.member(isTruncated ? "truncated" : symbol.rawValue, of: "legend"))
+        let forms = forms(.member(isTruncated ? "truncated" : symbol.rawValue, of: "legend"))
+        guard wording != .paper, let kind = symbol.kind else { return forms }
+        return [forms[0], name(kind)]
     }
 }
 

@@ -2,7 +2,7 @@ import RaftSim
 import Telling
 import TerminalUI
 
-/// The logs of the table, aligned by index: the cells, the rail below them, and snapshots in flight.
+/// The logs of the table, aligned by index: cells, the rail below them, and snapshots in flight.
 struct LogGrid {
     let axis: LogAxis
     private let reading: RowsReading

@@ -159,7 +159,8 @@ struct NodeSummary {
     ) {
         guard status.isAlive, status.knows(.inside) else { return }
         let data = reading.world.nodes[status.id.arrayIndex].peer.machine.data
-        let pairs = data.count > slot.width ? [] : data.pairs.map { words.pair($0.key, $0.value) }
+        let isSmall = data.count <= slot.width && data.byteCount < 1024
+        let pairs = isSmall ? data.pairs.map { words.pair($0.key, $0.value) } : []
         var lines = Text.wrap(
             pairs.joined(separator: " "), columns: slot.width, glyphs: canvas.glyphs)
         if lines.count > 2 || pairs.count < data.count {

@@ -20,6 +20,8 @@ struct Packet {
     private(set) var names: [String] = []
     private(set) var tone: Tone
     let rank: Rank
+    /// What the legend has to explain if there is no room for the name.
+    private(set) var symbol = Symbol.message
 
     /// - Parameters:
     ///   - flights: messages of one kind on one link, the first to arrive first.
@@ -64,21 +66,29 @@ struct Packet {
         case .snapshot:
             tone = .messageSnapshot
             if flights[0].carriesSnapshot {
+                symbol = .installSnapshot
                 head = String(repeating: glyphs.boxFull, count: min(4, flights.count))
             }
-        case .vote, .preVote: head = words.name(message.from) + "?"
+        case .vote, .preVote:
+            head = words.name(message.from) + "?"
+            if message.kind == .vote { symbol = .requestVote }
         case .voteResponse, .preVoteResponse:
             head = words.say(message.reject ? "rows.no" : "rows.yes")
+            if message.kind == .voteResponse { symbol = .voteReply }
         case .append where !message.entries.isEmpty:
             let first = flights.map(\.message.index).min() ?? 0
             let last = flights.map { $0.message.index + $0.message.entries.count }.max() ?? 0
-            let command = Text.cut(words.plain(message.entries[0]), columns: 7, glyphs: glyphs)
-            head = last - first == 1 ? command : "\(glyphs.times)\(last - first)"
+            let command = words.plain(message.entries[0])
+            let isShort = last - first == 1 && Text.width(command, glyphs: glyphs) <= 5
+            symbol = .appendEntries
+            head = isShort ? command : "\(glyphs.times)\(last - first)"
             detail = words.span(first + 1...last, glyphs)
-        case .append: detail = words.say("wire.commit", ["index": message.commit])
+        case .append:
+            (symbol, detail) = (.noEntries, words.say("wire.commit", ["index": message.commit]))
+        case .heartbeat: symbol = .noEntries
         case .appendResponse:
             let index = flights.map(\.message.index).max() ?? 0
-            head = words.say(message.reject ? "rows.no" : "wire.ok")
+            (symbol, head) = (.appendReply, words.say(message.reject ? "rows.no" : "wire.ok"))
             detail = words.say(message.reject ? "wire.noMatch" : "wire.match", ["index": index])
         default: break
         }

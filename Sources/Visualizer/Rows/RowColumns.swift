@@ -42,7 +42,7 @@ struct RowColumns {
     }
 
     private mutating func placeLabeled(_ width: Int, _ digits: Int, _ lines: Int) {
-        let block = nameWidth + (width < 80 ? 14 : width < 100 ? 19 : width < 160 ? 24 : 31)
+        let block = nameWidth + (width < 80 ? 16 : width < 100 ? 19 : width < 160 ? 24 : 31)
         let (term, vote) = (width < 100 ? 4 : 8, nameWidth + 6)
         let numbers = (width < 80 ? 4 : 8) + digits
         roleEnd = block - term

@@ -17,9 +17,9 @@ struct RowNote {
         guard status.knows(.inside) else { return nil }
         let lost = reading.changes?.firstRemoved(of: status)
         let conflict = reading.logs[node.id.arrayIndex].conflict
-        if !node.isUp, lost != nil {
-            (forms, tone) = (words.forms("rows.notWritten"), .noticeError)
-        } else if let lost, status.log.lastIndex <= status.stable {
+        if !node.isUp, let lost {
+            (forms, tone) = (words.forms("grid.lost", ["index": lost.index]), .noticeError)
+        } else if let lost {
             (forms, tone) = (words.forms("rows.deleted", ["index": lost.index]), .noticeError)
         } else if node.isUp, node.waitingReads > 0 {
             forms = words.forms("grid.readsWait", count: node.waitingReads)
@@ -65,11 +65,13 @@ struct RowNote {
             return words.forms("grid.transfersTo", ["node": node.peer.raft.transferee])
         }
         // Links to a leader are on the wires, and a partition has its wall.
-        let side = reading.groups.first { $0.contains(node.id) } ?? []
-        let cut = side.subtracting(reading.hubs).filter { reading.world.network[node.id, $0].isCut }
-        if !cut.isEmpty, !reading.hubs.contains(node.id) {
-            return words.forms("rows.nothingTo", ["node": words.list(NodeSet(cut))])
+        let cut =
+            reading.hubs.contains(node.id)
+            ? [] : reading.unreachable(from: node.id).subtracting(reading.hubs)
+        if !cut.isEmpty {
+            return words.forms("rows.nothingTo", ["node": words.list(cut)])
         }
+        if status.deleted < status.log.base.index { return words.forms("grid.stillOnDisk") }
         if node.clockRate != Node.trueClock {
             return words.forms("node.clock", ["rate": words.share(node.clockRate)])
         }

@@ -30,7 +30,8 @@ struct RowRole {
         }
         switch role {
         case .leader where status.term < reading.status(of: reading.leaders[0]).term:
-            self.init(words.forms("rows.oldLeader"), .text)
+            let forms = words.forms("rows.oldLeader")
+            self.init(forms, .text, spoken: forms[0].lowercased())
         case .leader:
             self.init([words.say("rows.leader")], .text, spoken: words.say("linear.leader"))
         case .candidate, .preCandidate:

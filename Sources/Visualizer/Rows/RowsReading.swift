@@ -56,6 +56,12 @@ package struct RowsReading {
         return (status(of: id), progress)
     }
 
+    /// The nodes on its own side of a partition that a node cannot send to.
+    func unreachable(from node: NodeID) -> NodeSet {
+        let (network, side) = (world.network, groups.first { $0.contains(node) } ?? [])
+        return NodeSet(side.filter { network[node, $0].isCut })
+    }
+
     /// The leader that a node can hear, other than itself.
     func leader(near node: NodeID) -> NodeID? {
         let group = groups.first { $0.contains(node) } ?? []

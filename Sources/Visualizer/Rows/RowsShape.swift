@@ -22,14 +22,14 @@ struct RowsShape: Hashable {
     ) {
         // One wall is always allowed for, so that a partition does not change the shape.
         let room = rows - RowsShape.headings - max(1, walls)
+        let single = rows - RowsShape.headings - walls - reserved
         let tallest = min(mostLines, width < 100 ? 2 : 4)
         let choices = [(lines: 4, below: 22), (lines: 3, below: 7), (lines: 2, below: 1)]
         lines =
             choices.first {
                 $0.lines <= tallest
-                    && $0.lines * nodes + max(isAlone ? 1 : $0.below, reserved) <= room
+                    && $0.lines * nodes <= min(single, room - (isAlone ? 1 : $0.below))
             }?.lines ?? 1
-        let single = rows - RowsShape.headings - walls - reserved
         shown = lines > 1 || nodes <= single ? nodes : min(nodes, max(2, single - 1))
         // The blank line after the last node is left out; hidden nodes take a row to be counted.
         height =

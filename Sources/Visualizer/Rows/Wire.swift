@@ -124,6 +124,8 @@ struct Wire {
         if !packet.isOutbound { parts.reverse() }
         var x = item.x
         for part in parts { x = canvas.put(part.text, x, y, tone, part.style) }
-        canvas.symbols.insert(packet.state == .held ? .held : .message)
+        // A reply's short name does not say what it answers.
+        let isNamed = !name.isEmpty && (packet.isOutbound || item.name != packet.names.last)
+        canvas.symbols.insert(packet.state == .held ? .held : isNamed ? .message : packet.symbol)
     }
 }

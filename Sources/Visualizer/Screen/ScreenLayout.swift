@@ -5,7 +5,7 @@ import TerminalUI
 package enum Arrangement: String, Sendable, CaseIterable {
     /// The table, the timeline and the history, each as large as the screen allows.
     case rows
-    /// Only requested, never drawn: stands for the largest of `small`, `medium` and `large` that fits.
+    /// Only requested, never drawn: stands for `large`, `medium` or `small`, whichever fits.
     case panes
     /// One part at a time; tab goes on to the next.
     case onePane = "one"
@@ -117,16 +117,25 @@ package struct ScreenLayout: Sendable {
         parts =
             isOne
             ? showsLog ? .namesAndGrid : .withoutGrid : isAlone && showsLog ? .withoutWires : .all
+        // The history and Why may be on the screen anyway; moving the focus there changes nothing.
+        let isWide = arrangement == .medium || arrangement == .rows && rect.width >= 160
+        let isUsual =
+            needs.isTableFocused || arrangement == .large && needs.focus != .time
+            || needs.focus == .why && isWide
+            || needs.focus == .history
         shape = RowsShape(
             nodes: needs.nodes, walls: needs.groups - 1, width: rect.width,
             rows: body.height, isAlone: needs.isZoomed || arrangement == .hall,
             mostLines: arrangement.mostLines,
-            reserved: isAlone || needs.focus == .nodes ? 0 : ScreenLayout.leastPane)
+            reserved: isAlone || needs.isTableFocused ? 0 : ScreenLayout.leastPane)
         if isAlone, !needs.isTableFocused {
             places = [Place(pane: needs.focus, rect: body)]
         } else {
             places = [Place(pane: .nodes, rect: body.prefix(rows: shape.height))]
-            placeBelowTable(in: body.dropFirst(rows: shape.height), needs)
+            let rest = body.dropFirst(rows: shape.height)
+            let isCramped = rest.height < ScreenLayout.leastPane || arrangement == .hall
+            let isAsked = !isUsual || isCramped && !needs.isTableFocused
+            placeBelowTable(in: rest, needs, isAsked: isAsked, isWide: isWide)
         }
     }
 
@@ -165,15 +174,16 @@ package struct ScreenLayout: Sendable {
 
     /// Places the legend, the timeline and the panes. A pane that the user has asked for comes
     /// first; otherwise the history gives way first, then the legend, then the timeline.
-    private mutating func placeBelowTable(in rect: Rect, _ needs: Needs) {
+    private mutating func placeBelowTable(
+        in rect: Rect, _ needs: Needs, isAsked: Bool, isWide: Bool
+    ) {
         var rest = rect
-        let isAsked = !needs.isZoomed && needs.focus != .nodes
         let spare = rest.height - (isAsked ? 10 : 0)
-        let hasPanes = !needs.isZoomed && (isAsked || arrangement != .hall)
+        let hasPanes = !needs.isZoomed && (arrangement != .hall || needs.focus != .nodes)
         let legendRows = spare >= (hasPanes ? 7 : 2) ? 2 : spare >= (hasPanes ? 2 : 1) ? 1 : 0
         legend = rest.prefix(rows: legendRows)
         rest = rest.dropFirst(rows: legendRows)
-        guard hasPanes else { return }
+        guard hasPanes, !rest.isEmpty else { return }
         if needs.focus == .time { return places.append(Place(pane: .time, rect: rest)) }
         let lanes = needs.nodes + 1
         let hasLanes = rect.width >= 100 && [.rows, .medium, .large].contains(arrangement)
@@ -184,12 +194,14 @@ package struct ScreenLayout: Sendable {
             places.append(Place(pane: .time, rect: rest.suffix(rows: 1)))
             rest = rest.dropLast(rows: 1)
         }
-        if rest.height > 1 { placePanes(in: rest, needs.isTableFocused ? .history : needs.focus) }
+        if rest.height > 1 {
+            placePanes(in: rest, needs.isTableFocused ? .history : needs.focus, isWide: isWide)
+        }
     }
 
     /// Places the history or the focused pane, with others beside it as the arrangement says.
-    private mutating func placePanes(in rect: Rect, _ pane: PaneName) {
-        if arrangement == .large {
+    private mutating func placePanes(in rect: Rect, _ pane: PaneName, isWide: Bool) {
+        if arrangement == .large, rect.height >= 2 * ScreenLayout.leastPane {
             let columns = rect.columns([.share(36), .share(36), .share(28)], gap: 1)
             let right = columns[2].rows([.share(55), .share(45)])
             places += [
@@ -197,7 +209,7 @@ package struct ScreenLayout: Sendable {
                 Place(pane: pane == .snapshots ? pane : .messages, rect: columns[1]),
                 Place(pane: .why, rect: right[0]), Place(pane: .invariants, rect: right[1]),
             ]
-        } else if arrangement == .medium || arrangement == .rows && rect.width >= 160 {
+        } else if isWide {
             let columns = rect.columns([.share(62), .share(38)], gap: 1)
             places += [
                 Place(pane: pane == .why ? .history : pane, rect: columns[0]),

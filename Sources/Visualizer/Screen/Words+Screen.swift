@@ -56,9 +56,9 @@ extension Words {
         if !model.filter.isEmpty {
             parts.append(say("screen.filter", ["filter": text(model.filter)]))
         }
-        let rows = model.visibleRows
-        if let place = model.selectedRow.flatMap(rows.place) {
-            parts.append("\(place + 1)/\(rows.count)")
+        if let selected = model.selectedRow {
+            let rows = model.visibleRows
+            if let place = rows.place(of: selected) { parts.append("\(place + 1)/\(rows.count)") }
         }
         return parts.joined(separator: "  ")
     }

@@ -10,11 +10,11 @@ enum PastLine: Hashable {
     /// Panes with fewer rows than this show no chapter names.
     private static let leastHeight = 4
 
-    /// The lines that fit, ending with the newest, or scrolled back to show the selected one.
+    /// The lines that fit, ending with the newest, or scrolled back until the selected one is first.
     static func shown(of model: Model, rows: VisibleRows, in height: Int) -> [PastLine] {
         guard height > 0 else { return [] }
         let selected = model.selectedRow.flatMap(rows.place) ?? rows.count - 1
-        let end = min(rows.count, max(selected + 1, height))
+        let end = min(rows.count, selected + height)
         let start = max(0, end - height)
         let marks =
             height < leastHeight
@@ -24,7 +24,7 @@ enum PastLine: Hashable {
             }
         guard !marks.isEmpty else { return rows[start..<end].map(PastLine.row) }
         var lines: [PastLine] = []
-        var last = height
+        var last = Int.max
         func chapters(_ moves: Range<Int>) -> [PastLine] {
             marks.filter { moves.contains($0.place.moves) }.map { .chapter($0.name) }
         }
@@ -32,13 +32,11 @@ enum PastLine: Hashable {
             let begin = model.moves(ofRow: rows[place]).lowerBound
             if place == 0 { lines += chapters(0..<begin) }
             lines.append(.row(rows[place]))
-            if place == selected { last = max(last, lines.count) }
+            if place == selected { last = lines.count - 1 + height }
             let next =
                 place + 1 < rows.count ? model.moves(ofRow: rows[place + 1]).lowerBound : .max
             lines += chapters(begin..<max(begin, next))
         }
-        // With no selection, also show a chapter that begins after the newest row.
-        if model.selectedRow == nil { last = lines.count }
         last = min(last, lines.count)
         return Array(lines[max(0, last - height)..<last])
     }

@@ -100,13 +100,6 @@ struct ClientReading {
     }
 }
 
-extension ClientReading {
-    /// The client's name and the given form of its state, followed by a gap.
-    func text(_ form: Int) -> String {
-        "\(client.id) \(forms[min(form, forms.count - 1)])   "
-    }
-}
-
 extension ClientsView: SidePane {
     init(beside model: Model) { self.init(model: model) }
     static func note(_ model: Model) -> String { "\(model.world.clients.count)" }

@@ -148,7 +148,7 @@ struct TimeLane {
             (filler, color, style) = (glyphs.campaign, tone, [.pale, .bold])
             labels = end - x > 5 ? ["\(glyphs.campaign) t\(slice.term) "] : []
             canvas.symbols.insert(.candidate)
-        case .follower: labels = slice.term > 0 ? ["t\(slice.term)", "\(slice.term)"] : []
+        case .follower: labels = slice.term > 0 ? ["t\(slice.term)"] : []
         }
         let isCut = slice.role != nil && slice.reach != .majority
         if isCut, slice.role == .follower { color = .linkCut }
