@@ -41,13 +41,13 @@ struct LectureTests {
         lecture.wait(seconds: 3)
         lecture.point("isolate, propose, rejoin, campaign", most: 8) { lecture in
             lecture.type("5i")
-            lecture.expect("above 4 of 5")
+            lecture.expect("4 of 5 voters above")
             // The ten commands go to the leader, though n5 is still selected.
             lecture.type("P")
             lecture.wait(seconds: 5)
             lecture.expect("11")
             lecture.type("5i")
-            lecture.expect("above 4 of 5", false)
+            lecture.expect("4 of 5 voters above", false)
             lecture.type("ec")
             lecture.expect("n5 its vote")
             lecture.expect("its own log is longer")

@@ -155,7 +155,7 @@ private struct GridReader {
         for match in row.matches(of: /(\d+)(?:[–-](\d+))?/)
         where buffer[axis.start, y].tone != .text {
             let x = row.distance(from: row.startIndex, to: match.range.lowerBound)
-            guard x < axis.end, let first = Int(match.1) else { continue }
+            guard x < axis.end - 1, let first = Int(match.1) else { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
             expect(
                 axis.columns.contains {

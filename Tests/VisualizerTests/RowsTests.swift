@@ -115,7 +115,7 @@ struct RowsTests {
             }
         }
         #expect(order() == ["n1", "n2", "wall", "n3", "n4", "n5"])
-        #expect(lines(model).contains { $0.contains("above 2 of 5, below 3 of 5") })
+        #expect(lines(model).contains { $0.contains("2 of 5 voters above, 3 below") })
         // Where one message can pass in one direction there is no wall.
         model.perform("heal n4 -> n1")
         #expect(order() == ["n1", "n2", "n3", "n4", "n5"])

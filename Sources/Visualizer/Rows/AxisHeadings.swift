@@ -47,6 +47,10 @@ struct AxisHeadings {
             canvas.put(label, x, y, .logUncommitted, .bold)
             free = x
         }
+        // The mark of nextIndex is usually below the index after the last entry.
+        guard canvas.symbols.contains(.nextIndex), axis.columns.last?.isCell == true else { return }
+        let (next, x) = ("\(axis.last + 1)", axis.left(of: axis.last + 1))
+        if canvas.buffer[x - 1, y].isBlank { canvas.put(next, x, y, .textDim) }
     }
 
     private func drawAcknowledgments(after committed: LogIndex, _ y: Int, on canvas: inout Canvas) {

@@ -7,9 +7,10 @@ enum Symbol: String, CaseIterable {
     case term, committed, stored, conflicting
     // Messages whose names have no room on their wires.
     case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
+    case snapshotReply
     case memory, narrowMemory, inFlight, applied, underlinedApplied, compacted, unknown, elided
-    case folded, matchIndex, nextIndex, acknowledged, candidate, noLeader, held, moreMessages
-    case message, timer
+    case folded, matchIndex, nextIndex, acknowledged, candidate, crash, noLeader, held
+    case moreMessages, message, timer
 
     /// The kind of message that it stands for.
     fileprivate var kind: MessageKind? {
@@ -53,6 +54,8 @@ enum Symbol: String, CaseIterable {
         case .requestVote: packet("n1?")
         case .appendReply: packet("ok", isOutbound: false)
         case .voteReply: packet("yes", isOutbound: false)
+        case .snapshotReply: [Line.Span("\(glyphs.dot)\(glyphs.wayRight)", .messageSnapshot)]
+        case .crash: [Line.Span("\(glyphs.wall)", .roleDown)]
         case .term: [Line.Span(name, tone, .bold)]
         case .committed: [Line.Span(" \(name) ", tone, [.solid, .bold])]
         case .stored: [Line.Span(hasTints ? " \(name) " : "[\(name)]", tone, [.pale, .bold])]

@@ -64,7 +64,7 @@ struct Packet {
         var detail = ""
         switch message.kind {
         case .snapshot:
-            tone = .messageSnapshot
+            (tone, symbol) = (.messageSnapshot, .snapshotReply)
             if flights[0].carriesSnapshot {
                 symbol = .installSnapshot
                 head = String(repeating: glyphs.boxFull, count: min(4, flights.count))

@@ -94,10 +94,6 @@ struct RowsView {
             let grid = axis.map { LogGrid(model, reading, $0, lines: shape.lines) }
             let wiring = wiring
             summary.drawTitles(rect.y + 1, on: &canvas)
-            if let axis {
-                AxisHeadings(axis: axis, reading: reading, words: words).draw(rect.y, on: &canvas)
-            }
-            if let wiring { drawTitle(of: wiring, on: &canvas) }
             wiring?.draw(
                 chosen: chosenMessage, tellsNext: model.tellsNext, free: axis?.end ?? wires,
                 on: &canvas)
@@ -115,23 +111,19 @@ struct RowsView {
                 drawWall(wall.above, wall.below, rect.y + wall.y, on: &canvas)
             }
             drawHidden(on: &canvas)
+            if let axis {
+                AxisHeadings(axis: axis, reading: reading, words: words).draw(rect.y, on: &canvas)
+            }
+            if let wiring { drawTitle(of: wiring, on: &canvas) }
         }
     }
 
     private func drawTitle(of wiring: Wiring, on canvas: inout Canvas) {
-        // Names that have no room on the wires take the place of the title.
-        let title = wiring.isRace ? [] : [model.words.title(of: NodeField.messages)]
-        var names = wiring.missingNames[...]
-        for y in [rect.y + 1, rect.y] {
+        let title = wiring.isRace ? nil : model.words.title(of: NodeField.messages)
+        for (y, text) in [(rect.y, title), (rect.y + 1, wiring.missingName)] {
             let free = canvas.freeColumns(columns.grid, rect.width - 1, y, atEnd: true)
-            let lists = names.indices.reversed().map { names[...$0].joined(separator: ", ") }
-            if let place = lists.firstIndex(where: { canvas.width($0) <= free.count }) {
-                canvas.put(lists[place], before: free.upperBound, y, .logUncommitted)
-                names = names.suffix(place)
-            } else if y == rect.y {
-                canvas.put(
-                    canvas.fitting(title, free.count - 1), before: free.upperBound, y, .textDim)
-            }
+            guard let text, canvas.width(text) <= free.count else { continue }
+            canvas.put(text, before: free.upperBound, y, .textDim)
         }
     }
 

@@ -76,6 +76,15 @@ struct StateLine: View {
             Line.Span(words.pace(model.divisor), .textDim),
             Line.Span(words.time(model.world.now), .textDim),
         ]
+        // The layouts with more panes are for debugging, where `goto` needs the numbers of steps.
+        if model.arrangement != .rows, model.arrangement != .hall,
+            model.presenting.presentation == nil
+        {
+            let steps = words.say(
+                "status.step",
+                ["stepCount": history.stepCount, "tipStepCount": history.tipStepCount])
+            parts.insert(Line.Span(steps, .textDim), at: 1)
+        }
         if history.branches.count > 1 {
             let name = Text.cut(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(Line.Span(words.say("status.on", ["name": name]), .textDim))

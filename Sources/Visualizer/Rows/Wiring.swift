@@ -80,8 +80,8 @@ struct Wiring {
         var packets: [[Packet]] = [[], [], []]
         for bundle in bundles {
             let (hub, isOutbound) = (bundle[0].ends.hub, bundle[0].isOutbound)
-            // With several trunks, a reply names its receiver, so that nobody has to trace wires.
-            let namesHub = !trunks.contains { $0.hub == hub } || trunks.count > 1 && !isOutbound
+            // With several trunks, a message names its far end, so that nobody has to trace wires.
+            let namesHub = !trunks.contains { $0.hub == hub } || trunks.count > 1
             packets[line(hub, isOutbound: isOutbound)].append(
                 Packet(bundle, at: reading.world.now, namesHub: namesHub, words, glyphs))
         }
@@ -104,13 +104,9 @@ struct Wiring {
     /// Whether there is nothing but the race of the timers.
     var isRace: Bool { trunks.isEmpty && wires.isEmpty }
 
-    /// The names of the packets that had no room for them, for the heading.
-    var missingNames: [String] {
-        var names: [String] = []
-        for item in wires.flatMap(\.placed) where item.name.isEmpty {
-            if let name = item.packet.names.last, !names.contains(name) { names.append(name) }
-        }
-        return names
+    /// The name of the first request that had no room for it, for the heading.
+    var missingName: String? {
+        wires.flatMap(\.placed).first { $0.name.isEmpty && $0.packet.isOutbound }?.packet.names.last
     }
 
     /// - Parameters:

@@ -115,8 +115,12 @@ package struct ScreenLayout: Sendable {
         let isAlone = needs.isZoomed || isOne
         let showsLog = needs.focus == .log
         parts =
-            isOne
-            ? showsLog ? .namesAndGrid : .withoutGrid : isAlone && showsLog ? .withoutWires : .all
+            switch (isOne, showsLog) {
+            case (true, true): .namesAndGrid
+            case (true, false): .withoutGrid
+            case (false, true) where needs.isZoomed: .withoutWires
+            case (false, _): .all
+            }
         // The history and Why may be on the screen anyway; moving the focus there changes nothing.
         let isWide = arrangement == .medium || arrangement == .rows && rect.width >= 160
         let isUsual =

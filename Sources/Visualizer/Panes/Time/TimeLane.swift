@@ -140,6 +140,7 @@ struct TimeLane {
         case nil:
             (filler, color) = (glyphs.missing, .roleDown)
             labels = ["\(glyphs.wall) \(words.say("rows.crashed")) ", "\(glyphs.wall)"]
+            if end - x < canvas.width(labels[0]) { canvas.symbols.insert(.crash) }
         case .leader:
             (filler, color, style) = (" ", tone, [.solid, .bold])
             let forms = words.forms("time.leads", ["term": slice.term])
