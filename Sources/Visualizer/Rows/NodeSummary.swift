@@ -35,7 +35,7 @@ struct NodeSummary {
 
     func draw(_ id: NodeID, _ y: Int, on canvas: inout Canvas) {
         let facts = NodeFacts(id, in: reading, words, canvas.glyphs)
-        let progress = reading.progress(of: id)?.progress
+        let known = reading.progress(of: id)
         drawRole(facts, y, on: &canvas)
         for slot in columns.slots {
             let y = y + slot.line
@@ -45,10 +45,8 @@ struct NodeSummary {
             case .timer: drawTimer(of: id, slot, y, on: &canvas)
             case .commit: draw(.commit, of: facts, slot, y, on: &canvas)
             case .applied: draw(.applied, of: facts, slot, y, on: &canvas)
-            case .matchIndex:
-                if let progress { draw("\(progress.match)", slot, y, .text, [], on: &canvas) }
-            case .nextIndex:
-                if let progress { draw("\(progress.next)", slot, y, .text, [], on: &canvas) }
+            case .matchIndex, .nextIndex:
+                if let known { draw(known.progress, at: known.leader, slot, y, on: &canvas) }
             case .store: drawStore(facts.status, slot, y, on: &canvas)
             }
         }
@@ -133,6 +131,20 @@ struct NodeSummary {
         // The commit and applied indices are above each other, so their digits are aligned.
         let isStacked = slot.line < 2
         canvas.put(number, isStacked ? slot.end - number.count : end + 1, y, tone, style)
+    }
+
+    /// Draws a matchIndex or nextIndex in the color of the leader that keeps it.
+    private func draw(
+        _ progress: Progress, at leader: NodeStatus, _ slot: RowColumns.Slot, _ y: Int,
+        on canvas: inout Canvas
+    ) {
+        let isNext = slot.field == .nextIndex
+        draw(
+            "\(isNext ? progress.next : progress.match)", slot, y, .term(leader.term), [],
+            on: &canvas)
+        guard isNext, slot.line == 2, reading.leaders.count > 1 else { return }
+        let keeper = words.say("grid.keptAt", ["leader": leader.id])
+        canvas.put(canvas.fitting([keeper], columns.grid - slot.end - 1), slot.end, y, .textDim)
     }
 
     /// Draws what is left of a timer. All election timers have one scale, so the shortest bar runs
