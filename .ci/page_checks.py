@@ -207,8 +207,58 @@ class Checks:
         question = run("rows.find((row) => row.kind === 'question').stop")
         run(f"go({question})")
         self.holds("a question hides its answer", "Answer" in run(CAPTION), False)
+        self.browser.click("#future")
+        self.holds("and what follows", run("ladder.count - ladder.current"), 1)
+        self.holds("and later marks", "healed" in run("$('marks').textContent"), False)
         self.browser.click("#caption button")
         self.holds("the answer comes", "Answer: no" in run(CAPTION))
+
+    def question_in_article(self):
+        run = self.browser.run
+        later = "moments[4].matches('.veiled[aria-hidden=true]')"
+        self.browser.open(self.url + "#at=1")
+        self.holds("the text after a question is veiled from the start", run(later))
+        self.browser.open(self.url + "#at=4")
+        hint = run("newsOf(frameOf(stateAt(stopOf(3))))[1]")
+        self.holds("a question gets no hint", hint in run("$('said').textContent"), False)
+        run("moments[3].querySelector('summary').click()")
+        self.browser.wait(f"!{later} && $('said').textContent.includes({json.dumps(hint)})")
+
+    def grid(self):
+        """Cells and messages show what the recorded states say."""
+        run = self.browser.run
+        self.browser.open(self.url + "#mark=healed")
+        rows = run(
+            "[...document.querySelectorAll('#log tbody tr')].map((row) => [...row"
+            ".querySelectorAll('.entry')].map((cell) => cell.classList[1] + ' '"
+            " + cell.classList[2] + (cell.querySelector('.clash') ? '!' : '')))")
+        self.holds("the stale leader's log", rows[2], ["solid term-1"] * 2 + ["pale term-1!"])
+        self.holds("conflicts", [n + 1 for n, row in enumerate(rows) if "!" in "".join(row)], [3, 4])
+        self.holds("leaders", run("[...document.querySelectorAll('#nodes .word.solid')]"
+                                  ".map((word) => word.classList[2]).sort()"), ["term-1", "term-2"])
+        names = run("rows.filter((row) => row.arrow).flatMap(({ arrow }) =>"
+                    " [arrow.label, arrow.name, arrow.news].map((text) => text.split(' ')[0]))")
+        self.holds("real names", {"RequestVote", "AppendEntries", "reply"} - set(names), set())
+        self.holds("no codes", [name for name in names if re.fullmatch(r"[A-Z]{2,4}\+?", name)], [])
+
+    def contrasts(self):
+        """The lowest contrast of a cell's text, over all terms, solid and pale."""
+        return self.browser.run("""(() => {
+          const pen = document.createElement('canvas').getContext('2d');
+          const light = (color) => {
+            pen.fillStyle = color;
+            pen.fillRect(0, 0, 1, 1);
+            const [r, g, b] = [...pen.getImageData(0, 0, 1, 1).data].map((value) => value / 255)
+              .map((v) => (v <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4));
+            return 0.2126 * r + 0.7152 * g + 0.0722 * b + 0.05;
+          };
+          return Math.min(...[1, 2, 3, 4, 5, 6, 7, 8].flatMap((term) => ['solid', 'pale'].map((fill) => {
+            const cell = document.body.appendChild(element('i', { class: `${fill} term-${term}` }));
+            const style = getComputedStyle(cell);
+            const ratio = light(style.color) / light(style.backgroundColor);
+            return Math.max(ratio, 1 / ratio);
+          })));
+        })()""")
 
     def links(self):
         run = self.browser.run
@@ -275,6 +325,7 @@ class Checks:
                 self.browser.open(url)
                 seen.add(self.browser.run(
                     "getComputedStyle(document.documentElement).getPropertyValue('--paper')"))
+                self.holds(f"the contrast of {scheme} cells", min(self.contrasts(), 4.5), 4.5)
             self.holds("dark and light differ", len(seen), 2)
 
     def silent(self):
@@ -387,6 +438,8 @@ def check(page, transcript, folder):
         checks.keyboard()
         checks.mouse()
         checks.question()
+        checks.question_in_article()
+        checks.grid()
         checks.links()
         checks.states()
         checks.sizes(folder)

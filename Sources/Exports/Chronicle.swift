@@ -42,9 +42,10 @@ struct Chronicle {
     /// A message in flight.
     struct Passenger {
         let contents: String
-        /// The message in everyday words; nil if it carries no news.
+        let term: Term
+        /// Its label in the article's picture; nil if it carries no news.
         let news: PageNews?
-        let departure: Departure
+        var departure: Departure
     }
 
     enum Departure {
@@ -57,7 +58,7 @@ struct Chronicle {
     /// Messages that arrive or get lost, keyed by the index of that event.
     private(set) var arrivals: [Int: Passenger] = [:]
     /// Sent messages, keyed by message number. Different branches reuse the same numbers.
-    private var departures: [Int: (contents: String, news: PageNews?, event: Int)] = [:]
+    private var departures: [Int: Passenger] = [:]
     private var leapCount = 0
     private var lastLeap = 0
     /// The server names, if the cluster is observed rather than simulated.
@@ -116,18 +117,17 @@ struct Chronicle {
         let world = history.world
         let (start, row) = (events.endIndex, story.rows.endIndex)
         for event in new {
-            if let message = RowReading.Arrow(event, words)?.message,
-                let sent = departures[message]
+            if let message = RowReading.Arrow(event, words)?.message, var sent = departures[message]
             {
-                let isOld = sent.event < lastLeap
-                arrivals[events.endIndex] = Passenger(
-                    contents: sent.contents, news: sent.news,
-                    departure: isOld ? .leap(leapCount - 1) : .event(sent.event))
+                if case .event(let index) = sent.departure, index < lastLeap {
+                    sent.departure = .leap(leapCount - 1)
+                }
+                arrivals[events.endIndex] = sent
             }
             if let message = event.sentMessage, let flight = world.network.flight(message) {
-                departures[message] = (
-                    words.shortContents(flight), words.news(of: flight), events.endIndex
-                )
+                departures[message] = Passenger(
+                    contents: words.shortContents(flight), term: flight.message.term,
+                    news: words.news(of: flight), departure: .event(events.endIndex))
             }
             events.append(event)
         }

@@ -146,7 +146,7 @@ package struct LadderFigure {
         in svg: inout SVGText
     ) {
         let line = line(of: arrow, size)
-        let words = Text.cut(arrow.label, columns: line.length / 8)
+        let words = Text.width(arrow.label) <= line.length / 8 ? arrow.label : arrow.reading.label
         svg.element(
             "text",
             [

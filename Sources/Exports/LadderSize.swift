@@ -18,7 +18,9 @@ struct LadderSize {
     let words: Int
 
     init(_ plan: LadderPlan) {
-        laneGap = plan.nodes.count <= 5 ? 150 : 104
+        // Even an arrow between neighboring lanes has room for its message's name.
+        let longest = plan.arrows.map(\.reading.label.count).max() ?? 0
+        laneGap = max(plan.nodes.count <= 5 ? 150 : 104, 7 * longest + 48)
         firstLane = LadderSize.margin + LadderSize.time + LadderSize.gap
         words = firstLane + (plan.nodes.count - 1) * laneGap + LadderSize.gap
         width = words + LadderSize.wordWidth + LadderSize.margin

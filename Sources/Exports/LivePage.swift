@@ -8,8 +8,8 @@ import RaftSim
 package struct LivePage {
     /// The largest families of phrases, which are left out because the engine never uses them.
     private static let unsaid: Set<Substring> = [
-        "action", "bug", "cli", "difference", "explain", "help", "incident", "inspect", "linear",
-        "notice", "page", "rule", "ruleSource", "screen",
+        "action", "bug", "cli", "difference", "explain", "firstMinute", "help", "incident",
+        "inspect", "linear", "notice", "page", "rule", "ruleSource", "screen",
     ]
 
     /// The WebAssembly module, compressed with gzip and encoded in Base64.

@@ -123,19 +123,33 @@ struct PageArticle {
         let facts = NodeFacts(id, in: reading, words, .unicode)
         let leads = world.leader == id
         let role = leads ? words.say("page.leader") : words.text(facts.value(of: .role))
-        table.element("tr", ["class": leads ? "leads" : nil]) { table in
+        let color = PlayerPage.termClass(facts.status.term)
+        let isPale = facts.status.role == .candidate || facts.status.role == .preCandidate
+        let block = facts.status.role == .leader ? "solid" : isPale ? "pale" : nil
+        table.element("tr") { table in
             table.element("th", ["scope": "row"], words: words.name(id))
-            table.element("td", words: role)
+            table.element("td", ["class": block.map { "\($0) \(color)" }], words: role)
             table.element("td", words: words.text(facts.value(of: .term)))
             guard hasCommands else {
                 return table.element("td", words: words.text(facts.value(of: .vote)))
             }
             table.element("td") { table in
+                let leader = world.leader.flatMap(world.node).map { NodeStatus($0).log }
+                var isInConflict = false
                 for entry in newest(of: node) {
                     let isCommitted = entry.index <= facts.status.commit
+                    if !isCommitted, let leader,
+                        entry.term <= leader.term(at: leader.lastIndex) ?? 0
+                    {
+                        isInConflict =
+                            isInConflict || leader.term(at: entry.index) ?? entry.term != entry.term
+                    }
                     let cell = words.say(
                         "page.cell", ["term": entry.term, "command": words.plain(entry)])
-                    table.element("i", ["class": isCommitted ? "done" : nil], words: cell)
+                    let style =
+                        "\(isCommitted ? "solid" : "pale") \(PlayerPage.termClass(entry.term))"
+                    table.element("i", ["class": style], words: cell)
+                    if isInConflict { table.element("b", ["class": "clash"], words: "!") }
                 }
             }
         }

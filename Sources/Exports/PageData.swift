@@ -207,10 +207,13 @@ struct PageData {
 
     /// Writes the phrases for the page's JavaScript, which fills in names and numbers itself.
     private func writeWords(to json: inout JSONText) {
-        let family = "page."
-        for phrase in words.catalogue.phrases where phrase.key.hasPrefix(family) {
-            let name = String(phrase.key.dropFirst(family.count))
-            json.field(name, words.say(.member(name, of: "page")))
+        for phrase in words.catalogue.phrases {
+            let name = String(phrase.key.drop { $0 != "." }.dropFirst())
+            if phrase.key.hasPrefix("page.") {
+                json.field(name, words.say(.member(name, of: "page")))
+            } else if phrase.key.hasPrefix("firstMinute."), live?.isPlayground == true {
+                json.field(phrase.key, words.say(.member(name, of: "firstMinute")))
+            }
         }
     }
 
@@ -261,6 +264,8 @@ struct PageData {
                 json.value(label)
                 json.value(sent)
                 json.value(texts.number(of: arrow.tone.name))
+                json.value(texts.number(of: arrow.label))
+                json.value(passenger?.term ?? 0)
                 guard let news = passenger?.news else { return }
                 json.value(texts.number(of: news.text))
                 json.value(news.kind.rawValue)

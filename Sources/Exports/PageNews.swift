@@ -1,9 +1,9 @@
 import RaftSim
 import Telling
 
-/// The label of a message in the article's picture, for readers who do not know the Raft paper.
+/// The label of a message in the article's picture: its name, then what it carries.
 struct PageNews {
-    /// Decides the colour.
+    /// Decides the color, and which word remains where room is short.
     enum Kind: Int { case question, yes, no, entries }
 
     let text: String
@@ -17,43 +17,40 @@ extension Words {
         switch flight.cargo {
         case .message: return news(of: flight.message)
         case .chunk(let chunk):
-            return PageNews(text: say("rows.chunk", ["number": chunk.number + 1]), kind: .entries)
+            let text = "\(shortName(.snapshot)) \(chunk.number + 1)/\(chunk.count)"
+            return PageNews(text: text, kind: .entries)
         case .reply: return nil
         }
     }
 
     private func news(of message: Message) -> PageNews? {
+        let name = shortName(message.kind)
         switch message.kind {
-        case .vote:
-            PageNews(text: say("rows.vote", ["from": message.from]), kind: .question)
-        case .preVote:
-            PageNews(text: say("rows.preVote", ["from": message.from]), kind: .question)
-        case .voteResponse, .preVoteResponse:
-            message.reject
-                ? PageNews(text: say("rows.no"), kind: .no)
-                : PageNews(text: say("rows.yes"), kind: .yes)
-        case .append: news(of: message.entries)
-        case .appendResponse where message.reject:
-            PageNews(text: say("rows.lacks", ["index": message.index]), kind: .no)
-        case .snapshot:
-            PageNews(
-                text: say("rows.snapshot", ["index": message.snapshot?.position.index ?? 0]),
-                kind: .entries)
-        case .proposal: PageNews(text: say("rows.command"), kind: .entries)
-        case .timeoutNow: PageNews(text: say("rows.timeoutNow"), kind: .question)
-        case .transferLeader: PageNews(text: say("rows.transferLeader"), kind: .question)
-        case .appendResponse, .heartbeat, .heartbeatResponse, .readIndex, .readIndexResponse: nil
+        case .vote, .preVote, .timeoutNow, .transferLeader:
+            return PageNews(text: name, kind: .question)
+        case .voteResponse, .preVoteResponse: return reply(message)
+        case .appendResponse: return message.reject ? reply(message) : nil
+        case .append:
+            return summary(of: message.entries).map {
+                PageNews(text: "\(name) \($0)", kind: .entries)
+            }
+        case .snapshot, .proposal: return PageNews(text: name, kind: .entries)
+        case .heartbeat, .heartbeatResponse, .readIndex, .readIndexResponse: return nil
         }
     }
 
+    private func reply(_ message: Message) -> PageNews {
+        let reply = wording == .paper ? say("export.reply") : name(message.kind)
+        return PageNews(
+            text: say(message.reject ? "export.no" : "export.yes", ["reply": reply]),
+            kind: message.reject ? .no : .yes)
+    }
+
     /// Lists the commands of up to two entries; for more, gives their index range.
-    private func news(of entries: [Entry]) -> PageNews? {
+    private func summary(of entries: [Entry]) -> String? {
         guard let first = entries.first, let last = entries.last else { return nil }
-        let text =
-            entries.count > 2
-            ? say("rows.entries", ["first": first.index, "last": last.index])
-            : entries.map(plain).joined(separator: ", ")
-        return PageNews(text: text, kind: .entries)
+        return entries.count > 2
+            ? "\(first.index)–\(last.index)" : entries.map(plain).joined(separator: ", ")
     }
 
     /// A phrase about the clients that are waiting for a node's answer; nil if there are none.

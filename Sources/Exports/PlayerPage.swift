@@ -82,13 +82,20 @@ package enum PlayerPage {
     // MARK: Colours
 
     private static let tones: [(name: String, tone: Tone)] = [
-        ("text", .text), ("soft", .logUncommitted), ("dim", .textDim), ("line", .border),
-        ("accent", .borderFocus), ("leader", .roleLeader), ("candidate", .roleCandidate),
-        ("pre", .rolePreCandidate), ("follower", .roleFollower), ("down", .roleDown),
-        ("ok", .timerLow), ("warn", .timerMid), ("err", .noticeError),
-        ("append", .messageAppend), ("t0", .logTerm0), ("t1", .logTerm1), ("t2", .logTerm2),
-        ("t3", .logTerm3), ("t4", .logTerm4), ("t5", .logTerm5),
+        ("text", .text), ("dim", .textDim), ("line", .border), ("accent", .borderFocus),
+        ("ok", .invariantOK), ("warn", .noticeWarning), ("err", .noticeError), ("term0", .textDim),
     ]
+
+    /// The colors that terms take in turn, from term 1 on.
+    private static let termColors = (
+        dark: ["6cb2ff", "56d9a3", "ffcf5c", "c49bff", "ff9f5e", "4fd6e6", "f79ad3", "c3e05a"],
+        light: ["1856a9", "096945", "785900", "663aae", "9b4308", "066474", "962874", "476308"]
+    )
+
+    /// The CSS class that gives an element a term's color, like `termClass` in `state.js`.
+    static func termClass(_ term: Term) -> String {
+        "term-\(term > 0 ? (term - 1) % termColors.dark.count + 1 : 0)"
+    }
 
     /// The page's colours are those of the screen's themes.
     private static func colors(dark: Theme, light: Theme, chosen: Theme?) -> String {
@@ -104,11 +111,15 @@ package enum PlayerPage {
         }
         var text = " --paper: \(theme.paperPaint); --chosen: \(ground(.selection));"
         text += " --raised: \(ground(.menu));"
-        // The fill colours of node discs and log entries.
+        // `ink` is the text on a solid term color, and `tint` is that color's share in a pale cell.
+        let isDark = theme.kind == .dark
         text +=
-            theme.kind == .dark
-            ? " --leads: #ffe066; --wants: #ffad66; --done: #174a39; color-scheme: dark;"
-            : " --leads: #ffd84a; --wants: #ffb36b; --done: #c4ecd9; color-scheme: light;"
+            isDark
+            ? " --ink: #101418; --tint: 27%; color-scheme: dark;"
+            : " --ink: #ffffff; --tint: 20%; color-scheme: light;"
+        for (place, color) in (isDark ? termColors.dark : termColors.light).enumerated() {
+            text += " --term\(place + 1): #\(color);"
+        }
         for (name, tone) in tones { text += " --\(name): \(theme.paint(tone));" }
         return text
     }

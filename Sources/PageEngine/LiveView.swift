@@ -36,6 +36,7 @@ struct LiveView {
             json.field("number", flight.number)
             json.field("from", Int(flight.message.from.rawValue))
             json.field("to", Int(flight.message.to.rawValue))
+            json.field("term", flight.message.term)
             json.field("sent", flight.sentAt)
             json.field("end", flight.arrivesAt)
             json.field("isLost", flight.willBeLost)

@@ -45,10 +45,31 @@ struct ArticleTests {
         let moments = article.components(separatedBy: "<div class=\"moment\"").dropFirst()
         #expect(moments.map { $0.contains("<table>") } == [true, false, true])
         let last = try #require(moments.last)
-        #expect(last.contains("<tr class=\"leads\">\n   <th scope=\"row\">n3</th>"))
+        #expect(last.contains("n3</th>\n   <td class=\"solid term-1\">leader"))
         #expect(last.contains("no message passes"))
         let written = "cluster nodes=3 seed=30\nrun 1s\npropose n3 put x 1\nrun 1s\nsay \"a\""
-        #expect(try self.article(written)?.contains("<i class=\"done\">t1 x=1</i>") == true)
+        #expect(try self.article(written)?.contains("\"solid term-1\">t1 x=1</i>") == true)
+    }
+
+    @Test("a cell has its term's color, is pale until committed, and is marked if it conflicts")
+    func cells() throws {
+        let article = try #require(
+            try article(
+                """
+                cluster nodes=3 seed=30
+                run 1s
+                isolate n3
+                propose n3 put x 1
+                propose n3 put y 1
+                run 1s
+                say "a"
+                """))
+        let cells = article.matches(of: /<[ib] class="([a-z0-9 -]+)"/).map { String($0.output.1) }
+        let stale = ["solid term-1", "pale term-1", "clash", "pale term-1", "clash"]
+        #expect(cells.contains(stale) && cells.count { $0 == "clash" } == 2)
+        #expect(cells.count { $0 == "solid term-2" } == 2)
+        #expect(
+            [0, 1, 8, 9].map(PlayerPage.termClass) == ["term-0", "term-1", "term-8", "term-1"])
     }
 
     @Test("a session without sentences is no article, and neither is a log of a real cluster")

@@ -58,7 +58,7 @@ struct ReadingTests {
         let span = try script.span(from: "election", to: "end")
         let plan = LadderPlan(Chronicle(script, span), detail: .messages)
         #expect(plan.marks.map(\.name) == ["election", "end"])
-        #expect(plan.arrows.count { $0.label.hasPrefix("RequestVote") } == 2)
+        #expect(plan.arrows.count { $0.label.hasPrefix(plan.words.shortName(.vote)) } == 2)
         #expect(plan.arrows.allSatisfy { $0.start <= $0.end })
         let signs = plan.slots.compactMap { $0.reading.sign?.text }
         #expect(signs.prefix(2) == ["C", "L"])

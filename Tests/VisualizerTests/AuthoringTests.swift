@@ -66,6 +66,16 @@ struct AuthoringTests {
         #expect(try published() == [#"3 say "first""#, #"12 say "second""#])
     }
 
+    @Test("unsay one step off deletes nothing, and names what it would", arguments: [11, 13])
+    mutating func oneStepOff(step: Int) throws {
+        type("step 3", "say first", "step 9", "say second", "step 3", "goto \(step)", "unsay")
+        let notice = try #require(model.typing.notice)
+        #expect(notice.isError && model.runner.narration.count == 2)
+        let advice = try #require(notice.text.split(separator: ":").last)
+        type(String(advice), "goto 15")
+        #expect(try published() == [step == 11 ? #"12 say "second""# : #"3 say "first""#])
+    }
+
     @Test("a changed line keeps its moment and its place among the others")
     mutating func keepsItsPlace() throws {
         type("step 3", "mark tpyo", "say below", "step 9", "unsay tpyo")

@@ -1,98 +1,133 @@
 import RaftSim
+import Scenarios
 import TerminalUI
 import Testing
 
 @testable import Visualizer
 
-/// Somebody who has never been here: the clock waits, and each page has one key.
+/// The first run of the program starts the shipped tour.
 @Suite("The first minute")
 struct FirstMinuteTests {
-    private func model() -> Model {
-        var model = Model()
+    private static let setup = ClusterSetup(options: .ofNewSession)
+
+    private func newModel() throws -> Model {
+        let text = try #require(ScenarioLibrary.named("tour")).text
+        var model = Model(setup: Self.setup)
         model.pin(.rows)
-        model.beginFirstMinute(on: Size(width: 80, height: 24))
+        model.offer(tour: Tour(try SessionParser().parse(Array(text.utf8))))
         return model
     }
 
-    private func play(_ model: inout Model, seconds: Int = 40) {
-        for _ in 0..<seconds * 10 where model.playback.isPlaying {
-            model.elapse(microseconds: 100_000)
+    private func model(_ size: Size = Size(width: 80, height: 24)) throws -> Model {
+        var model = try newModel()
+        model.beginFirstMinute(on: size)
+        return model
+    }
+
+    private func play(_ model: inout Model) {
+        for _ in 0..<400 where model.playback.isPlaying { model.elapse(microseconds: 100_000) }
+    }
+
+    private func caption(_ model: Model) -> String { model.captions.first?.text ?? "" }
+
+    @Test("it is the start of the tour, on the cluster that the program started with")
+    func sameAsTour() throws {
+        var (first, asked) = (try model(), try newModel())
+        asked.startTour()
+        #expect(first.captions == asked.captions && !first.captions.isEmpty)
+        #expect(first.world.setup == Self.setup)
+        first.elapse(microseconds: 1_000_000)
+        #expect(first.world.now == .start, "the clock waits")
+    }
+
+    @Test("its keys lead to a command that survives its leader, and on to the tour's end")
+    func whole() throws {
+        var model = try model()
+        press(" ", on: &model)
+        #expect(model.playback.isPlaying && caption(model).contains("RequestVote"))
+        play(&model)
+        let first = try #require(model.world.leader)
+        press("p", on: &model)
+        #expect(model.typing.prompt?.kind == .propose(first), "p opens its usual prompt")
+        #expect(model.world.requests.count == 0 && caption(model).contains("Press enter"))
+        press("\n", on: &model)
+        #expect(caption(model).contains("not committed yet"))
+        #expect(model.world.node(first).map(NodeStatus.init)?.log.lastIndex == 2)
+        #expect(model.world.nodes.allSatisfy { NodeStatus($0).commit == 1 })
+        press(" ", on: &model)
+        play(&model)
+        #expect(caption(model).hasPrefix("x=1 is committed"))
+        #expect(model.world.nodes.allSatisfy { NodeStatus($0).applied == 2 })
+        press("x ", on: &model)
+        play(&model)
+        let second = try #require(model.world.leader.flatMap(model.world.node))
+        #expect(second.id != first && NodeStatus(second).log.term(at: 2) == 1)
+        #expect(caption(model).contains("x=1 is still in its log"))
+        press("Ssww⎋", on: &model)
+        #expect(model.presenting.tour?.isAtEnd == true)
+        press("⎋", on: &model)
+        #expect(model.presenting.tour == nil)
+    }
+
+    @Test("every page is shown whole", arguments: [(60, 16), (80, 24), (100, 30), (120, 40)])
+    func pagesFit(width: Int, height: Int) throws {
+        var model = try model(Size(width: width, height: height))
+        for _ in try #require(model.presenting.tour).steps {
+            let area = try #require(model.layout).captions
+            let shown = screen(of: model).text(in: area).split(whereSeparator: \.isWhitespace)
+            let missing = Set(caption(model).split(separator: " ")).subtracting(shown)
+            #expect(missing == [], "\(caption(model))")
+            model.presenting.tour?.goOn()
         }
     }
 
-    @Test("three keys lead from an empty cluster to a command that survives its leader")
-    func whole() throws {
-        var model = model()
-        for _ in 0..<100 { model.elapse(microseconds: 100_000) }
-        #expect(model.world.now == .start, "the clock waits")
-        #expect(screen(of: model).text.contains("READY"))
-        press(" ", on: &model)
-        play(&model)
-        let first = try #require(model.world.leader)
-        #expect(model.presenting.firstMinute == .leader)
-        press("p", on: &model)
-        #expect(model.presenting.firstMinute == .copying)
-        play(&model)
-        #expect(model.presenting.firstMinute == .committed)
-        for node in model.world.nodes { #expect(NodeStatus(node).applied >= 2) }
-        press("x", on: &model)
-        #expect(model.world.node(first)?.isUp == false)
-        play(&model)
-        #expect(model.presenting.firstMinute == .yours)
-        let second = try #require(model.world.leader)
-        #expect(second != first)
-        #expect(screen(of: model).text.contains("\(second) leads now, and x=1 is still in its log"))
-        press("s", on: &model)
-        #expect(model.presenting.firstMinute == nil)
-    }
-
-    @Test("who does something else is left alone", arguments: ["s", "p", "|", "i"])
-    func another(key: String) {
-        var (model, usual) = (model(), Model())
-        usual.pin(.rows)
+    @Test(
+        "doing something else ends it, and the key acts as usual",
+        arguments: ["s", "p", "|", "i", ":crash n1\n"])
+    func another(keys: String) throws {
+        var (model, usual) = (try model(), try newModel())
         usual.playback.isPlaying = false
-        press(key, on: &model)
-        press(key, on: &usual)
-        #expect(model.presenting.firstMinute == nil)
-        #expect(screen(of: model).text == screen(of: usual).text)
+        press(keys, on: &model)
+        press(keys, on: &usual)
+        #expect(model.presenting.tour == nil)
+        #expect(model.history.moves == usual.history.moves)
+        #expect(model.typing.prompt == usual.typing.prompt)
     }
 
-    @Test("one may look around, and esc leads back", arguments: ["?", "w", "2", "r", "\t"])
-    func looking(key: String) {
-        var model = model()
-        let before = screen(of: model).text
-        if key == "\t" { model.handle(.tab) } else { press(key, on: &model) }
-        #expect(screen(of: model).text != before)
-        for _ in 0..<2 { model.handle(.escape) }
-        #expect(screen(of: model).text == before)
+    @Test("a tour that was asked for stays when another key is pressed")
+    func requested() throws {
+        var model = try newModel()
+        model.startTour()
+        press("s", on: &model)
+        #expect(model.presenting.tour != nil)
     }
 
-    @Test("while the clock runs one may stop it and go on")
-    func pause() {
-        var model = model()
-        press(" ", on: &model)
-        press(" ", on: &model)
-        #expect(!model.playback.isPlaying && model.presenting.firstMinute == .election)
+    @Test("esc first leads back from looking around, then leaves", arguments: ["?", "w", "2"])
+    func looking(key: String) throws {
+        var model = try model()
+        let before = model.captions
+        press(key + "⎋", on: &model)
+        #expect(model.captions == before)
+        #expect(screen(of: model).text.contains("esc leave the tour"))
+        press("⎋", on: &model)
+        #expect(model.presenting.tour == nil)
+    }
+
+    @Test("pausing keeps the page, and says how to continue")
+    func pause() throws {
+        var model = try model()
+        press("  ", on: &model)
+        #expect(!model.playback.isPlaying && model.presenting.tour?.place == 1)
+        #expect(model.captions.last?.text.contains("space continues") == true)
         press(" ", on: &model)
         play(&model)
-        #expect(model.presenting.firstMinute == .leader)
+        #expect(model.presenting.tour?.place == 2)
     }
 
-    @Test("no page speaks of a leader that somebody has taken away")
-    func crashed() {
-        var model = model()
-        press(" ", on: &model)
-        play(&model)
-        model.perform("crash leader")
-        #expect(model.presenting.firstMinute == nil)
-    }
-
-    @Test("where there is no room for the rows it does not begin")
-    func small() {
-        var model = Model()
-        model.pin(.rows)
-        model.beginFirstMinute(on: Size(width: 50, height: 14))
-        #expect(model.presenting.firstMinute == nil && model.playback.isPlaying)
+    @Test("it does not start on a screen that is too small for the usual layout")
+    func small() throws {
+        let model = try model(Size(width: 50, height: 14))
+        #expect(model.presenting.tour == nil && model.playback.isPlaying)
     }
 }
 

@@ -115,7 +115,7 @@ struct PointingTests {
         var model = model(Size(width: 40, height: 12))
         model.handle(.character("2"))
         model.handle(.character("a"))
-        for _ in 0..<12 { model.handle(.down) }
+        for _ in 0..<16 { model.handle(.down) }
         let point = try place(of: "faults of a link", in: model)
         model.handle(.mouse(MouseEvent(.click, at: point)))
         #expect(model.typing.prompt?.field.text == "link n2 ")

@@ -129,9 +129,9 @@ struct WhyTourTests {
         var model = Model(size: Size(width: 80, height: 24))
         model.offer(tour: try tour())
         model.startTour()
-        #expect(!screen(of: model).text.contains("wait for: leader"))
+        #expect(!screen(of: model).text.contains("waiting for: leader"))
         press(" ", on: &model)
-        #expect(screen(of: model).text.contains("wait for: leader"))
+        #expect(screen(of: model).text.contains("waiting for: leader"))
     }
 
     @Test("a step whose key does nothing is passed where its goal is there, or skipped")

@@ -28,6 +28,22 @@ function closeComparison() {
   wake();
 }
 
+// The first question whose answer is still hidden, from the sentence that is being read on.
+const pendingQuestion = () => moments.slice(article.at).find(
+  (moment) => moment.querySelector('details:not([open])'));
+const isAsking = () => !article.live && pendingQuestion() === moments[article.at];
+
+// Blurs the text after a pending question until the reader opens its answer or moves past it.
+function veilWhatFollows() {
+  const parts = [...$('text').children];
+  const place = parts.indexOf(pendingQuestion());
+  parts.forEach((part, other) => {
+    const isVeiled = place >= 0 && other > place;
+    part.classList.toggle('veiled', isVeiled);
+    part.ariaHidden = isVeiled ? 'true' : null;
+  });
+}
+
 const isComparing = () => Boolean(article.sides) && !article.isMoving && !article.live;
 
 // MARK: Going from sentence to sentence
@@ -43,6 +59,7 @@ function read(place, { isJump = false, hasScroll = false } = {}) {
   article.isMoving = article.way.end > article.way.start;
   clearTimeout(article.timer);
   moments.forEach((moment, other) => moment.classList.toggle('now', other === next));
+  veilWhatFollows();
   if (!article.isMoving) arrive();
   showControls();
   // How high the picture is decides where the sentence goes.
@@ -65,8 +82,7 @@ function scrollToMoment() {
 function arrive() {
   article.isMoving = false;
   const moment = moments[article.at];
-  const isAsking = moment.querySelector('details:not([open])');
-  if (isAsking || article.at === moments.length - 1) article.isPlaying = false;
+  if (isAsking() || article.at === moments.length - 1) article.isPlaying = false;
   if (article.isPlaying) {
     const standing = 1500 + moment.querySelector('p, details').textContent.length * 40;
     article.timer = setTimeout(() => read(article.at + 1, { hasScroll: true }), standing);
@@ -82,7 +98,7 @@ function turn(change) {
   article.isPlaying = false;
   read(article.at + change, { isJump: change < 0, hasScroll: true });
   const said = moments[article.at].querySelector('p, summary').textContent;
-  $('news').textContent = `${said} ${newsOf(frameOf(stateAt(article.way.last))).join('. ')}`;
+  $('news').textContent = `${said} ${headlineOf(frameOf(stateAt(article.way.last))).join('. ')}`;
 }
 
 function playOrStop() {
@@ -158,6 +174,8 @@ function nextTimeoutOf(nodes) {
 
 function headlineOf(frame) {
   if (article.live) return [article.live.view.headline, article.live.view.more];
+  // The second line explains or predicts, which could answer the question.
+  if (isAsking()) return [isComparing() ? say('sideBySide') : newsOf(frame)[0], say('asking')];
   if (!isComparing()) return newsOf(frame);
   return [say('sideBySide'),
     article.sides.map((side) => `${side.name}: ${newsOf(side.frame)[0]}.`).join(' ')];
@@ -325,6 +343,11 @@ function beginArticle() {
   for (const question of questions) {
     question.open = false;
     question.querySelector('summary').append(element('small', {}, say('showAnswer')));
+    question.addEventListener('toggle', () => {
+      if (!isArticle()) return;
+      veilWhatFollows();
+      wake();
+    });
   }
   window.addEventListener('beforeprint', () => questions.forEach((question) => {
     question.dataset.open = question.open ? 'yes' : '';

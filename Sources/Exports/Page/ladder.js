@@ -10,6 +10,17 @@ function shape(name, attributes, text) {
   return made;
 }
 
+// Whether two labels, each given by the ends of its baseline, would cover each other.
+function areTouching(one, other) {
+  const points = ([[x, y], [endX, endY]]) => Array.from(
+    { length: 13 }, (_, step) => [x + (endX - x) * step / 12, y + (endY - y) * step / 12]);
+  const theirs = points(other);
+  return points(one).some(([x, y]) => theirs.some(([u, v]) => Math.hypot(x - u, y - v) < 10));
+}
+
+// The signs for a refusal, a deleted conflict and a crash.
+const TROUBLE = ['!', '#', 'X'];
+
 class Ladder {
   constructor(onChoose) {
     this.box = document.getElementById('rows');
@@ -46,13 +57,14 @@ class Ladder {
     this.sheet.style.height = `${(this.count + 1) * this.height}px`;
     const isNarrow = this.box.clientWidth < 520;
     this.gutter = isNarrow ? 46 : 60;
-    const room = this.box.clientWidth * (isNarrow ? 0.48 : 0.5) - this.gutter;
-    const most = isNarrow ? 36 : Math.min(84, 290 / data.nodes);
+    const room = this.box.clientWidth * (isNarrow ? 0.48 : 0.56) - this.gutter;
+    const most = isNarrow ? 36 : Math.min(130, 400 / data.nodes);
     this.gap = Math.max(18, Math.min(most, room / data.nodes));
     this.words = this.gutter + this.gap * data.nodes + 8;
   }
 
   lane(node) { return this.gutter + this.gap * (node - 0.5); }
+  colorAt(row) { return termClass(terms[row.stop][row.node - 1]); }
   middle(place) { return (place + 0.5) * this.height; }
 
   draw() {
@@ -66,7 +78,7 @@ class Ladder {
     this.lanes.replaceChildren(...Array.from({ length: data.nodes }, (_, place) => {
       const letter = (roles[this.stop] || '')[place];
       const name = letter === ' ' ? '' : nameOf(place + 1);
-      const label = element('span', { class: roleClass(letter) }, name);
+      const label = element('span', { class: roleClass(letter, terms[this.stop][place]) }, name);
       label.style.left = `${this.lane(place + 1)}px`;
       return label;
     }));
@@ -85,9 +97,8 @@ class Ladder {
     const isNow = row.stop === this.stop;
     const names = ['row', row.kind];
     if (row.kind === 'event' && row.level === 0) names.push('story');
-    if (row.sign === 'L' || row.sign === 'C') names.push(`tone-${row.sign}`);
-    if (row.sign === '!' || row.sign === '#') names.push('tone-no');
-    if (row.sign === 'X' || (row.arrow && !row.arrow.arrives)) names.push('tone-X');
+    if (row.sign === 'L' || row.sign === 'C') names.push('turn', this.colorAt(row));
+    if (TROUBLE.includes(row.sign) || row.arrow?.arrives === false) names.push('trouble');
     if (row.stop > this.stop) names.push('later');
     const prefix = { mark: '◆ ', leap: '↪ ', command: ':' }[row.kind] || '';
     const time = element('time', {}, row.kind === 'event' ? seconds(row.time) : '');
@@ -121,7 +132,7 @@ class Ladder {
       if (isLater && row.arrow.sent > this.stop) continue;
       this.drawArrow(all, words, row, place, isLater);
     }
-    all.append(...words);
+    all.append(...words.map((word) => this.drawLabel(word)));
     for (let place = first; place < end; place += 1) this.drawSign(all, this.shown[place], place);
     if (this.current >= 0 && this.current + 1 < this.count) {
       const y = (this.current + 1) * this.height;
@@ -130,21 +141,25 @@ class Ladder {
     return svg;
   }
 
-  // Pieces of equal role are one line.
+  // Pieces with the same role and term are one line.
   drawLanes(all, first, end) {
     for (let node = 1; node <= data.nodes; node += 1) {
-      const letter = (place) => (place < 0 ? roles[0] : roles[this.shown[place].stop])[node - 1];
+      const styleAt = (place) => {
+        const stop = place < 0 ? 0 : this.shown[place].stop;
+        const letter = roles[stop][node - 1];
+        return letter === ' ' ? null : roleClass(letter, terms[stop][node - 1]);
+      };
       let start = first * this.height;
-      let role = letter(first - 1);
+      let role = styleAt(first - 1);
       const x = this.lane(node);
       const draw = (to) => {
-        if (to > start && role !== ' ') {
+        if (to > start && role) {
           all.append(shape('line', {
-            class: `lane ${roleClass(role)}`, x1: x, x2: x, y1: start, y2: to }));
+            class: `lane ${role}`, x1: x, x2: x, y1: start, y2: to }));
         }
       };
       for (let place = first; place < end; place += 1) {
-        const next = letter(place);
+        const next = styleAt(place);
         if (next === role) continue;
         draw(this.middle(place));
         start = this.middle(place);
@@ -164,7 +179,7 @@ class Ladder {
   }
 
   drawArrow(all, words, row, place, isLater) {
-    const { from, to, arrives, label } = row.arrow;
+    const { from, to, arrives, label, name } = row.arrow;
     const start = [this.lane(from), this.leaving(row, place)];
     const goal = [this.lane(to), this.middle(place)];
     const way = [goal[0] - start[0], goal[1] - start[1]];
@@ -196,22 +211,32 @@ class Ladder {
         d: `M${x - 5} ${y - 5}L${x + 5} ${y + 5}M${x - 5} ${y + 5}L${x + 5} ${y - 5}` }));
     }
     all.append(group);
-    const room = Math.floor((reach - 18) / 6.2);
-    const text = label.length <= room ? label : label.split(' ')[0];
-    if (text.length > room || isLater) return;
-    const goesRight = way[0] > 0;
-    const angle = Math.atan2(goesRight ? way[1] : -way[1], Math.abs(way[0])) * 180 / Math.PI;
-    const spot = at(reach - 14);
-    const word = shape('g', { class: this.tone(row, isLater) });
-    word.append(shape('text', {
-      class: 'label', 'text-anchor': goesRight ? 'end' : 'start',
-      transform: `translate(${spot}) rotate(${angle}) translate(0 -4)` }, text));
-    words.push(word);
+    if (isLater) return;
+    const half = name.length * 3.2;
+    const x = Math.max(this.gutter + half, Math.min(this.words - half, at(reach - 14)[0]));
+    const along = (text) => ({ text, ends: [at(reach - 14), at(reach - 14 - text.length * 6.4)] });
+    // The whole label along the arrow, else the name along it, else the name level above its head.
+    const forms = [label, name].filter((text) => text.length * 6.4 <= reach - 18).map(along);
+    forms.push({ text: name, ends: [[x - half, goal[1] - 9], [x + half, goal[1] - 9]] });
+    const form = forms.find(({ ends }) => !words.some((word) => areTouching(word.ends, ends)));
+    if (form) words.push({ ...form, tone: this.tone(row, isLater) });
   }
 
-  // The screen's tone `msg.vote` is the class `msg-vote`.
-  tone(row, isLater) {
-    return `${row.arrow.tone.replaceAll('.', '-')}${isLater ? ' flying' : ''}`;
+  drawLabel({ text, ends, tone }) {
+    const [left, right] = [...ends].sort((one, other) => one[0] - other[0]);
+    const angle = Math.atan2(right[1] - left[1], right[0] - left[0]) * 180 / Math.PI;
+    const middle = [0, 1].map((axis) => (left[axis] + right[axis]) / 2);
+    const group = shape('g', { class: tone });
+    group.append(shape('text', {
+      class: 'label', 'text-anchor': 'middle',
+      transform: `translate(${middle}) rotate(${angle}) translate(0 -4)` }, text));
+    return group;
+  }
+
+  // A message has its term's color. The screen's tone `msg.lost` is the class `msg-lost`; while a
+  // message is in flight, that would tell what becomes of it.
+  tone({ arrow }, isLater) {
+    return `${termClass(arrow.term)} ${isLater ? 'flying' : arrow.tone.replaceAll('.', '-')}`;
   }
 
   drawSign(all, row, place) {
@@ -222,7 +247,7 @@ class Ladder {
       if (!row.arrow) all.append(shape('circle', { cx: x, cy: y, r: 3.5, fill: 'var(--dim)' }));
       return;
     }
-    const tone = { '!': 'no', '#': 'no' }[row.sign] || roleClass(row.sign);
+    const tone = TROUBLE.includes(row.sign) ? 'no' : `${BLOCKS[row.sign] ?? ''} ${this.colorAt(row)}`;
     const group = shape('g', { class: `sign ${tone}` });
     group.append(shape('circle', { cx: x, cy: y, r: 9.5 }));
     group.append(shape('text', { x, y: y + 4.2 }, row.sign));

@@ -1,13 +1,12 @@
-// The first minute of a playground, with the pages of the terminal's (FirstMinute.swift). Whoever
-// does something else to the cluster is left alone from then on.
+// The first minute of a playground: the same steps as at the start of the terminal's tour. It ends
+// when the reader does something else to the cluster.
 
 const hasLeader = (live) => Boolean(live.shown.leader);
 function isEverywhere({ shown: { nodes } }) {
   return nodes.every((node) => node.entries.some((entry) => !entry.isEmpty && entry.isCommitted));
 }
 
-// A page ends with its button's line, or by itself. The first two speak of the picture, so they
-// have texts of their own.
+// A page ends with its button's line, or by itself.
 const MINUTE = [
   { text: say('minutePatience'), button: say('minuteStart'), isOver: () => true, goesOn: true },
   { text: say('minuteElection'), isOver: hasLeader },
@@ -43,7 +42,7 @@ function showMinute(live) {
   box.dataset.page = live.page;
   const hadFocus = box.contains(document.activeElement);
   const page = MINUTE[live.page] ?? { text: say('minuteLeft') };
-  const textOf = (name) => data.live.language.find(([key]) => key === `firstMinute.${name}`)[3];
+  const textOf = (name) => data.words[`firstMinute.${name}`];
   const count = live.shown.nodes.length;
   const needed = Math.floor(count / 2) + 1;
   const values = { count, needed, spare: count - needed, leader: nameOf(live.shown.leader) };

@@ -4,12 +4,10 @@
 // A single wall has words above and below it.
 const wallHeight = (sides) => (sides.length > 2 ? 14 : 30);
 const GAP = 4;
-// Colours of messages by what they tell: the line, and the letters.
-const MESSAGE_TONES = {
-  question: ['wants', 'candidate'], yes: ['ok', 'ok'], no: ['err', 'err'], entries: ['pre', 'pre'],
-  quiet: ['dim', 'dim'],
-};
-const NODE_TONES = { leads: 'leader', old: 'leader', wants: 'candidate', broken: 'err' };
+// A message has its term's color, except for refusals and for those that carry no news.
+const MESSAGE_TONES = { no: 'err', quiet: 'dim' };
+const NODE_TONES = { leads: 'term', old: 'term', wants: 'term', broken: 'err' };
+const DISCS = { leads: 'solid', old: 'solid', wants: 'pale' };
 
 const escaped = (text) => `${text}`.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
@@ -61,23 +59,27 @@ function layoutOf(frame, width, row, alwaysHasLogs = false) {
     }
   });
   const middle = Math.min(width * 0.5, width - 222);
-  const x = Math.round(Math.max(Math.min(118, width * 0.31), hasLogs ? width * 0.31 : middle));
+  const x = Math.round(Math.max(Math.min(122, width * 0.34), hasLogs ? width * 0.31 : middle));
   return { x, y, walls, sides, height: top, width, row, hasLogs, ring: Math.min(26, row / 2 - 3) };
 }
 
-// The columns of the logs, each as wide as its widest entry. Where room is short, the terms go
-// first, then the oldest entries.
-function columnsOf(frame, room, hasTerms = true) {
+// The columns of the logs, each as wide as its widest entry. Where room is short, cells lose the
+// word for an empty entry, then their commands, and only then do the oldest entries go.
+const CELL_TEXTS = [({ text }) => text, ({ text, isEmpty }) => (isEmpty ? '' : text), () => ''];
+
+function columnsOf(frame, room, level = 0) {
   const widths = new Map();
+  const textOf = CELL_TEXTS[level];
   for (const node of frame.nodes) {
-    for (const { index, text } of node.entries) {
-      const wide = Math.min(150, text.length * 7.8 + (hasTerms ? 34 : 14));
-      widths.set(index, Math.max(widths.get(index) || 22, wide));
+    for (const entry of node.entries) {
+      const { length } = textOf(entry);
+      const wide = Math.min(150, `t${entry.term}`.length * 7 + 12 + (length && length * 7.8 + 6));
+      widths.set(entry.index, Math.max(widths.get(entry.index) || 0, wide));
     }
   }
   const newest = [...widths.keys()].sort((a, b) => b - a);
   const whole = newest.reduce((sum, index) => sum + widths.get(index) + GAP, 0);
-  if (hasTerms && whole > room) return columnsOf(frame, room, false);
+  if (whole > room && CELL_TEXTS[level + 1]) return columnsOf(frame, room, level + 1);
   const shown = [];
   let used = 0;
   for (const index of newest) {
@@ -91,7 +93,7 @@ function columnsOf(frame, room, hasTerms = true) {
     places.set(index, { x, width: widths.get(index) });
     x += widths.get(index) + GAP;
   }
-  return { places, hasTerms, first: shown[0] ?? Infinity, end: x };
+  return { places, textOf, first: shown[0] ?? Infinity, end: x };
 }
 
 // A point of the way from one node to another. Questions and answers take different ways.
@@ -174,22 +176,21 @@ function drawTimer(frame, node, time, { x, ring }, y) {
     + tag('path', { d: arc, class: share < 0.25 ? 'ring late' : 'ring' });
 }
 
-function drawLog(frame, node, columns, left, line) {
-  const leader = frame.nodes.find((other) => other.id === frame.leader);
-  const theirs = new Map(((leader || node).entries).map((entry) => [entry.index, entry.term]));
+function drawLog(node, columns, left, line) {
   return node.entries.map((entry) => {
     const column = columns.places.get(entry.index);
     if (!column) return '';
-    const isOther = !entry.isCommitted && (theirs.get(entry.index) ?? entry.term) !== entry.term;
-    const tone = entry.isCommitted ? 'done' : isOther ? 'other' : 'open';
-    const room = Math.floor((column.width - (columns.hasTerms ? 30 : 8)) / 7.4);
-    const text = entry.text.length > room + 1 ? `${entry.text.slice(0, room)}…` : entry.text;
-    const term = columns.hasTerms ? `${tag('tspan', { 'font-size': 11 }, `t${entry.term}`)} ` : '';
-    const middle = left + column.x + column.width / 2;
-    return tag('rect', {
-      x: left + column.x, y: line.top, width: column.width, height: line.height, rx: 4,
-      class: `entry ${tone}` })
-      + word(middle, line.letters, 13.5, term + escaped(text), { class: `mid in-${tone}` });
+    const [x, whole] = [left + column.x, columns.textOf(entry)];
+    const room = Math.floor((column.width - 30) / 7.4);
+    const text = whole.length > room + 1 ? `${whole.slice(0, room)}…` : whole;
+    const term = tag('tspan', { 'font-size': text ? 11 : 13 }, `t${entry.term}`);
+    const [right, top] = [x + column.width - 3, line.top + 1];
+    const conflict = !entry.isInConflict ? '' : tag('circle', { cx: right, cy: top, r: 6.5, class: 'clash' })
+      + word(right, top + 4, 11, '!', { class: 'mid clash' });
+    return tag('g', { class: `entry ${entry.fill} ${termClass(entry.term)}` },
+      tag('rect', { x, y: line.top, width: column.width, height: line.height, rx: 4 })
+      + word(x + column.width / 2, line.letters, 13.5, `${term} ${escaped(text)}`, { class: 'mid' }))
+      + conflict;
   }).join('');
 }
 
@@ -201,25 +202,24 @@ function drawNode(frame, node, time, place, columns) {
   const isLow = place.row < 46;
   const line = isLow ? { top: y + 1, height: 18, letters: y + 14.5 }
     : { top: y + 2, height: 22, letters: y + 17.5 };
-  const isFull = node.tone === 'leads' || node.tone === 'wants';
   const bold = node.tone ? { 'font-weight': 700, ...painted(NODE_TONES[node.tone]) } : {};
-  const letters = isFull ? 'on-disc' : node.tone === 'broken' ? 'off-disc' : '';
   const size = node.name.length > 3 ? 12 : 16;
-  const term = tag('tspan', { class: 'soft', 'font-weight': 400, dx: 8 },
+  const term = tag('tspan', { 'font-weight': 400, dx: 8, ...painted('term') },
     escaped(say('term', { term: node.term })));
   const clients = node.clients && tag('tspan',
-    { 'font-weight': 400, 'font-size': 12, dx: 8, ...painted('pre') }, escaped(node.clients));
+    { 'font-weight': 400, 'font-size': 12, dx: 8, ...painted('dim') }, escaped(node.clients));
   // A disc that is too small for the name has it at its side.
   const isSmall = ring < 16;
   const name = isSmall ? `${tag('tspan', { 'font-weight': 700 }, escaped(node.name))} ` : '';
-  return tag('circle', { cx: x, cy: y, r: ring - (isSmall ? 3 : 5), class: `disc ${node.tone}` })
-    + word(x, y + 5, size, isSmall ? '' : escaped(node.name),
-      { class: `mid ${letters}`, 'font-weight': 700 })
+  const color = termClass(node.term);
+  return tag('g', { class: `disc ${DISCS[node.tone] ?? node.tone} ${color}` },
+    tag('circle', { cx: x, cy: y, r: ring - (isSmall ? 3 : 5) })
+    + word(x, y + 5, size, isSmall ? '' : escaped(node.name), { class: 'mid', 'font-weight': 700 }))
     + drawTimer(frame, node, time, place, y)
     + word(left, y + (!hasLogs || !node.last ? 5 : isLow ? -4 : -7), isLow ? 13.5 : 15,
-      name + escaped(node.role) + term + clients, bold)
+      name + escaped(node.role) + term + clients, { class: color, ...bold })
     + (hasLogs ? drawRest(node, columns, left + columns.shift, line)
-      + drawLog(frame, node, columns, left + columns.shift, line) : '');
+      + drawLog(node, columns, left + columns.shift, line) : '');
 }
 
 // What stands left of the first column, or what a snapshot stands for: one block.
@@ -233,12 +233,9 @@ function drawRest(node, columns, left, line) {
   }
   const index = Math.max(node.gone, hidden);
   const text = say(width > 130 ? 'snapshot' : 'upTo', { index });
-  const tone = index <= node.commit ? 'done' : 'open';
   return tag('rect', {
-    x: left - columns.shift, y: line.top, width, height: line.height, rx: 4,
-    class: `entry ${tone}` })
-    + word(left - columns.shift + width / 2, line.letters, 12, escaped(text), {
-      class: `mid in-${tone}` });
+    x: left - columns.shift, y: line.top, width, height: line.height, rx: 4, class: 'older' })
+    + word(left - columns.shift + width / 2, line.letters, 12, escaped(text), { class: 'mid' });
 }
 
 // How far a lost message comes: to the wall, or half of its way.
@@ -251,40 +248,46 @@ function endOfLost(place, flight) {
   return part;
 }
 
+// The longest form of a message's label that fits, and its font size. A request keeps its name, and
+// a reply its answer.
+function labelOf({ word: whole, kind }, room) {
+  const brief = whole.split(' ').at(kind === 'yes' || kind === 'no' ? -1 : 0);
+  const sizeOf = (text) => Math.min(13, (room - 12) / (text.length * 0.65));
+  return sizeOf(whole) >= 11 ? [whole, sizeOf(whole)] : [brief, sizeOf(brief)];
+}
+
 // Of two messages that overlap the first to arrive keeps its word.
 function drawFlights(place, flights, time) {
   const taken = [];
   const lines = [];
   const words = [];
+  const room = place.x - place.ring - 4;
   for (const flight of [...flights].sort((a, b) => a.end - b.end)) {
     if (place.y[flight.from] === undefined || place.y[flight.to] === undefined) continue;
     const part = Math.min(1, (time - flight.sent) / Math.max(0.001, flight.end - flight.sent));
     const reach = flight.isLost ? part * endOfLost(place, flight) : part;
     const isEnding = flight.isLost && !flight.isUnderWay && part > 0.6;
-    const [line, ink] = MESSAGE_TONES[isEnding ? 'no' : flight.kind];
+    const tone = MESSAGE_TONES[isEnding ? 'no' : flight.kind] ?? termClass(flight.term).replace('-', '');
+    const paint = `var(--${tone})`;
     const [x, y] = pointOf(place, flight, reach);
     lines.push(tag('path', {
-      d: pathOf(place, flight, reach), class: 'flight', stroke: `var(--${line})`,
+      d: pathOf(place, flight, reach), class: 'flight', stroke: paint,
       'stroke-width': flight.word ? 2 : 1 }));
-    if (flight.word && !isEnding) lines.push(drawAhead(place, flight, reach, ink));
-    const text = isEnding ? '✕' : flight.word;
-    // On a phone letters shrink before the word is left out.
-    const room = place.x - place.ring - 9;
-    const size = Math.min(13, (room - 12) / (text.length * 0.55));
-    const wide = text.length * 0.55 * size + 12;
+    if (flight.word && !isEnding) lines.push(drawAhead(place, flight, reach, tone));
+    const [text, size] = isEnding ? ['✕', 13] : labelOf(flight, room);
+    const wide = text.length * 0.65 * size + 12;
     const middle = Math.max(wide / 2, Math.min(x, room - wide / 2));
     const isHidden = taken.some(([left, top, width]) => Math.abs(left - middle) < (width + wide) / 2
       && Math.abs(top - y) < 22);
-    if (!text || isHidden || size < 10.5) {
-      lines.push(tag('circle', { cx: x, cy: y, r: 4, fill: `var(--${line})` }));
+    if (!text || isHidden || size < 9) {
+      lines.push(tag('circle', { cx: x, cy: y, r: 4, fill: paint }));
       continue;
     }
     taken.push([middle, y, wide]);
     words.push(tag('rect', {
-      x: middle - wide / 2, y: y - 11, width: wide, height: 22, rx: 11, class: 'pill',
-      stroke: `var(--${line})` })
+      x: middle - wide / 2, y: y - 11, width: wide, height: 22, rx: 11, class: 'pill', stroke: paint })
       + word(middle, y + 4.5, size, escaped(text), {
-        class: 'mid', 'font-weight': 600, ...painted(ink) }));
+        class: 'mid', 'font-weight': 600, ...painted(tone) }));
   }
   return lines.join('') + words.join('');
 }

@@ -80,7 +80,12 @@ function show() {
   const time = data.stops[player.stop][1];
   showNodes(state, time);
   showLog(state);
-  ladder.show(player.shown, player.stop, player.hasFuture);
+  // What follows a question, and the names of later marks, would answer it.
+  const isAsking = rows.some((row) => row.kind === 'question' && row.stop === player.stop);
+  ladder.show(player.shown, player.stop, player.hasFuture && !isAsking);
+  marks.forEach((mark, place) => {
+    $('marks').children[place].textContent = isAsking && mark.stop > player.stop ? '…' : mark.text;
+  });
   const events = player.shown.filter((row) => row.kind === 'event' && row.stop <= player.stop);
   const last = events.length ? events[events.length - 1].stop : -1;
   showWhy(events.filter((row) => row.stop === last));

@@ -24,7 +24,9 @@ for (const [, , , change] of data.stops) {
 
 const TONES = { C: 'wants', P: 'wants', X: 'broken' };
 
-function nodeOf(node, leader, isLed, book) {
+function nodeOf(node, state, isLed, book) {
+  const leader = leaderOf(state);
+  const conflict = firstConflict(node, state, book);
   const votes = told(node.role, book.texts).match(/[■□]/g) || [];
   const vote = told(node.vote, book.texts);
   let role = told(node.role, book.texts);
@@ -39,7 +41,10 @@ function nodeOf(node, leader, isLed, book) {
     .filter(({ index }) => index > node.b[0]).slice(-60)
     .map(({ number, index }) => {
       const [term, text, , isEmpty] = book.entries[number];
-      return { index, term, text, isEmpty: isEmpty === 1, isCommitted: index <= node.commit };
+      return {
+        index, term, text, isEmpty: isEmpty === 1, isCommitted: index <= node.commit,
+        fill: fillOf(node, index), isInConflict: index >= conflict,
+      };
     });
   const spoken = votes.length === 0 ? role : say('votes', {
     role: role.replace(/ *[■□]+/, ''), count: votes.filter((vote) => vote === '■').length,
@@ -60,7 +65,7 @@ function frameOf(state, book = data) {
   const all = present(state);
   const leader = leaderOf(state);
   const led = new Set(all.filter((node) => node.r === 'L').map((node) => node.term));
-  const nodes = all.map((node) => nodeOf(node, leader, led.has(node.term), book));
+  const nodes = all.map((node) => nodeOf(node, state, led.has(node.term), book));
   const halves = [1, 2].map((half) => nodes.filter((node) => node.votes & half))
     .filter((half) => half.length);
   return { nodes, halves, leader: leader && leader.id, longestTimer };
@@ -74,10 +79,10 @@ function isMajority(frame, ids) {
 
 // Up to this stop it is known what becomes of a message.
 function flightOf(row, last) {
-  const { from, to, arrives, sent, news, newsKind } = row.arrow;
+  const { from, to, arrives, sent, term, news, newsKind } = row.arrow;
   const end = row.time / 1000;
   return {
-    from, to, word: news, kind: KINDS[newsKind] || 'quiet', isLost: !arrives,
+    from, to, term, word: news, kind: KINDS[newsKind] || 'quiet', isLost: !arrives,
     isUnderWay: row.stop > last,
     sent: sent >= 0 ? Math.min(timeAt(sent), end) : end,
     end: sent >= 0 ? end : end + SEEN,
@@ -95,9 +100,10 @@ class Way {
     this.end = timeAt(to);
     this.stop = this.first;
     this.state = stateAt(this.first);
+    // What is sent after the last stop stays out, even if no time passes until then.
+    const isSent = (row) => (row.arrow.sent >= 0 ? row.arrow.sent : row.stop) <= to;
     this.all = rows.filter((row) => row.arrow && row.stop > before && row.stop < next
-      && row.time / 1000 >= this.start).map((row) => flightOf(row, to))
-      .filter((flight) => flight.sent <= this.end);
+      && row.time / 1000 >= this.start && isSent(row)).map((row) => flightOf(row, to));
     this.findBusyTimes();
   }
 

@@ -17,7 +17,7 @@ const rows = data.rows.map(([stop, kind, text, level, time, node, rule, reasons,
   arrow: arrow && {
     from: arrow[0], to: arrow[1], arrives: arrow[2] === 1, label: data.texts[arrow[3]],
     sent: arrow[4], tone: data.texts[arrow[5]],
-    news: data.texts[arrow[6]] || '', newsKind: arrow[7],
+    name: data.texts[arrow[6]], term: arrow[7], news: data.texts[arrow[8]] || '', newsKind: arrow[9],
   },
 }));
 
@@ -78,13 +78,15 @@ function copy(state) { return { nodes: state.nodes.map((node) => ({ ...node })) 
 // A state is kept now and then; the others are made again from the one before.
 const KEPT_EVERY = 32;
 const kept = [];
-// The roles at each stop, a letter a node, for the colours of the lanes.
+// The role letter and the term of each node at each stop, for the colors of the lanes.
 const roles = [];
+const terms = [];
 {
   const state = emptyState();
   data.stops.forEach(([, , , change], stop) => {
     apply(state, change);
     roles.push(state.nodes.map((node) => node.r || ' ').join(''));
+    terms.push(state.nodes.map((node) => node.term));
     if (stop % KEPT_EVERY === 0) kept.push(copy(state));
   });
 }
@@ -104,6 +106,26 @@ function leaderOf(state) {
 }
 
 function lastIndex(node) { return Math.max(node.b[0], node.log.length - 1); }
+
+// The CSS class that gives an element a term's color: eight in turn, and gray for term 0.
+const termClass = (term) => `term-${term > 0 ? ((term - 1) % 8) + 1 : 0}`;
+
+// The index from which a node's log conflicts with the newest leader's; Infinity if it does not.
+// An entry that some node knows to be committed never does: then that leader is stale.
+function firstConflict(node, state, book = data) {
+  const leader = leaderOf(state);
+  const termAt = (one, index) => (index > one.b[0] ? book.entries[one.log[index]]?.[0] : undefined);
+  for (let index = Math.max(node.b[0], node.commit) + 1; index <= lastIndex(node); index += 1) {
+    const [own, theirs] = [termAt(node, index), leader && termAt(leader, index)];
+    if (!theirs || own === theirs || own > leader.term) continue;
+    const isCommitted = state.nodes.some((one) => one.commit >= index && termAt(one, index) === own);
+    if (!isCommitted) return index;
+  }
+  return Infinity;
+}
+
+// How an entry of a node's log is drawn.
+const fillOf = (node, index) => (index <= node.commit ? 'solid' : index > node.s ? 'outlined' : 'pale');
 
 // The greatest place in a sorted list whose value is not above the limit; -1 if none is.
 function lastAtMost(list, limit, value = (item) => item) {

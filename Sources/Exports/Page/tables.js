@@ -9,8 +9,9 @@ function element(name, attributes = {}, ...children) {
   return made;
 }
 
-const SHAPES = { L: '★', C: '◆', P: '◇', F: '●', N: '○', X: '✗', '=': '‖', '?': '' };
-function roleClass(letter) { return `role-${letter === '=' ? 'Z' : letter}`; }
+// A leader's block is solid and a candidate's is pale, in the color of its term.
+const BLOCKS = { L: 'solid', C: 'pale', P: 'pale', X: 'down' };
+const roleClass = (letter, term) => `${BLOCKS[letter] ?? ''} ${termClass(term)}`;
 
 function timerCell(node, time) {
   const cell = element('td', { class: 'left' });
@@ -20,11 +21,10 @@ function timerCell(node, time) {
   }
   const [end, total, kind] = node.e;
   const left = Math.max(0, end - Math.ceil(time / 1000));
-  const part = Math.min(1, Math.max(0, 1 - left / Math.max(1, total)));
-  const tone = kind === 1 ? 'heart' : part < 0.5 ? '' : part < 0.75 ? 'mid' : 'high';
   const fill = element('i');
-  fill.style.width = `${Math.round(part * 100)}%`;
-  cell.append(element('span', { class: `timer ${tone}` }, fill));
+  fill.style.width = `${Math.round(Math.min(1, left / Math.max(1, total)) * 100)}%`;
+  if (kind === 0) cell.append(element('span', { class: 'timer' }, fill));
+  else cell.classList.add('heart');
   cell.append(kind === 1 ? say('heartbeat', { left }) : `${left} ms`);
   return cell;
 }
@@ -34,26 +34,32 @@ const REMARKS = ['links', 'note'];
 
 function fieldCell(node, key, time) {
   if (key === 'timer') return timerCell(node, time);
+  if (key === 'term') {
+    return element('td', { class: `of-term ${termClass(node.term)}` }, told(node.term));
+  }
   if (key !== 'role') return element('td', { class: `of-${key}` }, told(node[key]));
   const remarks = REMARKS.map((remark) => told(node[remark])).filter((text) => text).join(', ');
-  return element('td', { class: `role ${roleClass(node.r)}` },
-    element('span', { class: 'shape', 'aria-hidden': 'true' }, `${SHAPES[node.r]} `),
-    element('span', { class: 'word' }, told(node.role)), element('small', {}, remarks));
+  return element('td', { class: 'role' },
+    element('span', { class: `word ${roleClass(node.r, node.term)}` }, told(node.role)),
+    element('small', {}, remarks));
 }
+
+const nameCell = (node) => element('th', { scope: 'row' },
+  element('span', { class: roleClass(node.r, node.term) }, nameOf(node.id)));
 
 function showNodes(state, time) {
   const table = document.querySelector('#nodes table');
   table.tHead.replaceChildren(element('tr', {}, element('th', { scope: 'col' }, say('node')),
     ...data.columns.map(([key, title]) => element('th', { scope: 'col', class: `of-${key}` }, title))));
   table.tBodies[0].replaceChildren(...present(state).map((node) => element('tr', {},
-    element('th', { scope: 'row', class: roleClass(node.r) }, nameOf(node.id)),
+    nameCell(node),
     ...data.columns.map(([key]) => fieldCell(node, key, time)))));
 }
 
 // So many columns of the log are shown, the newest ones.
 const LOG_COLUMNS = 48;
 
-function logCell(node, index, leader) {
+function logCell(node, index, leader, conflict) {
   const last = lastIndex(node);
   if (index <= node.b[0]) {
     const text = index === node.b[0] ? `..${index} t${node.b[1]}` : '';
@@ -64,16 +70,10 @@ function logCell(node, index, leader) {
     return element('td', { class: 'missing' }, isMissing ? '·' : '');
   }
   const [term, short, full] = data.entries[node.log[index]];
-  const other = leader && index > leader.b[0] && index <= lastIndex(leader)
-    ? data.entries[leader.log[index]][0] : term;
-  const names = ['entry', `term-${term % 6}`];
-  if (other !== term) names.push('conflict');
-  if (index > node.commit) names.push('open');
-  if (index > node.s) names.push('unsynced');
-  if (index === node.commit) names.push('at-commit');
-  else if (index === node.applied) names.push('at-applied');
-  const text = `${other !== term ? '!' : ''}t${term} ${short}`;
-  return element('td', { class: names.join(' '), title: `${index} t${term} ${full}` }, text);
+  const names = ['entry', fillOf(node, index), termClass(term)];
+  if (index <= node.applied) names.push('applied');
+  return element('td', { class: names.join(' '), title: `${index} t${term} ${full}` },
+    index >= conflict ? element('b', { class: 'clash' }, '!') : '', `t${term} ${short}`);
 }
 
 function copiesOf(index, leader, state) {
@@ -91,9 +91,11 @@ function showLog(state) {
   const table = document.querySelector('#log table');
   const head = element('thead', {}, element('tr', {}, element('th', {}, ''),
     ...indexes.map((index) => element('th', { scope: 'col' }, `${index}`))));
-  const body = element('tbody', {}, ...present(state).map((node) => element('tr', {},
-    element('th', { scope: 'row', class: roleClass(node.r) }, `${nameOf(node.id)} ${node.r}`),
-    ...indexes.map((index) => logCell(node, index, leader)))));
+  const body = element('tbody', {}, ...present(state).map((node) => {
+    const conflict = firstConflict(node, state);
+    return element('tr', {}, nameCell(node),
+      ...indexes.map((index) => logCell(node, index, leader, conflict)));
+  }));
   const foot = element('tfoot');
   if (leader) {
     foot.append(element('tr', {}, element('th', { scope: 'row' }, say('copies')),

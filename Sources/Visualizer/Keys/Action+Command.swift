@@ -121,10 +121,9 @@ extension Model {
     mutating func answer(_ key: Key, whichNodeFor action: Action) {
         switch key {
         case .escape, .control("c"), .backspace: typing.prompt = nil
-        case .character(let character):
-            guard let number = character.wholeNumberValue, world.hasNode(number) else { return }
-            carryOut(action, at: NodeID(number))
-        default: break
+        default:
+            guard let node = node(withDigit: key) else { return reject(key) }
+            carryOut(action, at: node)
         }
     }
 

@@ -23,16 +23,17 @@ package struct MenuItem: Hashable, Sendable {
 }
 
 extension Model {
-    /// Everything that can be done to the selected message, or else to the node that keys act on.
+    /// Everything that can be done to the selected message, and to the node that keys act on. An
+    /// item always has the same key, whichever other items are listed.
     package var menu: [MenuItem] {
-        let number = messageInFocus
-        let deeds =
-            (number.map(deeds(toMessage:)) ?? []) + deeds(toNode: target, all: number == nil)
-        return zip("123456789abcdefghilmnop", deeds).map { item($0, $1) }
-            + (number == nil ? lectureDeeds(target).map { item($0, $1) } : [])
+        let deeds = deeds(toNode: target)
+        guard let number = messageInFocus else { return deeds.map(item) }
+        // The message's items take the room of crash, restart and those for a lecture.
+        return (self.deeds(toMessage: number) + deeds.filter { !"12rsw".contains($0.key) }).map(
+            item)
     }
 
-    private func item(_ key: Character, _ deed: Deed) -> MenuItem {
+    private func item(_ deed: Deed) -> MenuItem {
         let reason: String? =
             switch deed.deed {
             case .action(let action): action.disabledReason(in: self)
@@ -41,84 +42,85 @@ extension Model {
             case .draft: nil
             }
         return MenuItem(
-            key: key, words: deed.words, deed: deed.deed,
+            key: deed.key, words: deed.words, deed: deed.deed,
             disabledReason: reason ?? deed.disabledReason)
     }
 
-    typealias Deed = (words: String, deed: MenuItem.Deed, disabledReason: String?)
+    typealias Deed = (key: Character, words: String, deed: MenuItem.Deed, disabledReason: String?)
 
     private func deeds(toMessage number: Int) -> [Deed] {
         let isHeld = world.network.flight(number)?.isHeld == true
         let name = "m\(number)"
         return [
-            (words.menuDrop(name), .action(.fault), nil),
-            (words.menuDeliver(name), .action(.deliver), nil),
-            (words.menuDouble(name), .action(.duplicate), nil),
+            ("x", words.menuDrop(name), .action(.fault), nil),
+            ("D", words.menuDeliver(name), .action(.deliver), nil),
+            ("+", words.menuDouble(name), .action(.duplicate), nil),
             isHeld
-                ? (words.menuRelease(name), .command(.message(number, .release)), nil)
-                : (words.menuHold(name), .command(.message(number, .hold)), nil),
-            (words.menuDelay(name), .draft("delay \(name) 50ms"), nil),
+                ? ("h", words.menuRelease(name), .command(.message(number, .release)), nil)
+                : ("h", words.menuHold(name), .command(.message(number, .hold)), nil),
+            ("d", words.menuDelay(name), .draft("delay \(name) 50ms"), nil),
         ]
     }
 
-    /// - Parameter all: whether to include crash and restart; false if a message is selected.
-    private func deeds(toNode node: NodeID, all: Bool) -> [Deed] {
+    private func deeds(toNode node: NodeID) -> [Deed] {
         let isUp = world.node(node)?.isUp == true
         let down = isUp ? nil : words.isDown(node)
         let applied = world.node(node).map { NodeStatus($0).applied } ?? 0
         let stopped = restartTarget ?? node
         let isStopped = world.node(stopped)?.isUp == false
         let noLeader = world.leader == nil ? words.say("disabled.nobodyLeads") : nil
-        let own: [Deed] = [
-            (words.menuCrash(node), .command(.crash(.node(node), keep: 0)), down),
+        let first: [Deed] = [
+            ("1", words.menuCrash(node), .command(.crash(.node(node), keep: 0)), down),
             (
-                words.menuRestart(stopped), .command(.restart(.node(stopped))),
+                "2", words.menuRestart(stopped), .command(.restart(.node(stopped))),
                 isStopped ? nil : words.say("disabled.isUp", ["node": stopped])
             ),
-        ]
-        return (all ? own : []) + [
-            (words.menuCampaign(node), .action(.campaign), nil),
+            ("3", words.menuCampaign(node), .action(.campaign), nil),
             (
-                words.menuPropose(node), .draft("propose \(node) \(nextProposal)"),
+                "4", words.menuPropose(node), .draft("propose \(node) \(nextProposal)"),
                 reason(against: .propose(.node(node), nextProposal))
             ),
             (
-                words.say("screen.handOverTo", ["node": node]),
+                "5", words.say("screen.handOverTo", ["node": node]),
                 .command(.transfer(.leader, to: .node(node))), noLeader
             ),
-        ] + memberDeeds(node, noLeader) + [
-            (words.menuIsolate(node, world.isIsolated(node)), .action(.isolate), nil),
-            (words.menuFreeze(node), .action(.freeze), nil),
-            (words.menuThaw(node), .action(.thaw), nil),
-            (words.menuSnapshot(node), .command(.snapshot(.node(node))), down),
-            (words.menuCompact(node), .draft("compact \(node) \(applied)"), down),
-            (words.menuBreak(node), .draft("break \(node) "), down),
-            (words.menuLink(node), .draft("link \(node) "), nil),
-            (
-                words.say("screen.addNode", ["node": world.nextNode ?? node]), .action(.addNode),
-                nil
-            ),
         ]
+        let faults: [Deed] = [
+            ("8", words.menuIsolate(node, world.isIsolated(node)), .action(.isolate), nil),
+            ("9", words.menuFreeze(node), .action(.freeze), nil),
+        ]
+        let new = world.nextNode ?? node
+        let rest: [Deed] = [
+            ("F", words.menuThaw(node), .action(.thaw), nil),
+            ("n", words.menuSnapshot(node), .command(.snapshot(.node(node))), down),
+            ("c", words.menuCompact(node), .draft("compact \(node) \(applied)"), down),
+            ("b", words.menuBreak(node), .draft("break \(node) "), down),
+            ("l", words.menuLink(node), .draft("link \(node) "), nil),
+            ("J", words.say("screen.addNode", ["node": new]), .action(.addNode), nil),
+        ]
+        return first + memberDeeds(node, noLeader) + faults + lectureDeeds(node) + rest
     }
 
     /// What a node can become: a voter, a learner, or neither.
     private func memberDeeds(_ node: NodeID, _ noLeader: String?) -> [Deed] {
         let members = world.configuration
-        func deed(_ text: String, _ step: ConfigurationChange.Step) -> Deed {
-            (text, .command(.change(.leader, ConfigurationChange([step]))), noLeader)
+        func deed(_ key: Character, _ text: String, _ step: ConfigurationChange.Step) -> Deed {
+            (key, text, .command(.change(.leader, ConfigurationChange([step]))), noLeader)
         }
         if members.isJoint {
-            return [(words.say("screen.leaveJoint"), .command(.change(.leader, .leave)), noLeader)]
+            let text = words.say("screen.leaveJoint")
+            return [("m", text, .command(.change(.leader, .leave)), noLeader)]
         }
         var deeds: [Deed] = []
         if !members.voters.contains(node) {
-            deeds.append(deed(words.say("screen.makeVoter", ["node": node]), .voter(node)))
+            deeds.append(deed("v", words.say("screen.makeVoter", ["node": node]), .voter(node)))
         }
         if !members.learners.contains(node) {
-            deeds.append(deed(words.say("screen.makeLearner", ["node": node]), .learner(node)))
+            deeds.append(deed("6", words.say("screen.makeLearner", ["node": node]), .learner(node)))
         }
         if members.members.contains(node) {
-            deeds.append(deed(words.say("screen.removeMember", ["node": node]), .removal(node)))
+            let text = words.say("screen.removeMember", ["node": node])
+            deeds.append(deed("7", text, .removal(node)))
         }
         return deeds
     }
@@ -132,9 +134,17 @@ extension Model {
         case .down, .character("j"): selected = (selected + 1) % items.count
         case .escape, .control("c"), .character("q"): return closeMenu()
         case .enter: return choose(items[selected])
-        case .character(let character):
-            if let item = items.first(where: { $0.key == character }) { return choose(item) }
-        default: break
+        case .left, .right:
+            let rows = ActionMenu(model: self, selected: selected).grid(in: Rect(size)).rows
+            selected = min(max(0, selected + (key == .left ? -rows : rows)), items.count - 1)
+        default:
+            if let item = items.first(where: { key == .character($0.key) }) { return choose(item) }
+            // The keys that act on the cluster work here as they do everywhere.
+            guard let action = look.keyMap.action(of: key), action.row.group == .cluster else {
+                return reject(key)
+            }
+            closeMenu()
+            return action == .menu ? () : carryOut(action)
         }
         typing.overlay = .menu(selected: selected)
     }
@@ -160,57 +170,75 @@ extension Model {
     }
 }
 
-/// The menu of what can be done to the selection.
+/// The menu of what can be done to the selection, in two columns where they fit.
 struct ActionMenu: View {
     @Shared var model: Model
     let selected: Int
 
-    /// The menu's rectangle: below its subject, or above it if it fits better there.
-    private static func box(in rect: Rect, count: Int, subject: Point?) -> Rect {
-        let body = rect.dropFirst(rows: 1).dropLast(rows: 1)
-        let place = subject.map { $0.y - body.y } ?? -1
+    /// Where the items are. They fill the first column and then the second.
+    struct Grid {
+        let box: Rect
+        let columns: Int
+        /// The items that are visible.
+        let shown: Range<Int>
+
+        var rows: Int { max(1, box.height - 2) }
+
+        func rect(of item: Int) -> Rect {
+            let (column, row) = (item - shown.lowerBound).quotientAndRemainder(dividingBy: rows)
+            let width = (box.width - 2) / columns
+            return Rect(x: box.x + 1 + column * width, y: box.y + 1 + row, width: width, height: 1)
+        }
+    }
+
+    /// Places the menu below its subject, or above it if it fits better there, and scrolls it so
+    /// that the selected item is visible.
+    func grid(in rect: Rect) -> Grid {
+        let (count, columns) = (model.menu.count, rect.width >= 76 ? 2 : 1)
+        let height = (count + columns - 1) / columns + 2
+        let body = rect.dropLast(rows: 1)
+        let place = RootView(model).menuSubject.map { $0.y - body.y } ?? 0
         let (above, below) = (body.prefix(rows: place), body.dropFirst(rows: place + 1))
-        let isBelow = below.height >= count + 2 || below.height >= above.height
+        let isBelow = below.height >= height || below.height >= above.height
         let room = isBelow ? below : above
-        let size = Size(width: min(rect.width - 2, 64), height: min(room.height, count + 2))
-        return Rect(
+        let size = Size(width: min(rect.width, 56 * columns), height: min(room.height, height))
+        let box = Rect(
             x: rect.x + (rect.width - size.width) / 2,
             y: isBelow ? room.maxY - size.height : room.y, width: size.width, height: size.height)
+        let visible = min(count, max(0, size.height - 2) * columns)
+        let first = max(0, min(selected - visible / 2, count - visible))
+        return Grid(box: box, columns: columns, shown: first..<first + visible)
     }
 
     /// The item at a point of the screen.
     static func item(at point: Point, in rect: Rect, model: Model, selected: Int) -> Int? {
-        let count = model.menu.count
-        let inside = box(in: rect, count: count, subject: RootView(model).menuSubject)
-            .inset(columns: 1, rows: 1)
-        guard inside.contains(point) else { return nil }
-        return first(selected, of: count, in: inside.height) + point.y - inside.y
-    }
-
-    /// The first visible item, scrolled so that the selected one is in view.
-    private static func first(_ selected: Int, of count: Int, in height: Int) -> Int {
-        max(0, min(selected - height / 2, count - height))
+        let grid = ActionMenu(model: model, selected: selected).grid(in: rect)
+        return grid.shown.first { grid.rect(of: $0).contains(point) }
     }
 
     func render(in rect: Rect, on buffer: inout Buffer) {
-        let items = model.menu
-        let box = ActionMenu.box(
-            in: rect, count: items.count, subject: RootView(model).menuSubject)
-        buffer.fill(box, tone: .menu)
+        let (items, grid, glyphs) = (model.menu, grid(in: rect), buffer.glyphs)
+        buffer.fill(grid.box, tone: .menu)
         let target = model.messageInFocus.map { "m\($0)" } ?? "\(model.target)"
-        let inside = Pane(
+        _ = Pane(
             model.words.menuTitle(target), note: model.words.menuNote, isFocused: true,
             isBoxed: true
-        ).render(in: box, on: &buffer)
-        let first = ActionMenu.first(selected, of: items.count, in: inside.height)
-        for (place, item) in items.enumerated().dropFirst(first).prefix(inside.height) {
-            let row = inside.row(place - first)
+        ).render(in: grid.box, on: &buffer)
+        for place in grid.shown {
+            let (item, row) = (items[place], grid.rect(of: place))
             var line = Line(" \(item.key)  ", .hintKey, .bold)
             line.append(item.words, item.disabledReason == nil ? .menu : .textDim)
-            if let reason = item.disabledReason { line.append("  \(reason)", .textDim) }
+            if let reason = item.disabledReason { line.append("  (\(reason))", .textDim) }
             line.render(in: row, on: &buffer)
             if place == selected { buffer.overlay(row, tone: .selection) }
         }
-        buffer.overlay(box, tone: .menu, replacing: false)
+        let hidden = [
+            (glyphs.moreAbove, grid.shown.lowerBound),
+            (glyphs.moreBelow, items.count - grid.shown.upperBound),
+        ]
+        let marks = hidden.filter { $1 > 0 }.map { " \($0) \(model.words.moreOffers($1)) " }
+        Line(marks.joined(), .hintKey, .bold)
+            .render(in: grid.box.suffix(rows: 1).inset(columns: 1), on: &buffer)
+        buffer.overlay(grid.box, tone: .menu, replacing: false)
     }
 }

@@ -12,6 +12,8 @@ struct CompletionView: View {
 
     func render(in rect: Rect, on buffer: inout Buffer) {
         guard let prompt = model.typing.prompt, prompt.kind == .command else { return }
+        // The prompt's bar takes the last row.
+        let rect = rect.dropLast(rows: 1)
         let offers = model.completions(of: prompt.field.text)
         let usage = self.usage(of: prompt.field.text)
         let rows = offers.prefix(CompletionView.mostRows).map(line) + (usage.map { [$0] } ?? [])

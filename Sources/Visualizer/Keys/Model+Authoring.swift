@@ -9,7 +9,7 @@ extension Model {
     }
 
     /// Carries out a typed line of the session language. Unlike in a file, a sentence needs no
-    /// quotes, and `unsay` refers to the last sentence at or before the cursor.
+    /// quotes, and a bare `unsay` refers only to what was said at the cursor.
     mutating func performTyped(_ typed: String) {
         let parser = SessionParser()
         let isValid = (try? parser.parseLine(typed)) != nil
@@ -17,7 +17,14 @@ extension Model {
         guard let line = try? parser.parseLine(text), line.moment == nil,
             case .narration(.unsay(let said)) = line.command, !runner.isLastSaidWaiting
         else { return perform(text) }
-        if let item = runner.lastSaid(said) { return takeBack(item) }
+        if let item = runner.lastSaid(said) {
+            if said != nil || item.place.moves == history.moves { return takeBack(item) }
+            let name = Command.narration(item.narration).name
+            let line = Narration.unsay(item.narration.words).description
+            return say(
+                words.say("notice.notSaidHere", ["kind": name, "step": item.step, "line": line]),
+                isError: true)
+        }
         // A sentence that is not on the way to the cursor is removed only if `unsay` quotes it.
         if said == nil { return say(words.say("notice.nothingToTakeBack"), isError: true) }
         perform(text)

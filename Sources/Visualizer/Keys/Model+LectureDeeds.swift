@@ -2,7 +2,7 @@ import RaftSim
 
 extension Model {
     /// The menu entries for a lecture on Raft in production: a read, a slow link, an emptied disk.
-    func lectureDeeds(_ node: NodeID) -> [(Character, Deed)] {
+    func lectureDeeds(_ node: NodeID) -> [Deed] {
         let place = NodeReference.node(node)
         let down = world.node(node)?.isUp == true ? nil : words.isDown(node)
         let emptying: [Command] =
@@ -17,22 +17,12 @@ extension Model {
             Command.link(
                 LinkReference(from: .node(sender), to: .node(node), isOneWay: true), faults)
         }
+        let read = words.say("screen.readAt", ["node": node, "key": newestKey])
+        let speed = words.say(isSlow ? "screen.fastLink" : "screen.slowLink", ["node": node])
         return [
-            (
-                "r",
-                (
-                    words.say("screen.readAt", ["node": node, "key": newestKey]),
-                    .command(.read(place, Array(newestKey.utf8))), down
-                )
-            ),
-            (
-                "s",
-                (
-                    words.say(isSlow ? "screen.fastLink" : "screen.slowLink", ["node": node]),
-                    .commands(slowing), nil
-                )
-            ),
-            ("w", (words.say("screen.emptyDisk", ["node": node]), .commands(emptying), nil)),
+            ("r", read, .command(.read(place, Array(newestKey.utf8))), down),
+            ("s", speed, .commands(slowing), nil),
+            ("w", words.say("screen.emptyDisk", ["node": node]), .commands(emptying), nil),
         ]
     }
 

@@ -23,7 +23,7 @@ extension Model {
         }
         guard var open = typing.prompt else { return }
         if case .partition = open.kind {
-            for character in text { handlePrompt(.character(character)) }
+            for character in text where character.isNumber { handlePrompt(.character(character)) }
             return
         }
         // Drop a trailing line break: the user ends the line with enter.

@@ -23,23 +23,29 @@ extension Model {
             typing.prompt = nil
             return
         default:
-            if case .partition(let side) = open.kind {
-                open.kind = .partition(toggled(side, by: key))
-            } else {
-                _ = open.field.handle(key)
+            if case .partition(var side) = open.kind {
+                guard let node = node(withDigit: key) else { return reject(key) }
+                if side.contains(node) { side.remove(node) } else { side.insert(node) }
+                open.kind = .partition(side)
+            } else if !open.field.handle(key) {
+                reject(key)
             }
         }
         typing.prompt = open
     }
 
-    private func toggled(_ side: NodeSet, by key: Key) -> NodeSet {
+    /// The node whose digit a key is; nil for other keys.
+    func node(withDigit key: Key) -> NodeID? {
         guard case .character(let character) = key, let number = character.wholeNumberValue,
-            (1...world.nodes.count).contains(number)
-        else { return side }
-        var side = side
-        let node = NodeID(number)
-        if side.contains(node) { side.remove(node) } else { side.insert(node) }
-        return side
+            world.hasNode(number)
+        else { return nil }
+        return NodeID(number)
+    }
+
+    /// Answers a key that the open prompt or window has no use for. Suspending works everywhere.
+    mutating func reject(_ key: Key) {
+        if look.keyMap.action(of: key) == .suspend { return wantsSuspend = true }
+        say(words.say("notice.unusedKey", ["key": key.name]), isError: true)
     }
 
     private mutating func accept(_ line: Prompt) {
@@ -88,6 +94,7 @@ extension Model {
             let about = text.split(separator: " ").dropFirst().joined(separator: " ")
             showHelp(about: about)
         default:
+            leaveFirstMinute(for: nil)
             playback.isPlaying =
                 playback.isPlaying && !word.hasPrefix("run") && !word.hasPrefix("step")
             performTyped(text)
@@ -186,10 +193,6 @@ extension Model {
     // MARK: Help
 
     mutating func handleOverlay(_ key: Key) {
-        if let action = promptAction(of: key) {
-            typing.overlay = nil
-            return carryOut(action)
-        }
         switch typing.overlay {
         case .help(let offset, let filter): handleHelp(key, offset, filter)
         case .page(let page, let offset): handlePage(key, page, offset)
@@ -203,29 +206,39 @@ extension Model {
         }
     }
 
-    /// The action of a key that opens the command or search prompt from a read-only page.
-    private func promptAction(of key: Key) -> Action? {
-        switch typing.overlay {
-        case .page, .message:
-            let action = look.keyMap.action(of: key, isPresenting: presenting.presentation != nil)
-            return action == .command || action == .search ? action : nil
-        default: return nil
+    private mutating func handlePage(_ key: Key, _ page: Page, _ offset: Int) {
+        guard let offset = scrolled(offset, by: key) else { return leavePage(by: key) }
+        let last = PageView(page: page, offset: 0, words: words).lastOffset(on: size, glyphs)
+        typing.overlay = .page(page, offset: min(offset, last))
+    }
+
+    /// A page's scroll offset after a key; nil if the key does not scroll.
+    func scrolled(_ offset: Int, by key: Key) -> Int? {
+        switch key {
+        case .up, .character("k"): max(0, offset - 1)
+        case .down, .character("j"): offset + 1
+        case .pageUp, .control("u"): max(0, offset - size.height / 2)
+        case .pageDown, .character(" "), .control("d"): offset + size.height / 2
+        case .home: 0
+        case .end, .character("G"): .max
+        default: nil
         }
     }
 
-    private mutating func handlePage(_ key: Key, _ page: Page, _ offset: Int) {
-        var offset = offset
-        switch key {
-        case .up, .character("k"): offset -= 1
-        case .down, .character("j"): offset += 1
-        case .pageUp: offset -= size.height / 2
-        case .pageDown, .character(" "): offset += size.height / 2
-        case .escape, .enter, .control("c"), .character("q"), .character("?"):
-            return typing.overlay = nil
-        default: break
+    /// Closes a page and lets the key do what it usually does. If that is not possible now, the
+    /// page stays open and a notice says why.
+    /// - Parameter message: the page's subject, for the keys that can act on a message.
+    mutating func leavePage(by key: Key, message: Int? = nil) {
+        let closing: [Key] = [.escape, .enter, .control("c"), .character("q"), .character("?")]
+        if closing.contains(key) { return typing.overlay = nil }
+        guard let action = look.keyMap.action(of: key, isPresenting: isPresenting),
+            !action.onlyMoves
+        else { return reject(key) }
+        if let message, [.fault, .undo, .deliver, .duplicate, .menu].contains(action) {
+            (selection.focus, selection.side, selection.message) = (.messages, .messages, message)
         }
-        let last = PageView(page: page, offset: 0, words: words).lastOffset(on: size, glyphs)
-        typing.overlay = .page(page, offset: min(max(0, offset), last))
+        if action.disabledReason(in: self) == nil { typing.overlay = nil }
+        carryOut(action)
     }
 
     private mutating func handleHelp(_ key: Key, _ offset: Int, _ filter: String) {
@@ -250,7 +263,7 @@ extension Model {
         case .character(let character):
             filter.append(character)
             offset = 0
-        default: break
+        default: reject(key)
         }
         if filter != asked { ask(filter) }
         let help = HelpView(model: self, offset: 0, filter: filter)

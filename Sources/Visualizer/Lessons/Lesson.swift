@@ -160,7 +160,7 @@ extension Model {
             let found = presenting.shelf.found(filter).lessons
             if found.indices.contains(selected) { open(found[selected]) }
             return
-        default: break
+        default: reject(key)
         }
         let last = presenting.shelf.found(filter).lessons.count - 1
         typing.overlay = .lessons(selected: max(0, min(selected, last)), filter: filter)

@@ -3,6 +3,8 @@ import Telling
 
 /// Presenting a script, one stop at a time.
 extension Model {
+    package var isPresenting: Bool { presenting.presentation != nil }
+
     mutating func startPresentation() {
         guard let script = presenting.script else {
             return say(

@@ -69,6 +69,16 @@ struct PresentedText: Sendable {
         return stops
     }
 
+    /// Whether the script has pages to turn. Marks and `look` lines alone make none.
+    var hasPages: Bool {
+        items.contains { item in
+            switch item.narration {
+            case .say, .ask, .wait, .goal: true
+            default: false
+            }
+        }
+    }
+
     /// Whether a chapter begins after the first `told` items.
     func begins(chapter name: String, after told: Int) -> Bool {
         items.dropFirst(told).contains { item in

@@ -1,16 +1,19 @@
 import RaftSim
 import Telling
+import TerminalUI
 
 /// A guided tour of the program in which the user presses the real keys. Each step names a key, and
 /// the tour moves on once that key was pressed and the step's goal is reached.
 ///
 /// A session text defines it: each `say` is a step, with its key in brackets, and the `goal` after
-/// it is that step's goal. All other lines except `cluster` matter only when the text is run.
+/// it is that step's goal. A step without a key is watched while the clock runs. The steps before
+/// the second `mark` are the first minute. Other lines except `cluster` are ignored.
 package struct Tour: Sendable {
     struct Step: Hashable, Sendable {
         let text: String
         /// The action of the first key in the sentence; nil if it names no key.
         let action: Action?
+        let isInFirstMinute: Bool
         var goal: Condition?
     }
 
@@ -19,16 +22,21 @@ package struct Tour: Sendable {
     let cluster: ClusterPlan
     private(set) var place = 0
     private(set) var isKeyPressed = false
+    /// Whether it started by itself, on the program's first run.
+    fileprivate var isUnrequested = false
 
     /// - Returns: nil if the text has no `cluster` line or no `say` line.
     package init?(_ session: Session) {
         var steps: [Step] = []
         var cluster: ClusterPlan?
+        var marks = 0
         for line in session.lines {
             switch line.command {
             case .cluster(let plan): cluster = plan
+            case .narration(.mark): marks += 1
             case .narration(.say(let text)):
-                steps.append(Step(text: text, action: Tour.action(in: text)))
+                steps.append(
+                    Step(text: text, action: Tour.action(in: text), isInFirstMinute: marks < 2))
             case .narration(.goal(let condition, _)):
                 if !steps.isEmpty { steps[steps.count - 1].goal = condition }
             default: break
@@ -75,8 +83,8 @@ package struct Tour: Sendable {
         (step.action == nil || isKeyPressed) && step.goal.map(holds) ?? true
     }
 
-    /// What the tour waits for after the key was pressed; nil if it goes on at once.
-    var awaited: Condition? { isKeyPressed ? step.goal : nil }
+    /// The goal that the tour waits for once the step's key, if it has one, was pressed.
+    var awaited: Condition? { isKeyPressed || step.action == nil ? step.goal : nil }
 
     mutating func goOn() {
         guard !isAtEnd else { return }
@@ -107,6 +115,36 @@ extension Model {
         forgetNotice()
     }
 
+    /// Starts the tour for a first-time user, if the screen has room for the usual layout.
+    package mutating func beginFirstMinute(on size: Size) {
+        self.size = size
+        guard arrangement == .rows, presenting.offeredTour != nil else { return }
+        let warning = typing.notice
+        startTour()
+        presenting.tour?.isUnrequested = true
+        typing.notice = warning
+    }
+
+    /// Whether esc may leave the tour. One step before the last teaches that key instead.
+    var canLeaveTour: Bool { presenting.tour.map { $0.isAtEnd || $0.step.action != .back } ?? true }
+
+    /// Whether the tour waits for its first key.
+    var isAtTourStart: Bool { presenting.tour?.place == 0 }
+
+    /// Ends a tour that the user did not ask for when they do something else in its first minute.
+    /// Looking around, pausing and changing the speed do not end it.
+    /// - Parameter action: nil for a typed command.
+    mutating func leaveFirstMinute(for action: Action?) {
+        guard let tour = presenting.tour, tour.isUnrequested, tour.step.isInFirstMinute else {
+            return
+        }
+        let isAllowed = action.map {
+            [tour.step.action, .playOrPause, .slower, .faster].contains($0)
+                || [.looking, .program].contains($0.row.group)
+        }
+        if isAllowed != true { endTour() }
+    }
+
     /// `:tour`, `:tour skip`, `:tour off`.
     /// - Returns: false for any other arguments.
     mutating func takeTour(_ words: [String]) -> Bool {
@@ -125,7 +163,7 @@ extension Model {
         return true
     }
 
-    private mutating func endTour() {
+    mutating func endTour() {
         guard presenting.tour != nil else { return say(words.noTourUnderWay, isError: true) }
         presenting.tour = nil
         playback.isForecastShown = true
@@ -165,7 +203,7 @@ extension Model {
         guard tour.isDone({ runner.holds($0, since: playback.sentBefore) }) else { return }
         tour.goOn()
         self.presenting.tour = tour
-        guard playback.isPlaying else { return }
+        guard playback.isPlaying, tour.awaited == nil else { return }
         // The goal is reached: pause so that the user can look at it.
         playback.isPlaying = false
         playback.stepOrigins = []
@@ -198,13 +236,16 @@ extension Model {
     var captionsOfTour: [CaptionView.Piece] {
         guard let tour = presenting.tour else { return [] }
         let (place, count) = (tour.place + 1, tour.steps.count)
-        let aside =
-            tour.awaited.map { goal in
-                if typing.prompt != nil { return words.tourWantsEnter(place, of: count) }
-                return playback.isPlaying || tour.step.action != .playOrPause
-                    ? words.tourWaits(for: goal, place, of: count)
-                    : words.tourWantsTime(place, of: count)
-            } ?? words.tourPlace(place, of: count)
+        var aside = words.tourPlace(place, of: count)
+        if let goal = tour.awaited {
+            if typing.prompt != nil {
+                aside = words.tourWantsEnter(place, of: count)
+            } else if playback.isPlaying, tour.step.action != nil {
+                aside = words.tourWaits(for: goal, place, of: count)
+            } else if !playback.isPlaying, [nil, .playOrPause].contains(tour.step.action) {
+                aside = words.tourWantsTime(place, of: count)
+            }
+        }
         return [
             CaptionView.Piece(.said, Tour.naming(tour.step.text) { "[\(words.key($0))]" }),
             CaptionView.Piece(.aside, aside),

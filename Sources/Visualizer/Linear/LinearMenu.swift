@@ -91,7 +91,11 @@ extension LinearApp {
     /// Lists what can be done to the selected message or node.
     mutating func offerDeeds() -> [String] {
         let words = model.words
-        choices = model.menu.map { item in
+        // Scripts choose by number, so the items that the screen moves up stay at the end here.
+        let (items, last) = (model.menu, Set("rsw"))
+        let ordered =
+            items.filter { !last.contains($0.key) } + items.filter { last.contains($0.key) }
+        choices = ordered.map { item in
             let text = words.spoken(item)
             switch item.deed {
             case .action(let action):

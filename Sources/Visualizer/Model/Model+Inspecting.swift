@@ -28,8 +28,12 @@ extension Model {
         NodeFacts(node, in: RowsReading(self), words, glyphs)
     }
 
-    /// Opens a node's page.
-    mutating func inspect(_ node: NodeID) { open(words.page(of: facts(of: node))) }
+    /// Opens a node's page, and makes that node the one that keys act on.
+    mutating func inspect(_ node: NodeID) {
+        if commandTarget != node { selectedNode = node }
+        if isAmongMessages { selection.focus = .nodes }
+        open(words.page(of: facts(of: node)))
+    }
 
     /// Opens the page of a message, or says why there is none.
     mutating func inspect(_ message: Int) {
@@ -62,22 +66,13 @@ extension Model {
     }
 
     mutating func handleInspector(_ key: Key, _ page: MessageInspection, _ offset: Int) {
-        var offset = offset
-        switch key {
-        case .up, .character("k"): offset -= 1
-        case .down, .character("j"): offset += 1
-        case .pageUp, .control("u"): offset -= size.height / 2
-        case .pageDown, .character(" "), .control("d"): offset += size.height / 2
-        case .home: offset = 0
-        case .end, .character("G"): offset = .max
-        case .left, .character("h"): return inspect(page.number - 1)
-        case .right, .character("l"): return inspect(page.number + 1)
-        case .escape, .enter, .control("c"), .character("q"), .character("?"):
-            return typing.overlay = nil
-        default: break
+        if [.left, .character("h")].contains(key) { return inspect(page.number - 1) }
+        if [.right, .character("l")].contains(key) { return inspect(page.number + 1) }
+        guard let offset = scrolled(offset, by: key) else {
+            return leavePage(by: key, message: page.number)
         }
         let last = InspectorView(inspection: page, offset: 0, words: words)
             .lastOffset(on: size, glyphs)
-        typing.overlay = .message(page, offset: min(max(0, offset), last))
+        typing.overlay = .message(page, offset: min(offset, last))
     }
 }

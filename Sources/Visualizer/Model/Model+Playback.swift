@@ -36,8 +36,7 @@ extension Model {
     private mutating func tellSpeed(changedFrom old: Int) {
         let new = divisor
         guard playback.speed == .auto, playback.isPlaying, new != old, new == usualDivisor,
-            typing.notice == nil, presenting.firstMinute == nil,
-            typing.prompt == nil,
+            typing.notice == nil, presenting.tour == nil, typing.prompt == nil,
             playback.toldSpeeds.insert(new).inserted
         else { return }
         let (shown, down, up) = (words.pace(new), words.key(.slower), words.key(.faster))
@@ -109,6 +108,26 @@ extension Model {
     /// The most moves that it looks ahead.
     private static let lookAheadLimit = 100_000
 
+    /// Pauses and takes a step. If it went far, a notice says how far.
+    mutating func pauseAnd(_ body: (inout Model) -> Void) {
+        playback.isPlaying = false
+        presenting.presentation?.isUnderWay = false
+        selectedRow = nil
+        let (start, notice) = (world.now, typing.notice)
+        noting(body)
+        guard let span = longSpan(since: start), typing.notice == notice else { return }
+        say(
+            world.now > start
+                ? words.say("notice.skippedAhead", ["span": span, "key": words.key(.stepBack)])
+                : words.say("notice.skippedBack", ["span": span]))
+    }
+
+    /// The time between `start` and now, in words; nil if it is no longer than an election takes.
+    func longSpan(since start: VirtualTime) -> String? {
+        let span = abs(world.now.microseconds - start.microseconds)
+        return span < 500_000 ? nil : words.time(VirtualTime(microseconds: span))
+    }
+
     /// Steps forward to the next row that is shown at `level`.
     /// - Parameter followsRequest: whether each stage of the user's last request is a step too.
     mutating func stepForward(at level: Detail, followsRequest: Bool = false) {
@@ -172,17 +191,19 @@ extension Model {
         by deadline: VirtualTime, where isGoal: (StoryRow, Event) -> Bool,
         or isAwaited: (Event) -> Bool
     ) -> Bool {
-        var events = Window<Event>()
-        var story = Story()
+        // Continue the real story: whether a row is shown depends on what was told before it.
+        var (events, story) = (history.events, latest)
+        let (before, version) = (latest.rows.endIndex, history.eventsVersion)
         var isFound = false
         // Moves that are already recorded are searched even past the deadline.
         var recorded = history.tipMoves - history.moves
         history.forecast(limit: Model.lookAheadLimit) { move in
             for event in move { events.append(event) }
-            story.follow(events)
+            story.follow(events, version: version)
             recorded -= 1
             isFound =
-                story.rows.last.map { isGoal($0, events[$0.headline]) } == true
+                story.rows.endIndex > before
+                && story.rows.last.map { isGoal($0, events[$0.headline]) } == true
                 || move.contains { $0.kind.isViolation || isAwaited($0) }
             return !isFound && (recorded > 0 || (move.last?.time ?? .start) <= deadline)
         }

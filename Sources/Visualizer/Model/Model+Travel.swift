@@ -204,7 +204,7 @@ extension Model {
 
     /// Goes forward until a condition becomes true, first through recorded moves, then new ones.
     mutating func goOn(to condition: Condition) {
-        let start = history.moves
+        let (start, time) = (history.moves, world.now)
         playback.trail.leave(history.place)
         playback.isPlaying = false
         let limit = world.now + Command.patience
@@ -216,7 +216,10 @@ extension Model {
             if holds, !held {
                 noteChangesHere()
                 playback.stepOrigins.append(start)
-                return say(words.say("notice.stopped", ["condition": condition]))
+                return say(
+                    longSpan(since: time).map {
+                        words.say("notice.stoppedAfter", ["condition": condition, "span": $0])
+                    } ?? words.say("notice.stopped", ["condition": condition]))
             }
             held = holds
             if world.violation != nil { break }

@@ -57,7 +57,7 @@ extension Model {
     /// Carries out an action, or says why it can do nothing now.
     package mutating func carryOut(_ action: Action) {
         defer { typing.chosenNode = action.selectedNode }
-        if takeInFirstMinute(action) { return }
+        leaveFirstMinute(for: action)
         if let reason = action.disabledReason(in: self) {
             return refuse(action, reason)
         }
@@ -151,13 +151,6 @@ extension Model {
         }
     }
 
-    private mutating func pauseAnd(_ body: (inout Model) -> Void) {
-        playback.isPlaying = false
-        presenting.presentation?.isUnderWay = false
-        selectedRow = nil
-        noting(body)
-    }
-
     private mutating func updateCluster(_ action: Action) {
         switch action {
         case .propose:
@@ -217,7 +210,8 @@ extension Model {
             typing.search = ""
         } else if selectedNode != nil {
             selectedNode = nil
-        } else if presenting.tour?.isAtEnd != false {
+        } else if canLeaveTour {
+            if presenting.tour != nil { endTour() }
             leaveLesson()
         }
     }
@@ -258,7 +252,6 @@ extension Model {
         noteLines()
         followGoals()
         followTour()
-        followFirstMinute()
         tellPassed()
     }
 
@@ -288,7 +281,7 @@ extension Model {
         guard let record = world.requests.record(number) else { return asking.request = nil }
         guard !record.isOpen else { return }
         asking.request = nil
-        guard presenting.firstMinute == nil else { return }
+        guard presenting.tour == nil else { return }
         let reading = RequestReading(record, in: world, words)
         say("\(reading.title): \(reading.outcome)", isError: !reading.isGood)
     }

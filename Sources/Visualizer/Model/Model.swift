@@ -60,7 +60,8 @@ package struct Model: Sendable {
     }
 
     /// Opens a text that was carried out.
-    /// - Parameter startsPresentation: whether it begins at the start, in presentation mode.
+    /// - Parameter startsPresentation: whether it begins at the start, in presentation mode if
+    ///   the script has pages.
     package init(
         walkthrough: Walkthrough, size: Size = Size(width: 80, height: 24),
         startsPresentation: Bool = false
@@ -69,7 +70,11 @@ package struct Model: Sendable {
         self.size = size
         presenting.script = PresentedText(walkthrough)
         presenting.reach = TextReach(of: history)
-        if startsPresentation { startPresentation() }
+        if startsPresentation, presenting.script?.hasPages == true {
+            startPresentation()
+        } else if startsPresentation {
+            travel(to: Place(branch: history.current, moves: 0))
+        }
         follow()
     }
 

@@ -63,8 +63,6 @@ package struct Presenting: Sendable {
     var linesLookedAt = 0
     /// What an exercise asks for.
     var goals: [Goal] = []
-    /// The page of the introduction that a newcomer has reached.
-    package internal(set) var firstMinute: FirstMinute?
     /// The tour that is under way, and the one that `:tour` begins.
     var tour: Tour?
     var offeredTour: Tour?

@@ -94,7 +94,7 @@ extension Words {
 
 extension Action {
     /// Whether the action only navigates (or suspends), so that the help does not carry it out.
-    fileprivate var onlyMoves: Bool {
+    var onlyMoves: Bool {
         switch self {
         case .up, .down, .left, .right, .pageUp, .pageDown, .halfPageUp, .halfPageDown, .help,
             .back, .suspend:

@@ -234,10 +234,6 @@ extension Model {
         var sides = sides
         var offset = offset
         switch key {
-        case .up, .character("k"): offset -= 1
-        case .down, .character("j"): offset += 1
-        case .pageUp: offset -= size.height / 2
-        case .pageDown, .character(" "): offset += size.height / 2
         case .character("s"), .right, .character("l"):
             guard let next = sides.next(in: history) else { return say(words.nothingFollows) }
             sides = next
@@ -250,9 +246,11 @@ extension Model {
         case .end, .character("G"): sides = sides.last(in: history) ?? sides
         case .escape, .enter, .control("c"), .character("q"):
             return typing.overlay = .branches(selected: history.current)
-        default: break
+        default:
+            guard let new = scrolled(offset, by: key) else { return reject(key) }
+            offset = new
         }
         let last = ComparisonView.lastOffset(of: sides, on: self)
-        typing.overlay = .comparison(sides, offset: min(max(0, offset), last))
+        typing.overlay = .comparison(sides, offset: min(offset, last))
     }
 }

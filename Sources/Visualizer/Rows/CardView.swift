@@ -6,7 +6,7 @@ import TerminalUI
 struct CardView: View {
     let page: Page
     /// The hint that names the key for the full page.
-    private let more: String?
+    private let more: String
 
     /// The card of a node, with the fields that its row does not show.
     init(of node: NodeID, in model: Model, _ reading: RowsReading) {
@@ -15,10 +15,8 @@ struct CardView: View {
         page = model.words.page(of: facts, telling: NodeField.besideRow)
     }
 
-    private static func more(_ model: Model) -> String? {
-        let words = model.words
-        return model.presenting.firstMinute == nil
-            ? "[\(words.key(.inspect))] \(words.say("rows.showsAll"))" : nil
+    private static func more(_ model: Model) -> String {
+        "[\(model.words.key(.inspect))] \(model.words.say("rows.showsAll"))"
     }
 
     /// The card that replaces the story below the table.
@@ -26,10 +24,6 @@ struct CardView: View {
     init?(in model: Model, _ reading: RowsReading) {
         let words = model.words
         more = CardView.more(model)
-        if let first = model.pageOfFirstMinute {
-            page = first
-            return
-        }
         if model.selection.focus == .log, let index = model.selection.logCursor {
             guard !model.world.isObserved,
                 let story = EntryStory(index, on: model.target, in: model.history)
@@ -59,8 +53,7 @@ struct CardView: View {
         let isWide = lines.count > rect.height && lines.allSatisfy { Text.width($0) < half - 3 }
         // Lines that do not fit are left to the full page.
         let room = max(1, rect.height) * (isWide ? 2 : 1)
-        let isCut = lines.count > room && more != nil
-        let shown = isCut ? Array(lines.prefix(room - 1)) + [more ?? ""] : lines
+        let shown = lines.count > room ? lines.prefix(room - 1) + [more] : lines
         for (place, line) in shown.enumerated() {
             let (column, row) = (place / max(1, rect.height), place % max(1, rect.height))
             guard column < (isWide ? 2 : 1) else { return }

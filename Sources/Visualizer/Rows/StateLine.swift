@@ -135,7 +135,6 @@ struct PauseSign: View {
         return model.presenting.presentation.map { words.page(of: $0) }
             ?? (model.playback.isPlaying
                 ? ""
-                : words.say(
-                    model.presenting.firstMinute == .patience ? "rows.ready" : "status.paused"))
+                : words.say(model.isAtTourStart ? "rows.ready" : "status.paused"))
     }
 }

@@ -24,7 +24,7 @@ struct CaptionView: View {
         guard model.hasCaptions else { return 0 }
         let isSmall = size.width < 100 || size.height < 30
         // The tour also shows its progress.
-        if model.presenting.tour != nil { return 3 }
+        if model.presenting.tour != nil { return size.width < 100 ? 4 : 3 }
         let rows =
             model.presenting.presentation != nil || model.presenting.tells ? isSmall ? 2 : 3 : 0
         return rows + (model.presenting.goals.isEmpty ? 0 : 1)

@@ -10,8 +10,7 @@ struct BottomLine: View {
 
     func render(in rect: Rect, on buffer: inout Buffer) {
         if let prompt = model.typing.prompt {
-            line(of: prompt).render(in: rect, on: &buffer)
-            renderHint(behind: prompt, in: rect, on: &buffer)
+            PromptView(model: model, prompt: prompt).render(in: rect, on: &buffer)
         } else if let notice = model.typing.notice {
             render(notice, in: rect, on: &buffer)
         } else if isFirstScreen {
@@ -55,41 +54,8 @@ struct BottomLine: View {
         }
     }
 
-    /// Draws how to accept or cancel the prompt at the end of its row, if there is room.
-    private func renderHint(behind prompt: Prompt, in rect: Rect, on buffer: inout Buffer) {
-        let text = words.say("screen.enterAcceptsEscLeaves") + " "
-        let width = Text.width(text, glyphs: buffer.glyphs)
-        let typed = label(of: prompt) + prompt.field.text
-        guard Text.width(typed, glyphs: buffer.glyphs) + width + 2 < rect.width else { return }
-        Line(text, .textDim).render(in: rect.suffix(columns: width), on: &buffer)
-    }
-
     func cursor(in rect: Rect) -> Point? {
-        model.typing.prompt.map { line(of: $0).cursor(in: rect, glyphs: model.glyphs) }
-    }
-
-    private func line(of prompt: Prompt) -> PromptLine {
-        PromptLine(Line(label(of: prompt), .prompt, .bold), field: prompt.field)
-    }
-
-    private func label(of prompt: Prompt) -> String {
-        switch prompt.kind {
-        case .command: ":"
-        case .search: "/"
-        case .mark: " " + words.say("status.nameOfThisMoment") + " "
-        case .filter: " " + words.say("status.showOnlyNodesVotes") + " "
-        case .goToMark: " " + words.say("status.toTheMark") + " "
-        case .rename(let name): " " + words.say("status.newNameOf", ["name": name]) + " "
-        case .propose(let node): " " + words.propose(at: node, in: model.world) + " "
-        case .node(let action):
-            " "
-                + words.say(
-                    "status.atWhichNode",
-                    ["action": words.hint(action), "count": min(9, model.world.nodes.count)]) + " "
-        case .partition(let side):
-            " " + words.say("status.oneSideDigitsMark", ["side": model.words.list(side)])
-                + " "
-        }
+        model.typing.prompt.map { PromptView(model: model, prompt: $0).cursor(in: rect) }
     }
 
     /// The keys that are most useful now, with their targets.
@@ -131,20 +97,18 @@ struct BottomLine: View {
 
     /// The actions to show hints for. Going back from an answer or a lesson comes first.
     private var offers: [Action] {
-        if let page = model.presenting.firstMinute, page != .yours {
-            return [page.action ?? .playOrPause, .help, .quit]
+        // Most keys mean something else in a window, which names its own keys.
+        if model.typing.overlay != nil { return [.back] }
+        if let step = model.presenting.tour?.step {
+            let first = step.action ?? .playOrPause
+            return (first == .back ? [] : [first]) + [.back, .help, .quit]
         }
-        return (model.stepBeforeAnswer == nil && !canLeaveLesson ? [] : [.back])
+        return (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
             + (model.isAtLessonEnd ? [.nextStop, .lessons] : [])
             + (model.presenting.presentation == nil
                 ? BottomLine.everyday
                 : BottomLine.presenting.filter { !model.isAtLessonEnd || $0 != .nextStop }
                     + BottomLine.everyday.dropLast(4))
-    }
-
-    /// Whether esc leaves the lesson. Until its last step, the tour uses esc as a key to try out.
-    private var canLeaveLesson: Bool {
-        model.isInLesson && model.presenting.tour?.isAtEnd != false
     }
 
     private static let presenting: [Action] = [
@@ -176,6 +140,11 @@ struct BottomLine: View {
         case .filter: return words.say("status.filter")
         case .zoom: return words.say("status.zoom")
         case .nextPane: return words.say("status.pane")
+        case .back where model.typing.overlay != nil: return words.say("status.close")
+        case .back where model.presenting.tour != nil:
+            let isAtTop = model.selection.focus == .nodes && model.selectedNode == nil
+            let leaves = isAtTop && model.canLeaveTour || model.presenting.tour?.isAtEnd == true
+            return leaves ? words.say("status.leaveTour") : words.hint(action)
         case .back:
             return model.stepBeforeAnswer.map { words.say("status.backToStep", ["step": $0]) }
                 ?? words.say("status.backToCluster")
@@ -222,7 +191,7 @@ extension Words {
     }
 
     /// `propose n1`, with a warning if that node is cut off.
-    fileprivate func propose(at node: NodeID, in world: Simulation) -> String {
+    func propose(at node: NodeID, in world: Simulation) -> String {
         world.isIsolated(node)
             ? say("status.proposeCutOff", ["node": node]) : say("status.propose", ["node": node])
     }

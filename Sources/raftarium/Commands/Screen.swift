@@ -137,6 +137,8 @@ struct Screen: ParsableCommand, Checked {
             model.tell(say("cli.watch.isEnd", ["name": text.name]))
         } else if !present {
             model.update(.goStart)
+        } else if !model.isPresenting {
+            model.tell(say("cli.watch.noCaptions", ["name": text.name]))
         }
         if !end, let note = Speech.ofProcess.words.earlierEngine(of: model.world) {
             model.tell(note)
