@@ -1,7 +1,7 @@
 import RaftCore
 
 /// A record's value that can be encoded as bytes and decoded again.
-package protocol RecordValue: Equatable, Sendable {
+public protocol RecordValue: Equatable, Sendable {
     var encoded: [UInt8] { get }
     /// nil for bytes that `encoded` did not write.
     init?(encoded: [UInt8])

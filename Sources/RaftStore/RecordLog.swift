@@ -9,9 +9,9 @@ public enum RecordChange: Hashable, Sendable {
 /// A frame is its length and a CRC-32, four big-endian bytes each, followed by the changes. A crash
 /// during a write leaves a frame whose length or checksum is wrong. That frame and all later ones
 /// count as never written, which is why a torn batch is lost completely.
-package enum RecordLog {
+public enum RecordLog {
     /// One batch as a frame.
-    package static func frame(_ changes: [RecordChange]) -> [UInt8] {
+    public static func frame(_ changes: [RecordChange]) -> [UInt8] {
         var body: [UInt8] = []
         for change in changes {
             switch change {
@@ -29,7 +29,7 @@ package enum RecordLog {
 
     /// Reads the complete batches from a stream of frames, stopping at the first torn one.
     /// - Returns: the batches, and whether any bytes were left over after them.
-    package static func read(_ bytes: [UInt8]) -> (batches: [[RecordChange]], isTorn: Bool) {
+    public static func read(_ bytes: [UInt8]) -> (batches: [[RecordChange]], isTorn: Bool) {
         var rest = bytes[...]
         var batches: [[RecordChange]] = []
         while !rest.isEmpty {

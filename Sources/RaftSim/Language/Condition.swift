@@ -182,5 +182,5 @@ extension Condition: CustomStringConvertible {
 
 extension NodeStatus {
     /// The word that machine-readable output and conditions use.
-    package var roleWord: String { role?.word ?? RoleWord.down.rawValue }
+    public var roleWord: String { role?.word ?? RoleWord.down.rawValue }
 }

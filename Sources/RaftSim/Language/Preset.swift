@@ -1,12 +1,12 @@
 /// Options that go well together, under one name: `preset=lecture`.
-package struct Preset: Sendable {
-    package let name: String
-    package let settings: [OptionSetting]
+public struct Preset: Sendable {
+    public let name: String
+    public let settings: [OptionSetting]
 
     /// The word before the equals sign.
-    package static let optionName = "preset"
+    public static let optionName = "preset"
 
-    package static let table = [
+    public static let table = [
         Preset(
             name: "lecture",
             settings: [

@@ -3,10 +3,10 @@ import RaftCore
 /// Checks the order of lines: the version first, then one cluster before any line that needs it. It
 /// also limits how much filler all lines may ask for together.
 /// A stream reader calls it line by line; `SessionParser.parse` does so for a whole text.
-package struct SessionOrder: Hashable, Sendable {
+public struct SessionOrder: Hashable, Sendable {
     /// Whether the first line was read.
-    package private(set) var hasBegun = false
-    package private(set) var hasCluster = false
+    public private(set) var hasBegun = false
+    public private(set) var hasCluster = false
     /// Whether a line that failed to parse may have been the `cluster` line.
     private var mayMissCluster = false
     /// The number of nodes in the cluster.
@@ -14,11 +14,11 @@ package struct SessionOrder: Hashable, Sendable {
     /// Bytes of filler so far.
     private var filler = 0
 
-    package init() {}
+    public init() {}
 
     /// Notes `line` as the next one, or says why it cannot come here. The error has no file and
     /// no line yet: `SessionParser.placed` adds them.
-    package mutating func admit(_ line: SessionLine) throws(ParseError) {
+    public mutating func admit(_ line: SessionLine) throws(ParseError) {
         let isFirst = !hasBegun
         hasBegun = true
         let isSecondCluster = hasCluster
@@ -76,7 +76,7 @@ package struct SessionOrder: Hashable, Sendable {
     }
 
     /// Notes that a line had an error, so that it causes no further errors in later lines.
-    package mutating func noteError() {
+    public mutating func noteError() {
         hasBegun = true
         mayMissCluster = true
     }

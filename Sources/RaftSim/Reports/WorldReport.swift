@@ -2,14 +2,14 @@ import RaftCore
 import RaftStore
 
 /// The machine-readable state of the world after a command, as the session language's JSON.
-package enum WorldReport {
+public enum WorldReport {
     /// One line for one command.
     /// - Parameters:
     ///   - command: the command as it was written.
     ///   - error: why it changed nothing, or nil.
     ///   - events: what happened during the command.
     ///   - hasDisks: whether to include each node's disk and memory, record by record.
-    package static func line(
+    public static func line(
         command: String, error: String?, world: Simulation?,
         events: Slice<Window<Event>> = Window()[...], hasDisks: Bool = false
     ) -> String {
@@ -37,7 +37,7 @@ package enum WorldReport {
     }
 
     /// Whole microseconds as milliseconds with three places.
-    package static func milliseconds(_ time: VirtualTime) -> String {
+    public static func milliseconds(_ time: VirtualTime) -> String {
         let rest = String(time.microseconds % 1000)
         return "\(time.microseconds / 1000)." + String(repeating: "0", count: 3 - rest.count)
             + rest

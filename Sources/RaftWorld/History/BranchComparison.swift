@@ -2,35 +2,35 @@ import RaftCore
 import RaftStore
 
 /// A comparison of two branches of one history: where they diverge, and what differs at the end.
-package struct BranchComparison: Hashable, Sendable {
+public struct BranchComparison: Hashable, Sendable {
     /// One of the two branches, with its tip.
-    package struct Side: Hashable, Sendable {
-        package let name: String
-        package let tip: Branch.Tip
+    public struct Side: Hashable, Sendable {
+        public let name: String
+        public let tip: Branch.Tip
     }
 
     /// The first move that is not the same on both.
-    package struct Split: Hashable, Sendable {
+    public struct Split: Hashable, Sendable {
         /// How many moves the branches have in common.
-        package let sharedMoves: Int
+        public let sharedMoves: Int
         /// How many of those moves are steps.
-        package let step: Int
-        package let time: VirtualTime
+        public let step: Int
+        public let time: VirtualTime
         /// The events of the next move on each branch; empty if the branch ends here.
-        package let one: [Event]
-        package let other: [Event]
+        public let one: [Event]
+        public let other: [Event]
     }
 
     /// One property of a node that differs between the two branches at the end.
-    package struct Difference: Hashable, Sendable {
-        package let node: NodeID
-        package let subject: Subject
-        package let one: Value
-        package let other: Value
+    public struct Difference: Hashable, Sendable {
+        public let node: NodeID
+        public let subject: Subject
+        public let one: Value
+        public let other: Value
     }
 
     /// The value that a node has for a `Subject`.
-    package enum Value: Hashable, Sendable {
+    public enum Value: Hashable, Sendable {
         /// The node's role; nil if it is down.
         case role(Role?)
         case number(Int)
@@ -43,7 +43,7 @@ package struct BranchComparison: Hashable, Sendable {
         case data([UInt8]?)
     }
 
-    package enum Subject: Hashable, Sendable {
+    public enum Subject: Hashable, Sendable {
         case role, term, vote, commit, applied
         /// The last entry of the log.
         case last
@@ -52,19 +52,19 @@ package struct BranchComparison: Hashable, Sendable {
         case value(key: String)
     }
 
-    package let one: Side
-    package let other: Side
+    public let one: Side
+    public let other: Side
     /// Where the branches diverge; nil if they have the same moves up to the same end.
-    package let split: Split?
+    public let split: Split?
     /// Node by node, in the order of the subjects.
-    package let differences: [Difference]
+    public let differences: [Difference]
 
     /// The maximum number of differing keys that are listed for one node.
-    package static let valueLimit = 8
+    public static let valueLimit = 8
 
     /// - Parameter time: when to compare the branches; nil compares each at its own tip.
     /// - Returns: nil if one of the branches no longer exists.
-    package init?(
+    public init?(
         _ history: History, _ one: BranchID, _ other: BranchID, at time: VirtualTime? = nil
     ) {
         guard let first = history.branch(one), let second = history.branch(other),

@@ -1,6 +1,6 @@
 /// A cache of the events that follow a moment if nothing is changed, move by move. Most of it stays
 /// valid while the user steps forward or back.
-package struct Outlook: Sendable {
+public struct Outlook: Sendable {
     /// The replay, positioned after the last cached move.
     private var replay: Replay
     /// The events of each move, beginning with the first move after `start`.
@@ -36,14 +36,14 @@ package struct Outlook: Sendable {
     /// How many moves the cursor may go back before the cache is rebuilt instead of extended.
     private static let most = 200
 
-    package init(_ history: History) {
+    public init(_ history: History) {
         replay = history.replayFromCursor
         start = history.moves
         origin = Origin(history)
     }
 
     /// Creates the outlook from the cursor of `history`, reusing `old` if it is still valid.
-    package init(_ history: History, after old: consuming Outlook?) {
+    public init(_ history: History, after old: consuming Outlook?) {
         let origin = Origin(history)
         guard var old, old.origin.leads(to: origin), old.reach(history) else {
             self.init(history)
@@ -54,7 +54,7 @@ package struct Outlook: Sendable {
     }
 
     /// Whether this outlook still begins at the cursor of `history`, with the same future.
-    package func holds(for history: History) -> Bool {
+    public func holds(for history: History) -> Bool {
         start == history.moves && origin == Origin(history)
     }
 
@@ -81,7 +81,7 @@ package struct Outlook: Sendable {
 
     /// Reports the events of the next moves, one move at a time.
     /// - Parameter goesOn: returns false to stop.
-    package mutating func look(limit: Int, while goesOn: ([Event]) -> Bool) {
+    public mutating func look(limit: Int, while goesOn: ([Event]) -> Bool) {
         for place in 0..<limit {
             if place == moves.count {
                 guard replay.next() else { return }

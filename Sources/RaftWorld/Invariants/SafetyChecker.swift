@@ -6,7 +6,7 @@ import RaftStore
 /// A step touches one node; the checker reads a few integers from it and stops if none of them
 /// changed. Logs are compared by their chained digests, never entry by entry. The checker is part
 /// of the world and is copied with it, so whatever grows in it is chunked and shared.
-package struct SafetyChecker: Sendable {
+public struct SafetyChecker: Sendable {
     /// The state of each node at its last check.
     var readings: [NodeReading] = []
     /// The term and vote that each node has sent or persisted, which it must never take back.

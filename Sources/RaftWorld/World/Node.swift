@@ -79,6 +79,9 @@ public struct Node: Sendable {
     /// Whether a write is waiting for room on the node's disk.
     public var lacksRoom: Bool { isStalled || holdsReady }
 
+    /// Which fields of its status are known: all of them, unless the node is only observed.
+    public var known: KnownFields { seen?.wrappedValue.known ?? .all }
+
     public var isRunning: Bool { isUp && !isFrozen }
     public var isDiskFull: Bool { diskFaults.isFull ?? false }
 }

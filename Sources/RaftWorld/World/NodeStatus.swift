@@ -3,29 +3,29 @@ import RaftStore
 
 /// What is known about a node: from memory if it is up, from its disk if it is down, and from its
 /// log output if somebody else runs it.
-package struct NodeStatus: Sendable {
-    package let id: NodeID
-    package internal(set) var isAlive: Bool
+public struct NodeStatus: Sendable {
+    public let id: NodeID
+    public internal(set) var isAlive: Bool
     /// nil while the node is down.
-    package internal(set) var role: Role?
-    package let term: Term
-    package let vote: NodeID
-    package let leader: NodeID
-    package let commit: LogIndex
-    package let applied: LogIndex
-    package let log: EntryLog
+    public internal(set) var role: Role?
+    public let term: Term
+    public let vote: NodeID
+    public let leader: NodeID
+    public let commit: LogIndex
+    public let applied: LogIndex
+    public let log: EntryLog
     /// The last index that is on disk.
-    package let stable: LogIndex
-    package let configuration: Configuration
+    public let stable: LogIndex
+    public let configuration: Configuration
     /// The newest stored snapshot.
-    package let snapshot: Position
+    public let snapshot: Position
     /// The last index whose entry has been deleted from disk.
-    package let deleted: LogIndex
+    public let deleted: LogIndex
     /// Which of these fields are known; the others hold placeholders.
-    package let known: KnownFields
+    public let known: KnownFields
 
     // Borrowed, not copied: a node is large, and this is called many times per frame.
-    package init(_ node: borrowing Node) {
+    public init(_ node: borrowing Node) {
         guard let seen = node.seen else {
             self.init(inside: node, node.peer.raft, node.peer.disk)
             return
@@ -56,13 +56,13 @@ package struct NodeStatus: Sendable {
         snapshot = (node.isUp ? raft.storedSnapshot : disk.snapshot?.metadata)?.position ?? .zero
     }
 
-    package func knows(_ field: KnownFields) -> Bool { known.contains(field) }
+    public func knows(_ field: KnownFields) -> Bool { known.contains(field) }
 
     /// Returns `value` if `field` is known, otherwise nil.
     package func told(_ value: Int, _ field: KnownFields) -> Int? { knows(field) ? value : nil }
 
     /// Whether the node has this entry on disk, or had it until it was truncated.
-    package func holds(_ place: Position) -> Bool {
+    public func holds(_ place: Position) -> Bool {
         place.index <= max(stable, log.base.index) && log.matches(place)
     }
 }

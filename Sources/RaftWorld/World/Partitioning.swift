@@ -1,6 +1,6 @@
 extension RandomAccessCollection where Index == Int {
     /// The first index whose element satisfies `holds`. All later elements must satisfy it too.
-    package func partitioningIndex(where holds: (Element) -> Bool) -> Int {
+    public func partitioningIndex(where holds: (Element) -> Bool) -> Int {
         var low = startIndex
         var high = endIndex
         while low < high {

@@ -1,14 +1,14 @@
 /// One command of the language: its name, usage and parser. The parser, `:help`, the README's table
 /// and completion are all built from these rows. A new command needs a new row, and a text under
 /// its name in the catalogue that says what it does.
-package struct CommandRow: Sendable {
-    package let name: String
+public struct CommandRow: Sendable {
+    public let name: String
     /// Other names for the command; never printed.
-    package let aliases: [String]
+    public let aliases: [String]
     /// Its form, such as `run DURATION | until CONDITION [within DURATION]`.
-    package let usage: String
+    public let usage: String
     /// A line with this command, as it is printed.
-    package let example: String
+    public let example: String
     /// What may follow, for completion.
     let offers: Offers
     let parse: Parse

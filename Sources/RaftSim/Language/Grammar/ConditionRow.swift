@@ -1,12 +1,12 @@
 /// One form of condition: its first word, its syntax and its parse function. The parser, `:help`
 /// and the README's table are built from these rows; the descriptions are in the catalogue.
-package struct ConditionRow: Sendable {
+public struct ConditionRow: Sendable {
     /// The word that it begins with.
-    package let name: String
+    public let name: String
     /// Its form, such as `applied INDEX [on SET]`.
-    package let usage: String
+    public let usage: String
     /// A condition of this form, as it is printed.
-    package let example: String
+    public let example: String
     let parse: @Sendable (inout TokenReader) throws(ParseError) -> Condition
 
     init(
@@ -20,7 +20,7 @@ package struct ConditionRow: Sendable {
     }
 
     /// Every form but `NODE.FIELD`, `not`, `and`, `or` and parentheses.
-    package static let table: [ConditionRow] = [
+    public static let table: [ConditionRow] = [
         ConditionRow(
             "leader", "leader [==|!= NODE]",
             example: "leader == n2", parse: ConditionRow.leader),

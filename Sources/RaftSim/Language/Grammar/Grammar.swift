@@ -1,17 +1,17 @@
 /// The language as a table.
-package enum Grammar {
+public enum Grammar {
     /// Every command of this version, in the order in which help shows them.
-    package static let table: [CommandRow] =
+    public static let table: [CommandRow] =
         worldRows + timeRows + nodeRows + memberRows + clientRows + networkRows + narrationRows
         + branchRows
 
     /// The row of a command by its name or another word for it.
-    package static func row(named name: String) -> CommandRow? {
+    public static func row(named name: String) -> CommandRow? {
         table.first { $0.name == name || $0.aliases.contains(name) }
     }
 
     /// Every word that may complete the last, perhaps empty, word of `line`, in the table's order.
-    package static func completions(of line: String) -> [String] {
+    public static func completions(of line: String) -> [String] {
         let words = line.split(separator: " ", omittingEmptySubsequences: false)
         let last = words.last ?? ""
         let before = words.dropLast().filter { !$0.isEmpty && !$0.hasPrefix("@") }

@@ -1,16 +1,16 @@
 /// How data is written so that reading it gives the same bytes again.
-package enum Quoting {
+public enum Quoting {
     /// Words that structure a line, so that they need quotes to be data.
     static let keywords = ["within", "and", "or", "not", "on"]
 
     /// `bytes` as a word: bare where that is unmistakable (`x`, `城市`), else in quotes.
-    package static func word(_ bytes: [UInt8]) -> String {
+    public static func word(_ bytes: [UInt8]) -> String {
         isBare(bytes) ? String(decoding: bytes, as: UTF8.self) : quoted(bytes)
     }
 
     /// `bytes` in quotes, with escapes for quotes, backslashes, control characters, invisible
     /// characters, and bytes that are not UTF-8.
-    package static func quoted(_ bytes: [UInt8]) -> String {
+    public static func quoted(_ bytes: [UInt8]) -> String {
         var text = "\""
         var at = 0
         while at < bytes.count {
