@@ -147,4 +147,19 @@ struct MembershipTests {
         scene.hear(.appendResponse, from: 2, index: 1)
         #expect(scene.raft.reads.waiting.count == 1)
     }
+
+    @Test("a transfer ends at once when its target is removed, and proposals are accepted again")
+    func transferToRemoved() throws {
+        var scene = leader()
+        scene.propose()
+        scene.raft.transferLeadership(to: NodeID(3))
+        #expect(scene.raft.transferee == NodeID(3) && scene.raft.propose([1]) == .dropped)
+        for (removed, isOver) in [(2, false), (3, true)] {
+            let change = ConfigurationChange([.removal(NodeID(removed))])
+            scene.raft.adopt(
+                try scene.raft.configuration.applying(change).configuration, newcomers: [])
+            #expect((scene.raft.transferee == .none) == isOver)
+            #expect((scene.raft.propose([1]) == nil) == isOver)
+        }
+    }
 }

@@ -125,4 +125,19 @@ struct SeveralWritesTests {
         raft.takeReady(into: &ready)
         #expect(ready.messages.map(\.kind) == [.vote, .vote] && ready.answers.isEmpty)
     }
+
+    @Test("a write without entries vouches for the entries of the writes before it")
+    func withoutEntries() {
+        var raft = raft(3)
+        var ready = Ready()
+        append(&raft, 1...2, term: 1, from: 2)
+        raft.takeReady(into: &ready)
+        raft.step(Message(.heartbeat, from: NodeID(3), to: raft.id, term: 2))
+        raft.takeReady(into: &ready)
+        #expect(ready.entries.isEmpty && ready.hardState?.term == 2)
+        raft.persisted()
+        #expect(raft.log.stable == 0, "a write of an older term vouches for nothing")
+        raft.persisted()
+        #expect(raft.log.stable == 2 && !raft.isWriting)
+    }
 }

@@ -167,4 +167,21 @@ struct SnapshotKeepingTests {
         }
         #expect(!peer.regionWorker.isWanted)
     }
+
+    @Test("after giving up, the next wanted snapshot gets all its attempts again")
+    func attemptsRestart() throws {
+        var peer = try receiver()
+        let expected =
+            (1...4).map { WorkerResult.generationFailed(tries: $0) } + [
+                .generationGivenUp(tries: 5)
+            ]
+        for _ in 1...2 {
+            peer.regionWorker.isWanted = true
+            var results: [WorkerResult] = []
+            while peer.beginRegionTask(mayGenerate: true) {
+                results.append(peer.finishRegionTask(now: 0, isDiskFull: true))
+            }
+            #expect(results == expected)
+        }
+    }
 }

@@ -247,4 +247,24 @@ struct SnapshotTransferTests {
         #expect(SnapshotFile.decode([]) == nil)
         #expect(Checksum.crc32(Array("123456789".utf8)) == 0xCBF4_3926)
     }
+
+    @Test("a transfer that is restarted in a later term ends with that term's message")
+    func restartedInLaterTerm() throws {
+        var peer = try receiver()
+        var first = sender()
+        _ = peer.receive(try next(of: &first), now: 0, isDiskFull: false)
+        // The sender is elected again, so the receiver would now ignore a message of term 3.
+        peer.receive(.message(Message(.heartbeat, from: NodeID(1), to: NodeID(2), term: 5)))
+        var later = message
+        later.term = 5
+        var second = OutgoingSnapshot(
+            number: 2, message: later, file: file, chunkSize: 16, startedAt: 0)
+        while let chunk = second.takeNext() {
+            let reply = peer.receive(chunk, now: 0, isDiskFull: false).reply
+            if reply.isDone { break }
+            _ = second.take(reply)
+        }
+        #expect(peer.disk.file(at: SnapshotTransferTests.place) != nil)
+        #expect(peer.raft.log.committed == SnapshotTransferTests.place.index)
+    }
 }
