@@ -14,8 +14,11 @@ public enum Engine: Int, Sendable, CaseIterable {
     /// went on.
     case seventh
     case eighth
+    /// `committed N` holds once entry N is committed, not once a majority knows that. A stalled
+    /// node queues a limited number of ticks, and no step jumps ahead to a snapshot file's expiry.
+    case ninth
 
-    public static let newest = Engine.eighth
+    public static let newest = Engine.ninth
 
     /// What it gets wrong.
     public var mistakes: Mistakes {
@@ -27,7 +30,7 @@ public enum Engine: Int, Sendable, CaseIterable {
         case .fifth: .ofFifthEngine
         case .sixth: .ofSixthEngine
         case .seventh: .removedPeersApply
-        case .eighth: []
+        case .eighth, .ninth: []
         }
     }
 }

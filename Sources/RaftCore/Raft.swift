@@ -146,6 +146,9 @@ public struct Raft: Sendable {
 
     public var hardState: HardState { HardState(term: term, vote: vote, commit: log.committed) }
 
+    /// How many messages wait for the next Ready.
+    package var unsentCount: Int { messages.count + answers.count }
+
     /// What a leader knows of a member's log; nil for nodes outside the configuration.
     public func progress(of node: NodeID) -> Progress? {
         configuration.members.contains(node) && node.arrayIndex < progress.count

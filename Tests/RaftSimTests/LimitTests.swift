@@ -1,6 +1,7 @@
 import Testing
 
 @testable import RaftSim
+@testable import RaftWorld
 
 @Suite("A text that nobody watches ends within bounds, with an error that names the limit")
 struct LimitTests {
@@ -129,5 +130,43 @@ struct LimitTests {
         }
         #expect(error?.errors.map(\.line) == [7])
         #expect(error?.errors.map(\.expected) == [.filler(limit: 1 << 30, nodes: 4)])
+    }
+
+    @Test("with a gauge, the measured memory decides and the estimate does not")
+    func measured() throws {
+        for (used, limit, isRefused) in [(0, 1, false), (1 << 30, 1 << 29, true)] {
+            var limits = HistoryLimits(moves: 1_000, bytes: limit + 1 << 20)
+            limits.gauge = MemoryGauge { used }
+            var runner = try LimitTests.run("step 1", cluster: "cluster nodes=63").runner
+            runner.history?.limits = limits
+            let failures = try ["heal", "step 600"].map {
+                runner.run(try #require(try SessionParser().parseLine($0))).failure
+            }
+            #expect(
+                failures.allSatisfy { $0 == (isRefused ? .tooLarge(limit: limits.bytes) : nil) })
+        }
+    }
+
+    @Test("the estimate counts keys once, although many copies of the world share them")
+    func sharedKeys() throws {
+        var runner = try LimitTests.run("run until leader", limit: 1_000_000).runner
+        runner.history?.limits = HistoryLimits(moves: 1_000_000, bytes: 20 << 20)
+        let lines =
+            (0..<100).flatMap { batch in
+                (0..<20).map { "propose leader put k\(batch * 20 + $0) v" } + ["run 20ms"]
+            } + ["run 1s"]
+        for line in try lines.compactMap({ try SessionParser().parseLine($0) }) {
+            try #require(runner.run(line).failure == nil)
+        }
+        #expect(runner.history?.world.nodes[0].peer.machine.data.count == 2_000)
+    }
+
+    @Test("the estimate counts the messages that pile up at a leader with a full disk")
+    func backlog() throws {
+        let stalled = "campaign n1\nrun 50ms\ndisk n1 full\npropose n1 put x 1\nisolate n1\n"
+        let sizes = try ["run 1s", "run 30s"].map {
+            try LimitTests.run(stalled + $0, limit: 100_000).runner.history?.world.copySize ?? 0
+        }
+        #expect(sizes[1] - sizes[0] > 1_000 * MemoryLayout<Message>.stride)
     }
 }

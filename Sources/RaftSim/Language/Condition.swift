@@ -17,7 +17,7 @@ public indirect enum Condition: Hashable, Sendable {
     case peer(NodeReference, PeerField, Equality, NodeID)
     /// Whether a node is up; a frozen node counts as up.
     case alive(NodeReference, Bool)
-    /// The entry at this index is on a majority's disks, as its leader knows.
+    /// The entry at this index is committed, whether or not the followers know that yet.
     case committed(LogIndex)
     /// Every one of these nodes has applied the entry at this index.
     case applied(LogIndex, on: NodeSetReference)

@@ -77,6 +77,7 @@ public struct Walkthrough: Sendable {
             if case .cluster = line.command { begin(&runner) }
         }
         if let (line, reason) = runner.finish() { throw Failure(line: line, reason: reason) }
+        runner.stopMeasuringMemory()
         self.runner = runner
         self.refusals = refusals
         let told = Walkthrough.told(runner.narration)

@@ -63,7 +63,7 @@ extension History {
 /// would cost more than the move.
 extension Simulation {
     /// The commit index of a node; 0 if it is down.
-    fileprivate func committed(at place: Int) -> LogIndex {
+    func committed(at place: Int) -> LogIndex {
         guard nodes[place].isUp else { return 0 }
         return nodes[place].seen?.wrappedValue.commit ?? nodes[place].peer.raft.log.committed
     }

@@ -5,8 +5,10 @@ import RaftCore
 public struct HistoryLimits: Hashable, Sendable {
     /// The maximum number of moves, both new and replayed.
     public var moves: Int
-    /// The maximum estimated memory, in bytes.
+    /// The maximum memory, in bytes.
     public var bytes: Int
+    /// Measures the memory. Without it, the memory is estimated.
+    package var gauge: MemoryGauge?
 
     public init(moves: Int, bytes: Int = HistoryLimits.usualBytes) {
         self.moves = moves
@@ -22,6 +24,16 @@ public struct HistoryLimits: Hashable, Sendable {
     public static let ofRecording = HistoryLimits(
         moves: SessionLimits.recordedSteps + SessionLimits.recordedSteps / 8,
         bytes: SessionLimits.recordedBytes)
+}
+
+/// Reads how many bytes the process uses. The engine makes no system calls, so its caller does.
+package final class MemoryGauge: Hashable, Sendable {
+    let read: @Sendable () -> Int
+
+    package init(_ read: @escaping @Sendable () -> Int) { self.read = read }
+
+    package static func == (one: MemoryGauge, other: MemoryGauge) -> Bool { one === other }
+    package func hash(into hasher: inout Hasher) {}
 }
 
 extension History {
@@ -54,11 +66,21 @@ extension History {
         room = room.map { $0 - (isFork ? 2 * way + copied : way) }
     }
 
-    /// Checks the estimated memory against the limits.
+    /// Checks the memory against the limits.
     mutating func weigh() {
         if room != nil, size > SessionLimits.recordedBytes / 8 * 7 { room = 0 }
-        guard let limits, excess == nil, size > limits.bytes else { return }
-        excess = .bytes(limit: limits.bytes)
+        guard let limits, excess == nil else { return }
+        if limits.gauge != nil { return measure() }
+        if size > limits.bytes { excess = .bytes(limit: limits.bytes) }
+    }
+
+    /// Checks the measured memory, if there is a gauge. This is cheap enough for every input.
+    mutating func measure() {
+        guard let limits, let gauge = limits.gauge, excess == nil else { return }
+        // An array that is about to grow needs room for a copy of itself.
+        let isFull = events.count > events.kept.capacity / 8 * 7
+        let growth = isFull ? events.count * MemoryLayout<Event>.stride : 0
+        if gauge.read() + growth > limits.bytes { excess = .bytes(limit: limits.bytes) }
     }
 
     /// About how many bytes the world, its copies, its branches and its events take.
@@ -69,9 +91,10 @@ extension History {
         }
         // Growing arrays take up to twice what is in them.
         let told = 2 * events.count * MemoryLayout<Event>.stride
-        // Copies near the cursor share the values that were not written since.
+        // Copies near the cursor share the keys and values that were not written since.
         let values = world.valueSize
         return kept + told + copiedBytes + (recentCount + 1) * world.copySize
+            - recentCount * world.keySize
             + min((recentCount + 1) * values, values + writtenBytes) + world.logSize
     }
 

@@ -131,6 +131,7 @@ public struct History: Sendable {
         writtenBytes += input.size * world.nodes.count
         inputs += 1
         noteNewMove()
+        measure()
         return refusal
     }
 
@@ -223,6 +224,8 @@ public struct History: Sendable {
         movesMade += 1
         // Check the memory now: one input can cause as many events as hundreds of steps.
         if events.endIndex - (eventCounts.last ?? 0) > 512 { weigh() }
+        // With large values, a single step can copy megabytes.
+        if writtenBytes > 16 << 20 { measure() }
         eventCounts.append(events.endIndex)
         let last = max(recent.last?.moves ?? 0, eventCounts.startIndex)
         if moves >= last + recentInterval {

@@ -167,13 +167,17 @@ public struct Simulation: Sendable {
     /// About how many bytes a copy takes once nearly all of this world has changed; only logs and
     /// values stay shared.
     var copySize: Int {
-        let data = nodes.reduce(0) { $0 + $1.peer.machine.data.count * 200 }
         let perNode =
             MemoryLayout<Node>.stride + MemoryLayout<Peer>.stride + nodes.count
             * MemoryLayout<Progress>.stride + 2_048
-        return nodes.count * perNode + network.inFlightCount * 512
-            + queue.count * MemoryLayout<Appointment>.stride + requests.records.count * 400 + data
+        let backlog = nodes.reduce(0) { $0 + $1.peer.backlog } * MemoryLayout<Inbound>.stride
+        return nodes.count * perNode + backlog + network.inFlightCount * 512
+            + queue.count * MemoryLayout<Appointment>.stride + requests.records.count * 400
+            + keySize
     }
+
+    /// About how many bytes the key-value maps take, apart from their contents.
+    var keySize: Int { nodes.reduce(0) { $0 + $1.peer.machine.data.count * 200 } }
 
     /// Clears the shared cache of apply results. A long-lived copy of the world would otherwise
     /// retain a version of the data for each recent entry.
@@ -213,6 +217,11 @@ public struct Simulation: Sendable {
     /// when a node with an empty disk replays the log and passes through earlier configurations.
     package var keepsWhatIsCommitted: Bool {
         checker.checkElectable(in: nodes) == nil && checker.outlastsFormerMembers(in: nodes)
+    }
+
+    /// The highest index that any node has ever committed, even if no live node knows that now.
+    package var highestCommitted: LogIndex {
+        nodes.indices.reduce(checker.ledger.lastIndex) { max($0, committed(at: $1)) }
     }
 
     /// The live leader with the highest term. On a tie (a broken rule), the lowest number wins.

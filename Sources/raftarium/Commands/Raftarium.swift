@@ -30,6 +30,7 @@ struct Raftarium: ParsableCommand {
         // Where a file may not grow any more, that is told like a full disk.
         signal(SIGXFSZ, SIG_IGN)
         watchOutput()
+        ProcessMemory.isMeasured.store(true, ordering: .relaxed)
         Advice.beginReading(for: CommandLine.arguments)
         do {
             var command = try parseAsRoot()

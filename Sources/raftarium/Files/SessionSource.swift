@@ -102,7 +102,7 @@ struct SessionSource {
     }
 
     /// The limits for running it: a recording may hold hours of work; any other text must end soon.
-    var limits: HistoryLimits { isRecording ? .ofRecording : .ofText }
+    var limits: HistoryLimits { isRecording ? .ofRecording : ProcessMemory.scriptLimits }
 
     /// The same text, treated as a recording even if nothing has happened in it yet.
     var asRecording: SessionSource {
