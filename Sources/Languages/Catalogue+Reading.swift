@@ -16,20 +16,21 @@ extension Catalogue {
     ///
     /// Texts that are missing from the file, or unusable, fall back to `base`.
     /// - Parameter base: the language that defines which phrases exist; nil only for the first one.
-    /// - Throws: `LanguageProblem` if the file is not valid TOML.
+    /// - Throws: `LanguageProblem` if nothing in the file can be read.
     package static func read(
         toml: String, over base: Catalogue? = .english
     ) throws(LanguageProblem) -> (catalogue: Catalogue, problems: [LanguageProblem]) {
-        let source: LanguageSource
-        do throws(TOMLError) {
-            source = try LanguageSource(toml: toml)
-        } catch {
+        let source = LanguageSource(toml: toml)
+        if let error = source.errors.first, source.entries.isEmpty {
             throw LanguageProblem(key: "", line: error.line, kind: .noTOML(error))
         }
         let code = source.header["code"] ?? base?.code ?? ""
         var reader = CatalogueReader(base: base, rule: PluralRule(of: code))
         for entry in source.entries { reader.take(entry) }
-        let problems = reader.problems.sorted { $0.line < $1.line }
+        let skipped = source.errors.map {
+            LanguageProblem(key: "", line: $0.line, kind: .unreadableLine($0))
+        }
+        let problems = (reader.problems + skipped).sorted { $0.line < $1.line }
         return (Catalogue(code: code, texts: reader.texts), problems)
     }
 }
@@ -37,10 +38,8 @@ extension Catalogue {
 extension LanguageSource {
     /// Parses a built-in language file. A test checks that these files have no errors.
     init(shipped toml: String) {
-        guard let source = try? LanguageSource(toml: toml) else {
-            preconditionFailure("a shipped language is no TOML")
-        }
-        self = source
+        self.init(toml: toml)
+        precondition(errors.isEmpty, "a shipped language is no TOML")
     }
 
     func addTexts(to texts: inout [Phrase: Catalogue.Text], rule: PluralRule) {

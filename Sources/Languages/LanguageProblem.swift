@@ -2,6 +2,7 @@
 package struct LanguageProblem: Error, Equatable, Sendable {
     package enum Kind: Equatable, Sendable {
         case noTOML(TOMLError)
+        case unreadableLine(TOMLError)
         case unknownKey(nearest: String?)
         /// A number, a date or another value that is not a text.
         case noText
@@ -11,7 +12,7 @@ package struct LanguageProblem: Error, Equatable, Sendable {
         case missingPlace(String)
     }
 
-    /// A key such as `event.crashed`; empty if the whole file cannot be read.
+    /// A key such as `event.crashed`; empty if the line cannot be read.
     package let key: String
     /// Counted from 1.
     package let line: Int
@@ -29,6 +30,7 @@ extension Catalogue {
     private func sentence(_ kind: LanguageProblem.Kind) -> String {
         switch kind {
         case .noTOML(let error): say("language.noTOML", ["error": sentence(error)])
+        case .unreadableLine(let error): sentence(error)
         case .unknownKey(let nearest): say("language.unknownKey") + hint(nearest)
         case .noText: say("language.noText")
         case .badBrace(let text): say("language.badBrace", ["text": text])
@@ -49,6 +51,8 @@ extension Catalogue {
             case .word(let word): say("toml.word", ["word": word])
             case .escape(let sign): say("toml.escape", ["sign": sign])
             case .control(let code): say("toml.control", ["code": code])
+            case .invisible(let code): say("toml.invisible", ["code": code])
+            case .curlyQuote(let sign): say("toml.curlyQuote", ["sign": sign])
             case .noComma: say("toml.noComma")
             case .restOfLine: say("toml.restOfLine")
             case .twice(let key, let line): say("toml.twice", ["key": key, "line": "\(line)"])

@@ -19,9 +19,13 @@ struct LanguageSource {
     var entries: [Entry] = []
     /// The file's top-level strings, such as `code`.
     var header: [String: String] = [:]
+    /// The lines that could not be read.
+    let errors: [TOMLError]
 
-    init(toml: String) throws(TOMLError) {
-        for (key, value) in try TOMLTable.read(toml).values {
+    init(toml: String) {
+        let table: TOMLTable
+        (table, errors) = TOMLTable.readSkippingErrors(toml)
+        for (key, value) in table.values {
             if let text = value.text { header[key] = text } else { add(value, at: key) }
         }
     }

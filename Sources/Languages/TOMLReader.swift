@@ -1,8 +1,18 @@
 extension TOMLTable {
     /// Reads TOML 1.0.
     package static func read(_ text: String) throws(TOMLError) -> TOMLTable {
+        let (table, errors) = readSkippingErrors(text)
+        if let first = errors.first { throw first }
+        return table
+    }
+
+    /// Reads TOML 1.0, and leaves out each setting that cannot be read.
+    /// - Returns: everything else, and the first twenty errors.
+    package static func readSkippingErrors(
+        _ text: String
+    ) -> (table: TOMLTable, errors: [TOMLError]) {
         var reader = TOMLReader(text)
-        return try reader.read()
+        return reader.read()
     }
 }
 
@@ -13,6 +23,8 @@ struct TOMLReader {
 
     /// Limits nesting of lists and tables, and the parts of a key, to protect the stack.
     private static let depthLimit = 100
+    /// After this many unreadable lines the file is not TOML at all, and the rest is ignored.
+    private static let failureLimit = 500
 
     let bytes: [UInt8]
     var place = 0
@@ -32,7 +44,20 @@ struct TOMLReader {
         let before = bytes[..<(place ?? self.place)]
         let line = before.split(separator: 10, omittingEmptySubsequences: false)
         let column = String(decoding: line.last ?? [], as: UTF8.self).unicodeScalars.count + 1
-        return TOMLError(kind: kind, line: line.count, column: column)
+        let cause = lookalike(at: before.endIndex) ?? kind
+        return TOMLError(kind: cause, line: line.count, column: column)
+    }
+
+    /// Names a character from a web page or a word processor that only looks like TOML's.
+    private func lookalike(at place: Int) -> TOMLError.Kind? {
+        let text = String(decoding: bytes[min(place, bytes.count)...].prefix(4), as: UTF8.self)
+        guard let found = text.unicodeScalars.first, !found.isASCII else { return nil }
+        if found.properties.isQuotationMark { return .curlyQuote(String(found)) }
+        guard found.properties.isWhitespace || found.properties.isDefaultIgnorableCodePoint else {
+            return nil
+        }
+        let code = String(found.value, radix: 16, uppercase: true)
+        return .invisible(String(repeating: "0", count: max(0, 4 - code.count)) + code)
     }
 
     mutating func take(_ sign: Unicode.Scalar) -> Bool {
@@ -60,21 +85,58 @@ struct TOMLReader {
 
     // MARK: Tables
 
-    mutating func read() throws(TOMLError) -> TOMLTable {
+    mutating func read() -> (table: TOMLTable, errors: [TOMLError]) {
         let file = TOMLTable(.header)
         var table = file
-        while true {
+        var errors: [TOMLError] = []
+        /// Whether the lines since the last error may be the rest of a value of several lines.
+        var isInValue = false
+        var failures = 0
+        while failures < TOMLReader.failureLimit {
             skipBlanks()
-            if isAtEnd { return file }
-            if next == "[" {
-                table = try readHeader(in: file)
-            } else {
-                try readPair(into: table, depth: 0)
+            if isAtEnd { break }
+            let start = (place: place, line: line)
+            do {
+                if next == "[" {
+                    table = try readHeader(in: file)
+                    try checkLineEnd()
+                } else {
+                    try readPair(into: table, depth: 0)
+                }
+                isInValue = false
+            } catch {
+                failures += 1
+                let hasSeveralLines = line > start.line
+                (place, line) = start
+                while bytes[place] != 10, !isAtEnd { place += 1 }
+                let skipped = bytes[start.place..<place].prefix { $0 != UInt8(ascii: "#") }
+                if isInValue, !skipped.contains(UInt8(ascii: "=")), skipped.first != 91 { continue }
+                errors.append(error)
+                isInValue = hasSeveralLines
+                if let meant = meantTable(skipped, in: file) { table = meant }
             }
-            skipSpaces()
-            guard next == "#" || next == "\n" || next == "\r" || isAtEnd else {
-                throw error(.restOfLine)
-            }
+        }
+        return (file, Array(errors.prefix(20)))
+    }
+
+    /// The table that a damaged header most likely names, so that the settings below it neither get
+    /// lost nor end up in the previous table; nil if the line is not a header.
+    private func meantTable(_ text: ArraySlice<UInt8>, in file: TOMLTable) -> TOMLTable? {
+        let beforeName = text.prefix { !TOMLReader.isOfKey($0) }
+        guard beforeName.contains(UInt8(ascii: "[")) else { return nil }
+        let name = text.dropFirst(beforeName.count).prefix { $0 != UInt8(ascii: "]") }
+        var table: TOMLTable? = name.isEmpty ? nil : file
+        for part in name.split(separator: UInt8(ascii: ".")).prefix(TOMLReader.depthLimit) {
+            let key = (String(decoding: part.filter(TOMLReader.isOfKey), as: UTF8.self), place)
+            table = table.flatMap { try? self.table(key, in: $0, .innerHeader) }
+        }
+        return table ?? TOMLTable(.header)
+    }
+
+    private mutating func checkLineEnd() throws(TOMLError) {
+        skipSpaces()
+        guard next == "#" || next == "\n" || next == "\r" || isAtEnd else {
+            throw error(.restOfLine)
         }
     }
 
@@ -102,10 +164,12 @@ struct TOMLReader {
     private func addTable(_ key: Key, in around: TOMLTable) throws(TOMLError) -> TOMLTable {
         let table = TOMLTable(.listHeader)
         let new = TOMLValue(content: .table(table), line: line)
+        if let old = around.values[key.name], old.list?.last?.table?.origin != .listHeader {
+            throw twice(key, old)
+        }
         // Remove the list from the dictionary first, so that appending does not copy it.
         let old = around.values.removeValue(forKey: key.name)
         var list = old?.list ?? []
-        if let old, list.last?.table?.origin != .listHeader { throw twice(key, old) }
         list.append(new)
         around.values[key.name] = TOMLValue(content: .list(list), line: old?.line ?? line)
         return table
@@ -147,6 +211,7 @@ struct TOMLReader {
         for key in path { table = try self.table(key, in: table, .dottedKey) }
         if let old = table.values[last.name] { throw twice(last, old) }
         let content = try readContent(depth: depth)
+        if depth == 0 { try checkLineEnd() }
         table.values[last.name] = TOMLValue(content: content, line: line)
     }
 

@@ -73,6 +73,9 @@ package struct TOMLError: Error, Equatable {
         case escape(String)
         /// A control character, by its number.
         case control(String)
+        /// An unusual space or another invisible character, by its code point.
+        case invisible(String)
+        case curlyQuote(String)
         case noComma
         /// Extra text after a value or a header.
         case restOfLine

@@ -45,8 +45,10 @@ package struct ThemeSource: Equatable, Sendable {
 
 extension ThemeSource {
     package init(toml: String) throws(TOMLError) {
-        self.init(ThemeSource.entries(of: try TOMLTable.read(toml)))
+        self.init(table: try TOMLTable.read(toml))
     }
+
+    package init(table: TOMLTable) { self.init(ThemeSource.entries(of: table)) }
 
     private static func entries(of table: TOMLTable) -> [Entry] {
         table.sorted.map { key, value in Entry(key, self.value(value)) }

@@ -135,4 +135,28 @@ struct TOMLTests {
         #expect(table.place(of: "ui", in: "f") == "f:4")
         #expect(table.place(of: "x", in: "f") == "f")
     }
+
+    @Test(
+        "an unreadable line costs only its own setting",
+        arguments: [
+            ("a = 1\nb = what\nc = 3", "{a:1 c:3}", [2]),
+            ("a = 1 0\nb\nc = 3", "{c:3}", [1, 2]), ("a = 1\na = 2\nc = 3", "{a:1 c:3}", [2]),
+            ("a = \"open\nc = 3", "{c:3}", [1]), ("a = \"\"\"open\nc = 3", "{c:3}", [1]),
+            ("a = [\n 1,\n what,\n 3,\n]\nc = 3", "{c:3}", [3]), ("a = [1\nc = 3", "{c:3}", [2]),
+            ("[s]\na = 1\n[t\na = 2", "{s:{a:1} t:{a:2}}", [3]),
+            ("[s]\na = 1\n\u{A0}[t.u]\na = 2", "{s:{a:1} t:{u:{a:2}}}", [3]),
+            ("[s]\na = 1\n[t]\n[s]\nb = 2", "{s:{a:1 b:2} t:{}}", [4]),
+            ("s = 1\n[[s]]\nb = 2", "{s:1}", [2]), ("[s]\n[]\na = 1", "{s:{}}", [2]),
+        ])
+    func skipping(toml: String, rest: String, lines: [Int]) {
+        let (table, errors) = TOMLTable.readSkippingErrors(toml)
+        #expect(TOMLTests.said(.table(table)) == rest)
+        #expect(errors.map(\.line) == lines)
+    }
+
+    @Test("a character that only looks right is named")
+    func lookalikes() {
+        let errors = TOMLTable.readSkippingErrors("a =\u{A0}1\nb = “x”\nc\u{200B} = 1").errors
+        #expect(errors.map(\.kind) == [.invisible("00A0"), .curlyQuote("“"), .invisible("200B")])
+    }
 }

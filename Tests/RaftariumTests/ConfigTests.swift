@@ -110,12 +110,11 @@ struct ConfigTests {
         #expect(Config.read(text, file: "c.toml").problems.map(\.description) == [message])
     }
 
-    @Test("a text that is no TOML is named with its line, and the defaults count")
-    func noTOML() throws {
-        let (config, problems) = Config.read("theme = \"mono\"\nmouse = \n", file: "c.toml")
-        #expect(config == Config())
-        let problem = try #require(problems.first)
-        #expect(problem.place == "c.toml:2")
-        #expect(problems.count == 1 && !problem.message.isEmpty)
+    @Test("an unreadable line is reported, and the settings around it apply")
+    func unreadableLine() {
+        let text = "mouse = false\ntheme =\u{A0}\"mono\"\nlayout = \"hall\"\n"
+        let (config, problems) = Config.read(text, file: "c.toml")
+        #expect(config.usesMouse == false && config.theme == nil && config.layout == .hall)
+        #expect(problems.map(\.place) == ["c.toml:2"])
     }
 }

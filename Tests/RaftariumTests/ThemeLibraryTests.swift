@@ -82,7 +82,7 @@ struct ThemeLibraryTests {
     @Test("a broken theme is named with its line, and the others are there")
     func broken() throws {
         let library = try library([
-            "bad": "name = \"bad\"\n[ui\n", "odd": "kind = \"drak\"\n[ui]\ntitel = \"red\"\n",
+            "bad": "\nno theme at all\n", "odd": "kind = \"drak\"\n[ui]\ntitel = \"red\"\n",
             "lost": "\ninherits = \"cvd-drak\"",
         ])
         #expect(library.broken.map(\.name) == ["bad"])
@@ -98,6 +98,20 @@ struct ThemeLibraryTests {
         #expect(
             library.reasonAgainst("defalt-dark")
                 == "there is no theme \"defalt-dark\", did you mean default-dark?")
+    }
+
+    @Test("an unreadable line is reported, and the rest of the theme works, also as a base")
+    func unreadableLine() throws {
+        let library = try library([
+            "own": "name = own\nkind = \"light\"\n[palette]\nfg = \"#010203\"\n",
+            "heir": "inherits = \"own\"",
+            "plain": "kind = \"light\"\n[palette]\nfg = \"#010203\"\n",
+        ])
+        #expect(plain(library.problems).map { $0.prefix(11) } == ["own.toml:1:"])
+        let styles = ["plain", "own", "heir"].map {
+            library.named($0)?.theme.style(for: .text, depth: .trueColor)
+        }
+        #expect(styles[0] != nil && styles[1] == styles[0] && styles[2] == styles[0])
     }
 
     @Test("themes that inherit from each other end", .timeLimit(.minutes(1)))

@@ -29,6 +29,16 @@ enum TextEncoding {
         return String(validating: utf8(Array(data)), as: UTF8.self)
     }
 
+    /// The text of a configuration or a theme; nil if the file is unreadable or binary. Bytes of
+    /// another encoding, as in a Latin-1 comment, spoil only their own line.
+    static func settings(in url: URL) -> String? {
+        guard let data = try? Data(contentsOf: url) else { return nil }
+        var bytes = utf8(Array(data))
+        // With old Mac line ends, a first comment would silently swallow the whole file.
+        if !bytes.contains(10) { bytes = bytes.map { $0 == 13 ? 10 : $0 } }
+        return bytes.contains(0) ? nil : String(decoding: bytes, as: UTF8.self)
+    }
+
     /// Detects the encoding for appending to a file: that of its last line.
     init(atEndOf bytes: [UInt8]) {
         guard let isBigEndian = TextEncoding.isBigEndian(bytes),

@@ -30,7 +30,7 @@ struct Config: Equatable {
     var keys: [Action: [KeyWay]] = [:]
 }
 
-/// A problem in a configuration file. Unless the file is invalid TOML, the rest still applies.
+/// A problem in a configuration file. The rest of the file still applies.
 struct ConfigProblem: Equatable, CustomStringConvertible {
     /// The file with its line.
     var place: String
@@ -43,14 +43,14 @@ extension Config {
     /// Reads a configuration file.
     /// - Parameter file: the file's name in error messages.
     static func read(_ text: String, file: String) -> (config: Config, problems: [ConfigProblem]) {
-        do throws(TOMLError) {
-            var reader = ConfigReader(file: file, table: try TOMLTable.read(text))
-            reader.read()
-            return (reader.config, reader.problems)
-        } catch {
+        let (table, errors) = TOMLTable.readSkippingErrors(text)
+        var reader = ConfigReader(file: file, table: table)
+        reader.problems = errors.map { error in
             let message = Speech.ofProcess.catalogue.sentence(error)
-            return (Config(), [ConfigProblem(place: "\(file):\(error.line)", message: message)])
+            return ConfigProblem(place: "\(file):\(error.line)", message: message)
         }
+        reader.read()
+        return (reader.config, reader.problems)
     }
 }
 

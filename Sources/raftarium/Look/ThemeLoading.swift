@@ -22,19 +22,22 @@ struct ThemeLibrary {
         let toml: String
         let isOwn: Bool
         /// The parsed file. It is parsed once and reused by the themes that inherit from it.
-        let source: Result<ThemeSource, TOMLError>
+        let source: ThemeSource
+        /// The lines that could not be read.
+        let errors: [TOMLError]
 
         init(name: String, place: String, toml: String, isOwn: Bool) {
             self.name = name
             self.place = place
             self.toml = toml
             self.isOwn = isOwn
-            source = Result { () throws(TOMLError) in try ThemeSource(toml: toml) }
+            let (table, errors) = TOMLTable.readSkippingErrors(toml)
+            (source, self.errors) = (ThemeSource(table: table), errors)
         }
 
         /// The location of a key in the file; looked up only for messages.
         func place(of path: String) -> String {
-            (try? TOMLTable.read(toml))?.place(of: path, in: place) ?? place
+            TOMLTable.readSkippingErrors(toml).table.place(of: path, in: place)
         }
     }
 
@@ -61,7 +64,7 @@ struct ThemeLibrary {
         var unreadable: [(name: String, reason: String)] = []
         for url in urls.sorted(by: { $0.path < $1.path }) where url.pathExtension == "toml" {
             let name = url.deletingPathExtension().lastPathComponent
-            if let toml = TextEncoding.text(of: url) {
+            if let toml = TextEncoding.settings(in: url) {
                 files.append(File(name: name, place: url.path, toml: toml, isOwn: true))
             } else {
                 unreadable.append((name, say("cli.theme.noText", ["file": url.path])))
@@ -86,23 +89,23 @@ struct ThemeLibrary {
     }
 
     private mutating func add(_ file: File) {
-        do throws(TOMLError) {
-            let source = try file.source.get()
-            let (theme, found) = Theme.resolve(source, inheriting: try bases(of: source, in: file))
-            let words = Speech.ofProcess.words
-            problems += found.map { "\(file.place(of: $0.path)): \(words.sentence($0))" }
-            entries.append(.init(name: file.name, theme: theme, isOwn: file.isOwn))
-        } catch {
-            let fault = Speech.ofProcess.catalogue.sentence(error)
-            broken.append((file.name, "\(file.place):\(error.line): \(fault)"))
+        let unread = file.errors.map {
+            "\(file.place):\($0.line): \(Speech.ofProcess.catalogue.sentence($0))"
         }
+        if let first = unread.first, file.source.entries.isEmpty {
+            return broken.append((file.name, first))
+        }
+        problems += unread
+        let bases = bases(of: file.source, in: file)
+        let (theme, found) = Theme.resolve(file.source, inheriting: bases)
+        let words = Speech.ofProcess.words
+        problems += found.map { "\(file.place(of: $0.path)): \(words.sentence($0))" }
+        entries.append(.init(name: file.name, theme: theme, isOwn: file.isOwn))
     }
 
     /// The themes that a theme inherits from, nearest first. A user's theme that names no base
     /// inherits from the default theme of its kind.
-    private mutating func bases(
-        of theme: ThemeSource, in file: File
-    ) throws(TOMLError) -> [ThemeSource] {
+    private mutating func bases(of theme: ThemeSource, in file: File) -> [ThemeSource] {
         var bases: [ThemeSource] = []
         // Each file is used at most once, so that inheritance cycles end.
         var used = [file.place]
@@ -122,7 +125,7 @@ struct ThemeLibrary {
                 break
             }
             used.append(found.place)
-            bases.append(try found.source.get())
+            bases.append(found.source)
             next = bases.last?.baseName ?? (found.isOwn ? usual : nil)
         }
         return bases
