@@ -63,7 +63,7 @@ extension Model {
         do {
             explore(until: try Condition(asked: text), within: bounds)
         } catch {
-            say(words.sentence(error), isError: true)
+            say(words.sentence(error, asked: text), isError: true)
         }
         return true
     }
@@ -83,7 +83,10 @@ extension Model {
         let inputs = history.moves - history.branch.moves(atStep: world.steps, inputs: 0)
         let fork = BranchCommand.branch(
             "can-\(number)", from: history.branch.name, at: world.steps, inputs: inputs)
-        guard let failure = copy.run(SessionLine(.branch(fork))).failure else { return copy }
+        copy.forbidden = []
+        let outcome = copy.run(SessionLine(.branch(fork)))
+        copy.forbidden = runner.forbidden
+        guard let failure = outcome.failure else { return copy }
         say(words.sentence(failure), isError: true)
         return nil
     }
@@ -119,16 +122,16 @@ extension Model {
         guard let explorer = job.explorer else { return }
         let answer = words.answer(of: explorer)
         guard case .yes(let way) = explorer.answer else {
-            let lines =
-                [answer, ""] + words.leftOut(in: world) + [
-                    words.say("explore.otherBounds", ["condition": explorer.condition])
-                ]
-            forgetNotice()
-            typing.overlay = .page(
-                Page(title: "can \(explorer.condition)", lines: lines), offset: 0)
-            return
+            let bounds = words.say("explore.otherBounds", ["condition": explorer.condition])
+            let gaps = words.leftOut(by: explorer, in: world)
+            return show([answer, ""] + gaps + [bounds], about: explorer.condition)
         }
         if way.commands.isEmpty { say(answer) } else { show(way, to: explorer.condition, answer) }
+    }
+
+    private mutating func show(_ lines: [String], about condition: Condition) {
+        forgetNotice()
+        typing.overlay = .page(Page(title: "can \(condition)", lines: lines), offset: 0)
     }
 
     /// Plays the path that was found on a new branch, then goes back to before its first step.
@@ -136,6 +139,14 @@ extension Model {
         guard var copy = forked(), var start = copy.history?.place else { return }
         do {
             var lines = try words.lines(of: way, to: condition, from: copy)
+            // A branch with forbidden commands would solve the exercise, and could not be replayed.
+            let fork = Command.branch(.branch("", from: "", at: 0, inputs: nil))
+            if let note = words.forbidden(among: [fork] + way.commands, by: runner) {
+                let steps = lines.compactMap { line -> String? in
+                    if case .narration(.say(let text)) = line { text } else { nil }
+                }
+                return show([answer, note, ""] + steps, about: condition)
+            }
             // Unlike a notice, a caption stays. It goes after the mark and the preparation.
             let caption = words.say("explore.caption", ["condition": condition, "answer": answer])
             if !way.steps.isEmpty {

@@ -137,16 +137,22 @@ extension Words {
             ["bounds": series(limits), "states": counted(states: explorer.states)])
     }
 
-    /// Lists what the search leaves unchanged in this world, and so what its "no" does not cover.
-    package func leftOut(in world: Simulation) -> [String] {
-        [
-            world.hasCutLink ? say("explore.staysCut") : nil,
-            world.nodes.contains { $0.isFrozen || $0.isDiskFull }
-                ? say("explore.staysFrozen") : nil,
-            world.workload != nil || world.clients.contains { $0.state != .idle }
-                ? say("explore.clientsWait") : nil,
-            world.violation != nil ? say("explore.stands") : nil,
-        ].compactMap(\.self)
+    /// Lists what a "no" does not cover in this world.
+    package func leftOut(by explorer: Explorer, in world: Simulation) -> [String] {
+        SearchGap.all(in: world, of: explorer).map { say(.member($0.rawValue, of: "explore")) }
+    }
+
+    /// Names the commands that an exercise forbids among `commands`; nil if there are none.
+    package func forbidden(among commands: [Command], by runner: SessionRunner) -> String? {
+        let used = runner.forbidden.filter { name in commands.contains { $0.name == name } }
+        return used.isEmpty ? nil : say("explore.forbidden", ["commands": series(used)])
+    }
+
+    /// Why a question is not a condition, or the condition that it probably means.
+    package func sentence(_ error: ParseError, asked text: Substring) -> String {
+        Condition(guessing: text).map {
+            say("explore.didYouMean", ["text": String(text).trimmed, "condition": $0])
+        } ?? sentence(error)
     }
 
     /// Replays a path to the condition as ordinary commands, with a sentence for each step.
@@ -154,6 +160,9 @@ extension Words {
     package func lines(
         of way: Explorer.Way, to condition: Condition, from runner: SessionRunner
     ) throws(SessionRunner.Failure) -> [Command] {
+        var runner = runner
+        // The search's commands stand for things that happen by themselves, such as timeouts.
+        runner.forbidden = []
         var narrator = Narrator(runner, words: self)
         // `sent` counts from the last mark.
         for command in [.narration(.mark("can"))] + way.preparation {

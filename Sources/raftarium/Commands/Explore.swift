@@ -64,7 +64,7 @@ struct Explore: ParsableCommand, Checked {
         let words = Speech.ofProcess.words
         let condition: Condition
         do { condition = try Condition(asked: until[...]) } catch {
-            throw refusal("--until: " + words.sentence(error))
+            throw refusal("--until: " + words.sentence(error, asked: until[...]))
         }
         let source = try SessionSource.load(file)
         // A failing session text must not exit with 1, because that code means "no".
@@ -81,13 +81,21 @@ struct Explore: ParsableCommand, Checked {
         }
         let answer = words.answer(of: explorer)
         guard case .yes(let way) = explorer.answer else {
-            for line in [answer] + words.leftOut(in: world) { print ? complain(line) : tell(line) }
+            for line in [answer] + words.leftOut(by: explorer, in: world) {
+                print ? complain(line) : tell(line)
+            }
             throw ExitCode(explorer.answer == .no ? 1 : 3)
         }
         do {
             let text = try words.lines(of: way, to: condition, from: runner).map { "\($0)\n" }
                 .joined()
-            tellText((print ? "\(source.session)# " : "") + answer + "\n" + text)
+            let note = words.forbidden(among: way.commands, by: runner)
+            var script = source.session
+            if note != nil {
+                script.lines.removeAll { $0.command.name == "forbid" }
+            }
+            let head = [answer, note].compactMap { $0.map { (print ? "# " : "") + $0 + "\n" } }
+            tellText((print ? "\(script)" : "") + head.joined() + text)
         } catch {
             throw refusal(say("cli.explore.notReplayed", ["reason": words.sentence(error)]))
         }
