@@ -141,4 +141,15 @@ struct ScreenPlayTests {
         }
         #expect(try length("20s") <= length("1ms") + 1_100_000)
     }
+
+    @Test("the history still shows the election after a long calm", arguments: [nil, "late"])
+    func calm(from: String?) throws {
+        let script = try ScriptTests.script(
+            "cluster nodes=5\nrun until leader\nrun 9s\nmark \"late\"\nrun 100ms")
+        var settings = ScreenPlay.Settings()
+        settings.framesPerSecond = 1
+        let span = try script.span(from: from, to: nil)
+        let text = ScreenPlay.lastFrame(script, span: span, settings: settings).text
+        #expect(!text.contains("nothing has happened yet") && text.contains("0.200s"))
+    }
 }

@@ -13,6 +13,7 @@ extension Model {
         playback.isForecastShown = false
         playback.speed = world.options.speed
         playback.detail = world.options.detail
+        lookEverywhere()
     }
 
     /// Overrides the session's speed.
@@ -33,6 +34,7 @@ extension Model {
     package mutating func show(_ place: Place) {
         runner.history?.switchBranch(to: place.branch, moves: place.moves)
         follow()
+        lookEverywhere()
     }
 
     /// Advances the clock to a time before the next move.

@@ -113,10 +113,6 @@ struct Export: ParsableCommand, Checked {
         }
         if ladder && svg == nil { throw ValidationError(say("cli.export.ladderAlone")) }
         guard (1...60).contains(fps ?? 1) else { throw ValidationError(say("cli.export.badFPS")) }
-        if let theme, !Themes.all.contains(where: { $0.name == theme }) {
-            let names = Themes.all.map(\.name).joined(separator: ", ")
-            throw ValidationError(say("cli.theme.noneOf", ["theme": theme, "names": names]))
-        }
         guard ColorDepth(name: color) != nil else {
             throw ValidationError(say("cli.export.badColor"))
         }
@@ -147,6 +143,8 @@ struct Export: ParsableCommand, Checked {
     // MARK: Making
 
     func run() throws {
+        for (kind, target) in outputs { try OutputFile.check(target, for: format(of: kind)) }
+        let theme = try chosenTheme()
         let source = try file.map { try SessionSource.load($0, chapter: from) } ?? .playground()
         let walkthrough = try source.walk()
         if live != nil, walkthrough.runner.history?.world.isObserved == true {
@@ -170,15 +168,35 @@ struct Export: ParsableCommand, Checked {
             throw ExitCode(2)
         }
         for output in outputs {
-            try deliver(
-                try make(output.kind, script, span, named: source.name, page), to: output.target)
+            let content = make(output.kind, script, span, named: source.name, page, theme)
+            try OutputFile.write(content, to: output.target, as: format(of: output.kind))
         }
     }
 
+    private func format(of kind: Kind) -> OutputFile.Format {
+        switch kind {
+        case .film, .svg, .html, .live: .markup
+        case .frame: .frame(rows: size.height)
+        case .cast, .vtt, .text, .ndjson: .other
+        }
+    }
+
+    /// The theme that `--theme` names: a built-in one, or one of the user's own.
+    private func chosenTheme() throws -> Theme? {
+        guard let theme else { return nil }
+        let library = ThemeLibrary(folder: ConfigFolder().themes)
+        guard let entry = library.named(theme) else {
+            throw ValidationError(library.reasonAgainst(theme))
+        }
+        if entry.isOwn { library.problems.forEach(complain) }
+        return entry.theme
+    }
+
     private func make(
-        _ kind: Kind, _ script: Script, _ span: Script.Span, named name: String, _ page: LivePage?
-    ) throws -> String {
-        let theme = Theme.shipped(theme ?? "default-dark")
+        _ kind: Kind, _ script: Script, _ span: Script.Span, named name: String, _ page: LivePage?,
+        _ chosen: Theme?
+    ) -> String {
+        let theme = chosen ?? Theme.shipped("default-dark")
         var settings = ScreenPlay.Settings()
         settings.size = size
         settings.glyphs = ascii ? .ascii : .unicode
@@ -207,18 +225,13 @@ struct Export: ParsableCommand, Checked {
             return PlayerPage.html(
                 script, span: span, name: name,
                 dark: Theme.shipped("default-dark"),
-                light: Theme.shipped("default-light"), chosen: self.theme == nil ? nil : theme,
+                light: Theme.shipped("default-light"), chosen: chosen,
                 live: kind == .live ? page : nil)
         case .text: return PlainText.lines(Transcript.text(script, span: span))
         case .ndjson: return PlainText.json(Transcript.json(script, span: span))
         case .frame:
             return ScreenPlay.lastFrame(script, span: span, settings: settings).text + "\n"
         }
-    }
-
-    private func deliver(_ content: String, to target: String) throws {
-        guard target != "-" else { return tellExport(content) }
-        try TextFile.replace(target, with: content)
     }
 }
 

@@ -66,8 +66,7 @@ struct ObservedScreen {
         let page = PlayerPage.html(
             script, span: script.whole, name: say("explain.title"),
             dark: Theme.shipped("default-dark"), light: Theme.shipped("default-light"))
-        if file == "-" { return tellExport(page) }
-        try TextFile.replace(file, with: page)
+        try OutputFile.write(page, to: file)
     }
 
     private func script(of walkthrough: Walkthrough) throws -> Script {

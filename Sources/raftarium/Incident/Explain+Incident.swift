@@ -78,6 +78,6 @@ extension Explain {
             complain(say("incident.noPage", ["file": file]))
             throw ExitCode(2)
         }
-        try TextFile.replace(file, with: page)
+        try OutputFile.write(page, to: file)
     }
 }
