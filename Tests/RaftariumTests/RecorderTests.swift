@@ -86,4 +86,35 @@ struct RecorderTests {
             ConfigFolder(environment: environment).file.path
                 == "/somewhere/else/.config/raftarium/config.toml")
     }
+
+    enum Save: CaseIterable { case byRenaming, keepingABackup, staleInPlace }
+
+    @Test("a recording that an editor replaces continues whole in a copy", arguments: Save.allCases)
+    func replaced(save: Save) throws {
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let own = folder.appendingPathComponent("own.raft")
+        let recorder = Recorder(folder: state, url: own)
+        recorder.append(["raftarium 1", "cluster nodes=3", "step 1"])
+        let (before, edited) = (try #require(text(own)), "raftarium 1\nsay \"edited\"\n")
+        if save == .keepingABackup {
+            try FileManager.default.moveItem(atPath: own.path, toPath: own.path + "~")
+        }
+        try edited.write(to: own, atomically: save == .byRenaming, encoding: .utf8)
+        recorder.append(["step 2"])
+        #expect(recorder.takeNews()?.contains("own-2.raft") == true && recorder.takeNews() == nil)
+        recorder.close()
+        #expect(recorder.problem == nil && recorder.url.lastPathComponent == "own-2.raft")
+        #expect(text(own) == edited && text(recorder.url) == before + "step 2\n")
+    }
+
+    @Test("a correction in place that keeps the last line stays in the recording")
+    func corrected() throws {
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let recorder = Recorder(folder: state)
+        recorder.append(["raftarium 1", "say \"tpo\"", "step 1"])
+        let edited = try #require(text(recorder.url)).replacing("tpo", with: "typo")
+        try edited.write(to: recorder.url, atomically: false, encoding: .utf8)
+        recorder.append(["step 2"])
+        #expect(recorder.moves.isEmpty && text(recorder.url) == edited + "step 2\n")
+    }
 }

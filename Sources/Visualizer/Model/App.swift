@@ -20,6 +20,8 @@ package struct App<Screen: Terminal> {
     private var arrivals: (() -> Arrivals?)?
     /// Writes newly recorded session lines. Returns the reason if it cannot.
     private let write: (RecordPart) -> String?
+    /// Returns what the user should know after a write, such as a new file name.
+    package var recordingNews: () -> String? = { nil }
 
     package init(
         model: Model, terminal: Screen, frameInterval: Int = 33_000, clock: @escaping () -> Int,
@@ -103,6 +105,7 @@ package struct App<Screen: Terminal> {
         // A failed write is retried even if there is nothing new.
         if parts.isEmpty, model.record.problem != nil { parts = [model.emptyRecord] }
         for part in parts { model.noteRecording(problem: write(part)) }
+        if !parts.isEmpty, let news = recordingNews() { model.tell(news) }
     }
 
     /// Milliseconds to wait for a key; nil means no limit. While paused, the loop wakes only to

@@ -59,6 +59,7 @@ struct LinearLoop {
                 problem.map { say("notice.notRecorded", ["problem": $0]) }
                     ?? say("notice.recordedAgain"))
         }
+        if let news = recorder?.takeNews() { tell(news) }
         for line in lines { tell(line) }
         fflush(nil)
     }

@@ -20,9 +20,11 @@ struct LinearOptions: ParsableArguments {
         var loop = LinearLoop(model: model, recorder: recorder)
         loop.run()
         recorder?.close()
-        if let recorder, model.runner.isRecorded, access(recorder.url.path, F_OK) == 0 {
+        if let news = recorder?.takeNews() { tell(news) }
+        if let words = recorder?.lastWords {
+            complain(words)
+        } else if let recorder, model.runner.isRecorded, access(recorder.url.path, F_OK) == 0 {
             tell(say("cli.linear.recorded", ["file": recorder.url.path]))
         }
-        if let words = recorder?.lastWords { complain(words) }
     }
 }

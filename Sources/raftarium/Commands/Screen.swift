@@ -72,6 +72,8 @@ struct Screen: ParsableCommand, Checked {
         try look.show(
             model, recorder: recorder,
             isFirstTime: isBare && StateFolder().recordingsByAge().isEmpty)
+        // The recording was asked for, so a script must be able to tell that it is incomplete.
+        if record != nil, recorder.problem != nil { throw ExitCode(2) }
     }
 
     /// Jumps to the chapter that `--from` names.

@@ -83,6 +83,16 @@ final class Recorder {
         }
     }
 
+    /// Says where the recording continues, for each file that another program has taken over.
+    private(set) var moves: [String] = []
+    private var toldMoves = 0
+
+    /// The newest of `moves`, once.
+    func takeNews() -> String? {
+        defer { toldMoves = moves.count }
+        return moves[toldMoves...].last
+    }
+
     /// Whether there is a recording to resume.
     var isWorthResuming: Bool { hasWritten }
 
@@ -114,15 +124,25 @@ final class Recorder {
 
     func close() {
         flush()
-        for old in left.values { old.close() }
-        file.close()
+        for old in left.values { follow(old) { $0.close() } }
+        follow(file) { $0.close() }
+    }
+
+    /// Lets a file write, and takes note if it continues under another name.
+    private func follow(_ target: RecordingFile, _ body: (RecordingFile) -> Void) {
+        let old = target.url
+        body(target)
+        guard target.url != old else { return }
+        let (from, to) = (old.lastPathComponent, target.url.lastPathComponent)
+        moves.append(say("notice.recordingMoved", ["old": from, "new": to]))
+        if target === file { didBegin(url) }
     }
 
     private func flush() {
-        for old in earlier { old.close() }
+        for old in earlier { follow(old) { $0.close() } }
         earlier.removeAll(where: \.isWritten)
-        for old in left.values where !old.isWritten { old.flush() }
-        if hasBegun { file.flush() }
+        for old in left.values where !old.isWritten { follow(old) { $0.flush() } }
+        if hasBegun { follow(file) { $0.flush() } }
         hasWritten = hasWritten || file.isOnDisk
     }
 
@@ -130,7 +150,7 @@ final class Recorder {
         if hasBegun {
             // A suspended recording stays open, because it continues later.
             let goesOn = left.values.contains { $0 === file }
-            if !goesOn { file.close() }
+            if !goesOn { follow(file) { $0.close() } }
             if !goesOn, !file.isWritten { earlier.append(file) }
             let taken = earlier + [file] + Array(left.values)
             file = RecordingFile(new: folder.newRecording(besides: taken.map(\.url)))

@@ -3,10 +3,15 @@ import Platform
 /// One recording on disk. Each write call appends whole lines, so a killed process loses nothing
 /// that was written and leaves at most one unfinished line.
 ///
-/// If a write fails, nothing is lost: the data is kept and retried.
+/// If a write fails, nothing is lost: the data is kept and retried. If another program deletes or
+/// replaces the file, the whole recording is written again.
 final class RecordingFile {
-    let url: URL
+    private(set) var url: URL
+    /// The name that the recording began with; copies are named after it.
+    private var original: URL?
     private var descriptor: Int32 = -1
+    /// What the file holds.
+    private var written: [UInt8] = []
     private var unwritten: [UInt8] = []
     /// The encoding at the end of the file, which appended text uses too.
     private var encoding = TextEncoding.plain
@@ -28,7 +33,8 @@ final class RecordingFile {
             return
         }
         isOnDisk = true
-        encoding = TextEncoding(atEndOf: (try? Data(contentsOf: url)).map(Array.init) ?? [])
+        written = (try? Data(contentsOf: url)).map(Array.init) ?? []
+        encoding = TextEncoding(atEndOf: written)
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK else { return nil }
     }
 
@@ -42,14 +48,18 @@ final class RecordingFile {
 
     /// Removes a last line that its writer did not finish.
     func removeUnfinishedLine() -> Bool {
-        guard let bytes = try? Data(contentsOf: url) else { return false }
-        return ftruncate(descriptor, off_t(encoding.endOfLines(in: Array(bytes)))) == 0
+        guard !written.isEmpty else { return false }
+        written.removeSubrange(encoding.endOfLines(in: written)...)
+        return ftruncate(descriptor, off_t(written.count)) == 0
     }
 
     /// Writes all pending data, or records the error in `problem`.
     func flush() {
-        makeAgainIfRemoved()
-        if descriptor < 0 { make() }
+        if descriptor >= 0, !isIntact() {
+            Platform.close(descriptor)
+            (descriptor, written, unwritten) = (-1, [], written + unwritten)
+        }
+        if descriptor < 0, !unwritten.isEmpty { make() }
         guard descriptor >= 0 else { return }
         while !unwritten.isEmpty {
             let count = unwritten.withUnsafeBytes {
@@ -59,6 +69,7 @@ final class RecordingFile {
                 if count < 0, errno == EINTR { continue }
                 return noteProblem()
             }
+            written += unwritten[..<count]
             unwritten.removeFirst(count)
             isOnDisk = true
         }
@@ -68,11 +79,13 @@ final class RecordingFile {
     /// Updates the modification time, so that this counts as the most recent recording.
     func touch() { if descriptor >= 0 { futimens(descriptor, nil) } }
 
-    /// Flushes, syncs and closes the file, so that its contents also survive a power loss.
+    /// Flushes, syncs and closes the file, so that its contents also survive a power loss. It
+    /// stays open while something could not be written, so that a later call can finish it.
     func close() {
         flush()
         guard descriptor >= 0 else { return }
         fsync(descriptor)
+        guard isWritten else { return }
         Platform.close(descriptor)
         descriptor = -1
     }
@@ -86,22 +99,37 @@ final class RecordingFile {
             problem = "\(url.path): \(SystemError.words(error))"
             return
         }
-        descriptor = open(url.path, O_RDWR | O_APPEND | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        // Never replace what is there: take the first free name of `own-2.raft`, `own-3.raft`, ….
+        let first = original ?? url
+        let suffix = first.pathExtension.isEmpty ? "" : ".\(first.pathExtension)"
+        var (target, number) = (url, 1)
+        while true {
+            descriptor = open(target.path, O_RDWR | O_APPEND | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+            guard descriptor < 0, errno == EEXIST else { break }
+            number += 1
+            target = URL(
+                fileURLWithPath: "\(first.deletingPathExtension().path)-\(number)\(suffix)")
+        }
         guard descriptor >= 0 else { return noteProblem() }
+        (original, url) = (first, target)
         _ = flock(descriptor, LOCK_EX | LOCK_NB)
     }
 
-    /// Prepares to recreate the file if it, or its whole folder, was deleted during recording. The
-    /// old contents can still be read through the open descriptor, and are written again.
-    private func makeAgainIfRemoved() {
-        var status = stat()
-        guard descriptor >= 0, fstat(descriptor, &status) == 0, status.st_nlink == 0 else { return }
-        var kept = [UInt8](repeating: 0, count: Int(status.st_size))
-        let count = pread(descriptor, &kept, kept.count, 0)
-        guard count == kept.count else { return }
-        Platform.close(descriptor)
-        descriptor = -1
-        unwritten = kept + unwritten
+    /// Whether the open file is still the recording. Many editors save by renaming a new file over
+    /// it; others may write back a version without its last lines.
+    private func isIntact() -> Bool {
+        var (own, named) = (stat(), stat())
+        guard fstat(descriptor, &own) == 0 else { return true }
+        // A file that was moved away is still the recording.
+        guard stat(url.path, &named) == 0 else { return own.st_nlink > 0 }
+        guard (named.st_dev, named.st_ino) == (own.st_dev, own.st_ino) else { return false }
+        guard own.st_size != written.count, let data = try? Data(contentsOf: url) else {
+            return true
+        }
+        let lastLine = written[encoding.endOfLines(in: written.dropLast(2))...]
+        guard data.suffix(lastLine.count).elementsEqual(lastLine) else { return false }
+        written = Array(data)
+        return true
     }
 
     private func noteProblem() { problem = "\(url.path): \(String(cString: strerror(errno)))" }

@@ -76,6 +76,7 @@ struct IncidentApp {
         let recorder = Recorder(folder: StateFolder(), url: nil)
         open(model, recorder: recorder)
         recorder.close()
+        lastWords += recorder.moves
         if let words = recorder.lastWords { lastWords.append(words) }
     }
 

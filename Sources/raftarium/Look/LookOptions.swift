@@ -92,6 +92,7 @@ struct LookOptions: ParsableArguments, Checked {
                 recorder?.append($0)
                 return recorder?.problem
             })
+        app.recordingNews = { recorder?.takeNews() }
         app.run()
         CursesTerminal.close()
         // Everything is written by now, so a quit signal need not wait for a busy disk to sync.
@@ -105,6 +106,7 @@ struct LookOptions: ParsableArguments, Checked {
         }
         for problem in look.problems { complain(problem) }
         if stats { tell(Speech.ofProcess.words.costs(app.stats)) }
+        for move in recorder?.moves ?? [] { complain(move) }
         if let words = recorder?.lastWords {
             complain(words)
         } else if recorder?.isWorthResuming == true {
@@ -178,7 +180,7 @@ struct SettledLook {
             }
             return (Config(), [])
         }
-        guard let text = TextEncoding.text(of: folder.file) else {
+        guard let text = TextEncoding.settings(in: folder.file) else {
             return (Config(), [say("cli.config.noText", ["file": folder.file.path])])
         }
         let (config, problems) = Config.read(text, file: folder.file.path)
