@@ -59,7 +59,15 @@ static void leave_out_second_set(void) {
     leave_out("sgr0", "\033(B", "\033(B");
 }
 
+// When ncurses leaves the screen it sends "oc", which resets the terminal's palette. The program
+// never changes the palette, so that would only destroy the one that the user has set.
+static void keep_palette(void) {
+    char *reset = tigetstr("oc");
+    if (reset && reset != (char *)-1) reset[0] = 0;
+}
+
 static void start_colors(void) {
+    keep_palette();
     color_count = has_default_colors = 0;
     if (!has_colors() || start_color() != OK) return;
     color_count = COLORS;

@@ -15,6 +15,7 @@ extension Fuzz {
         var hasFailed = false
         for test in tests {
             for seed in seeds.first...seeds.last {
+                if Interruption.isRequested { break }
                 let outcome = test.run(seed: seed, at: .full, bugs: bug)
                 hasFailed = hasFailed || outcome.failure != nil
                 let end =

@@ -37,6 +37,7 @@ extension Fuzz {
     private func tryAll(_ sweep: CrashSweep) -> [CrashSweep.Outcome] {
         let found = Mutex<[Int: CrashSweep.Outcome]>([:])
         DispatchQueue.concurrentPerform(iterations: sweep.points.count) { place in
+            guard !Interruption.isRequested else { return }
             let outcome = sweep.run(sweep.points[place])
             found.withLock { $0[place] = outcome }
         }

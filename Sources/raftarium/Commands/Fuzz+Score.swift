@@ -30,6 +30,8 @@ extension Fuzz {
         }
         showProgress(nil)
         let outcomes = found.withLock { $0 }
+        // After an interruption, "not found" would be wrong for a bug whose search was cut short.
+        let listed = bugs.filter { !Interruption.isRequested || outcomes[$0] != nil }
         tellColumns(
             [
                 [
@@ -37,7 +39,7 @@ extension Fuzz {
                     say("cli.fuzz.columnSeed"),
                     say("cli.fuzz.columnSteps"),
                 ]
-            ] + bugs.map { bug in row(bug, outcomes[bug]) })
+            ] + listed.map { bug in row(bug, outcomes[bug]) })
         let alarms = falseAlarms.withLock { $0 }
         for alarm in alarms {
             guard let failure = alarm.failure else { continue }
@@ -51,6 +53,7 @@ extension Fuzz {
         // Some bugs are hard to hit, so try up to 10,000 seeds unless others were given.
         let last = seeds.isDefault ? 10_000 : seeds.last
         for seed in seeds.first...last {
+            if Interruption.isRequested { break }
             let outcome = FuzzCase(seed: seed, bugs: [bug], nodes: nodeCount).run()
             if outcome.hasFailed { return outcome }
         }

@@ -17,7 +17,7 @@ extension Fuzz {
         let start = DispatchTime.now().uptimeNanoseconds
         var tally = TextTally()
         var seed = options.seed
-        while tally.texts < options.count ?? .max {
+        while tally.texts < options.count ?? .max, !Interruption.isRequested {
             let seconds = Double(DispatchTime.now().uptimeNanoseconds - start) / 1e9
             if options.count == nil, seconds >= Double(options.seconds) { break }
             TrapNote.set("fuzz: " + say("cli.fuzz.textTraps", ["seed": seed]) + "\n")

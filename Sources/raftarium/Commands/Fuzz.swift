@@ -70,6 +70,13 @@ struct Fuzz: ParsableCommand, Checked {
     }
 
     func run() throws {
+        try Interruption.catching {
+            defer { Interruption.exitIfRequested() }
+            try fuzz()
+        }
+    }
+
+    private func fuzz() throws {
         if texts { return try tryTexts(textOptions) }
         if let crashSweep { return try sweep(crashSweep) }
         if let clusterTest { return try playClusterTests(clusterTest) }
@@ -77,7 +84,7 @@ struct Fuzz: ParsableCommand, Checked {
         let start = DispatchTime.now().uptimeNanoseconds
         var tally = FuzzTally()
         var next = seeds.first
-        while next <= seeds.last, !(first && !tally.failures.isEmpty) {
+        while next <= seeds.last, !(first && !tally.failures.isEmpty), !Interruption.isRequested {
             let count = Int(min(UInt64(threads * 8), seeds.last - next + 1))
             for outcome in outcomes(from: next, count: count) {
                 if first, !tally.failures.isEmpty { break }
@@ -103,7 +110,7 @@ struct Fuzz: ParsableCommand, Checked {
 
     /// Ends a report with the shortest story of its first failure.
     func tellStory(of shortener: @autoclosure () -> Shortener?) {
-        guard shorten, let shortener = shortener() else { return }
+        guard shorten, !Interruption.isRequested, let shortener = shortener() else { return }
         let story = Shorten.story(of: shortener, crew: .threads(threads))
         tell("\n" + say("cli.fuzz.story") + "\n")
         tellText(story)
@@ -119,7 +126,7 @@ struct Fuzz: ParsableCommand, Checked {
         let kept = events
         let members = members ? true : nil
         DispatchQueue.concurrentPerform(iterations: min(threads, count)) { _ in
-            while let place = slots.take() {
+            while !Interruption.isRequested, let place = slots.take() {
                 slots.put(
                     FuzzCase(
                         seed: start + UInt64(place), bugs: bugs, nodes: nodes, members: members

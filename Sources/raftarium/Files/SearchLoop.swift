@@ -18,19 +18,44 @@ extension Crew {
     }
 }
 
-private let isInterrupted = Atomic(false)
+/// Turns ctrl-c and SIGTERM into a request to stop, so that long work can report what it has.
+enum Interruption {
+    /// The signal that arrived; 0 if none did.
+    private static let received = Atomic<Int32>(0)
+
+    static var isRequested: Bool { received.load(ordering: .relaxed) != 0 }
+
+    /// Catches the signals while `body` runs.
+    static func catching<Result>(_ body: () throws -> Result) rethrows -> Result {
+        let signals = [SIGINT, SIGTERM]
+        let before = signals.map { number in
+            signal(number) { Interruption.received.store($0, ordering: .relaxed) }
+        }
+        defer {
+            for (number, handler) in zip(signals, before) { signal(number, handler) }
+            received.store(0, ordering: .relaxed)
+        }
+        return try body()
+    }
+
+    /// Ends the program with the signal that arrived, so that its caller sees the interruption.
+    static func exitIfRequested() {
+        let number = received.load(ordering: .relaxed)
+        guard number != 0 else { return }
+        flushOutput()
+        complain(say("cli.fuzz.interrupted"))
+        signal(number, SIG_DFL)
+        raise(number)
+    }
+}
 
 /// Calls `isDone`, which runs one piece of a search, until it returns true, time runs out, or the
 /// user interrupts. The caller then reports the results so far.
 func searchUntilInterrupted(seconds: Int?, _ isDone: (ProgressLine) -> Bool) {
-    isInterrupted.store(false, ordering: .relaxed)
-    let signals = [SIGINT, SIGTERM]
-    let before = signals.map { number in
-        signal(number) { _ in isInterrupted.store(true, ordering: .relaxed) }
-    }
     let progress = ProgressLine(after: 300_000)
     let end = seconds.map { realMicroseconds() + $0 * 1_000_000 } ?? .max
-    while !isDone(progress), !isInterrupted.load(ordering: .relaxed), realMicroseconds() < end {}
+    Interruption.catching {
+        while !isDone(progress), !Interruption.isRequested, realMicroseconds() < end {}
+    }
     progress.end()
-    for (number, handler) in zip(signals, before) { signal(number, handler) }
 }
