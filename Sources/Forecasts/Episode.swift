@@ -71,7 +71,7 @@ extension Episode {
         var times = 1
         if parts.count == 2 {
             let factors = parts[1].split(separator: "x", omittingEmptySubsequences: false)
-            guard factors.count <= 2, let span = Duration(factors[0]), span > .zero,
+            guard factors.count <= 2, let span = Duration(typed: factors[0]), span > .zero,
                 let count = factors.count == 2 ? Int(factors[1]) : 1,
                 (1...Episode.mostRepeats).contains(count)
             else { return nil }

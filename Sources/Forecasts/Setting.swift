@@ -51,11 +51,12 @@ package enum Setting: Hashable, Sendable {
     private init?(_ name: Name, _ value: String) {
         switch name {
         case .election, .heartbeat:
-            guard let span = Duration(value), span >= .milliseconds(10), span <= .seconds(60)
+            guard let span = Duration(typed: value), span >= .milliseconds(10),
+                span <= .seconds(60)
             else { return nil }
             self = name == .election ? .election(span) : .heartbeat(span)
         case .latency:
-            guard let span = Duration(value) else { return nil }
+            guard let span = Duration(typed: value) else { return nil }
             self = .latency(span)
         case .prevote, .checkquorum:
             let switches: [String: Bool] = ["on": true, "true": true, "off": false, "false": false]
@@ -67,6 +68,24 @@ package enum Setting: Hashable, Sendable {
             else { return nil }
             self = name == .voters ? .voters(count) : .learners(count)
         }
+    }
+}
+
+extension Duration {
+    /// Reads a time as operators write it: `250ms` and `2s`, but also `5m`, `5min` and `1h30m`.
+    init?(typed text: some StringProtocol) {
+        if let plain = Duration(text) {
+            self = plain
+            return
+        }
+        let number = text.prefix { $0.isNumber || $0 == "." }
+        let unit = text.dropFirst(number.count).prefix(while: \.isLetter)
+        let rest = String(text.dropFirst(number.count + unit.count))
+        guard let factor = ["m": 60, "min": 60, "h": 3_600][String(unit)],
+            let first = Duration("\(number)s"),
+            let later = rest.isEmpty ? .zero : Duration(typed: rest), first * factor + later <= .max
+        else { return nil }
+        self = first * factor + later
     }
 }
 

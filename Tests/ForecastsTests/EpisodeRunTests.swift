@@ -89,4 +89,12 @@ struct EpisodeRunTests {
         #expect(walkthrough.refusals.isEmpty)
         #expect(world.digest == EpisodeRun(episode, seed: 3).world.digest)
     }
+
+    @Test(
+        "a failure may last minutes or hours",
+        arguments: [("5m", 300), ("5min", 300), ("1.5m", 90), ("1h2m3s", 3_723)])
+    func minutes(text: String, seconds: Int) {
+        let episode = Episode(.frozen, "leader=\(text)", in: Tuning())
+        #expect(episode?.outages.first?.length == .seconds(seconds))
+    }
 }

@@ -28,4 +28,16 @@ struct WrongCallTests {
         #expect(throws: (any Error).self) { try Raftarium.parseAsRoot(["export", "x"]) }
         #expect(SecondLook.error(in: ["export", "x"]) == nil)
     }
+
+    @Test(
+        "try blames the part of a failure that is wrong",
+        arguments: [
+            ("boss=5m", "who"), ("leader=5", "needs a time"), ("leader=5mx99", "repeats from"),
+        ])
+    func failure(text: String, reason: String) {
+        let error = #expect(throws: (any Error).self) {
+            try Raftarium.parseAsRoot(["try", "--freeze", text])
+        }
+        #expect(error.map(Raftarium.message)?.contains(reason) == true)
+    }
 }

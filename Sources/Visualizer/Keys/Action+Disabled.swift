@@ -10,6 +10,7 @@ extension Model {
         case .crash(.node(let id), _, _):
             return world.node(id)?.isUp == false
                 ? words.say("disabled.isDown", ["target": id]) : nil
+        case .compact: return PartialCompaction(command, in: world)?.sentence(words)
         case .thaw(.node(let id)):
             return world.node(id)?.isFrozen == true
                 ? nil : words.say("disabled.isNotFrozen", ["target": id])

@@ -355,6 +355,7 @@ extension Model {
             say(words.say("notice.wentOn", ["invariant": words.name(broken.invariant)]))
         case (.branch, _, _): say(text)
         default:
+            let text = PartialCompaction(line.command, in: world)?.sentence(words) ?? text
             guard let parent else { return say(text) }
             // Acting in the past starts a branch that the user did not ask for, so say so.
             let branch = history.branch.name

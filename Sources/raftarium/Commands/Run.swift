@@ -87,7 +87,10 @@ struct Run: ParsableCommand, Checked {
         } else if case .narration(.say(let text)) = line.command {
             tell(text)
         }
-        if let refusal = outcome.refusal {
+        if let world = runner.history?.world, let note = PartialCompaction(line.command, in: world)
+        {
+            complain("\(file):\(line.number): \(line.command): \(note.sentence(words))")
+        } else if let refusal = outcome.refusal {
             complain("\(file):\(line.number): \(line.command): \(words.refusal(refusal))")
         }
     }
@@ -95,7 +98,7 @@ struct Run: ParsableCommand, Checked {
     /// Serves another program: reads commands line by line and answers each with a JSON object.
     private func answerLines() throws {
         let parser = SessionParser(file: SessionFile.name(of: "-"))
-        var runner = SessionRunner()
+        var runner = SessionRunner(limits: ProcessMemory.scriptLimits)
         var order = SessionOrder()
         var number = 0
         var exit = ExitCode.success

@@ -61,10 +61,17 @@ struct Try: ParsableCommand, Checked {
             freeze.map { (.frozen, $0) } + cut.map { (.cutOff, $0) } + crash.map { (.down, $0) }
         if troubles.isEmpty { troubles = [(.frozen, "leader=2s"), (.cutOff, "leader=5sx3")] }
         return try troubles.map { kind, text in
-            guard let episode = Episode(kind, text, in: tuning) else {
-                throw ValidationError(say("cli.try.badTrouble", ["text": text]))
+            if let episode = Episode(kind, text, in: tuning) { return episode }
+            // Blame the first part that cannot be read.
+            func isRight(before sign: Character) -> Bool {
+                Episode(kind, String(text.lowercased().prefix { $0 != sign }), in: tuning) != nil
             }
-            return episode
+            throw ValidationError(
+                !isRight(before: "=")
+                    ? say("cli.try.badTrouble", ["text": text])
+                    : isRight(before: "x")
+                        ? say("cli.try.badRepeats", ["text": text])
+                        : say("cli.try.badTime", ["text": text]))
         }
     }
 }
