@@ -6,11 +6,7 @@ package struct LogReader {
     /// The fields of the current line. Their storage is reused for the next line.
     private var fields = Fields()
     private var trace = TraceReader()
-    private let prose = ProseReader()
-    private var wording = WordingReader()
-    private var lab = LabReader()
-    private var serverLog = ServerLogReader()
-    private let told: [ToldWording]
+    private var freeText: FreeTextReader
     /// Which free-text lines were understood, and which were not.
     package private(set) var shapes = LineShapes()
     /// The current run, and the runs whose lines are mixed with it: parallel tests, other groups.
@@ -36,6 +32,10 @@ package struct LogReader {
         /// The name of the test or group of servers, if lines of several are mixed.
         var name: String?
         var run = ObservedRun()
+        /// The run without the lines whose meaning was guessed; nil until there is such a line.
+        var proven: ObservedRun?
+        /// Whether the run began after a test's result and before the next test's title.
+        var isBetweenTests = false
         var tester = TesterNotes()
         var recorder: RunRecorder?
         var hasTrace = false
@@ -54,6 +54,27 @@ package struct LogReader {
                 if known != file { return true }
             }
             return false
+        }
+
+        mutating func take(_ event: ObservedEvent, _ text: ArraySlice<UInt8>, isGuess: Bool) {
+            if isGuess {
+                proven = proven ?? run
+                run.guess = Guess(event, in: text) ?? run.guess
+            } else {
+                proven?.take(event)
+            }
+            run.take(event)
+            record(event, text)
+        }
+
+        /// - Parameter isSettled: whether no more lines will come that could explain a finding.
+        func report(_ names: [String], isSettled: Bool) -> RunReport {
+            var (run, proven) = (run, proven)
+            if isSettled {
+                run.settleAllDoubts()
+                proven?.settleAllDoubts()
+            }
+            return run.report(names, tester, proven: proven)
         }
 
         /// Records the event that the run has just processed.
@@ -76,7 +97,7 @@ package struct LogReader {
     ///   - wordings: the user's explanations of what lines of the log mean.
     package init(keepsRun: Bool = false, wordings: [ToldWording] = []) {
         self.keepsRun = keepsRun
-        told = wordings
+        freeText = FreeTextReader(told: wordings)
         telling = Telling(keepsRun: keepsRun)
     }
 
@@ -95,6 +116,15 @@ package struct LogReader {
         while let line = logs.next() { take(line) }
         finish()
         isOfFiles = false
+    }
+
+    /// Reads chosen lines of several logs as one run.
+    package mutating func read(_ lines: [(file: String?, number: Int, bytes: [UInt8])]) {
+        for line in lines {
+            file = line.file
+            take(LogLines.Line(number: line.number, bytes: line.bytes[...], isCut: false))
+        }
+        finish()
     }
 
     /// Reads the lines available so far from a log that is still being written.
@@ -154,6 +184,7 @@ package struct LogReader {
         telling.run.isOfFiles = isOfFiles
         if let event = trace.read(fields, line, &names) {
             take(event, line)
+            if let limits = trace.limitsBesideSize(fields, of: event) { take(limits, line) }
         } else if let (first, second) = trace.tear.split(fields) {
             // The first line counts as cut, because we can't be sure where it ends.
             for (bytes, isCut) in [(first, true), (second, line.isCut)] {
@@ -184,11 +215,16 @@ package struct LogReader {
     }
 
     private mutating func take(_ event: ObservedEvent, _ line: LogLines.Line) {
-        if telling.hasTrace, telling.run.isOver(before: event) { finishRun() }
+        if telling.hasTrace,
+            telling.run.isOver(before: event) || telling.tester.hasEnded && event.deed.isStart
+        {
+            finishRun()
+        }
         if !telling.hasTrace {
             let wholeness = telling.run.wholeness
             telling.run = ObservedRun(name: telling.run.name)
             telling.run.wholeness = wholeness
+            (telling.proven, telling.isBetweenTests) = (nil, false)
             telling.run.text = line.bytes
             telling.run.file = file
             telling.run.isOfFiles = isOfFiles
@@ -209,20 +245,8 @@ package struct LogReader {
     private mutating func read(_ fields: Fields, _ line: LogLines.Line) {
         shapes.lineCount += 1
         if line.bytes.mentionsPreVotes { telling.run.seen.insert(.preVoteWords) }
-        var explained: [ObservedEvent]?
-        for wording in told where explained == nil { explained = wording.read(line, &names) }
-        var said = Saying(events: explained ?? prose.read(fields, line, &names))
-        if said.events.isEmpty, let known = serverLog.read(line, &names) {
-            said = known
-            telling.isOfServers = true
-        }
-        var isUnderstood = false
-        if said.events.isEmpty, let known = wording.read(line, &names) {
-            said = known
-            isUnderstood = true
-        }
-        if !telling.isOfServers { said.events += lab.read(line, &names) }
-        guard isUnderstood || !said.events.isEmpty else { return shapes.note(line.bytes) }
+        guard let said = freeText.read(fields, line, isOfServers: &telling.isOfServers, &names)
+        else { return shapes.note(line.bytes) }
         shapes.readCount += 1
         if let campaign = said.campaign { telling.run.noteCampaign(campaign) }
         guard !said.events.isEmpty else { return }
@@ -233,8 +257,10 @@ package struct LogReader {
             telling.run.text = line.bytes
             telling.run.file = file
         }
-        if telling.isOver(before: said.events, in: file) {
+        let isAfterTest = telling.tester.hasEnded && !telling.tester.isAnnounced
+        if isAfterTest || telling.isOver(before: said.events, in: file) {
             finishRun()
+            telling.isBetweenTests = isAfterTest
             telling.isOfServers = isOfServers
             telling.run.text = line.bytes
             telling.run.file = file
@@ -245,19 +271,22 @@ package struct LogReader {
             ?? (fields.count > 2 ? fields[0].decimal : nil)
         for var event in said.events {
             event.moment.time = time
-            telling.run.take(event)
-            telling.record(event, line.bytes)
+            telling.take(event, line.bytes, isGuess: said.isGuess)
         }
     }
 
     private mutating func note(_ word: TesterLine, at line: Int) {
-        if case .begins(let name) = word {
-            if telling.run.eventCount > 0 || telling.tester.hasEnded { finishRun() }
-            telling.tester.begin(name)
-            telling.run.name = telling.tester.name
-            return
+        let hasRun = telling.run.eventCount > 0
+        switch word {
+        case .title where telling.isBetweenTests:
+            // Without `go test -v`, free text from the old and the new servers is mixed here.
+            telling = Telling(telling.name, keepsRun: keepsRun)
+        case .title: if hasRun && telling.tester.hasTitle || telling.tester.hasEnded { finishRun() }
+        case .begins: if hasRun || telling.tester.hasEnded { finishRun() }
+        case .failed, .passed, .says, .frame: return telling.tester.note(word, at: line)
         }
         telling.tester.note(word, at: line)
+        telling.run.name = telling.tester.name
     }
 
     // MARK: Reports
@@ -268,9 +297,7 @@ package struct LogReader {
     ///   - isSettled: whether no more lines will come that could explain a doubtful finding.
     package func present(after earlier: RunWindow? = nil, isSettled: Bool = false) -> RunWindow? {
         guard let recorder = telling.recorder, telling.run.eventCount > 0 else { return nil }
-        var run = telling.run
-        if isSettled { run.settleAllDoubts() }
-        let report = run.report(names.names, telling.tester)
+        let report = telling.report(names.names, isSettled: isSettled)
         return RunWindow(
             recorder.tape(around: report.cause), report,
             unit: earlier.flatMap { $0.unit.isKnown ? $0.unit : nil } ?? telling.run.unit)
@@ -289,15 +316,14 @@ package struct LogReader {
     }
 
     private mutating func finishRun() {
-        var run = telling.run
-        let (name, tester, recorder) = (telling.name, telling.tester, telling.recorder)
-        let isOfSystem = telling.isOfServers
+        let ended = telling
+        let (run, name, tester, recorder) = (ended.run, ended.name, ended.tester, ended.recorder)
         telling = Telling(name, keepsRun: keepsRun)
         guard run.eventCount > 0 || tester.failure != nil || tester.hasEnded else { return }
-        run.settleAllDoubts()
-        var report = run.report(names.names, tester)
+        var report = ended.report(names.names, isSettled: true)
+        if report.isMisread { shapes.isMisread = true }
         report.name = report.name ?? name
-        report.isOfSystem = isOfSystem
+        report.isOfSystem = ended.isOfServers
         report.strangePart = trace.takeStrangePart()
         if worst.map({ report.isWorse(than: $0) }) ?? true {
             worst = report
@@ -308,6 +334,16 @@ package struct LogReader {
         if let recorder, run.eventCount > 0, window.map({ report.isWorse(than: $0.report) }) ?? true
         {
             window = RunWindow(recorder.tape(around: report.cause), report, unit: run.unit)
+        }
+    }
+}
+
+extension ObservedEvent.Deed {
+    /// Whether a test's first lines can be of this kind.
+    fileprivate var isStart: Bool {
+        switch self {
+        case .booted, .cluster: true
+        default: false
         }
     }
 }

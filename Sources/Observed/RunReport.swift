@@ -25,6 +25,8 @@ package struct RunReport: Sendable {
     package var unknown: [Unlogged] = []
     /// Whether the log is from a finished system such as etcd, whose code the user won't change.
     package var isOfSystem = false
+    /// Whether guessing gave more servers than the test can have, so that the guesses were dropped.
+    package var isMisread = false
     /// The first detectable place where the log omits something.
     package var gap: Gap?
     /// The first part of a state that has an unknown name.

@@ -37,7 +37,7 @@ struct ReadingTests {
         let second = "10:00:00.3 (server 1, term 1, candidate) nobody leads, I try"
         #expect(
             verdict(first[0], first[1], second, "10:00:00.4 (server 1, term 1, LEADER) got enough")
-                == .broken)
+                == .suspicious)
         // It hears of a term that another one leads, and says so before it steps down.
         #expect(
             verdict(

@@ -41,6 +41,8 @@ package struct Gap: Hashable, Sendable {
 struct Wholeness: Sendable {
     /// The first gap, by its line.
     private(set) var gap: Gap?
+    /// The line of the last gap.
+    private(set) var lastGapLine = 0
     /// Fingerprints of the recently sent messages, and of the batch before them.
     private var sent: Set<UInt64> = []
     private var older: Set<UInt64> = []
@@ -50,6 +52,13 @@ struct Wholeness: Sendable {
     private var unsent: [Int: Gap] = [:]
 
     private static let memory = 1 << 16
+    /// How many lines may pass before a gap shows.
+    private static let delay = 100
+
+    /// Whether lines may be missing before `line`. A much later gap explains nothing here.
+    func mayLackLines(before line: Int) -> Bool {
+        gap.map { $0.line <= line + Wholeness.delay } ?? false
+    }
 
     /// Whether long lines are cut off, so that the last value on any of them may be incomplete.
     var isWrapped = false
@@ -59,6 +68,7 @@ struct Wholeness: Sendable {
 
     mutating func note(_ gap: Gap) {
         if gap.sign == .swapped { isSwapped = true }
+        lastGapLine = max(lastGapLine, gap.line)
         if gap.line < self.gap?.line ?? .max { self.gap = gap }
     }
 

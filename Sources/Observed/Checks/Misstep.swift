@@ -13,4 +13,6 @@ package struct Misstep: Hashable, Sendable {
     var proof = Proof.wholeLog
     /// The text of the line, if available.
     package var text: String?
+    /// If the offence shows only with the help of guessed lines: the latest of them.
+    package var guess: Guess?
 }

@@ -147,11 +147,13 @@ extension ObservedRun {
         let index = place.index
         let last = servers[server].lastApplied
         if let leap = servers[server].leap, checkLeap(leap, index, server) { return }
-        servers[server].lastApplied = index
+        // Only a restart explains an entry that is applied twice, and a gap could hide one.
+        let mayHaveRestarted = isProse || wholeness.lastGapLine >= servers[server].lastAppliedLine
+        (servers[server].lastApplied, servers[server].lastAppliedLine) = (index, moment.line)
         let snapshot = max(servers[server].snapshot, servers[server].state.log?.base ?? 0)
         if let last {
             if index <= last {
-                findUnlessRestarted(.service(.twice(index: index)), server)
+                if !mayHaveRestarted { findUnlessRestarted(.service(.twice(index: index)), server) }
                 return
             }
             if index > last + 1, index - 1 > snapshot, isLogged(server) {

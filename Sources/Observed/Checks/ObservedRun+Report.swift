@@ -1,6 +1,7 @@
 extension ObservedRun {
     /// Builds the report. It names one cause, and lists later offences as its consequences.
-    func report(_ names: [String], _ tester: TesterNotes) -> RunReport {
+    /// - Parameter proven: the same run without the lines whose meaning was guessed, if it has any.
+    func report(_ names: [String], _ tester: TesterNotes, proven: ObservedRun?) -> RunReport {
         var report = RunReport(name: tester.name ?? name)
         report.names = names
         // If membership changes, the logged size holds only at one time, so count the servers too.
@@ -12,7 +13,9 @@ extension ObservedRun {
         report.failure = tester.failure?.message
         report.hasFailed = tester.hasFailed
         report.unknown = unlogged
-        var findings = findings
+        report.isMisread = proven != nil && report.serverCount > tester.mostServers
+        var findings = findings.map { $0.checked(against: proven) }
+        if report.isMisread { findings.removeAll { $0.guess != nil } }
         if let failure = tester.failure,
             let (offence, isProof) = TesterVerdict.offence(in: failure.message, frame: tester.frame)
         {
@@ -25,7 +28,7 @@ extension ObservedRun {
         // Free text omits more than a trace does.
         if wholeness.gap != nil || isProse { findings.removeAll { $0.proof == .wholeLog } }
         if !tellsMembers, hasLatecomer { findings.removeAll(where: \.offence.countsServers) }
-        for place in findings.indices where isUnsure(findings[place].proof) {
+        for place in findings.indices where isUnsure(findings[place]) {
             findings[place].isDoubtful = true
         }
         for place in findings.indices where !tellsMembers && findings[place].offence.countsServers {
@@ -42,12 +45,15 @@ extension ObservedRun {
         return report
     }
 
-    /// Whether a gap in the log could explain a finding that needs this kind of proof.
-    private func isUnsure(_ proof: Proof) -> Bool {
-        switch proof {
+    /// Whether a gap in the log could explain a finding.
+    private func isUnsure(_ finding: Misstep) -> Bool {
+        switch finding.proof {
         case .lines: wholeness.isWrapped
         case .order: wholeness.isWrapped || wholeness.isSwapped
-        case .sequence, .wholeLog: wholeness.gap != nil || isProse
+        case .sequence:
+            wholeness.isWrapped || wholeness.isSwapped || isProse
+                || wholeness.mayLackLines(before: finding.line)
+        case .wholeLog: wholeness.gap != nil || isProse
         }
     }
 
@@ -68,5 +74,16 @@ extension ObservedRun {
         }
         note(.applies, unless: seen.contains(.applies))
         return found
+    }
+}
+
+extension Misstep {
+    /// The finding, made doubtful if it does not also show in the run without guessed lines.
+    fileprivate func checked(against proven: ObservedRun?) -> Misstep {
+        let same = proven?.findings.first { $0.line == line && $0.offence.rule == offence.rule }
+        var finding = self
+        if proven == nil || same != nil { finding.guess = nil }
+        if proven != nil, same?.isDoubtful != false { finding.isDoubtful = true }
+        return finding
     }
 }

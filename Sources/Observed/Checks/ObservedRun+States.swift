@@ -43,6 +43,7 @@ extension ObservedRun {
                 if seen.contains(.starts), let before = old.commit, let commit = next.commit {
                     suspect(.commit(.fell(from: before, to: commit)), server)
                 }
+                excuseRepeatedApplies(of: server, after: old.moment)
                 restart(server)
                 return observe(news, of: server)
             }
@@ -58,6 +59,14 @@ extension ObservedRun {
         }
         answer(by: server)
         check(server, from: old, to: next, own: isProse && news.vote != nil ? news.end : nil)
+    }
+
+    /// A server that turns out to have restarted was right to apply its entries again.
+    private mutating func excuseRepeatedApplies(of server: ServerID, after last: Moment) {
+        findings.removeAll {
+            guard case .service(.twice) = $0.offence else { return false }
+            return $0.server == server && $0.line > last.line
+        }
     }
 
     private mutating func noteParts(of news: ServerState) {

@@ -30,6 +30,8 @@ struct ObservedRun: Sendable {
     var seen = SeenKinds()
     /// Whether the run is read from free text, which omits more than a trace.
     var isProse = false
+    /// The latest line whose meaning was guessed.
+    var guess: Guess?
     var eventCount = 0
     var highestTerm = 0
     /// How many lines were printed later than the events that they report.
@@ -72,7 +74,8 @@ struct ObservedRun: Sendable {
             // A server that is added again has not answered anything yet.
             for server in servers.indices { servers[server].unanswered.forgetCounts() }
             return
-        case .limits(let limits):
+        case .limits(var limits):
+            limits.unit = limits.unit ?? self.limits.unit
             self.limits = limits.orLooser(self.limits)
             for server in servers.indices { servers[server].unanswered.forgetCounts() }
             return
@@ -245,7 +248,7 @@ struct ObservedRun: Sendable {
     func finding(_ offence: Offence, _ server: ServerID?, at moment: Moment) -> Misstep {
         var finding = Misstep(
             offence: offence, server: server, file: file, line: moment.line, time: moment.time,
-            proof: offence.proof)
+            proof: offence.proof, guess: guess)
         if moment.line == self.moment.line {
             finding.text = String(decoding: text.prefix(500), as: UTF8.self)
         }

@@ -4,7 +4,7 @@ enum Proof: Sendable {
     case lines
     /// Two lines contradict each other, provided that each server's lines are in order.
     case order
-    /// No line between the two may be missing. In a log with a gap the offence is only suspicious.
+    /// No line between the two may be missing. After a gap the offence is only suspicious.
     case sequence
     /// The offence is that something never happened. In a log with a gap it is not reported.
     case wholeLog
@@ -91,7 +91,9 @@ extension ServiceOffence {
         switch self {
         case .another: .lines
         case .fell, .againAfterRestart: .sequence
-        case .outOfOrder, .twice, .uncommitted: .wholeLog
+        // A gap between the two lines is taken into account when the second one is read.
+        case .twice: .order
+        case .outOfOrder, .uncommitted: .wholeLog
         }
     }
 }

@@ -109,6 +109,7 @@ struct Server: Sendable {
 
     // Applying entries to the service
     var lastApplied: Int?
+    var lastAppliedLine = 0
     var appliedAtStart = 0
     /// The applied index since which its states have shown every single entry being applied.
     var appliedSinglySince = 0

@@ -7,19 +7,31 @@ struct TesterNotes: Sendable {
     private var isPanic = false
     /// Whether the test's result was read.
     private(set) var hasEnded = false
+    /// Whether a line announced the test before its servers started, as `go test -v` does.
+    private(set) var isAnnounced = false
+    private(set) var hasTitle = false
+    /// How many servers the test can have. No test of the labs has more than seven.
+    private(set) var mostServers = 9
 
     var hasSaidAnything: Bool { name != nil || hasFailed || hasEnded }
 
     /// A test may be announced three times: by Go, by the lab and by the trace.
-    mutating func begin(_ name: String) {
+    private mutating func begin(_ name: String) {
         if self.name == nil || name.hasPrefix("Test"), !name.contains(" ") { self.name = name }
         self.name = self.name ?? name
     }
 
     mutating func note(_ word: TesterLine, at line: Int) {
         switch word {
-        case .begins: break
-        case .passed: hasEnded = true
+        case .begins(let name):
+            begin(name)
+            isAnnounced = true
+        case .title(let name):
+            begin(name)
+            hasTitle = true
+        case .passed(let servers):
+            hasEnded = true
+            mostServers = servers ?? mostServers
         case .failed(let name):
             self.name = name
             hasFailed = true

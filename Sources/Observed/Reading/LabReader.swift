@@ -43,10 +43,7 @@ struct LabReader {
     /// The server that wrote the line, named near its start as `[0]` or `S0`.
     private static func writer(_ phrase: Phrase, _ names: inout ServerNames) -> ServerID? {
         for word in phrase.words.prefix(10) {
-            if word.sign == UInt8(ascii: "["), word.isNumber, let number = word.number,
-                number < 1000,
-                number >= 0
-            {
+            if word.sign == UInt8(ascii: "["), word.isSmallNumber, let number = word.number {
                 return names.server(number)
             }
             if word.letters == Spoken.server, let number = word.number, number < 1000 {
@@ -130,7 +127,11 @@ struct LabReader {
                 near[..<start].allSatisfy({ $0 != 0x2C && $0 != 0x3B }),
                 let next = text[(start + 1)...].first, [0x7B, 0x6D, 0x5D].contains(next)
             else { continue }
-            return text[start...]
+            // The entries of a message are not the log of its sender or its receiver.
+            let lead = text[..<start]
+            let isCarried =
+                lead.holds("->") || lead.holds("<-") || Phrase(lead).has(Spoken.carrying)
+            return isCarried ? nil : text[start...]
         }
         return nil
     }
@@ -146,6 +147,12 @@ struct LabReader {
 }
 
 extension Spoken {
+    fileprivate static let carrying =
+        messages + asks + got + applied + [
+            entries, entry, heartbeat, key("append"), key("appends"), key("appended"),
+            key("appenden"), key("appendin"), key("sendappe"), key("ae"), key("recv"),
+            key("receive"), key("replicat"), key("new"), key("prevlogi"),
+        ]
     fileprivate static let tells = [key("tells"), key("told")]
     fileprivate static let sets = [
         key("sets"), key("set"), key("setting"), key("updates"), key("updated"), key("updating"),

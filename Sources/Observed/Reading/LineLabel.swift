@@ -25,7 +25,7 @@ struct LineLabel: Sendable {
         var number: Int?
         var term: Int?
         var role: ServerRole?
-        // A time may precede the label; a word like `00.25` does not count as a number.
+        // A time may precede the label.
         let start = words.prefix(12).firstIndex {
             $0.isBracketed || !$0.isNumber && $0.letters != .max
         }
@@ -37,7 +37,7 @@ struct LineLabel: Sendable {
                 role = found
                 continue
             }
-            if word.isNumber, word.isBracketed, number == nil {
+            if word.isSmallNumber, word.isBracketed, number == nil {
                 number = word.number
                 continue
             }

@@ -11,6 +11,8 @@ package struct LineShapes: Sendable {
     package internal(set) var readCount = 0
     /// Whether the log has a trace, which makes its free text unnecessary.
     var hasTrace = false
+    /// Whether the lines that seemed to be understood gave an implausible run.
+    var isMisread = false
     private var shapes: [UInt64: Shape] = [:]
 
     /// The maximum number of shapes.
@@ -23,7 +25,9 @@ package struct LineShapes: Sendable {
     }
 
     /// Whether most of the log was not understood.
-    package var isMostlyUnread: Bool { !hasTrace && lineCount > 0 && readCount * 10 < lineCount }
+    package var isMostlyUnread: Bool {
+        !hasTrace && lineCount > 0 && (readCount * 10 < lineCount || isMisread && !shapes.isEmpty)
+    }
 
     mutating func note(_ line: ArraySlice<UInt8>) {
         var mark: UInt64 = 0xCBF2_9CE4_8422_2325
@@ -84,12 +88,15 @@ package struct LineShapes: Sendable {
         }
         var numbers = pieces.indices.filter { $0 % 2 == 1 }
         guard numbers.count >= kind.parts.count else { return nil }
-        // The term is the number labelled as one, or else the last number.
+        // The term is the number next to a word for it. The term of an entry does not count.
         let term = numbers.first { place in
-            let word = pieces[place - 1].lowercased().filter(\.isLetter)
-            return word == "t" || word.hasSuffix("term")
+            let words = pieces[place - 1].lowercased().split { !$0.isLetter }
+            guard let word = words.last, !words.suffix(2).joined().hasSuffix("logterm") else {
+                return false
+            }
+            return word == "t" || ["term", "epoch", "任期"].contains(where: word.hasSuffix)
         }
-        let last = term ?? numbers[numbers.count - 1]
+        guard let last = term else { return nil }
         numbers.removeAll { $0 == last }
         for (place, part) in zip(numbers.prefix(kind.parts.count - 1) + [last], kind.parts) {
             pieces[place] = "{\(part)}"

@@ -19,7 +19,10 @@ package struct LogLines {
     private var place = 0
     private var number = 0
     private var isWide: Bool?
-    /// Lines read ahead by `peek`, in reverse order.
+    /// Whether lines end with a carriage return alone; nil until a line has ended.
+    private var endsWithReturn: Bool?
+    private var json = JSONRecords()
+    /// Lines read ahead, in reverse order.
     private var ahead: [Line] = []
 
     /// - Parameter read: returns the next bytes of the file, or none at its end.
@@ -39,12 +42,19 @@ package struct LogLines {
     mutating func peek(_ count: Int) -> [Line] {
         var lines: [Line] = []
         while lines.count < count, let line = next() { lines.append(line) }
-        ahead = lines.reversed()
+        ahead += lines.reversed()
         return lines
     }
 
     /// The next line; nil after the last one.
-    mutating func next() -> Line? { ahead.popLast() ?? readNext() }
+    mutating func next() -> Line? {
+        while ahead.isEmpty, let line = readNext() {
+            guard json.wants(line.bytes) else { return line }
+            ahead = json.take(line).reversed()
+        }
+        if ahead.isEmpty { ahead = json.finish().reversed() }
+        return ahead.popLast()
+    }
 
     private mutating func readNext() -> Line? {
         var begun: [UInt8] = []
@@ -59,7 +69,7 @@ package struct LogLines {
             }
             let rest = piece[place...]
             guard let end = rest.place(of: UInt8(ascii: "\n")) else {
-                begun += rest.prefix(max(0, LogLines.lineLimit - begun.count))
+                LogLines.extend(&begun, by: rest)
                 place = piece.count
                 continue
             }
@@ -69,9 +79,15 @@ package struct LogLines {
             guard !begun.isEmpty else {
                 return Line(number: number, bytes: tidied(part), isCut: false)
             }
-            begun += part.prefix(max(0, LogLines.lineLimit - begun.count))
+            LogLines.extend(&begun, by: part)
             return Line(number: number, bytes: tidied(begun[...]), isCut: false)
         }
+    }
+
+    private static func extend(_ line: inout [UInt8], by part: ArraySlice<UInt8>) {
+        // A JSON array may hold the whole log in one line.
+        let isArray = line.prefix(8).filter { $0 > 0x20 }.starts(with: "[{\"".utf8)
+        line += isArray || line.isEmpty ? part : part.prefix(max(0, lineLimit - line.count))
     }
 
     private mutating func fill() {
@@ -83,10 +99,17 @@ package struct LogLines {
         } while piece.isEmpty
     }
 
-    /// Narrows the text of Windows' older shell, which writes two bytes a character.
+    /// Narrows the text of Windows' older shell, which writes two bytes a character, and turns
+    /// line ends that are only a carriage return into line feeds.
     private mutating func narrow() {
         if isWide == nil, !piece.isEmpty { isWide = piece.starts(with: [0xFF, 0xFE]) }
         if isWide == true { piece.removeAll { $0 == 0 || $0 >= 0xFE } }
+        if endsWithReturn == nil {
+            let feeds = piece.count { $0 == 0x0A }
+            let returns = zip(piece, piece.dropFirst()).count { $0 == 0x0D && $1 != 0x0A }
+            if feeds + returns > 0 { endsWithReturn = returns > feeds }
+        }
+        if endsWithReturn == true { piece = piece.map { $0 == 0x0D ? 0x0A : $0 } }
     }
 
     /// The line without colour codes and without the `\r` of a Windows line ending.

@@ -1,4 +1,4 @@
-/// A line of free text split into words, numbers and names, without the punctuation around them.
+/// A line of free text split into words, numbers and names, without punctuation and times.
 struct Phrase {
     struct Word {
         /// The word's first eight letters, lowercased.
@@ -13,6 +13,8 @@ struct Phrase {
 
         /// Whether the word is only a number.
         var isNumber: Bool { letters == 0 && number != nil }
+        /// Whether the word can be a server's number. A longer number is usually a time.
+        var isSmallNumber: Bool { isNumber && bytes.count <= 3 && number ?? -1 >= 0 }
         var text: String { String(decoding: bytes, as: UTF8.self) }
     }
 
@@ -33,11 +35,28 @@ struct Phrase {
                 place += 1
                 continue
             }
+            if byte.isDigit, let end = Phrase.endOfTime(in: line[place...]) {
+                (place, sign) = (end, 0)
+                continue
+            }
             let end = Phrase.end(of: line, from: place)
             words.append(Word(line[place..<end], sign: sign, isApart: isApart))
             (place, sign, isApart) = (end, 0, false)
         }
     }
+
+    /// Where a leading date, time or duration ends: `2024/03/01`, `10:00:00.25`, `0.25`, `150ms`.
+    private static func endOfTime(in text: ArraySlice<UInt8>) -> Int? {
+        var run = text.prefix { 0x2D...0x3A ~= $0 || $0 == UInt8(ascii: "T") }
+        while run.last?.isDigit == false { run.removeLast() }
+        let unit = text[run.endIndex...].prefix(while: \.isWordly)
+        let (dots, colons) = (run.count { $0 == 0x2E }, run.count { $0 == 0x3A })
+        let isDate = run.count >= 10 && run.prefix(10).map(\.isDigit) == dateDigits
+        let isTime = dots == 1 || dots == 0 && (colons > 1 || unit.elementsEqual("ms".utf8))
+        return isDate || isTime ? unit.endIndex : nil
+    }
+
+    private static let dateDigits = "2024/03/01".utf8.map(\.isDigit)
 
     /// A word may contain dots, hyphens and, after a dot, a port: `vault-0.internal:8201`.
     private static func end(of line: ArraySlice<UInt8>, from start: Int) -> Int {
@@ -110,7 +129,7 @@ extension Phrase.Word {
 }
 
 extension UInt8 {
-    fileprivate var isDigit: Bool { self >= 0x30 && self <= 0x39 }
+    var isDigit: Bool { self >= 0x30 && self <= 0x39 }
     /// Letters, digits and `_`.
     fileprivate var isWordly: Bool {
         isDigit || self == 0x5F || self >= 0x80 || self | 0x20 >= 0x61 && self | 0x20 <= 0x7A

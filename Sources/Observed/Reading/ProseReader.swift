@@ -50,6 +50,28 @@ struct ProseReader {
         }
     }
 
+    /// Whether a line has a time, a topic and a server, and then only the words of the topic lines
+    /// in the documentation. What follows in brackets, such as a log or a command, does not count.
+    static func isDocumented(_ fields: Fields) -> Bool {
+        guard fields.count > 3, fields[0].number != nil, fields[1].count == 4,
+            fields[1].allSatisfy({ $0 < 0x60 }), fields[2].first == UInt8(ascii: "S"),
+            fields[2].dropFirst().number != nil
+        else { return false }
+        return (3..<fields.count).lazy.map { fields[$0] }.prefix {
+            ![0x28, 0x5B].contains($0.first)
+        }
+        .allSatisfy { documentedWords.contains(SpokenWord($0).letters) }
+    }
+
+    private static let documentedWords = Set(
+        """
+        - S T N at to for in of is up now the term PLI PLT LC LLI LLT follower candidate leader \
+        starts calling election timeout becomes converting achieved majority sees newer steps \
+        stepping down requesting granting got vote voted nobody heartbeat sending ok matches \
+        saved log has ends entries new entry index Start commit commitIndex committed updating \
+        lci applied starting reading persisted state
+        """.utf8.split(separator: 0x20).map { SpokenWord(ArraySlice($0)).letters })
+
     private func deeds(in line: Line, _ names: inout ServerNames) -> [ObservedEvent.Deed] {
         if line.has(Spoken.persisted), line.has(Spoken.starts) { return [.booted] }
         if line.has(Spoken.snapshot) {
@@ -94,10 +116,13 @@ struct ProseReader {
         guard !line.has(Spoken.refuses) else { return nil }
         if line.has(Spoken.steps) { return .follower }
         // "is leader at T3" is about this server only if the line names no other, or names a vote.
-        if line.has(Spoken.becomes), line.other == nil || line.has(Spoken.vote) {
-            if line.has(Spoken.leader) { return .leader }
-            if line.has(Spoken.candidate) { return .candidate }
-            if line.has(Spoken.follower) { return .follower }
+        let words = line.words
+        if line.other == nil || line.has(Spoken.vote),
+            let claim = RoleClaim(
+                in: words.map(\.letters), isName: { words[$0].letters == Spoken.server },
+                isSubject: { words[$0].number != nil && words[$0].letters != Spoken.server })
+        {
+            return claim.role
         }
         if line.has(Spoken.election), line.has(Spoken.starts), !line.has(Spoken.leader) {
             return .candidate
@@ -186,7 +211,8 @@ struct ProseReader {
 
     private func reply(of other: ServerID, in line: Line) -> ObservedMessage? {
         if line.has(Spoken.vote), line.has(Spoken.got) || line.has(Spoken.grants),
-            !line.has(Spoken.refuses)
+            !line.has(Spoken.refuses), !line.has(Spoken.requests),
+            !line.has(Spoken.messages) || line.has(Spoken.grants)
         {
             return ObservedMessage(kind: .voteReply, from: other, to: line.server, isYes: true)
         }

@@ -5,6 +5,8 @@ struct Saying {
     var events: [ObservedEvent] = []
     /// The server that says it starts an election, and the term. Some logs give the old term.
     var campaign: (server: ServerID, term: Int)?
+    /// Whether the line is in no documented or known wording, so that it may have been misread.
+    var isGuess = false
 }
 
 extension ArraySlice<UInt8> {

@@ -14,12 +14,17 @@ struct ServerLogReader {
         let (sentence, rest) = line.bytes.sentence
         let events: [ObservedEvent]?
         if sentence.holds("logterm") {
+            // raft-rs logs a pre-vote in the words of a vote, and only a field tells them apart.
+            if line.bytes.holds("MsgRequestPreVote") { return Saying() }
             events = etcdVote(sentence, rest, line.number, &names)
         } else if sentence.holds("newRaft ") {
             events = start(sentence, line.number, &names)
-        } else if sentence.holds("entering ") {
+        } else if sentence.holds("entering "), sentence.holds("Node at ") {
             events = hashicorp(sentence, line.number, &names)
-        } else if sentence.holds("VoteResp") || sentence.holds("votes response") {
+        } else if sentence.holds("VoteResp") || sentence.holds("votes response"),
+            sentence.holds("received MsgVoteResp from ") || rest.holds("raft_id")
+                || ServerLogReader.isOfJRaft(sentence) || ServerLogReader.isOfDragonboat(sentence)
+        {
             events = reply(sentence, rest, line.number, &names)
         } else if sentence.holds("requestLastLogId") {
             events = preVote(sentence, line.number, &names)
@@ -27,6 +32,25 @@ struct ServerLogReader {
             return nil
         }
         return events.map { Saying(group: RaftGroup.name(in: line.bytes), events: $0) }
+    }
+
+    /// Whether a known library says in its own words that a server has changed its role.
+    static func isRoleChange(_ line: ArraySlice<UInt8>) -> Bool {
+        guard let role = line.place(behind: "became ") else {
+            return line.holds("> become leader of group") && isOfJRaft(line)
+        }
+        let rest = line[role...].drop { $0 != 0x20 }
+        guard rest.begins(with: " at term ") else { return isOfDragonboat(line) }
+        // A student's line that begins like this goes on, or names its server in another way.
+        let subject = line[..<role].dropLast(8).last ?? 0
+        return [nil, 0x22, 0x5C].contains(rest.dropFirst(9).first { !$0.isDigit })
+            && (subject.isHexadecimal || line.holds("raft_id"))
+    }
+
+    private static func isOfJRaft(_ text: ArraySlice<UInt8>) -> Bool { text.holds("Node <") }
+
+    private static func isOfDragonboat(_ text: ArraySlice<UInt8>) -> Bool {
+        text.holds("[f:") && text.holds("] t")
     }
 
     // MARK: etcd and TiKV
@@ -106,15 +130,22 @@ struct ServerLogReader {
     ) -> [ObservedEvent]? {
         let phrase = Phrase(text)
         guard let verb = phrase.place(of: [key("received")]), !text.holds("PreVote"),
-            !phrase.has([key("rejectio"), key("false")]),
-            let server = ServerLogReader.writer(phrase, before: verb, rest, &names)
+            !phrase.has([key("rejectio"), key("false")])
+        else { return nil }
+        // Dragonboat's `[00007:00003] t2 received` has the replica and its term before the verb.
+        let isReplica = verb > 1 && ServerLogReader.isOfDragonboat(text)
+        guard
+            let server = isReplica
+                ? names.server(named: "n" + phrase.words[verb - 2].text)
+                : ServerLogReader.writer(phrase, before: verb, rest, &names)
         else { return nil }
         // TiKV logs pre-vote replies with the same words.
         if rest.holds("vote=false") || rest.holds("PreVote") { return nil }
         let aside = Phrase(rest)
         let source = phrase.place(of: [Spoken.from], from: verb) == nil ? aside : phrase
         guard let from = source.place(of: [Spoken.from]), from + 1 < source.words.count,
-            let term = phrase.number(of: Spoken.terms) ?? aside.number(of: [Spoken.term])
+            let term = phrase.number(of: Spoken.terms, from: isReplica ? verb - 1 : 0)
+                ?? aside.number(of: [Spoken.term])
         else { return nil }
         let voter = source.words[from + 1].server(&names)
         guard voter != server else { return nil }

@@ -40,6 +40,11 @@ extension Spoken {
     static let votes = vote + [key("ballot")]
     static let asks =
         requests + [key("ask"), key("needs"), key("need"), key("sends"), key("sending")]
+    /// Words that make a line about a message rather than about a vote.
+    static let messages = [
+        key("requestv"), key("send"), key("sent"), key("req"), key("rpc"), key("args"),
+        key("reply"), key("response"), key("solicit"), key("solicits"), key("seeks"),
+    ]
     static let gives = grants + [key("gives"), key("gave"), key("cast"), key("casts")]
     static let links = [key("for"), key("to"), from]
 

@@ -35,11 +35,6 @@ enum Spoken {
     static let follower = key("follower")
     static let election = key("election")
     static let steps = [key("steps"), key("stepping"), key("stepped")]
-    static let becomes = [
-        key("become"), key("becomes"), key("became"), key("becoming"), key("converti"),
-        key("converts"), key("convert"), key("converte"), key("now"), key("turns"), key("turned"),
-        key("elected"), key("wins"), key("won"), key("is"),
-    ]
     static let starts = [
         key("start"), key("starts"), key("started"), key("starting"), key("begins"),
         key("calling"), key("kicks"), key("calls"),

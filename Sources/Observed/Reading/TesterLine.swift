@@ -2,8 +2,10 @@
 enum TesterLine: Hashable {
     /// A test begins.
     case begins(String)
+    /// The lab's title of a test, which it prints after it has started the servers.
+    case title(String)
     case failed(String)
-    case passed
+    case passed(servers: Int?)
     /// A failure message from the tester or from Go itself.
     case says(String)
     /// A function on the stack of a panic.
@@ -21,11 +23,14 @@ enum TesterLine: Hashable {
         } else if line.begins(with: "=== RUN") {
             self = .begins(fields.text(from: 2))
         } else if line.begins(with: "Test (") {
-            self = .begins(TesterLine.title(of: fields))
+            self = .title(TesterLine.title(of: fields))
         } else if line.begins(with: "--- FAIL:"), fields.count > 2 {
             self = .failed(TesterLine.text(fields[2]))
-        } else if line.begins(with: "--- PASS:") || line.holds("... Passed") {
-            self = .passed
+        } else if line.begins(with: "--- PASS:") {
+            self = .passed(servers: nil)
+        } else if line.holds("... Passed") {
+            // The seconds come first, and have a decimal point.
+            self = .passed(servers: fields.indices.lazy.compactMap { fields[$0].number }.first)
         } else if line.begins(with: "panic:") || line.begins(with: "fatal error:") {
             self = .says(fields.text(from: 0))
         } else if first.holds("_test.go:") || first.holds("config.go:") {

@@ -2,11 +2,25 @@
 extension TraceReader {
     /// `CLUSTER n=5`, or `CLUSTER unit=ms window=4 quorum=450 members=applied`.
     static func cluster(_ fields: Fields, _ rest: Range<Int>) -> ObservedEvent.Deed? {
+        guard let size = rest.first(where: { fields.key($0) == TraceWord.count }) else {
+            return limits(fields, rest)
+        }
+        return fields.value(size)?.number.map { .cluster(count: $0) }
+    }
+
+    /// The second event of a line such as `CLUSTER n=3 unit=s`.
+    func limitsBesideSize(_ fields: Fields, of event: ObservedEvent) -> ObservedEvent? {
+        guard case .cluster = event.deed else { return nil }
+        return TraceReader.limits(fields, fields.indices).map {
+            ObservedEvent(server: event.server, moment: event.moment, deed: $0)
+        }
+    }
+
+    private static func limits(_ fields: Fields, _ rest: Range<Int>) -> ObservedEvent.Deed? {
         var limits = ClusterLimits()
         for place in rest {
             guard let value = fields.value(place) else { continue }
             switch fields.key(place) {
-            case TraceWord.count: return value.number.map { .cluster(count: $0) }
             case TraceWord.window: limits.window = value.number
             case TraceWord.quorum: limits.patience = value.number
             case TraceWord.members: limits.countsApplied = value.begins(with: "applied")

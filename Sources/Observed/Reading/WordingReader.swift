@@ -40,16 +40,14 @@ struct WordingReader {
 
     private func role(in line: Line, _ names: inout ServerNames) -> [ObservedEvent]? {
         let words = line.words
-        guard let deed = line.phrase.place(of: Spoken.turns) else { return nil }
-        let role = words.indices.dropFirst(deed + 1).prefix(4).first {
-            Spoken.role(words[$0].letters) != nil
-        }
-        // `is becoming the leader`, but not `is told by the leader`.
-        guard let role, words[deed + 1..<role].allSatisfy({ Spoken.fillers.contains($0.letters) }),
-            let server = server(in: line, before: deed, &names),
-            let term = term(in: line, from: role, before: deed), !isName(line, at: role + 1)
+        guard
+            let claim = RoleClaim(
+                in: words.map(\.letters), isName: { isName(line, at: $0) },
+                isSubject: { words[$0].number != nil || words[$0].isID }),
+            let server = server(in: line, before: claim.verb, &names),
+            let term = term(in: line, from: claim.place, before: claim.verb)
         else { return nil }
-        let state = ServerState(role: Spoken.role(words[role].letters), term: term)
+        let state = ServerState(role: claim.role, term: term)
         return [ObservedEvent(server: server, moment: line.moment, deed: .state(state))]
     }
 
@@ -71,7 +69,7 @@ struct WordingReader {
     private func isName(_ line: Line, at place: Int) -> Bool {
         guard place < line.words.count else { return false }
         let word = line.words[place]
-        return word.isNumber && word.sign == 0 || word.isID
+        return word.isNumber && word.sign == 0 || word.isID || word.sign == UInt8(ascii: "'")
             || Spoken.servers.contains(word.letters) && word.number != nil
     }
 
@@ -79,9 +77,13 @@ struct WordingReader {
 
     private func vote(in line: Line, _ names: inout ServerNames) -> [ObservedEvent]? {
         let words = line.words
-        guard !line.phrase.has(Spoken.asks), let deed = line.phrase.place(of: Spoken.votes) else {
-            return nil
-        }
+        // A topic such as `VOTE` is no verb, and a message is no vote unless it is granted.
+        guard !line.phrase.has(Spoken.asks),
+            !line.phrase.has(Spoken.messages) || line.phrase.has(Spoken.gives),
+            let deed = words.indices.first(where: {
+                Spoken.votes.contains(words[$0].letters) && !words[$0].bytes.begins(with: "VOTE")
+            })
+        else { return nil }
         // `votes for 2`, `grants its vote to 2`, `got a vote from 2`
         let link = words.indices.dropFirst(deed + 1).prefix(3).first {
             Spoken.links.contains(words[$0].letters)
@@ -136,7 +138,7 @@ struct WordingReader {
             if words[place].bytes.count == 5, place + 1 < deed, words[place + 1].sign == 0x3A {
                 return names.server(named: "n" + words[place + 1].text)
             }
-            if words[place].number ?? .max < 1000 { return name(words[place], &names) }
+            if words[place].isSmallNumber { return name(words[place], &names) }
         }
         return nil
     }
@@ -151,6 +153,12 @@ struct WordingReader {
             }
             guard place + 1 < line.words.count, line.words[place + 1].isID else { return nil }
             return name(line.words[place + 1], &names)
+        }
+        // A long number is a time if it is padded with zeros, begins the line or is a Unix time.
+        if word.isNumber, 4...13 ~= word.bytes.count,
+            word.bytes.first == 0x30 || place == 0 || word.bytes.count > 9
+        {
+            return nil
         }
         return word.isNumber || word.isID ? name(word, &names) : nil
     }
@@ -217,7 +225,7 @@ extension Phrase.Word {
 }
 
 extension UInt8 {
-    fileprivate var isHexadecimal: Bool {
+    var isHexadecimal: Bool {
         self >= 0x30 && self <= 0x39 || self | 0x20 >= 0x61 && self | 0x20 <= 0x66
     }
 }

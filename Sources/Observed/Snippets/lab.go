@@ -39,7 +39,8 @@ func (rf *Raft) stat() {
 	line := fmt.Sprintf("STAT S%d role=%c term=%d vote=%d log=%s..%d commit=%d applied=%d\n",
 		rf.me, "FCL"[rf.state], rf.currentTerm, rf.votedFor, strings.Join(runs, ","),
 		rf.firstIndex()+len(rf.log)-1, rf.commitIndex, rf.lastApplied)
-	said, isOld := statSaid.Swap(rf, line)
+	said, isOld := statSaid.Load(rf)
+	statSaid.Store(rf, line)
 	now := time.Since(statStart).Milliseconds()
 	if !isOld {
 		fmt.Printf("%06d CLUSTER n=%d\n%06d BOOT S%d\n", now, len(rf.peers), now, rf.me)

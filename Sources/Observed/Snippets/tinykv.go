@@ -17,6 +17,6 @@ func (r *Raft) stat() {
 		vote = fmt.Sprint(r.Vote)
 	}
 	fmt.Printf("%d STAT S%d role=%c term=%d vote=%s members=%s log=%s..%d commit=%d applied=%d\n",
-		time.Now().UnixMilli(), r.id, "FCL"[r.State], r.Term, vote, strings.Join(members, ","),
+		time.Now().UnixNano()/1e6, r.id, "FCL"[r.State], r.Term, vote, strings.Join(members, ","),
 		strings.Join(runs, ","), last, r.RaftLog.committed, r.RaftLog.applied)
 }
