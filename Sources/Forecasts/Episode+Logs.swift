@@ -48,8 +48,11 @@ extension Episode {
         let timeout = tuning.election.seconds
         let voters = incident.membership(at: gap.lastWrite).voters
         let absences = Episode.absences(around: gap, of: incident, timeout: timeout)
-        // A voter that has never run is not an outage, and no setting would start it.
-        guard !absences.isEmpty, gap.cause.kind != .joinedTooSoon else { return nil }
+        // A voter that has never run is not an outage, and no setting would start it. Nor would
+        // one renew a certificate or shorten a restore.
+        guard !absences.isEmpty,
+            ![.joinedTooSoon, .distrusted, .refounded].contains(gap.cause.kind)
+        else { return nil }
         // Only the end of a long absence matters: the leader may have changed since it began.
         let cuts = absences.filter { $0.kind.cutsLinks }
         let start = cuts.map { max($0.start, $0.end - Episode.flapping * timeout) }

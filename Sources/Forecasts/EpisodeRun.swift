@@ -107,7 +107,7 @@ package struct EpisodeRun {
         case .down:
             apply(.restart(outage.node))
             let ticks = world.options.election - 2
-            if tuning.hurriesAtStart, ticks > 0 { apply(.tick(outage.node, count: ticks)) }
+            if ticks > 0 { apply(.tick(outage.node, count: ticks)) }
         case .frozen: apply(.thaw(outage.node))
         case .cutOff, .silent:
             apply(.links(.rejoin(outage.node)))

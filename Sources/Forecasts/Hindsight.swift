@@ -7,6 +7,8 @@ package struct Hindsight: Equatable, Sendable {
     package private(set) var episodes: [Episode] = []
     /// The start times of the gaps for which the logs do not say who was away.
     package private(set) var unexplained: [Double] = []
+    /// The start times of the gaps for which the logs do not say since when a member was down.
+    package private(set) var undated: [Double] = []
     /// How many gaps were not examined.
     package private(set) var leftOut = 0
     /// The settings that had to be assumed, because neither the logs nor the user give them.
@@ -14,15 +16,25 @@ package struct Hindsight: Equatable, Sendable {
 
     static let mostEpisodes = 4
 
+    /// The simulation has etcd's timers. Those of hashicorp/raft differ by a factor of two.
+    package static func canSimulate(_ incident: Incident) -> Bool {
+        incident.settings.system == .etcd
+    }
+
     /// - Parameters:
     ///   - known: settings from the user, which override the logs.
     ///   - first: the `lastWrite` of a gap to put first, however short it was.
     package init(_ incident: Incident, known: [Setting] = [], first: Double? = nil) {
+        guard Hindsight.canSimulate(incident) else { return }
         func weight(_ gap: Incident.Gap) -> Double {
             gap.lastWrite == first ? .infinity : gap.secondsWithoutWrites(until: incident.end)
         }
         for gap in incident.gaps.sorted(by: { weight($0) > weight($1) })
         where !episodes.contains(where: { $0.logged?.span.contains(gap.lastWrite) == true }) {
+            guard !gap.hasUndatedDeath else {
+                undated.append(gap.lastWrite)
+                continue
+            }
             guard episodes.count + unexplained.count < Hindsight.mostEpisodes else {
                 leftOut += 1
                 continue
@@ -47,17 +59,13 @@ package struct Hindsight: Equatable, Sendable {
 }
 
 extension Tuning {
-    /// Takes the settings from the logs, and falls back on the system's defaults.
+    /// Takes the settings from the logs, and falls back on etcd's defaults.
     init(_ told: Incident.Settings, _ members: Incident.Membership) {
         self.init()
-        let timeout = told.likelyElectionTimeout
-        election = Duration(seconds: timeout)
-        let usual = told.system == .etcd ? 0.1 : timeout / (told.system == .tikv ? 5 : 10)
-        heartbeat = max(.milliseconds(1), Duration(seconds: told.heartbeat ?? usual))
-        // Where the default depends on the version, assume off: PreVote would show in the logs.
-        preVote = told.preVote ?? [.tikv, .cockroach, .redpanda].contains(told.system)
-        checkQuorum = told.checkQuorum ?? checkQuorum
-        hurriesAtStart = told.system == .etcd
+        election = Duration(seconds: told.likelyElectionTimeout)
+        heartbeat = max(.milliseconds(1), Duration(seconds: told.heartbeat ?? 0.1))
+        // The default depends on the version. Assume off: PreVote would show in the logs.
+        preVote = told.preVote ?? false
         // Clusters have an odd size, and logs need not mention everybody.
         let count = members.isListed ? members.voters.count : max(3, members.voters.count | 1)
         voters = min(count, Setting.mostMembers)

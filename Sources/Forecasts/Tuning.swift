@@ -11,8 +11,6 @@ package struct Tuning: Hashable, Sendable {
     package var learners = 0
     /// The maximum one-way delay of a message. The minimum is half of it.
     package var latency = Duration.milliseconds(1)
-    /// Whether a member that starts skips all but two heartbeats of its first election timeout.
-    var hurriesAtStart = true
 
     /// Why the settings cannot be used together.
     package enum Conflict: Error, Hashable, Sendable {

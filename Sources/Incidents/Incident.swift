@@ -15,12 +15,15 @@ package struct Incident: Sendable {
             case leaves, back, goesOn, isReached, stoodStill, waitedForDisk
             case isLate, isIgnored, stepsDown, isUnseated, asksInVain, tooOldToWin, handsOver
             case learnerJoins, voterJoins, promoted, demoted, removed, getsSnapshot
+            // `recovered`: from a peers.json file. `refounded`: all start with a low term.
+            case sealed, unsealed, recovered, refounded
             // Problems that an operator has to fix, most serious first.
-            case lostEntries, diskIsFull, quotaIsReached, isKnownAlready, startsRemoved, distrusted
-            case meetsStranger, cannotRun, knowsNobody, hasNoVote, rejectsCaller, clockDiffers
+            case lostEntries, corrupted, diskIsFull, quotaIsReached, isKnownAlready, startsRemoved
+            case distrusted, meetsStranger, cannotRun, knowsNobody, hasNoVote, rejectsCaller
+            case clockDiffers
             // Reasons why nobody leads. Some of the kinds above can be reasons too.
             case majorityAway, joinedTooSoon, lostContact, pause, olderCandidate, unheard, flapping
-            case returns, raisedTerm, replaced, silent, unanswered, unknown
+            case returns, raisedTerm, replaced, silent, unanswered, slowDisk, unresolved, unknown
         }
 
         package var kind: Kind
@@ -35,6 +38,8 @@ package struct Incident: Sendable {
         package var place: Place?
         /// Whether the time is estimated from a timeout, because no line was logged then.
         package var isEstimated = false
+        /// If no line dates a member's death: the time by which it must have happened.
+        package var latestTime: Double?
         /// The log lines that are evidence for the event.
         package var clues: [Clue] = []
         /// If a majority is away: what happened to each of its members.
@@ -102,6 +107,10 @@ package struct Incident: Sendable {
         package var lastWrite: Double
         /// Whether the length is only an upper bound, because the next leader's log is missing.
         package var isAtMost = false
+        /// Whether the length is only a lower bound, because no line shows when the gap began.
+        package var isAtLeast = false
+        /// Whether a member was down during the gap, and no line shows since when.
+        package var hasUndatedDeath = false
         package var cause: Event
         package var leader: String?
         /// How many gaps have the same lasting cause, this one included.
@@ -177,6 +186,10 @@ package struct Incident: Sendable {
     package var hasWholeSeconds = false
     /// The original of each name, if names were replaced.
     package var realNames: [String: String] = [:]
+
+    /// The lines to check against the rules of Raft, for each life of the cluster. It is empty
+    /// unless the logs hold several lives or clusters, whose terms must not be compared.
+    package var lives: [[(file: String?, number: Int, bytes: [UInt8])]] = []
 
     package func membership(at time: Double) -> Membership {
         memberships.last(upTo: time, by: \.start) ?? memberships[0]

@@ -12,7 +12,8 @@ struct MissingLogsTests {
     /// What may be said of each deed.
     static let fitting: [Kind: [Kind]] = [
         .killed: [.killed, .gone, .unreachable, .majorityAway],
-        .stopped: [.stopped, .gone, .unreachable, .handsOver, .majorityAway],
+        // Vault seals itself when it stops, and the line that announces the stop has no time.
+        .stopped: [.stopped, .sealed, .gone, .unreachable, .handsOver, .majorityAway],
         .stoodStill: [.stoodStill, .unreachable, .replaced, .majorityAway],
         .cutOff: [
             .cutOff, .unreachable, .gone, .replaced, .flapping, .returns, .unheard, .olderCandidate,

@@ -25,16 +25,32 @@ struct HindsightTests {
         #expect(try forecast(IncidentTests.paths(folder, [4, 2, 1, 3])).json == report.json)
     }
 
-    @Test(
-        "a few lines of one log are enough, and what they do not tell is assumed",
-        arguments: [
-            ("01-etcd-slow-disk", "--election-timeout="),
-            ("20-cockroach-lost-quorum", "two more voters"),
-        ])
-    func excerpt(name: String, remedy: String) throws {
-        let report = try forecast([IncidentTests.root + "systems/\(name).log"])
-        #expect(advice(report).contains(remedy))
+    @Test("a few lines of one log are enough, and what they do not tell is assumed")
+    func excerpt() throws {
+        let report = try forecast([IncidentTests.root + "systems/01-etcd-slow-disk.log"])
+        #expect(advice(report).contains("--election-timeout="))
         #expect(report.assumed.contains(.election))
+    }
+
+    @Test(
+        "other systems get one line instead of a table, even with --try",
+        arguments: [
+            RealClusterTests.paths("consul-life"), RealClusterTests.paths("consul-m10"),
+            [IncidentTests.root + "systems/20-cockroach-lost-quorum.log"],
+        ])
+    func otherSystem(paths: [String]) throws {
+        let report = try forecast(paths, ["--try", "election=10s"])
+        #expect(report.table == nil && report.similarCall == nil)
+        #expect(report.lines(width: 88).count == 1)
+    }
+
+    @Test("an outage that includes a death at an unknown time is not simulated")
+    func undated() throws {
+        let incident = try IncidentTests.report(RealClusterTests.paths("etcd36-life")).incidents[0]
+        let hindsight = Hindsight(incident)
+        let time = try #require(hindsight.undated.first)
+        #expect(IncidentWords(incident: incident).clock(time, tenths: false) == "11:57:48")
+        #expect(!hindsight.episodes.contains { $0.logged?.span.contains(time) == true })
     }
 
     @Test("settings that do not reproduce the incident give no table and no lesson")
@@ -49,7 +65,12 @@ struct HindsightTests {
     @Test("PreVote is named for each cut that unseated a leader, also where that is rare")
     func rare() throws {
         let table = try #require(try forecast(IncidentTests.paths("etcd-cuts", [1, 2, 3])).table)
-        for place in 0...1 { #expect(table.advice(on: place)[0].contains("helps: PreVote on")) }
+        for place in 0...1 {
+            let row = try #require(table.forecast.rows.first { $0.settings == [.preVote(true)] })
+            let isKept = 2 * row.outcomes[place].runsWithLoss <= table.forecast.runs
+            let advice = table.advice(on: place)[0]
+            #expect(advice.contains("PreVote on") && advice.contains("helps") == isKept)
+        }
         for line in table.parts(width: 80).flatMap(\.lines) {
             #expect(line.spans.map(\.text).joined().count <= 80)
         }
@@ -86,12 +107,12 @@ struct HindsightTests {
         #expect(!outcome.reproduces(episode))
     }
 
-    @Test("where a flapping link is not reproduced, the call that is offered shows what helps")
+    @Test("where a flapping link is not reproduced, the call that is offered names PreVote")
     func similar() throws {
         let report = try forecast([IncidentTests.root + "systems/05-etcd-flapping-link.log"])
         let words = try #require(report.similarCall).split(separator: " ").dropFirst(2)
         let tried = try Try.parse(words.map(String.init) + ["--runs", "4"]).report()
-        #expect(report.table == nil && advice(tried).contains("this helps: PreVote on"))
+        #expect(report.table == nil && advice(tried).contains("most runs with PreVote on"))
     }
 
     @Test("the table follows the chosen incident, takes a typed setting, and opens as a session")

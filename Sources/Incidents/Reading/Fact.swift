@@ -4,6 +4,8 @@ package struct Fact: Equatable, Sendable {
         // The server itself. `fails`: its fatal message. `loads`: its last log index at startup.
         case speaks, isSetUp, begins, stops, fails, isKilled, named, hasID, cluster, loads
         case heartbeatTime, electionTime, preVote
+        // Vault's process `launches` sealed, and its Raft only `begins` when it is unsealed.
+        case launches, recovers
         // `wakes` is never logged: it is inferred from a silence in the log.
         case sendsLate, writesSlowly, wakes
         // Its part in elections: it `follows` or `misses` a leader.
@@ -18,6 +20,7 @@ package struct Fact: Equatable, Sendable {
         // Things that should not happen.
         case lostEntries, isRemoved, refusesRemoved, meetsStranger, isKnownAlready, knowsNobody
         case hasNoVote, diskIsFull, quotaIsReached, mostAreDown, clockDiffers, rejectsCaller
+        case isCorrupt, hasExpired
 
         var isLoss: Bool {
             switch self {
@@ -54,7 +57,7 @@ package struct Fact: Equatable, Sendable {
         var isRepeated: Bool {
             switch self {
             case .meetsStranger, .refusesRemoved, .diskIsFull, .quotaIsReached, .clockDiffers,
-                .rejectsCaller, .lacksLeader:
+                .rejectsCaller, .lacksLeader, .isCorrupt, .hasExpired:
                 true
             default: isLoss && self != .hearsNothing
             }
@@ -92,6 +95,10 @@ final class Note {
     let line: Int
     /// The member that wrote it, once all logs are read.
     var writer = ""
+    /// How often the cluster was restored or founded again before this line.
+    var life = 0
+    /// The line itself, if the rules of Raft are checked against it.
+    var text: [UInt8]?
 
     init(_ fact: Fact, time: Double, source: Source, line: Int) {
         (self.fact, self.time, self.source, self.line) = (fact, time, source, line)
@@ -110,6 +117,8 @@ final class Source {
     let system: Incident.System
     var member: String?
     var name: String?
+    /// Its name in Serf, which some versions log before Raft's address.
+    var serfName: String?
     /// The member that wrote to this log before: a process may exit before it says who it is.
     var formerMember: String?
     /// The program name and process ID, if the systemd journal has them.

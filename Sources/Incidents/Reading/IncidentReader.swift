@@ -17,6 +17,10 @@ package final class IncidentReader {
         /// The wording that was counted last, and its line.
         var lastMet = (phrase: 0, line: -1)
         var storm = Storm()
+        /// Whether Vault has announced that its process ends, which seals it too.
+        var isExiting = false
+        /// The first line that holds several records, of which only one can be read.
+        var crowdedLine: Int?
         var lead = 0.0
         var time = 0.0
         /// The last time with fractions of a second.
@@ -124,7 +128,18 @@ package final class IncidentReader {
     private func take(_ hit: Hit, by rule: Rule, at number: Int) -> Bool {
         if file.storm.swallows(hit, of: rule) { return false }
         guard let origin = Origin(hit, rule: rule, in: file.system) else { return rule.isChecked }
-        let facts = rule.read(hit)
+        var facts = rule.read(hit)
+        if rule.words == Rule.vaultExit { file.isExiting = true }
+        if facts.first?.kind == .begins { file.isExiting = false }
+        if facts.first?.kind == .stops, file.isExiting { facts[0].text = nil }
+        if facts.first?.kind == .distrusts, hit.line.has("certificate has expired") {
+            facts.append(Fact(.hasExpired))
+        }
+        // Dragonboat calls itself `00003`, and the others call it `n00003`.
+        for place in facts.indices where origin.system == .dragonboat {
+            facts[place].peer = facts[place].peer.map { String($0.drop { $0 == "n" }) }
+        }
+        if file.crowdedLine == nil, hit.line.holdsSeveralRecords { file.crowdedLine = number }
         // Ignore a candidate's vote for itself.
         if rule.kind == .isAnswered, facts.first?.peer == origin.member { return false }
         if !facts.isEmpty || file.system == nil,
@@ -132,6 +147,10 @@ package final class IncidentReader {
         {
             if origin.group == nil { file.storm.take(facts.first?.kind, in: hit.line.bytes) }
             note(facts, of: origin, envelope, at: number)
+            if rule.isChecked, origin.group == nil, let last = file.notes.last, last.line == number
+            {
+                last.text = Array(hit.line.bytes)
+            }
             if product == nil, origin.system == .hashicorp { product = hit.line.product }
         }
         guard rule.isChecked, let group = origin.group else { return rule.isChecked }
@@ -151,8 +170,8 @@ package final class IncidentReader {
         let former = file.sources[key]
         // A host's journal also holds the errors of other programs; ignore those.
         if let program = envelope.program, former?.program ?? program != program,
-            [.fails, .diskIsFull, .quotaIsReached, .rejectsCaller, .lacksLeader].contains(
-                first.kind)
+            [.fails, .diskIsFull, .quotaIsReached, .rejectsCaller, .lacksLeader, .hasExpired]
+                .contains(first.kind)
         {
             return
         }
@@ -162,7 +181,9 @@ package final class IncidentReader {
             file.sources = file.sources.filter { $0.value !== former }
             return
         }
-        let process = first.kind == .isKilled ? nil : envelope.process
+        // These lines come between the end of one Raft and the start of the next.
+        let process =
+            [.isKilled, .launches, .recovers].contains(first.kind) ? nil : envelope.process
         let isOtherProcess = process != nil && former?.process ?? process != process
         let begins = first.kind == .begins && former?.isStarting != true || isOtherProcess
         if begins, let last = lastWords(in: file) { file.notes.append(last) }
@@ -227,7 +248,7 @@ package final class IncidentReader {
         case .listensAt, .isCalled:
             // The first server that Serf hears of is the one on which it runs.
             if source.system == .hashicorp, fact.kind == .isCalled, source.hasBegun {
-                source.member = source.member ?? fact.text
+                source.serfName = source.serfName ?? fact.peer
             }
             directory.take(fact)
             return false
@@ -241,6 +262,7 @@ package final class IncidentReader {
         case .begins, .heartbeatTime, .electionTime, .preVote, .speaks: return true
         default: source.isStarting = false
         }
+        if source.system == .hashicorp, fact.kind == .members { directory.take(fact) }
         if source.system == .hashicorp { learnName(from: fact, at: time, of: source) }
         guard fact.kind.isRepeated || fact.kind.isHearing else { return true }
         source.repeats.removeAll { abs(time - $0.time) > 0.25 || fact.kind.isHearing }

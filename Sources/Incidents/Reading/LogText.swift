@@ -122,6 +122,12 @@ struct LogText {
         return nil
     }
 
+    /// Whether this is JSON with several timestamped records, such as a search engine's export.
+    var holdsSeveralRecords: Bool {
+        bytes.first == UInt8(ascii: "{")
+            && ["\"ts\":", "\"@timestamp\":"].contains { rest(behind: $0)?.has($0) == true }
+    }
+
     /// A duration in Go's format (`1m3.5s`, `557.630576ms`), converted to seconds.
     var seconds: Double? {
         var sum = 0.0

@@ -32,7 +32,10 @@ struct Origin {
             // The writer's member ID is at the start of the message.
             let start = hit.before.place(of: " [logterm").map(text.before) ?? hit.before
             member = rule.words == "newRaft " ? hit.rest.word : start.memberID
-            let isEtcd = member?.utf8.count ?? 0 > 11 || !rule.isOfLibrary && Origin.isOfEtcd(text)
+            // A Unix time in milliseconds or microseconds is as long as an ID.
+            let isTime = member?.first == "1" && member.flatMap { Int($0) } != nil
+            let hasID = member?.utf8.count ?? 0 > 11 && !isTime
+            let isEtcd = hasID || !rule.isOfLibrary && Origin.isOfEtcd(text)
             guard known == .etcd || known == nil && isEtcd else { return nil }
         default: return nil
         }

@@ -98,7 +98,11 @@ extension Rule {
         Rule("has already been bootstrapped", .isKnownAlready),
         Rule("database space exceeded", .quotaIsReached),
         Rule("alarm NOSPACE raised", .quotaIsReached),
-        Rule("alarm raised") { $0.rest.has("NOSPACE") ? [Fact(.quotaIsReached)] : [] },
+        Rule("exceeded backend quota", .quotaIsReached),
+        Rule("alarm raised", alarm), Rule("due to an alarm", alarm),
+        // etcd 3.6 does not log the alarm itself, only its reasons and its effects.
+        Rule("alarm CORRUPT raised", .isCorrupt), Rule("found hash mismatch", .isCorrupt),
+        Rule("compaction hash mismatch", .isCorrupt), Rule("corrupt cluster", .isCorrupt),
         Rule("prober found high clock drift") {
             [Fact(.clockDiffers, $0.remotePeer, seconds: $0.field("clock-drift")?.seconds)]
         },
@@ -106,6 +110,11 @@ extension Rule {
             [Fact(.clockDiffers, $0.rest.word, seconds: $0.rest.rest(behind: "high ")?.seconds)]
         },
     ]
+
+    @Sendable private static func alarm(_ hit: Hit) -> [Fact] {
+        if hit.line.has("CORRUPT") { return [Fact(.isCorrupt)] }
+        return hit.line.has("NOSPACE") ? [Fact(.quotaIsReached)] : []
+    }
 
     /// `s1=http://10.0.0.1:2380,s2=…`
     private static func names(in text: LogText?) -> [Fact] {

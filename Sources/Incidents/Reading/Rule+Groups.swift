@@ -24,13 +24,15 @@ extension Rule {
         },
         Rule("becoming the leader term:", term: .leader),
         // Dragonboat
-        Rule("follower after receiving a message with higher term") { _ in
-            [Fact(.meetsHigherTerm), Fact(.follower)]
+        Rule("after receiving higher term from ") {
+            [Fact(.meetsHigherTerm, $0.rest.word), Fact(.follower)]
         },
         dragonboat("became leader", .leader), dragonboat("became candidate", .candidate),
-        dragonboat("became follower", .follower),
-        Rule("sent RequestVote to n", peer: .asks),
-        Rule("received RequestVoteResp from n", peer: .isAnswered),
+        dragonboat("became PreVote candidate", .preCandidate),
+        dragonboat("became follower", .follower), dragonboat("has lost quorum", .lostMajority),
+        Rule("sent RequestVote to ", peer: .asks), Rule("sent RequestPreVote to ", peer: .asks),
+        Rule("received RequestVoteResp from ", peer: .isAnswered),
+        Rule("received RequestPreVoteResp from ", peer: .isAnswered),
     ]
 
     /// `t2082 became leader`

@@ -37,6 +37,8 @@ extension Rule {
             guard words.count > 1, !hit.line.has("serf.wan") else { return [] }
             return [Fact(.isCalled, String(words[0].prefix { $0 != "." }), text: words[1])]
         },
+        Rule("adding server", server), Rule("adding LAN server", server),
+        Rule("found peers.json file", .recovers), Rule("raft recovery initiated", .recovers),
         Rule("heartbeat timeout reached, starting") {
             about($0.rest.field("last-leader-addr") ?? $0.rest.field("last-leader"), .misses)
         },
@@ -72,9 +74,24 @@ extension Rule {
         Rule("installed remote snapshot", .takesSnapshot),
         Rule("no known peers, aborting election", .knowsNobody),
         Rule("not part of stable configuration", .hasNoVote),
+        Rule("not part of a stable configuration", .hasNoVote),
         Rule(": shutting down server", .stops), Rule("\"shutting down server", .stops),
-        Rule("marked as sealed", .stops), Rule("security barrier initialized", .isSetUp),
+        Rule("marked as sealed") { _ in [Fact(.stops, text: "sealed")] },
+        Rule("security barrier initialized", .isSetUp), Rule("proxy environment", .launches),
+        Rule(vaultExit) { _ in [] },
     ]
+
+    static let vaultExit = "Vault shutdown triggered"
+
+    /// A name with its port: `s2 (Addr: tcp/10.0.0.2:8300)` or `name=s2.global addr=10.0.0.2:4647`.
+    @Sendable private static func server(_ hit: Hit) -> [Fact] {
+        let text = hit.rest
+        let address = text.rest(behind: "tcp/") ?? text.rest(behind: "Addr: ") ?? text.field("addr")
+        guard let name = (text.field("server") ?? text.field("name") ?? text).word,
+            let address = address?.address, address.contains(":")
+        else { return [] }
+        return [Fact(.isCalled, String(name.prefix { $0 != "." }), text: address)]
+    }
 
     private static func about(_ server: LogText?, _ kind: Fact.Kind) -> [Fact] {
         server?.address.map { [Fact(kind, $0)] } ?? []

@@ -66,7 +66,11 @@ struct Rule: Sendable {
         Rule("became pre-candidate at term ", term: .preCandidate),
         Rule("became follower at term ", term: .follower),
         Rule("cast MsgVote for ", peer: .votes),
-        Rule("cast vote for ", peer: .votes),
+        // raft-rs logs a pre-vote in the same words.
+        Rule("cast vote for ") { hit in
+            let term = hit.rest.number(behind: "at term ")
+            return hit.line.has("PreVote") ? [] : [Fact(.votes, hit.rest.word, number: term)]
+        },
         Rule("received MsgVoteResp from ", peer: .isAnswered),
         Rule("newRaft ") { [Fact(.loads, number: $0.rest.number(behind: "lastindex: "))] },
     ]
@@ -136,6 +140,7 @@ struct Rule: Sendable {
             // Older versions use the same words for clients and peers.
             return [Fact(hit.rest.has("peer endpoint") ? .distrusts : .rejectsCaller)]
         },
+        Rule("certificate has expired", .hasExpired),
     ]
 
     @Sendable private static func lastWords(_ hit: Hit) -> [Fact] {
@@ -187,7 +192,9 @@ extension LogText {
         if has("EOF") || has("reset by peer") { return .closed }
         if has("timeout") || has("deadline exceeded") { return .timesOut }
         // A Vault that is sealed, or shuts down, has no certificate to show.
-        if has("x509:") || has("tls:") && !has(anyOf: ["close", "internal error"]) {
+        if has(anyOf: ["x509:", "bad certificate"])
+            || has("tls:") && !has(anyOf: ["close", "internal error"])
+        {
             return .distrusts
         }
         return has("no route") || has("unreachable") ? .unroutable : .loses

@@ -7,9 +7,8 @@ enum Agreement {
         let told = notes.filter {
             ($0.kind == .leader || $0.kind == .follows) && $0.fact.number != nil
         }
-        let elections = Dictionary(grouping: told) { $0.fact.number ?? 0 }.sorted {
-            $0.key < $1.key
-        }.map(\.value)
+        let elections = Dictionary(grouping: told) { [$0.life, $0.fact.number ?? 0] }
+            .sorted { $0.key.lexicographicallyPrecedes($1.key) }.map(\.value)
         let clocks = setClocks(of: notes, by: elections)
         guard notes.contains(where: { $0.slack > 0 }) else { return clocks }
         for election in elections {

@@ -8,7 +8,9 @@ extension IncidentReader {
         var directory = directory
         let files = fileNames(isAnonymous: isAnonymous)
         var groups = Dictionary(grouping: settledNotes(&directory), by: \.source.group)
-        if let clusters = groups[nil].map(IncidentReader.clusters), clusters.count > 1 {
+        var areApart = groups[nil].map(Lives.number) ?? false
+        if !areApart, let clusters = groups[nil].map(IncidentReader.clusters), clusters.count > 1 {
+            areApart = true
             groups[nil] = nil
             for (number, notes) in clusters.enumerated() { groups["\(number + 1)"] = notes }
         }
@@ -20,6 +22,12 @@ extension IncidentReader {
             }
             var incident = whole.incident
             (incident.group, incident.zone) = (group, zone ?? 0)
+            if areApart {
+                let checked = Dictionary(grouping: notes.filter { $0.text != nil }, by: \.life)
+                incident.lives = checked.sorted { $0.key < $1.key }.map { _, notes in
+                    notes.map { (files.count > 1 ? $0.source.file : nil, $0.line, $0.text ?? []) }
+                }
+            }
             incident.hasWholeSeconds = !hasFractions
             let seconds = incident.worstGap?.secondsWithoutWrites(until: incident.end) ?? -1
             return (incident.troubles.isEmpty ? seconds : .infinity, incident)
@@ -68,6 +76,13 @@ extension IncidentReader {
         files.values.filter { $0.system == nil && !$0.name.isEmpty }.map(\.name).sorted()
     }
 
+    /// The lines that hold several records. All but one of those would be missed.
+    package var crowdedLines: [Incident.Place] {
+        files.sorted { $0.key < $1.key }.compactMap { name, file in
+            file.crowdedLine.map { Incident.Place(file: name, line: $0) }
+        }
+    }
+
     /// The files whose newest line comes first. Such a log would tell a wrong story.
     package var reversedFiles: [String] {
         files.values.filter { file in
@@ -101,17 +116,21 @@ extension IncidentReader {
         return all.map { read in
             let source = read.source
             let note = Note(read.fact, time: read.time, source: source, line: read.line)
-            note.slack = read.slack
+            (note.slack, note.text) = (read.slack, read.text)
             if hasFractions { note.time += read.slack }
             if let dated, note.time < LogStamp.firstDated {
                 note.time = LogStamp.time(note.time, near: dated)
             }
-            var writer = source.member ?? source.formerMember ?? firstMembers[source.key]
+            var writer =
+                source.member ?? source.serfName.flatMap(directory.member(called:))
+                ?? source.formerMember ?? firstMembers[source.key]
             if source.system == .hashicorp {
                 writer = (writer ?? source.name).flatMap { members[$0] ?? $0 }
                 writer =
                     writer ?? directory.member(called: source.label ?? Names.stem(of: source.file))
                 note.fact.peer = read.peer.flatMap { members[$0] ?? nil }
+                note.fact.voters = read.fact.voters.compactMap { directory.member($0) }
+                note.fact.learners = read.fact.learners.compactMap { directory.member($0) }
             }
             note.writer = writer ?? "#" + (source.label ?? (isAlone ? nameless : source.file))
             return note
@@ -133,5 +152,5 @@ extension IncidentReader {
 
 extension Source {
     /// A key shared by all processes that logged with the same file, label and group.
-    fileprivate var key: IncidentReader.Key { .init(label: label, group: group, member: file) }
+    var key: IncidentReader.Key { .init(label: label, group: group, member: file) }
 }

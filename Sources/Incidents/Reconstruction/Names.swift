@@ -6,11 +6,18 @@ struct Directory {
     private var addressesOfNames: [String: String] = [:]
     /// Hosts on which several members listen.
     private var shared: Set<String> = []
+    /// The ids in each configuration.
+    private var configurations: Set<Set<String>> = []
 
     mutating func take(_ fact: Fact) {
+        if fact.kind == .members { configurations.insert(Set(fact.voters + fact.learners)) }
         guard let peer = fact.peer, let address = fact.text else { return }
         if fact.kind == .isCalled {
-            (names[address], addressesOfNames[peer]) = (peer, address)
+            names[address] = peer
+            // Serf names only the host, which must not replace an address with a port.
+            if addressesOfNames[peer]?.hasPrefix(address + ":") != true {
+                addressesOfNames[peer] = address
+            }
         } else {
             (ids[address], addresses[peer]) = (peer, address)
         }
@@ -36,7 +43,11 @@ struct Directory {
 
     /// The canonical identifier for a member's id, address or name; nil if that is ambiguous.
     func member(_ word: String) -> String? {
-        if addresses[word] != nil { return word }
+        if let address = addresses[word] {
+            // A replaced server has a new id at its old address. Two pods may swap addresses.
+            let heir = ids[address] ?? word
+            return configurations.contains { $0.isSuperset(of: [word, heir]) } ? word : heir
+        }
         let address = addressesOfNames[word] ?? word
         let host = Directory.host(of: address)
         guard shared.contains(host) else { return ids[address] ?? ids[host] ?? host }

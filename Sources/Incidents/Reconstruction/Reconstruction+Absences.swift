@@ -24,6 +24,8 @@ struct Absence {
     var isEstimated = false
     /// When the absence really ended, if the member was removed before then.
     var trueEnd: Double?
+    /// If no line dates the start: when the member is first known to have been away.
+    var latestStart: Double?
 
     var state: Incident.Span.State {
         switch kind {
@@ -116,26 +118,42 @@ extension Reconstruction {
     func findOwnAbsences(of id: String) {
         var last: Note?
         var farewell: Note?
+        var launch: Note?
         func leave(before next: Note?) {
             guard let last else { return }
-            guard let farewell else { return findKill(of: id, after: last, before: next) }
             let kinds: [Fact.Kind: Event.Kind] = [.stops: .stopped, .isKilled: .killed]
-            add(
-                Absence(
-                    id: id, kind: kinds[farewell.kind] ?? .failed, start: farewell.time,
-                    end: next?.time ?? .infinity, note: farewell, back: next))
+            guard
+                var absence = farewell.map({
+                    Absence(
+                        id: id, kind: kinds[$0.kind] ?? .failed, start: $0.time,
+                        end: next?.time ?? .infinity, note: $0, back: next)
+                }) ?? kill(of: id, after: last, before: next)
+            else { return }
+            // A restarted Vault counts as sealed if it waits for its keys longer than it was down.
+            if let launch {
+                if min(absence.end, end) - launch.time > max(election, launch.time - absence.start)
+                {
+                    (absence.kind, absence.clues) = (.sealed, [launch])
+                }
+            } else if farewell?.kind == .stops, farewell?.fact.text != nil {
+                absence.kind = .sealed
+            }
+            add(absence)
         }
         var stills: [Absence] = []
         for note in own[id] ?? [] {
             switch note.kind {
             case .begins:
                 leave(before: note)
-                (farewell, last) = (nil, note)
+                (farewell, launch, last) = (nil, nil, note)
+            case .launches, .recovers:
+                if note.kind == .launches { launch = note }
+                continue
             case _ where note.kind.isFarewell: farewell = farewell ?? note
             case .sendsLate, .writesSlowly: take(stall: note, into: &stills)
             // The line may be the first one of the next process.
             case .speaks
-            where last == nil
+            where last == nil || launch != nil
                 || said(by: id, note.time, note.time + 1).contains { $0.kind == .begins }:
                 continue
             default: break
@@ -173,20 +191,20 @@ extension Reconstruction {
     }
 
     /// Finds a process that ended without logging why. Other members may have seen when.
-    private func findKill(of id: String, after last: Note, before next: Note?) {
+    private func kill(of id: String, after last: Note, before next: Note?) -> Absence? {
         let back = next?.time ?? .infinity
         let seen = (breaks[id] ?? []).between(last.time - 6, back, by: \.start).filter {
             $0.end >= back && $0.noticed >= last.time - last.slack - 0.1
         }
         guard let note = (seen.first { $0.note.kind.isEnd } ?? seen.first)?.note ?? next else {
-            return
+            return nil
         }
         // If others hear from the member later, it was not killed: its log just ends early.
         guard
             next != nil
                 || note.kind.isEnd && !endsEarly.contains(id)
                     && !said(of: id, note.time + 1).contains(where: \.kind.isHearing)
-        else { return }
+        else { return nil }
         var absence = Absence(
             id: id, kind: .killed, start: max(last.time, seen.first?.start ?? back - election),
             end: back,
@@ -198,8 +216,14 @@ extension Reconstruction {
         {
             (absence.start, absence.isEstimated) = (max(last.time, silence(before: miss)), true)
             absence.clues.append(miss)
+        } else if seen.allSatisfy({ loss in
+            // A member that has only just started cannot tell since when another one is down.
+            said(by: loss.note.writer, max(heard, loss.noticed - 3 * election), loss.noticed)
+                .contains { $0.kind == .begins }
+        }) {
+            absence.latestStart = seen.first?.noticed ?? back
         }
-        add(absence)
+        return absence
     }
 
     /// Estimates when the silence began that made a member time out. A member waits between one and

@@ -15,6 +15,13 @@ extension Reconstruction {
             let cause = event(.majorityAway, down, who: down.fact.voters)
             gaps = [Gap(start: down.time, lastWrite: down.time, cause: cause)]
         }
+        for place in gaps.indices {
+            let gap = gaps[place]
+            gaps[place].cause = loggedCause(of: gap) ?? gap.cause
+            gaps[place].hasUndatedDeath = ids.contains {
+                absences(of: $0, gap.lastWrite, gap.end ?? end).contains { $0.latestStart != nil }
+            }
+        }
         let lasting: [Event.Kind] = [.flapping, .olderCandidate, .unheard, .pause, .waitedForDisk]
         let same = Dictionary(
             grouping: gaps.indices.filter { lasting.contains(gaps[$0].cause.kind) }
@@ -133,9 +140,19 @@ extension Reconstruction {
         }
         if let timeout { lastWrite = min(lastWrite, silence(before: timeout)) }
         if reign.start > self.start { lastWrite = max(lastWrite, reign.start) }
+        // If no line dates a death, count only from when writes are known to have failed.
+        let isUndated = ([cause] + cause.parts).contains { $0.latestTime != nil }
+        if isUndated {
+            let known = [
+                absence.map { $0.latestStart ?? $0.start }, reign.ending?.time, reign.miss?.time,
+                majority?.parts.map { $0.latestTime ?? $0.time }.max(),
+            ]
+            lastWrite = known.compactMap(\.self).reduce(until, min)
+            start = max(start, lastWrite)
+        }
         return Gap(
             start: start, end: next?.start, lastWrite: lastWrite,
-            isAtMost: isUnseen(next, since: reign.end),
+            isAtMost: isUnseen(next, since: reign.end), isAtLeast: isUndated,
             cause: cause, leader: reign.leader.map(names.name),
             isRough: next?.note.slack ?? 0 > 0.15)
     }
@@ -295,6 +312,7 @@ extension Reconstruction {
     func event(for absence: Absence) -> Event {
         var event = event(absence.kind, absence.note, who: [absence.id], clues: absence.clues)
         (event.time, event.isEstimated) = (absence.start, absence.isEstimated)
+        event.latestTime = absence.latestStart
         if absence.end.isFinite { event.seconds = (absence.trueEnd ?? absence.end) - absence.start }
         return event
     }

@@ -5,18 +5,27 @@ extension Reconstruction {
     }
 
     func findMemberships() {
+        guard !foundings.isEmpty else { return findMemberships(in: notes, from: start) }
+        for (life, notes) in Dictionary(grouping: notes, by: \.life).sorted(by: { $0.key < $1.key })
+        {
+            findMemberships(in: notes, from: life == 0 ? start : notes[0].time)
+        }
+    }
+
+    private func findMemberships(in notes: [Note], from start: Double) {
         let told = notes.filter {
             $0.kind == .members && !$0.fact.voters.isEmpty
                 || ($0.kind == .adds || $0.kind == .removes) && $0.peer != nil
         }
         let hasLists = told.contains { $0.kind == .members }
         let news = told.filter { !isReplayed($0) }
-        var now = firstMembership(told, news: news, hasLists: hasLists)
-        memberships = [now]
+        var now = firstMembership(told, news: news, hasLists: hasLists, among: notes)
+        now.start = start
+        memberships.append(now)
         for note in news where (note.kind == .members) == hasLists {
             // A lagging follower logs changes that happened long ago.
             if let leader = reign(at: note.time)?.leader, leader != note.writer,
-                hasLog(leader, at: note.time)
+                hasLog(leader, at: note.time), !isRecovery(note)
             {
                 continue
             }
@@ -41,9 +50,10 @@ extension Reconstruction {
     /// Whether a change is only replayed, as all past ones are after a start or a snapshot.
     private func isReplayed(_ note: Note) -> Bool {
         if settings.system == .hashicorp {
-            return !said(by: note.writer, note.time, note.time).contains {
-                $0.kind == .adds || $0.kind == .removes
-            }
+            return !isRecovery(note)
+                && !said(by: note.writer, note.time, note.time).contains {
+                    $0.kind == .adds || $0.kind == .removes
+                }
         }
         let before = said(by: note.writer, note.time - 3, note.time + 0.1)
         return before.last {
@@ -53,7 +63,13 @@ extension Reconstruction {
         .map { $0.kind != .leader } ?? false
     }
 
-    private func firstMembership(_ told: [Note], news: [Note], hasLists: Bool)
+    /// Whether a list of members comes from a peers.json file.
+    private func isRecovery(_ list: Note) -> Bool {
+        said(by: list.writer, list.time - 600, list.time).prefix { $0 !== list }
+            .last { $0.kind == .recovers || $0.kind == .members }?.kind == .recovers
+    }
+
+    private func firstMembership(_ told: [Note], news: [Note], hasLists: Bool, among notes: [Note])
         -> Incident.Membership
     {
         var first = Incident.Membership(start: start, voters: [])
@@ -63,12 +79,15 @@ extension Reconstruction {
         }
         guard first.voters.isEmpty else { return first }
         var undone = news
-        if let list = news.first(where: { $0.kind == .members }) {
+        if let list = news.first(where: { $0.kind == .members }), !isRecovery(list) {
             first.take(list)
             undone = Array(news.between(list.time - 1, list.time + 1))
         } else {
             // A candidate asks every voter.
-            (first.voters, first.isListed) = (ids, notes.contains { $0.kind == .asks })
+            first.isListed = notes.contains { $0.kind == .asks }
+            first.voters =
+                foundings.isEmpty
+                ? ids : ids.filter { id in notes.contains { $0.writer == id || $0.peer == id } }
         }
         for note in undone.reversed() {
             guard let id = note.peer else { continue }

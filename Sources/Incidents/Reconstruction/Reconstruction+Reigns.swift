@@ -47,7 +47,7 @@ extension Reconstruction {
         guard let leader = note.peer,
             !said(by: leader, note.time - 2, note.time + 2).contains(where: { $0.kind == .leader })
         else { return }
-        if let last = reigns.last {
+        if let last = reigns.last, last.note.life == note.life {
             if let term = note.fact.number, let known = last.term {
                 guard term > known else { return }
             } else if last.leader == leader {

@@ -3,7 +3,10 @@
 extension Reconstruction {
     func findSilentAbsences() {
         for change in changes { findAbsence(after: change.kind, of: change.id, change.note) }
-        for reign in reigns { findFreeze(in: reign) }
+        for reign in reigns {
+            findFreeze(in: reign)
+            findLateLease(in: reign)
+        }
         // A member that is cut off sees all the others fall silent.
         for id in ids { findCuts(of: id) }
         // Trust the first complaint: a member that wakes up finds all its connections timed out.
@@ -68,9 +71,12 @@ extension Reconstruction {
         let missers = Set(
             said(of: id, miss.time, woken.time - 0.1).filter { $0.kind == .misses }.map(\.writer))
         // A running hashicorp/raft leader complains even about a single silent follower.
+        let hasComplained = breaks[miss.writer, default: []].contains {
+            $0.note.writer == id && $0.noticed < miss.time && $0.end > miss.time - election
+        }
         let isMute =
-            settings.system == .hashicorp && woken.time > miss.time + election
-            && hasLog(id, at: miss.time - election)
+            settings.system == .hashicorp && hasLog(id, at: miss.time - election)
+            && (woken.time > miss.time + election || !hasComplained && !reign.isHearsay)
         guard
             isReplaced || isMute
                 || 2 * missers.count >= max(3, membership(at: miss.time).voters.count),
@@ -83,6 +89,34 @@ extension Reconstruction {
                 id: id, kind: isFrozen ? .stoodStill : .unreachable,
                 start: max(reign.start, min(start, miss.time)), end: woken.time, note: miss,
                 back: woken, clues: [woken], isEstimated: told == nil))
+    }
+
+    /// Finds a frozen hashicorp/raft leader that wakes up before a follower misses it. A running
+    /// one complains as soon as its lease runs out, so a late complaint shows its own pause.
+    private func findLateLease(in reign: Reign) {
+        guard settings.product != nil, let id = reign.leader, let woken = reign.ending,
+            woken.kind == .lostMajority
+        else { return }
+        let complaints = said(by: id, woken.time - 0.1, woken.time).filter {
+            $0.kind == .hearsNothing
+        }
+        guard let seconds = complaints.compactMap(\.fact.seconds).min(),
+            seconds > election / 2 + 0.25,
+            // Every lease is a multiple of half a second, so this one may just be longer.
+            settings.electionTimeout != nil || seconds > 5.25
+                || seconds.truncatingRemainder(dividingBy: 0.5) > 0.15
+        else { return }
+        let start = woken.time - seconds
+        guard hasLog(id, at: start - election),
+            said(by: id, start + 0.1, woken.time - 0.3).isEmpty,
+            ([id] + complaints.compactMap(\.peer)).allSatisfy({
+                absences(of: $0, start, woken.time).isEmpty
+            })
+        else { return }
+        add(
+            Absence(
+                id: id, kind: .stoodStill, start: start, end: woken.time, note: woken, back: woken,
+                clues: complaints))
     }
 
     /// Finds frozen followers: a running one would have campaigned. etcd 3.5 logs no other sign.

@@ -9,14 +9,14 @@ extension Reconstruction {
             }
             guard let back = absence.back, back.kind != .stops, absence.kind != .waitedForDisk
             else { continue }
-            let kind: Event.Kind =
-                back.kind == .begins ? .back : absence.kind == .stoodStill ? .goesOn : .isReached
+            let kinds: [Event.Kind: Event.Kind] = [.sealed: .unsealed, .stoodStill: .goesOn]
+            let kind = kinds[absence.kind] ?? (back.kind == .begins ? .back : .isReached)
             events.append(event(kind, back, who: [absence.id]))
         }
         events += failedLinks.map {
             event(.linkFails, $0.note, who: [$0.note.writer], other: [$0.note.peer ?? ""])
         }
-        events += notes.compactMap(deed)
+        events += notes.compactMap(deed) + foundings.map(event(founding:))
         for reign in reigns {
             guard let leader = reign.leader else { continue }
             let votes = said(of: leader, reign.start - election, reign.start + election).filter {
@@ -68,6 +68,7 @@ extension Reconstruction {
             $0.kind == .sendsSnapshot
         }:
             return event(.getsSnapshot, note, who: writer)
+        case .recovers: return event(.recovered, note, who: writer)
         case .mostAreDown: return event(.unreachable, note, who: note.fact.voters)
         default: return nil
         }
@@ -182,6 +183,7 @@ extension Reconstruction {
             return (.startsRemoved, id)
         case .meetsStranger where strangers.isEmpty:
             return stranger(in: note).map { (.meetsStranger, $0) }
+        case .isCorrupt: return (.corrupted, writer)
         case .diskIsFull: return (.diskIsFull, writer)
         case .quotaIsReached: return (.quotaIsReached, writer)
         case .fails: return (.cannotRun, writer)
@@ -223,7 +225,7 @@ extension Reconstruction {
     /// Whether a member that took part starts with an empty log, while the others keep theirs.
     private func hasForgotten(_ note: Note) -> Bool {
         let earlier = said(by: note.writer, start, note.time).last {
-            $0.source !== note.source && $0.kind == .follows
+            $0.source !== note.source && $0.kind == .follows && $0.life == note.life
         }
         guard let term = earlier?.fact.number else { return false }
         let later = said(by: note.writer, note.time).prefix { $0.source === note.source }

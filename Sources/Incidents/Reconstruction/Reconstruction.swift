@@ -10,6 +10,8 @@ final class Reconstruction {
     let about: [String: [Note]]
     /// The first line of each server that belongs to another cluster.
     let strangers: [Note]
+    /// The first line of each life of the cluster but the first.
+    let foundings: [Note]
     let ids: [String]
     let names: Names
     let settings: Incident.Settings
@@ -38,12 +40,14 @@ final class Reconstruction {
             // A stopping server loses all its peers, and may campaign until it exits.
             let source = ObjectIdentifier(note.source)
             if note.kind == .stops { return stopped.insert(source).inserted }
-            return note.kind == .handsOver || !stopped.contains(source)
+            return !stopped.contains(source)
+                || [.handsOver, .launches, .recovers].contains(note.kind)
         }.sorted { $0.time < $1.time }
         own = Dictionary(grouping: notes, by: \.writer)
         about = Dictionary(grouping: notes.filter { $0.peer != nil && $0.peer != $0.writer }) {
             $0.peer ?? ""
         }
+        foundings = notes.reduce(into: []) { if $1.life > $0.last?.life ?? 0 { $0.append($1) } }
         var known = Set(about.keys).union(own.keys)
         for note in notes where !note.fact.voters.isEmpty {
             known.formUnion(note.fact.voters + note.fact.learners)

@@ -101,6 +101,11 @@ struct Explain: ParsableCommand, Checked {
             complain(say(anonymous ? "incident.onlySystems" : "forecast.onlySystems"))
             throw ExitCode(2)
         }
+        if real.hasRead {
+            try refuseUnreadable(real)
+            let lives = real.report(checked: nil).lives
+            if !lives.isEmpty { return tellSummary(of: lives) }
+        }
         try explain(reader, of: logs, wordings: wordings, mayOpen: mayOpen)
     }
 
@@ -111,7 +116,7 @@ struct Explain: ParsableCommand, Checked {
         let reports = reader.reports
         if let html { try ObservedScreen(reader.window, look).write(to: html) }
         if open { return try ObservedScreen(reader.window, look).show() }
-        if summary {
+        if summary, !reports.isEmpty {
             return tellSummary(of: try reports.indices.map { try placed(reports, $0, in: logs) })
         }
         guard let worst = RunReport.worst(among: reports) else {

@@ -11,6 +11,7 @@ extension RunReport {
     /// The verdict in a few words, for a list of many runs.
     var outcome: String {
         guard let cause else {
+            if isMisread { return say("explain.notUnderstood") }
             return hasFailed ? say("explain.failedOtherwise") : say("explain.noneBroken")
         }
         let rule = rule(of: cause)
@@ -46,8 +47,8 @@ extension RunReport {
         lines.append("")
         lines += hints(on: cause).map { "  " + $0 }
         if verdict == .suspicious {
-            lines.append(
-                Advice.wrapped(gapText ?? say("explain.beSure"), indent: "  ", first: "  "))
+            let doubt = cause.guess.map(reading) ?? gapText ?? say("explain.beSure")
+            lines.append(Advice.wrapped(doubt, indent: "  ", first: "  "))
         }
         guard !consequences.isEmpty else { return lines.joined(separator: "\n") }
         lines += ["", say("explain.later")]
@@ -57,6 +58,30 @@ extension RunReport {
             lines.append(Advice.wrapped(text, indent: "    ", first: "  "))
         }
         return lines.joined(separator: "\n")
+    }
+
+    /// Quotes a line whose meaning was guessed, and says how it was read.
+    private func reading(of guess: Guess) -> String {
+        let who = name(of: guess.server)
+        let meaning =
+            switch guess.meaning {
+            case .role(let role, let term):
+                say(
+                    role == .leader
+                        ? "explain.guess.leader"
+                        : role == .follower ? "explain.guess.follower" : "explain.guess.candidate",
+                    ["server": who, "term": term])
+            case .vote(let candidate, let term):
+                say(
+                    "explain.guess.vote",
+                    ["server": who, "candidate": name(of: candidate), "term": term])
+            case .logEnd(let index): say("explain.guess.logEnd", ["server": who, "index": index])
+            case .commit(let index): say("explain.guess.commit", ["server": who, "index": index])
+            case .applied(let index): say("explain.guess.applied", ["server": who, "index": index])
+            case .term(let term): say("explain.guess.term", ["server": who, "term": term])
+            }
+        return say(
+            "explain.guess.reading", ["line": guess.line, "text": guess.text, "meaning": meaning])
     }
 
     /// The line number of a finding, with its file name if there are several files.
@@ -82,6 +107,7 @@ extension RunReport {
     /// The text for a run that broke no rule: says how much could be checked.
     private var nothingFound: String {
         guard eventCount > 0 else { return say("explain.howToLog") }
+        guard !isMisread else { return say("explain.misread") }
         var parts = [hasFailed ? say("explain.failedUnseen") : say("explain.noRuleBroken")]
         if let strangePart, let advice = advice(on: strangePart) { parts.append(advice) }
         if let gapText { parts.append(gapText) }
@@ -134,6 +160,8 @@ extension RunReport {
             json.text("looksLike", cause?.offence.rule.row.bug?.name)
             json.text("lesson", cause?.offence.rule.row.lesson)
             if let file = cause.flatMap({ places[$0.line]?.file }) { json.field("file", file) }
+            if let guess = cause?.guess { json.field("guess", reading(of: guess)) }
+            if isMisread { json.field("understood", false) }
             more(&json)
         }
         return json.text

@@ -64,6 +64,8 @@ struct ToldWordings {
             let quoted = "'" + suggestion.replacing("'", with: "'\\''") + "'"
             let command = ["raftarium", "explain", "--read", quoted, "run.log"]
             lines += ["", say("explain.sayIt"), "  " + command.joined(separator: " ")]
+        } else {
+            lines += ["", Advice.wrapped(say("explain.noTermLine"), indent: "")]
         }
         return lines.joined(separator: "\n")
     }

@@ -26,6 +26,10 @@ struct ForecastReport {
         func clock(_ episode: Episode) -> String {
             words.clock(episode.logged?.span.lowerBound ?? 0, tenths: false)
         }
+        guard Hindsight.canSimulate(words.incident) else {
+            refusals = [say("forecast.otherRaft")]
+            return
+        }
         assumed = hindsight.assumed
         var reproduced: [Episode] = []
         for episode in hindsight.episodes {
@@ -40,14 +44,15 @@ struct ForecastReport {
         }
         if reproduced.isEmpty, let tuning = hindsight.episodes.first?.tuning {
             refusals.append(say("forecast.correct", ["settings": tuning.words(assumed: assumed)]))
-            if words.incident.settings.system != .etcd {
-                refusals.append(say("forecast.otherRaft"))
-            }
             similarCall = hindsight.episodes[0].similarCall
         }
         if !hindsight.unexplained.isEmpty {
             let clocks = hindsight.unexplained.sorted().map { words.clock($0, tenths: false) }
             refusals.append(say("forecast.unexplained", ["clock": IncidentWords.list(clocks)]))
+        }
+        if !hindsight.undated.isEmpty {
+            let clocks = hindsight.undated.sorted().map { words.clock($0, tenths: false) }
+            refusals.append(say("forecast.undated", ["clock": IncidentWords.list(clocks)]))
         }
         if hindsight.leftOut > 0 {
             refusals.append(say("forecast.leftOut", count: hindsight.leftOut))
@@ -62,8 +67,7 @@ struct ForecastReport {
             let size = voters == forecast.tuning.voters ? "" : " (\(Setting.voters(voters).words))"
             return "\(clock(episode)) \(episode.words)\(size)"
         }
-        table = ForecastTable(
-            forecast: forecast, titles: titles, isEtcd: words.incident.settings.system == .etcd)
+        table = ForecastTable(forecast: forecast, titles: titles)
     }
 
     /// How runs with the original settings differ from the logs; nil if they agree.
@@ -103,8 +107,7 @@ struct ForecastReport {
             for part in table.parts(width: width) {
                 paragraphs += [part.lines] + part.advice.map { paragraph($0) }
             }
-            let engine = table.isEtcd ? "" : " " + say("forecast.otherRaft")
-            paragraphs.append(paragraph(say("forecast.notModelled") + engine, .textDim))
+            paragraphs.append(paragraph(say("forecast.notModelled"), .textDim))
         }
         paragraphs += refusals.map { paragraph($0) }
         if let similarCall {

@@ -42,14 +42,17 @@ extension ForecastTable {
         }
         guard !best.isEmpty else { return [say("forecast.advice.none", ["what": what])] }
         return best.sorted { $0.outcomes[place].median < $1.outcomes[place].median }.map { row in
-            let flags = isEtcd ? row.settings.compactMap(\.flag) : []
+            let flags = row.settings.compactMap(\.flag)
             let setting =
                 label(of: row) + (flags.isEmpty ? "" : " (\(flags.joined(separator: " ")))")
             let isTrade = row.outcomes[place].median > first.median + 0.2
+            let isStillLost = 2 * row.outcomes[place].runsWithLoss > forecast.runs
             let lead = say(
-                isTrade ? "forecast.advice.trade" : "forecast.advice.helps",
+                isStillLost
+                    ? "forecast.advice.stillLost"
+                    : isTrade ? "forecast.advice.trade" : "forecast.advice.helps",
                 ["what": what, "setting": setting])
-            let last = isTrade ? [say("forecast.advice.onlyIf")] : []
+            let last = isTrade && !isStillLost ? [say("forecast.advice.onlyIf")] : []
             return ([lead] + effects(of: row, on: place) + last).joined(separator: " ")
         }
     }

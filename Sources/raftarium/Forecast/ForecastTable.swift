@@ -7,8 +7,6 @@ struct ForecastTable {
     let forecast: Forecast
     /// What each episode is called.
     let titles: [String]
-    /// Whether the advice may name etcd's flags.
-    var isEtcd = true
 
     /// Columns under one title; the first cell of each says what it holds.
     private struct Group {

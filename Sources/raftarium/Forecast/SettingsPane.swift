@@ -58,9 +58,11 @@ struct SettingsPane: View {
     }
 
     func panel(in size: TerminalUI.Size) -> IncidentScreen.Panel? {
-        guard let report, source?.words.incident.gaps.isEmpty == false else { return nil }
+        guard let report, let incident = source?.words.incident, !incident.gaps.isEmpty else {
+            return nil
+        }
         var panel = IncidentScreen.Panel(title: say("forecast.title"), lines: [])
-        panel.hints = [("t", say("forecast.screen.try"))]
+        if Hindsight.canSimulate(incident) { panel.hints = [("t", say("forecast.screen.try"))] }
         if fitsHeadline { panel.hints.append(("o", say("forecast.screen.open"))) }
         guard size.height >= SettingsPane.leastHeight else { return panel }
         panel.lines = report.lines(width: size.width)

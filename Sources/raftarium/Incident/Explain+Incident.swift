@@ -5,9 +5,8 @@ import Platform
 /// `raftarium explain` on the logs of a real system.
 extension Explain {
     func explain(_ real: RealLogs, checkedBy reader: LogReader, mayOpen: Bool) throws {
-        try refuseReversed(real)
-        let checked = RunReport.worst(of: reader.reports)
-        var report = real.report(checked: checked)
+        try refuseUnreadable(real)
+        var report = real.report(checked: RunReport.worst(of: reader.reports))
         for file in real.strangeFiles { complain(say("incident.strangeFile", ["file": file])) }
         if anonymous {
             let names = report.incidents[0].realNames.sorted(by: <).map { "\($0) = \($1)" }
@@ -18,8 +17,7 @@ extension Explain {
         if let forecast = report.forecast { try forecasting.saveLesson(of: forecast) }
         if forecasting.lesson == "-" { return }
         // If the Raft library itself broke a rule, the user wants to see the votes.
-        let showsRun =
-            checked?.cause != nil && report.lostEntries == nil && !anonymous && reader.window != nil
+        let showsRun = report.blamesLibrary && !anonymous && reader.window != nil
         if let html {
             if showsRun {
                 try ObservedScreen(reader.window, look).write(to: html)
@@ -30,7 +28,7 @@ extension Explain {
         }
         if json {
             tellJSON(report.json)
-            if let checked, !anonymous {
+            if let checked = report.checked, !anonymous {
                 for finding in checked.consequences { tellJSON(checked.json(finding)) }
             }
             return
@@ -55,14 +53,16 @@ extension Explain {
         try IncidentApp.show(IncidentScreen(report), of: real, settings: settingsPane, look: look)
     }
 
-    private func refuseReversed(_ real: RealLogs) throws {
+    func refuseUnreadable(_ real: RealLogs) throws {
         let files = real.reversedFiles
         for file in files { complain(say("incident.reversed", ["file": file])) }
-        if !files.isEmpty { throw ExitCode(2) }
+        let lines = real.crowdedLines
+        for line in lines { complain(say("incident.crowded", ["place": line.text])) }
+        if !files.isEmpty || !lines.isEmpty { throw ExitCode(2) }
     }
 
     func follow(_ logs: FollowedLogs) throws {
-        try refuseReversed(logs.real)
+        try refuseUnreadable(logs.real)
         try IncidentApp.show(
             IncidentScreen(logs.report, isLive: logs.areWritten), of: logs.real, following: logs,
             settings: settingsPane, look: look)

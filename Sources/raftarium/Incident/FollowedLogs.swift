@@ -32,7 +32,7 @@ final class FollowedLogs {
         reader.sieve = real.sieve
         _ = read()
         // If the Raft library broke a rule, the screen that shows the votes opens instead.
-        guard real.hasRead, checked?.cause == nil || report.lostEntries != nil else { return nil }
+        guard real.hasRead, !report.blamesLibrary else { return nil }
     }
 
     private static func log(_ path: String, _ file: LogFile) -> Log {

@@ -18,6 +18,8 @@ struct IncidentReport {
     let incidents: [Incident]
     let messages: [(entry: GuideEntry, met: IncidentReader.Met)]
     let checked: RunReport?
+    /// If the logs hold several lives or clusters: the verdict on each. `checked` is the worst.
+    let lives: [RunReport]
     let isAnonymous: Bool
     /// How other settings would have changed the first incident, once that has been simulated.
     var forecast: ForecastReport?
@@ -32,6 +34,8 @@ struct IncidentReport {
         incidents.flatMap(\.troubles).first { $0.kind == .lostEntries }
     }
     var isBroken: Bool { lostEntries != nil || checked?.verdict == .broken }
+    /// Whether the Raft library itself broke a rule, in a run that can be shown as a whole.
+    var blamesLibrary: Bool { checked?.cause != nil && lostEntries == nil && lives.isEmpty }
 
     /// - Parameter isWhole: whether long lists are shown in full.
     func blocks(isWhole: Bool) -> [Block] {
@@ -71,7 +75,11 @@ struct IncidentReport {
                 worst != nil || cause.kind == .waitedForDisk ? words.advice(on: cause) : nil
             blocks.append(.rows(words.reasons(for: cause) + [advice].compactMap(\.self)))
         }
-        for trouble in words.incident.troubles.dropFirst(worst?.gap == nil ? 1 : 0) {
+        for founding in words.incident.story where founding.kind == .refounded {
+            blocks.append(.paragraph(say("incident.lives", ["time": words.clock(founding.time)])))
+        }
+        for trouble in words.incident.troubles.dropFirst(worst?.gap == nil ? 1 : 0)
+        where worst?.gap == nil || trouble.kind != cause?.kind {
             let text = say(
                 "incident.also",
                 ["reason": words.reason(trouble), "place": trouble.place?.text ?? ""])
@@ -208,6 +216,7 @@ extension IncidentWords {
                     json.field("lastWrite", raw: gap.lastWrite.fixed(3))
                     json.field("start", raw: gap.start.fixed(3))
                     json.field("end", raw: gap.end?.fixed(3) ?? "null")
+                    if gap.isAtLeast { json.field("atLeast", true) }
                     json.object("cause") { add(gap.cause, reason(gap.cause), to: &$0) }
                 }
             }

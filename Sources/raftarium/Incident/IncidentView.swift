@@ -188,7 +188,8 @@ struct IncidentView: View {
             buffer.fill(
                 row.dropFirst(columns: columns.lowerBound).prefix(columns: columns.count),
                 with: buffer.glyphs.wall, tone: .linkCut)
-            let label = " \(words.span(gap.seconds(until: incident.end))) "
+            let label =
+                " \(gap.isAtLeast ? ">" : "")\(words.span(gap.seconds(until: incident.end))) "
             let column =
                 columns.count > label.count + 3
                 ? columns.lowerBound + (columns.count - label.count) / 2 : columns.upperBound + 1

@@ -30,10 +30,11 @@ struct IncidentWords {
     /// The mark to report first. If no leader was ever elected, a misconfiguration is the reason.
     var worst: Mark? {
         let trouble = incident.troubles.first.map { Mark(cause: $0) }
-        let grave: [Event.Kind?] = [.lostEntries, .diskIsFull, .quotaIsReached]
+        let grave: [Event.Kind?] = [.lostEntries, .corrupted, .diskIsFull, .quotaIsReached]
         let kind = trouble?.cause.kind
         if grave.contains(kind)
             || incident.leaderCount == 0 && kind ?? .clockDiffers != .clockDiffers
+                && kind != incident.worstGap?.cause.kind
         {
             return trouble
         }
@@ -115,13 +116,22 @@ struct IncidentWords {
 
     /// Whether the logs show how long the gap lasted.
     private func hasLength(_ gap: Incident.Gap) -> Bool {
-        !isUnseen(gap.cause) && gap.cause.kind != .replaced
-            && (gap.cause.kind != .unknown || gap.seconds(until: incident.end) >= 0.1)
+        gap.cause.kind != .replaced
+            && (gap.cause.kind != .unknown && !gap.isAtLeast
+                || gap.seconds(until: incident.end) >= 0.1)
     }
 
-    /// Whether the only evidence that a member was killed is its next start.
+    /// Whether no line shows when a member was killed.
     private func isUnseen(_ event: Event) -> Bool {
-        event.kind == .killed && event.clues.allSatisfy { $0.kind == .begins }
+        event.kind == .killed && event.latestTime != nil
+    }
+
+    /// The name of the texts for an event.
+    private func name(of event: Event) -> String {
+        if event.isOneSided { return "majoritySilent" }
+        if event.clues.contains(where: { $0.kind == .hasExpired }) { return "expired" }
+        let isSealed = !event.parts.isEmpty && event.parts.allSatisfy { $0.kind == .sealed }
+        return isSealed ? "majoritySealed" : event.kind.rawValue
     }
 
     private func length(of gap: Incident.Gap, from start: Double) -> String {
@@ -129,7 +139,7 @@ struct IncidentWords {
         if incident.hasWholeSeconds, seconds < 1 { return say("incident.moment") }
         let time = span(seconds)
         // The leader may have been silent long before any log mentioned it.
-        if gap.cause.kind == .unknown, !gap.isAtMost {
+        if gap.cause.kind == .unknown || gap.isAtLeast, !gap.isAtMost {
             return say("incident.atLeast", ["time": time])
         }
         if gap.isAtMost, seconds > 0.1 { return say("incident.upTo", ["time": time]) }
@@ -140,7 +150,7 @@ struct IncidentWords {
     // MARK: Events
 
     func reason(_ event: Event) -> String {
-        let name = event.isOneSided ? "majoritySilent" : event.kind.rawValue
+        let name = name(of: event)
         return text(Phrase(stringLiteral: "incident.reason.\(name)"), event) ?? says(event)
     }
 
@@ -160,7 +170,12 @@ struct IncidentWords {
     }
 
     func advice(on event: Event) -> Reason? {
-        text(Phrase(stringLiteral: "incident.advice.\(event.kind.rawValue)"), event).map {
+        guard !isUnseen(event) else { return nil }
+        let name = event.isOneSided ? event.kind.rawValue : name(of: event)
+        let other =
+            incident.settings.system == .etcd
+            ? nil : text(Phrase(stringLiteral: "incident.generic.\(name)"), event)
+        return (other ?? text(Phrase(stringLiteral: "incident.advice.\(name)"), event)).map {
             Reason(label: say("incident.whatHelps"), text: $0)
         }
     }
@@ -172,6 +187,7 @@ struct IncidentWords {
             (said.who, said.other, said.seconds) = (
                 [clue.who], clue.other.map { [$0] } ?? [], clue.seconds
             )
+            said.isEstimated = false
             let text = text(Phrase(stringLiteral: "incident.clue.\(clue.kind.rawValue)"), said)
             return Reason(
                 label: clue.place.text, text: text ?? say("incident.clue.said", ["who": clue.who]),
@@ -185,17 +201,23 @@ struct IncidentWords {
                 reasons.append(Reason(label: say("incident.notKnown"), text: open))
             }
         }
+        let undated = parts.filter(isUnseen).flatMap(\.who).sorted()
+        if !undated.isEmpty {
+            let text = say("incident.undated", ["who": list(undated)])
+            reasons.append(Reason(label: say("incident.notKnown"), text: text))
+        }
         return reasons
     }
 
     /// Fills in a phrase with the event's details; nil if there is no such phrase.
     private func text(_ phrase: Phrase, _ event: Event) -> String? {
+        let seconds = span(event.seconds ?? incident.end - event.time)
         let text = say(
             phrase, count: event.who.count,
             [
                 "who": list(event.who),
                 "other": event.other.isEmpty ? say("incident.others") : list(event.other),
-                "seconds": span(event.seconds ?? incident.end - event.time),
+                "seconds": event.isEstimated ? say("incident.about", ["time": seconds]) : seconds,
                 "time": clock(event.time, tenths: false),
                 "number": event.count ?? 0, "term": event.term ?? 0,
                 "text": event.text ?? say("incident.withheld"),
@@ -237,6 +259,9 @@ struct IncidentWords {
     private func sum(_ seconds: Double) -> String {
         let time = span(seconds)
         if incident.gaps.contains(where: \.isAtMost) { return say("incident.upTo", ["time": time]) }
+        if incident.gaps.contains(where: \.isAtLeast) {
+            return say("incident.atLeast", ["time": time])
+        }
         return incident.gaps.contains(where: \.cause.isEstimated)
             ? say("incident.about", ["time": time]) : time
     }

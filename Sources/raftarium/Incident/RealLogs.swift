@@ -28,21 +28,25 @@ final class RealLogs {
     var hasRead: Bool { reader.hasRead }
     var strangeFiles: [String] { reader.strangeFiles }
     var reversedFiles: [String] { reader.reversedFiles }
+    var crowdedLines: [Incident.Place] { reader.crowdedLines }
 
     func sieve(_ line: ArraySlice<UInt8>, number: Int, file: String?) -> ArraySlice<UInt8>? {
         lineCount += 1
         return reader.read(line, number: number, of: file ?? name)
     }
 
-    /// - Parameter checked: the result of checking the rules.
+    /// - Parameter checked: the result of checking the rules against all lines at once.
     func report(checked: RunReport?, isAnonymous: Bool = false) -> IncidentReport {
         let isAnonymous = isAnonymous || self.isAnonymous
         let met = reader.messages(isAnonymous: isAnonymous).sorted {
             ($1.value.count, $0.key) < ($0.value.count, $1.key)
         }
+        let incidents = reader.incidents(isAnonymous: isAnonymous)
+        var lives = LogReader()
+        for lines in incidents.flatMap(\.lives) { lives.read(lines) }
         return IncidentReport(
-            incidents: reader.incidents(isAnonymous: isAnonymous),
-            messages: met.map { (entries[$0.key], $0.value) }, checked: checked,
+            incidents: incidents, messages: met.map { (entries[$0.key], $0.value) },
+            checked: RunReport.worst(of: lives.reports) ?? checked, lives: lives.reports,
             isAnonymous: isAnonymous)
     }
 }
