@@ -88,7 +88,9 @@ private struct CatalogueReader {
         of text: Catalogue.Text, known: [String], _ entry: LanguageSource.Entry
     ) -> Bool {
         let used = Set(text.templates.flatMap(\.places))
-        for name in used.subtracting(known).sorted() {
+        // A plural text gets a count even if the English wording does not show it.
+        let count = base?.isPlural(Phrase(entry.key)) == true ? ["count"] : []
+        for name in used.subtracting(known + count).sorted() {
             let nearest = Spelling.nearest(to: name, among: known)
             note(.unknownPlace(name, nearest: nearest), entry)
             return false

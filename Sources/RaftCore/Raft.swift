@@ -47,7 +47,7 @@ public struct Raft: Sendable {
     /// Reads that wait until a quorum confirms that this node leads.
     public internal(set) var reads = ReadQueue()
     /// Reads that came before anything was committed in this term.
-    var earlyReads: [Message] = []
+    package internal(set) var earlyReads: [Message] = []
     /// The entries of the last append, reused for peers that need the same ones.
     var built: MessageCargo?
 

@@ -1,126 +1,121 @@
 import RaftSim
 
-/// The election timers that were running when one of them ran out: how long each timeout was, and
-/// whether this was a retry after a split vote.
+/// Why a node's election timer expired: the leader that it does not hear, and the other timers that
+/// nothing resets either.
 package struct ElectionRace {
-    /// One node's timer.
     package struct Timer {
         package let node: NodeID
-        package let drawn: Duration
-        fileprivate let start: VirtualTime
-        /// When it ran out; nil where it is still running.
-        fileprivate var end: VirtualTime?
-        fileprivate var due: VirtualTime { end ?? start + drawn }
-
-        fileprivate init(_ node: NodeID, drawn: Duration, from start: VirtualTime) {
-            self.node = node
-            self.drawn = drawn
-            self.start = start
-        }
-
-        /// Whether both ran out together, or are bound to.
-        fileprivate func ties(with other: Timer) -> Bool {
-            end != nil && end == other.end || drawn == other.drawn && start == other.start
-        }
+        /// When it expired, or will if nothing resets it.
+        package let expiry: VirtualTime
+        /// When it started, and its timeout; nil if that is not in the events.
+        fileprivate var run: (start: VirtualTime, length: Duration)?
     }
 
-    /// The timer that this race is about, then the others in the order in which they run out.
-    package let timers: [Timer]
+    /// Why a leader's messages have not reset the timer.
+    package enum Silence { case linkCut, frozen, lostOrLate }
+
+    /// The timer that this race is about, then the others in the order in which they expire.
+    package private(set) var timers: [Timer]
+    package private(set) var leader: (node: NodeID, silence: Silence)?
     /// The term that ended without a winner just before.
-    package let lostTerm: Term?
+    package private(set) var lostTerm: Term?
 
     /// How many events to search backwards.
     private static let reach = 8_192
 
-    /// - Returns: nil if the row is not an election timeout, or the timers are not in the events.
+    /// - Parameter world: the world right after the row.
+    /// - Returns: nil if the row is not an election timeout.
     package init?(_ row: StoryRow, of events: Window<Event>, in world: Simulation) {
-        let start = row.events.lowerBound
-        guard case .timer(.electionTimedOut(let ownTerm)) = events[start].kind else { return nil }
-        let (node, now) = (events[start].node, events[start].time)
-        let voters = world.quorum.voters
-        var timers: [Timer] = []
-        var known = NodeSet()
-        // The expiry times of the timers that ran out earlier, while this one was running.
-        var ends: [NodeID: VirtualTime] = [:]
-        var lostTerm: Term?
-        var hasLed = false
-        for index in (max(events.startIndex, start - ElectionRace.reach)..<start).reversed() {
-            let event = events[index]
-            switch event.kind {
-            case .order(.timersSpread) where !voters.subtracting(known).isEmpty: return nil
-            case .timer(.electionTimedOut) where !known.contains(node):
-                // A timeout that was drawn after this event belongs to the node's next attempt.
-                timers.removeAll { $0.node == event.node }
-                known.remove(event.node)
-                ends[event.node] = event.time
-            case .order(.timersAligned(let ticks)):
-                // A node that is down has no timer.
-                for voter in voters
-                where !known.contains(voter) && world.node(voter)?.isUp == true {
-                    let drawn = world.span(ofTicks: ticks, at: voter)
-                    timers.append(Timer(voter, drawn: drawn, from: event.time))
-                }
-                known = voters
-            case .termLost(let term, _): if !hasLed { lostTerm = lostTerm ?? term }
-            case .order(.crashed), .order(.frozen): known.insert(event.node)
-            case .fact(.election(.roleChanged(let change))) where change.to == .leader:
-                hasLed = true
-                known.insert(event.node)
-            case .fact(.election(.timerReset(_, let ticks))) where !known.contains(event.node):
-                known.insert(event.node)
-                guard voters.contains(event.node) else { continue }
-                let drawn = world.span(ofTicks: ticks, at: event.node)
-                timers.append(Timer(event.node, drawn: drawn, from: event.time))
-            default: break
+        let timeout = events[row.events.lowerBound]
+        guard case .timer(.electionTimedOut(let term)) = timeout.kind else { return nil }
+        let earlier = events[..<row.events.lowerBound].suffix(Self.reach)
+        timers = [Timer(node: timeout.node, expiry: timeout.time)]
+        let running = world.leader.flatMap(world.node).flatMap { $0.isFrozen ? nil : $0.id }
+        if let leader = world.leader, leader != timeout.node {
+            let isCut = world.network[leader, timeout.node].isCut
+            self.leader = (leader, isCut ? .linkCut : running == nil ? .frozen : .lostOrLate)
+        }
+        // The timers that expired while this one was running, unless for an earlier election.
+        var expired: [NodeID: Event] = [:]
+        for event in earlier.reversed() {
+            if case .timer(.electionTimedOut(term...)) = event.kind, event.number > timeout.cause {
+                expired[event.node] = event
             }
-            if known.count == world.nodes.count, lostTerm != nil || hasLed { break }
+            if case .termLost(term, _) = event.kind { lostTerm = term }
         }
-        guard let own = timers.firstIndex(where: { $0.node == node }), timers.count > 1 else {
-            return nil
+        for voter in world.quorum.voters where voter != timeout.node {
+            // The leader keeps resetting the timers of the nodes that hear it.
+            if let running, !world.network[running, voter].isCut { continue }
+            let timer = world.timer(of: voter).flatMap { $0.kind == .election ? $0 : nil }
+            guard let expiry = expired[voter]?.time ?? timer.map({ world.now + $0.left })
+            else { continue }
+            timers.append(Timer(node: voter, expiry: expiry))
         }
-        ends[node] = now
         for place in timers.indices {
-            let other = timers[place].node
-            // A timer that runs out at the same moment may not have been handled yet.
-            let isDue = world.now == now && world.timer(of: other)?.left == .zero
-            timers[place].end = ends[other] ?? (isDue ? now : nil)
+            let end = expired[timers[place].node]?.number ?? timeout.number
+            timers[place].run = Self.run(of: timers[place].node, before: end, earlier, world)
         }
-        let first = timers.remove(at: own)
-        self.timers = [first] + timers.sorted { ($0.due, $0.node) < ($1.due, $1.node) }
-        // A split vote in an earlier term does not explain this timeout.
-        self.lostTerm = lostTerm == ownTerm ? lostTerm : nil
+        timers = [timers[0]] + timers[1...].sorted { ($0.expiry, $0.node) < ($1.expiry, $1.node) }
     }
 
-    /// Whether this node's timeout was shorter than all the others.
-    package var isShortest: Bool { timers.dropFirst().allSatisfy { $0.drawn > timers[0].drawn } }
-    /// Whether another timer ran out at the same time as this one.
-    package var isTie: Bool { timers.dropFirst().contains { $0.ties(with: timers[0]) } }
-    /// The node that timed out before this one; nil if this one was first or tied.
-    package var earlier: NodeID? {
-        guard !isTie else { return nil }
-        return timers.dropFirst().first { $0.end != nil }?.node
+    private static func run(
+        of node: NodeID, before end: Int, _ events: Slice<Window<Event>>, _ world: Simulation
+    ) -> (start: VirtualTime, length: Duration)? {
+        for event in events.reversed() where event.number < end {
+            switch event.kind {
+            case .fact(.election(.timerReset(_, let ticks))) where event.node == node:
+                return (event.time, world.span(ofTicks: ticks, at: node))
+            case .order(.timersAligned(let ticks)):
+                return (event.time, world.span(ofTicks: ticks, at: node))
+            case .order(.timersSpread): return nil
+            case .timer(.electionTimedOut), .order(.frozen), .order(.ticked):
+                if event.node == node { return nil }
+            default: break
+            }
+        }
+        return nil
+    }
+
+    /// The timeouts in the order of `timers`, if all started together and so their lengths decide.
+    package var lengths: [Duration]? {
+        let runs = timers.compactMap(\.run)
+        guard runs.count == timers.count else { return nil }
+        let isComparable = zip(timers, runs).allSatisfy { timer, run in
+            run.start == runs[0].start
+                && timer.expiry + runs[0].length == timers[0].expiry + run.length
+        }
+        return isComparable ? runs.map(\.length) : nil
     }
 }
 
 extension Words {
-    /// Whose timer ran out first, and how long the others were.
-    package func step(_ race: ElectionRace) -> WhyStep {
-        let node = race.timers[0].node
-        let timers = race.timers.map {
-            say("why.timerOf", ["node": $0.node, "span": milliseconds($0.drawn)])
+    /// Says why the node heard no leader, and whose timer expired first.
+    package func steps(_ race: ElectionRace) -> [WhyStep] {
+        let own = race.timers[0]
+        let silence = race.leader.map {
+            say(.member("\($0.silence)", of: "why.silence"), ["node": own.node, "leader": $0.node])
+        }
+        return [silence, order(of: race)].compactMap(\.self).map { WhyStep("", $0) }
+    }
+
+    private func order(of race: ElectionRace) -> String? {
+        guard race.timers.count > 1 else { return nil }
+        let (own, next, lengths) = (race.timers[0], race.timers[1], race.lengths)
+        let timers = race.timers.enumerated().map { place, timer in
+            lengths.map {
+                say("why.timerOf", ["node": timer.node, "span": milliseconds($0[place])])
+            }
+                ?? say("why.timerAt", ["node": timer.node, "time": time(timer.expiry)])
         }.joined(separator: ", ")
-        if let earlier = race.earlier {
-            return WhyStep(
-                "",
-                say("why.laterTimeout", ["node": node, "earlier": earlier, "timers": timers]))
+        if race.timers.dropFirst().contains(where: { $0.expiry == own.expiry }) {
+            return say("why.timersTied", ["timers": timers])
         }
-        if race.isTie {
-            return WhyStep("", say("why.timersTied", ["timers": timers]))
+        if next.expiry < own.expiry {
+            return say(
+                "why.laterTimeout", ["node": own.node, "earlier": next.node, "timers": timers])
         }
-        return WhyStep(
-            "",
-            race.isShortest
-                ? say("why.shortestTimeout", ["node": node, "timers": timers])
-                : say("why.firstTimeout", ["node": node, "timers": timers]))
+        return say(
+            lengths == nil ? "why.firstTimeout" : "why.shortestTimeout",
+            ["node": own.node, "timers": timers])
     }
 }

@@ -104,11 +104,11 @@ package struct EntryStory: Sendable {
         let voters = (raft?.quorum ?? world.quorum).voters
         self.voters = voters
         quorum = raft?.quorum ?? world.quorum
-        acknowledged = voters.reduce(into: NodeSet()) { set, voter in
-            if !isRival, (raft?.progress(of: voter)?.match ?? 0) >= index { set.insert(voter) }
-        }
+        acknowledged = isRival ? [] : raft?.voters(matching: index) ?? []
         companion = isRival ? nil : raft.flatMap { Companion(of: position, at: $0) }
-        isCommitted = statuses.contains { $0.commit >= index && $0.log.matches(position) }
+        isCommitted =
+            world.fate(of: position).isCommitted
+            || statuses.contains { $0.commit >= index && $0.log.matches(position) }
         let isOld = isCommitted
         isKept = quorum.isReached(
             by: NodeSet(
@@ -216,11 +216,6 @@ package struct Companion: Hashable, Sendable {
         var first = log.lastIndex + 1
         while first > log.firstIndex, log.term(at: first - 1) == raft.term { first -= 1 }
         place = first > log.lastIndex ? nil : Position(index: first, term: raft.term)
-        acknowledged = raft.configuration.electors.reduce(into: NodeSet()) { set, voter in
-            guard first <= log.lastIndex, let match = raft.progress(of: voter)?.match else {
-                return
-            }
-            if match >= first { set.insert(voter) }
-        }
+        acknowledged = raft.voters(matching: first)
     }
 }

@@ -136,128 +136,14 @@ package enum HeadlineTopic: Int, CaseIterable {
         }
     }
 
-    /// Whether the event's situation still holds; nil for a momentary event, which stays news for
-    /// two heartbeats. Nodes are read field by field because a copy of one is large.
-    private func goesOn(_ event: Event, in world: Simulation) -> Bool? {
-        let place = event.asking.arrayIndex
+    /// Whether it stays news for as long as it is true. All other news is brief.
+    var isLasting: Bool { endsWithNews || self == .needsSnapshot || self == .held }
+
+    /// Whether it is about something in progress whose end is news in its own right.
+    var endsWithNews: Bool {
         switch self {
-        case .asksFirst, .campaigns, .pending, .handsOver, .readWaits, .needsSnapshot:
-            guard world.nodes.indices.contains(place), world.nodes[place].isUp else {
-                return false
-            }
-        // An event that has been undone is no longer news.
-        case .lacksCommitted, .crashed, .crashedWriting:
-            return world.nodes[place].isUp ? false : nil
-        case .frozen: return world.nodes[place].isFrozen ? nil : false
-        case .held: return event.message.flatMap(world.network.flight(_:))?.isHeld == true
-        // A rejection is not news if the missing entries are already on their way.
-        case .rejects: return isServed(event.node, world) ? false : nil
-        default: return isUndone(event, in: world) ? false : nil
-        }
-        return switch self {
-        case .asksFirst: world.nodes[place].peer.raft.role == .preCandidate
-        case .campaigns: world.nodes[place].peer.raft.role == .candidate
-        case .handsOver: world.nodes[place].peer.raft.transferee != .none
-        case .readWaits: !world.nodes[place].peer.raft.reads.waiting.isEmpty
-        case .needsSnapshot:
-            event.receiver.flatMap { world.nodes[place].peer.raft.progress(of: $0) }?.state
-                == .snapshot
-        default:
-            world.nodes[place].peer.raft.role == .leader
-                && world.nodes[place].peer.raft.log.entries.lastIndex
-                    > world.nodes[place].peer.raft.log.committed
-        }
-    }
-
-    /// Whether the event has been undone since, perhaps at the same moment.
-    private func isUndone(_ event: Event, in world: Simulation) -> Bool {
-        let place = event.node.arrayIndex
-        return switch self {
-        case .restarted: !world.nodes[place].isUp
-        case .thawed: !world.nodes[place].isRunning
-        case .partitioned: !world.hasCut(at: world.nodes.map(\.id))
-        case .isolated: !world.hasCut(at: [event.node])
-        case .linkCut: event.cutLink.map { !world.network[$0.from, $0.to].isCut } ?? false
+        case .asksFirst, .campaigns, .pending, .handsOver, .readWaits: true
         default: false
-        }
-    }
-
-    private func isServed(_ node: NodeID, _ world: Simulation) -> Bool {
-        let last = NodeStatus(world.nodes[node.arrayIndex]).log.lastIndex
-        return world.network.flights.contains { flight in
-            flight.message.kind == .append && flight.message.to == node
-                && flight.message.index <= last
-        }
-    }
-
-    /// How many events to search backwards.
-    private static let reach = 512
-
-    /// The most important event of the latest moment that has any news.
-    static func newest(
-        in events: Window<Event>, of world: Simulation
-    ) -> (topic: HeadlineTopic, event: Event)? {
-        let span = world.options.tick * (2 * world.options.heartbeat)
-        let first = max(events.startIndex, events.endIndex - reach)
-        var best: (topic: HeadlineTopic, event: Event)?
-        for place in (first..<events.endIndex).reversed() {
-            let event = events[place]
-            if let best, best.event.time != event.time { return best }
-            guard let topic = HeadlineTopic(event),
-                topic.goesOn(event, in: world) ?? (world.now - event.time <= span)
-            else { continue }
-            // On a tie the earliest event wins: the later ones belong to it and are told with it.
-            if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true {
-                best = (topic, best.map { event.committing(with: $0.event) } ?? event)
-            }
-        }
-        return best
-    }
-}
-
-extension Event {
-    /// Merges this commit with a later one by the same node at the same moment.
-    fileprivate func committing(with later: Event) -> Event {
-        guard node == later.node,
-            case .fact(.leader(.commitAdvanced(let from, _, _, _))) = kind,
-            case .fact(.leader(.commitAdvanced(_, let to, let term, let holders))) = later.kind
-        else { return self }
-        var event = self
-        event.kind = .fact(
-            .leader(.commitAdvanced(from: from, to: to, term: term, holders: holders)))
-        return event
-    }
-
-    /// The candidate if the event is a granted vote, otherwise the event's node.
-    var asking: NodeID {
-        if case .fact(.election(.voteGranted(_, _, _, let candidate, _))) = kind {
-            return candidate
-        }
-        return node
-    }
-
-    /// Who needs a snapshot.
-    var receiver: NodeID? {
-        if case .fact(.snapshot(.snapshotChosen(let peer, _, _, _))) = kind { return peer }
-        return nil
-    }
-
-    fileprivate var cutLink: (from: NodeID, to: NodeID)? {
-        if case .network(.linkChanged(let from, let to, isCut: true)) = kind { return (from, to) }
-        return nil
-    }
-
-    var message: Int? {
-        if case .network(.held(let message)) = kind { return message }
-        return nil
-    }
-}
-
-extension Simulation {
-    /// Whether a link from or to one of these nodes is cut.
-    fileprivate func hasCut(at ids: [NodeID]) -> Bool {
-        ids.contains { id in
-            nodes.contains { network[id, $0.id].isCut || network[$0.id, id].isCut }
         }
     }
 }

@@ -40,10 +40,14 @@ package struct Narrator {
         scene = TaleScene(story: commands, from: runner, ending: ending)
     }
 
+    /// The sentences about the commands' effects, each with its claim.
+    var sentences: [ToldMoment.Part] {
+        (scene.isStory ? TaleEditor.edited(parts, scene, in: words) : parts).filter { !$0.isAside }
+    }
+
     /// The commands with their sentences.
     package var lines: [Command] {
-        let told = scene.isStory ? TaleEditor.edited(parts, scene, in: words) : parts
-        let byCue = Dictionary(grouping: told.filter { !$0.isAside }, by: \.cue)
+        let byCue = Dictionary(grouping: sentences, by: \.cue)
         var pages = TalePages()
         for (place, cue) in cues.enumerated() {
             switch cue {

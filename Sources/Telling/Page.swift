@@ -8,4 +8,12 @@ package struct Page: Hashable, Sendable {
         self.title = title
         self.lines = lines
     }
+
+    /// Appends a line, after its heading if the page does not have that yet.
+    package mutating func add(_ line: String, under heading: String?) {
+        if let heading, !lines.contains(heading) {
+            lines += (lines.isEmpty ? [] : [""]) + [heading]
+        }
+        lines.append(line)
+    }
 }

@@ -92,7 +92,7 @@ package struct RowReading: Sendable {
         default: break
         }
         var explained: Rule?
-        for index in row.events {
+        for index in events.related(in: row) {
             guard case .fact(let fact) = events[index].kind else { continue }
             if fact.level != nil { return fact.rule }
             explained = explained ?? fact.rule

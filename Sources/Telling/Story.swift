@@ -80,7 +80,7 @@ package struct Story: Sendable {
         let row = rows.endIndex - 1
         rows[row].events = rows[row].events.lowerBound..<index + 1
         if case .order(.proposed) = event.kind { rows[row].commandCount += 1 }
-        guard let level, !isCutTold(event, in: events) else { return }
+        guard let level, !event.isPartOfLinkCommand else { return }
         // A story-level fact becomes the headline; on a tie the last one does, since it decides. A
         // leader stepping down is more important than its reply.
         if case .fact(.election(.roleChanged(let change))) = events[rows[row].headline].kind,
@@ -121,24 +121,6 @@ package struct Story: Sendable {
         return found
     }
 
-    /// Whether a row of the same step has already reported that links are cut. The messages lost on
-    /// those links are not separate news.
-    private func isCutTold(_ event: Event, in events: Window<Event>) -> Bool {
-        guard case .network(.linkChanged(_, _, true)) = event.kind else { return false }
-        var place = rows.endIndex - 1
-        while place >= rows.startIndex, rows[place].step == event.step,
-            case .network(.lost) = events[rows[place].headline].kind
-        {
-            place -= 1
-        }
-        guard place >= rows.startIndex, place < rows.endIndex - 1, rows[place].step == event.step
-        else { return false }
-        return switch events[rows[place].headline].kind {
-        case .network(.partitioned), .network(.isolated), .network(.linkChanged(_, _, true)): true
-        default: false
-        }
-    }
-
     /// The last row that is shown at this level.
     package func lastRow(at level: Detail) -> Int? {
         rows.lastIndex { $0.level <= level }
@@ -158,10 +140,17 @@ extension Detail: Comparable {
 }
 
 extension Event {
+    /// Whether this is a link that `partition`, `isolate` or `heal` changes. Their rows say so.
+    fileprivate var isPartOfLinkCommand: Bool {
+        if case .network(.linkChanged) = kind { cause > 0 } else { false }
+    }
+
     /// Whether this event starts a new row. Link changes from one command or at one moment share a
     /// row, as do the cuts of a partition.
     fileprivate func beginsRow(after last: Event?) -> Bool {
-        switch (kind, last?.kind) {
+        if isPartOfLinkCommand { return false }
+        if case .network(.linkChanged) = kind, last?.isPartOfLinkCommand == true { return true }
+        return switch (kind, last?.kind) {
         case (.network(let event), .network(let former)):
             event.beginsRow(after: former) ?? (time != last?.time)
         // Each line of an observed log is one row.
@@ -180,9 +169,7 @@ extension NetworkEvent {
         case (.linkChanged(_, _, let isCut), .linkChanged(_, _, let wasCut)):
             isCut == wasCut ? nil : true
         case (.linkFaultsChanged, .linkFaultsChanged): nil
-        case (.linkChanged, .partitioned), (.linkChanged, .isolated), (.linkChanged, .rejoined),
-            (.linkChanged, .healed), (.linkChanged, .lost), (.sent, _):
-            false
+        case (.sent, _): false
         default: true
         }
     }

@@ -1,32 +1,5 @@
 import RaftSim
 
-/// What a sentence is about, where that ties it to other sentences.
-enum TaleThread: Equatable {
-    case campaign(Term)
-    /// A denied vote, with the candidate and the term.
-    case refusal(NodeID, Term)
-    case win(Term, voters: NodeSet)
-    case deposed(by: Term)
-    /// The empty entry of a new leader, by its name in the story.
-    case opening(String)
-    /// A client sends a command.
-    case order(String)
-    case request(String, Position)
-
-    case copy(through: Position)
-    case commit(from: LogIndex, to: Position, holders: NodeSet)
-    /// A leader's entry comes too late.
-    case rejection(NodeID, Position)
-    case removal(from: Position, through: LogIndex)
-    /// A message does not get through.
-    case loss
-    /// A slow node handles the messages that were queued.
-    case backlog
-    /// Something that may happen repeatedly but is told only the first time.
-    case once
-    case other
-}
-
 /// Shortens a whole story as a teacher would tell it: an election, a request or a commit that
 /// nothing interrupts is one sentence, and what changes nothing is left out.
 struct TaleEditor {
@@ -44,7 +17,7 @@ struct TaleEditor {
     {
         var editor = TaleEditor(
             parts: parts.filter { !$0.isAside },
-            copies: parts.filter { if case .copy = $0.thread { true } else { false } },
+            copies: parts.filter { if case .copy = $0.claim { true } else { false } },
             scene: scene, words: words)
         for place in editor.parts.indices { editor.weed(at: place) }
         for place in editor.parts.indices where !editor.parts[place].isAside {
@@ -57,7 +30,7 @@ struct TaleEditor {
 
     private mutating func weed(at place: Int) {
         let part = parts[place]
-        if place > 0, parts[place - 1].text == part.text, part.thread == .other,
+        if place > 0, parts[place - 1].text == part.text, part.claim == .other,
             part.nodes.count == 1, parts[place - 1].time < part.time
         {
             parts[place].text = words.say("tale.again", ["node": words.series(part.nodes)])
@@ -67,27 +40,28 @@ struct TaleEditor {
                 parts[place].text = words.say("tale.wait") + " " + part.text
             }
         }
-        switch part.thread {
+        switch part.claim {
         case .refusal(let candidate, let term):
             // A denied vote matters only if it leaves the cluster leaderless or lets a rival win.
             parts[place].isAside = parts.indices.contains { other in
-                guard case .win(let won, _) = parts[other].thread else { return false }
+                guard case .win(let won, _) = parts[other].claim else { return false }
                 return won > term
                     || won == term && (other < place || parts[other].nodes == [candidate])
             }
-        case .once: parts[place].isAside = parts[..<place].contains { $0.text == part.text }
+        case .heldBack, .staleLeader:
+            parts[place].isAside = parts[..<place].contains { $0.text == part.text }
         case .loss:
-            guard let last = parts[..<place].last, last.thread == .loss else { return }
+            guard let last = parts[..<place].last, last.claim == .loss else { return }
             parts[place].isAside = last.nodes == part.nodes && last.time == part.time
         case .rejection(let leader, let entry):
             parts[place].isAside = parts[..<place].contains { other in
-                guard case .removal(let from, _) = other.thread else {
-                    return other.thread == part.thread && other.time < part.time
+                guard case .removal(let from, _) = other.claim else {
+                    return other.claim == part.claim && other.time < part.time
                 }
                 return other.nodes.contains(leader) && from.term == entry.term
             }
         case .request(let command, let entry):
-            let order = parts[..<place].firstIndex { !$0.isAside && $0.thread == .order(command) }
+            let order = parts[..<place].firstIndex { !$0.isAside && $0.claim == .order(command) }
             if let order { parts[order].isAside = true }
             guard order == nil, requests(before: place).values.contains(command) else { return }
             parts[place].text = words.say(
@@ -96,11 +70,11 @@ struct TaleEditor {
                     "node": words.series(part.nodes), "command": command,
                     "entry": words.name(entry, scene),
                 ])
-            parts[place].thread = .other
+            parts[place].claim = .other
         case .backlog:
             let next = parts[(place + 1)...].prefix { $0.time == part.time }
             parts[place].isAside = !next.contains { other in
-                if case .deposed = other.thread { other.nodes == part.nodes } else { false }
+                if case .deposed = other.claim { other.nodes == part.nodes } else { false }
             }
         case .removal(let from, let through):
             let lost = requests(before: place).filter {
@@ -118,29 +92,29 @@ struct TaleEditor {
 
     private func requests(before place: Int) -> [Position: String] {
         parts[..<place].reduce(into: [:]) { found, part in
-            if case .request(let command, let entry) = part.thread { found[entry] = command }
+            if case .request(let command, let entry) = part.claim { found[entry] = command }
         }
     }
 
     /// Merges the preceding sentences into this one if they are about the same thing.
     private mutating func join(at place: Int) {
-        switch parts[place].thread {
+        switch parts[place].claim {
         case .win(let term, let voters): join(win: term, by: voters, at: place)
         case .opening(let entry):
             let isFirst = !parts[..<place].contains {
-                if case .opening = $0.thread { true } else { false }
+                if case .opening = $0.claim { true } else { false }
             }
             parts[place].text = words.say(
                 isFirst ? "tale.opensFirst" : "tale.opens",
                 ["node": words.series(parts[place].nodes), "entry": entry])
         case .request(let command, let entry):
             guard let last = told(before: place), parts[last].nodes == parts[place].nodes,
-                case .request(let earlier, let first) = parts[last].thread,
+                case .request(let earlier, let first) = parts[last].claim,
                 first == Position(index: entry.index - 1, term: entry.term),
                 scene.contested.isDisjoint(with: [first.index, entry.index])
             else { return }
             parts[last].isAside = true
-            parts[place].thread = .other
+            parts[place].claim = .other
             let commands =
                 earlier == command
                 ? words.say("tale.twice", ["command": command]) : words.series([earlier, command])
@@ -158,22 +132,22 @@ struct TaleEditor {
 
     private func runsLater(_ nodes: NodeSet, than place: Int) -> Bool {
         parts[place...].contains {
-            if case .campaign = $0.thread { $0.nodes == nodes } else { false }
+            if case .campaign = $0.claim { $0.nodes == nodes } else { false }
         }
     }
 
     private mutating func join(win term: Term, by voters: NodeSet, at place: Int) {
-        if let last = told(before: place), parts[last].thread == .deposed(by: term),
+        if let last = told(before: place), parts[last].claim == .deposed(by: term),
             !runsLater(parts[last].nodes, than: place)
         {
             parts[last].isAside = true
-            if let wait = told(before: last), parts[wait].thread == .backlog {
+            if let wait = told(before: last), parts[wait].claim == .backlog {
                 parts[wait].isAside = true
             }
         }
         var election = words.say(
             "tale.wins", ["node": subject(at: place, in: term), "term": term])
-        if let last = told(before: place), parts[last].thread == .campaign(term),
+        if let last = told(before: place), parts[last].claim == .campaign(term),
             parts[last].nodes == parts[place].nodes
         {
             parts[last].isAside = true
@@ -194,14 +168,14 @@ struct TaleEditor {
         var from = from
         let counted = holders.subtracting(parts[place].nodes)
         let others = copies.filter {
-            $0.thread == .copy(through: to) && $0.step <= parts[place].step
+            $0.claim == .copy(through: to) && $0.step <= parts[place].step
         }
         .reduce(counted) { $0.union($1.nodes) }
         while let last = told(before: place) {
-            if case .copy(let through) = parts[last].thread, through.index <= to.index,
+            if case .copy(let through) = parts[last].claim, through.index <= to.index,
                 parts[last].nodes.allSatisfy(others.contains)
             {
-            } else if case .commit(let first, _, _) = parts[last].thread,
+            } else if case .commit(let first, _, _) = parts[last].claim,
                 parts[last].nodes == parts[place].nodes, !scene.contested.contains(first)
             {
                 from = first
@@ -210,11 +184,11 @@ struct TaleEditor {
             }
             parts[last].isAside = true
         }
-        parts[place].thread = .commit(from: from, to: to, holders: holders)
+        parts[place].claim = .commit(from: from, to: to, holders: holders)
         let node = subject(at: place, in: to.term)
         let entries = words.stretch(from, to: to, scene)
         let isCopied = parts[..<place].contains {
-            !$0.isAside && $0.thread == .copy(through: to)
+            !$0.isAside && $0.claim == .copy(through: to)
                 && $0.nodes.contains(where: counted.contains)
         }
         guard !counted.isEmpty else {
@@ -222,7 +196,9 @@ struct TaleEditor {
             return
         }
         let isConfirmed = isCopied || isBehind(at: place, in: to.term)
-        let who = words.series(isConfirmed ? counted : others)
+        let named = isConfirmed ? counted : others
+        parts[place].claim = .commit(from: from, to: to, holders: holders.union(named))
+        let who = words.series(named)
         parts[place].text = words.say(
             isBehind(at: place, in: to.term)
                 ? "tale.commitsLate" : isCopied ? "tale.commitsConfirmed" : "tale.copiesAndCommits",
@@ -237,7 +213,7 @@ struct TaleEditor {
 
     private func isBehind(at place: Int, in term: Term) -> Bool {
         parts[..<place].contains { part in
-            if case .campaign(let other) = part.thread { other > term } else { false }
+            if case .campaign(let other) = part.claim { other > term } else { false }
         }
     }
 }

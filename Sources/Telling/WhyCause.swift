@@ -20,7 +20,7 @@ package struct WhyCause: Hashable, Sendable {
     package var sent: Event?
 
     /// Whether `event` or `sent` has one of these numbers.
-    package func lies(in numbers: ClosedRange<Int>) -> Bool {
+    package func lies(in numbers: Set<Int>) -> Bool {
         [event, sent].contains { $0.map { numbers.contains($0.number) } ?? false }
     }
 }
@@ -112,6 +112,17 @@ extension Collection<Event> where Index == Int {
     /// The range of event numbers from a row's first event to its last.
     package func numbers(of row: StoryRow) -> ClosedRange<Int> {
         self[row.events.lowerBound].number...self[row.events.upperBound - 1].number
+    }
+
+    /// The indexes of a row's events that go back to the same recorded cause as its headline. A row
+    /// may have others, because a node handles its whole queue in one round.
+    package func related(in row: StoryRow) -> [Int] {
+        var origins: [Int: Int] = [:]
+        for index in row.events {
+            origins[self[index].number] = origins[self[index].cause] ?? self[index].cause
+        }
+        let origin = origins[self[row.headline].number]
+        return row.events.filter { origins[self[$0].number] == origin }
     }
 }
 

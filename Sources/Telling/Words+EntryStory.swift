@@ -134,7 +134,7 @@ extension Words {
                 say(
                     "story.theLeaderHasIn",
                     ["rival": rival, "source": source(.truncateOnlyConflict)])
-            ] + (chance(of: story.heirs).map { [$0] } ?? [])
+            ] + (story.heirs.isEmpty ? [] : [chance(of: story.heirs)])
         }
         let holding = story.holders.intersection(story.voters).count
         return [
@@ -148,10 +148,9 @@ extension Words {
     }
 
     /// Says that an entry which the leader would replace survives if one of `heirs` is elected
-    /// first; nil if there are none.
-    package func chance(of heirs: NodeSet) -> String? {
-        heirs.isEmpty
-            ? nil : say("story.couldStillWin", count: heirs.count, ["nodes": list(heirs)])
+    /// first.
+    func chance(of heirs: NodeSet) -> String {
+        say("story.couldStillWin", count: heirs.count, ["nodes": list(heirs)])
     }
 
     private func indirectCommit(_ story: EntryStory) -> [String] {

@@ -24,6 +24,16 @@ extension Words {
             ])
     }
 
+    /// "2 of 3", or the same for each half while the members change.
+    package func tally(_ nodes: NodeSet, of quorum: Quorum) -> String {
+        func part(_ half: Majority) -> String {
+            let count = half.voters.intersection(nodes).count
+            return say("headline.part", ["count": count, "needed": half.needed])
+        }
+        guard let old = quorum.outgoing else { return part(quorum.incoming) }
+        return say("headline.parts", ["new": part(quorum.incoming), "old": part(old)])
+    }
+
     /// Says how many voters are needed, in the singular or plural.
     func areNeeded(_ quorum: Quorum) -> String {
         say("why.areNeeded", count: plural(quorum), ["quorum": needed(quorum)])

@@ -65,9 +65,9 @@ private struct LinkRun {
     package enum Change { case cut, mended, faults }
 
     package let change: Change
-    /// The number of changes, counting each direction of a link separately.
+    /// The number of links, counting each direction separately.
     package private(set) var ways = 0
-    /// The number of links, counting both directions as one.
+    /// The same, but both directions count as one if every link changes in both.
     package private(set) var count = 0
     /// The two nodes, if only the link between them changes.
     package private(set) var pair: (NodeID, NodeID)?
@@ -79,16 +79,18 @@ private struct LinkRun {
         self.change = change
         var ends = NodeSet()
         var links: Set<NodeSet> = []
+        var directions: Set<[NodeID]> = []
         for index in row.events {
             guard let link = LinkRun.change(events[index].kind), link.change == change else {
                 continue
             }
-            ways += 1
+            directions.insert([link.from, link.to])
             links.insert([link.from, link.to])
             ends.insert(link.from)
             ends.insert(link.to)
         }
-        count = links.count
+        ways = directions.count
+        count = ways == 2 * links.count ? links.count : ways
         let nodes = Array(ends)
         if nodes.count == 2 { pair = (nodes[0], nodes[1]) }
     }

@@ -8,13 +8,6 @@ extension Words {
     /// `n1, n2 and n3`.
     package func series(_ nodes: NodeSet) -> String { series(nodes.map(name)) }
 
-    package func series(_ items: [String]) -> String {
-        guard let last = items.last, items.count > 1 else {
-            return items.first ?? say("list.nobody")
-        }
-        return "\(items.dropLast().joined(separator: ", ")) \(say("why.and")) \(last)"
-    }
-
     func stretch(_ first: LogIndex, _ last: LogIndex) -> String {
         guard first < last else { return say("tale.entry", ["last": last]) }
         return say(
@@ -94,7 +87,7 @@ extension Words {
             let message = scene.append.map { noun($0, scene) } ?? noun(kind)
             return Deed(
                 "lost", ["message": message, "other": from], isAside: scene.isStory && isIdle,
-                gist: "\(kind) \(from)", thread: .loss)
+                gist: "\(kind) \(from)", claim: .loss)
         case .network(.delivered(let number, let kind, let from)) where scene.late.contains(number):
             let message = scene.append.map { noun($0, scene) } ?? noun(kind)
             return Deed("arrivesLate", ["message": message, "other": from])
@@ -136,7 +129,7 @@ extension Words {
             return Deed(
                 name, ["entries": entries, "other": leader],
                 isAside: isBeside || isInBackground && !isBlamed && !scene.isAboutLogs,
-                thread: .copy(through: last))
+                claim: .copy(through: last))
         case .fact(.follower(.commitLearned(let from, let to, let told, _, let leader, _)))
         where to > from:
             let entries = stretch(from + 1, to, of: log, scene)
@@ -175,7 +168,7 @@ extension Words {
                 "hasWritten", ["entries": stretch(last - count + 1, last, of: stored, scene)],
                 isAside: scene.isStory && !world.options.async && world.options.writes == 1)
         case .store(.stepped(let count)) where count > 1 && isSlow:
-            return Deed("catchesUp", isAside: isInBackground, thread: .backlog)
+            return Deed("catchesUp", isAside: isInBackground, claim: .backlog)
         case .store(.truncated(let index)):
             let isFollower = node.peer.raft.role != .leader
             return Deed(
@@ -189,9 +182,7 @@ extension Words {
         case .order(.crashed) where node.peer.raft.failure != nil: return Deed("panics")
         case .order(.crashed(let lost)):
             let store = node.peer.disk.keyValue.durable
-            guard store.region.status == .applying else {
-                return Deed(lost > 0 ? "crashesWriting" : "crashes")
-            }
+            guard store.region.status == .applying else { return deed(crashing: node, lost, scene) }
             let isLogMoved = node.peer.disk.raft.durable.entries.matches(store.apply.applied)
             return Deed(isLogMoved ? "crashesLoading" : "crashesInstalling")
         case .order(.ticked(let count)):
@@ -199,6 +190,20 @@ extension Words {
             return Deed("ticks", ["span": tick * count, "timeout": tick * world.options.election])
         default: return deed(of: event, scene)
         }
+    }
+
+    /// Writes without an entry, a term or a vote matter only in a story about the disk itself.
+    private func deed(crashing node: Node, _ lostWrites: Int, _ scene: TaleScene) -> Deed {
+        let loss = CrashLoss(of: node)
+        let isAboutDisk =
+            scene.isStory && scene.isAbout(.appliedWithData, .recoverable, .logIsWhole)
+        guard loss.count == 0 else {
+            return Deed("crashesLosing", ["what": name(loss)], claim: .crash(loss))
+        }
+        guard isAboutDisk, lostWrites > 0 else { return Deed("crashes", claim: .crash(loss)) }
+        return lostWrites == 1
+            ? Deed("crashesWriting", claim: .lostWrites(1))
+            : Deed("losesWrites", ["writes": lostWrites], claim: .lostWrites(lostWrites))
     }
 
     private func deed(
@@ -210,7 +215,7 @@ extension Words {
             return Deed(
                 "appendsEmpty", ["index": place.index, "term": place.term],
                 isAside: scene.isEnding && scene.isAboutVotes, gist: gist,
-                thread: .opening(name(place, scene)))
+                claim: .opening(name(place, scene)))
         }
         let log = world.nodes[node.arrayIndex].peer.raft.log.entries
         let entry = log.matches(place) && place.index >= log.firstIndex ? log[place.index] : nil
@@ -230,7 +235,7 @@ extension Words {
         return Deed(
             scene.isStory ? "getsRequest" : "appendsRequest",
             ["command": quoted(payload), "entry": name(place, scene)], gist: gist,
-            thread: .request(quoted(payload), place))
+            claim: .request(quoted(payload), place))
     }
 
     /// Ignoring a stale leader matters if the node misses entries, or a commit that a read needs.
@@ -240,7 +245,7 @@ extension Words {
             let entries = stretch(first.index, to: last.position, scene)
             return Deed(
                 "ignoresEntries", ["other": leader, "term": term, "entries": entries], gist: gist,
-                thread: .rejection(leader, last.position))
+                claim: .rejection(leader, last.position))
         }
         if let commit = scene.append?.commit, commit > 0, scene.isAboutReads {
             return Deed(
@@ -280,7 +285,7 @@ extension Words {
         case .fact(.leadership(.transferBegun(let next, let match, let last))):
             Deed(match < last ? "handsOverLater" : "handsOver", ["other": next, "index": last])
         case .fact(.snapshot(.snapshotChosen(let peer, _, let next, _))):
-            Deed("sendsSnapshot", ["other": peer, "index": next])
+            Deed("sendsSnapshot", ["other": peer, "index": next], claim: .compacted(next))
         case .fact(.snapshot(.snapshotUnavailable(let peer, let next, _))):
             Deed(
                 "needsSnapshot", ["other": peer, "index": next],
@@ -314,10 +319,11 @@ extension Words {
             return Deed(
                 name, ["entries": entries, "term": term, "holders": series(holders)],
                 isAside: isIdle, gist: "\(from) \(to)",
-                thread: to.term < term ? .other : .commit(from: from + 1, to: to, holders: holders))
+                claim: to.term < term ? .other : .commit(from: from + 1, to: to, holders: holders))
         case .commitHeldBack(let place, _, _):
             return Deed(
-                "holdsBack", ["index": place.index], isAside: !scene.isAboutReads, thread: .once)
+                "holdsBack", ["index": place.index], isAside: !scene.isAboutReads,
+                claim: .heldBack(place))
         case .acknowledged(let peer, _, let to) where to > 0:
             return Deed("hearsMatch", ["other": peer, "index": to], isAside: true)
         case .rejectionTaken(let peer, _, _, let next):
@@ -349,10 +355,11 @@ extension Words {
                 ],
                 isAside: !scene.isAbout(.sendingHasEffect, .stateMachineSafety))
         case .conflictTruncated(let leader, let from, let through, _):
+            // Later entries may be of other terms.
             Deed(
-                "removes",
+                from.index == through ? "removes" : "removesSeveral",
                 ["entries": stretch(from.index, through), "term": from.term, "other": leader],
-                thread: .removal(from: from, through: through))
+                claim: .removal(from: from, through: through))
         case .commitBeyondLog(let leader, let commit, _):
             Deed("lacks", ["other": leader, "index": commit])
         case .appendBelowCommit(let leader, _, let commit):

@@ -20,15 +20,17 @@ extension Words {
             }
             return TaleDeed(
                 "votes", ["other": candidate, "term": term], isAside: !scene.isAboutVotes)
-        case .voteRefused(_, _, let term, let candidate, let vote, let reason, _):
+        case .voteRefused(_, _, let term, let candidate, let vote, let reason, let isPreVote):
             let chosen = vote == node ? say("breach.itself") : name(vote)
             let why = say(
                 .member("\(reason)", of: "tale.because"), ["other": candidate, "vote": chosen])
             return TaleDeed(
-                "refuses", ["other": candidate, "term": term, "reason": why],
-                thread: .refusal(candidate, term))
-        case .voteIgnored(let candidate, _, _, _, _):
-            return TaleDeed("ignores", ["other": candidate])
+                isPreVote ? "wouldRefuse" : "refuses",
+                ["other": candidate, "term": term, "reason": why], claim: .refusal(candidate, term))
+        case .voteIgnored(let candidate, _, let leader, _, _):
+            return TaleDeed(
+                leader == node ? "ignoresAsLeader" : "ignores", ["other": candidate],
+                claim: .lease(isOwn: leader == node))
         case .quorumChecked(let active, let isQuorum):
             let others = active.subtracting([node])
             let counted =
@@ -47,17 +49,19 @@ extension Words {
         case .preCandidate: return nil
         case .candidate:
             let name = scene.isStory && scene.isAboutVotes ? "standsAndVotes" : "campaigns"
-            return TaleDeed(name, values, thread: .campaign(change.term))
+            return TaleDeed(name, values, claim: .campaign(change.term))
         case .leader:
             let voters = scene.grants.subtracting([node])
-            return TaleDeed("wins", values, thread: .win(change.term, voters: voters))
+            return TaleDeed("wins", values, claim: .win(change.term, voters: voters))
         case .follower where change.term < change.oldTerm: return TaleDeed("goesBack", values)
         case .follower where change.isStepDown && change.term > change.oldTerm:
-            return TaleDeed("deposed", values, thread: .deposed(by: change.term))
+            return TaleDeed("deposed", values, claim: .deposed(by: change.term))
         case .follower where change.isStepDown: return TaleDeed("stepsDown")
         case .follower:
             guard change.reason == .voteLost else { return nil }
-            return TaleDeed("loses", values)
+            return change.from == .preCandidate
+                ? TaleDeed("losesPreVote", ["term": change.term + 1])
+                : TaleDeed("loses", values, claim: .defeat(change.term))
         }
     }
 }

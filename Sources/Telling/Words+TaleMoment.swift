@@ -11,7 +11,7 @@ struct ToldMoment {
         let time: VirtualTime
         /// The step in which it first happened.
         let step: Int
-        var thread = TaleThread.other
+        var claim = TaleClaim.other
         /// Whether this part is left out unless a bug shows in it.
         var isAside = false
         /// Whether it points at a bug, and so gets a page of its own.
@@ -83,7 +83,7 @@ extension [ToldMoment] {
             let index = self[place].parts.firstIndex(where: { deed.isAmong($0.deeds) })
         else { return }
         var parts = self[place].parts
-        (parts[index].isAside, parts[index].thread) = (false, .other)
+        (parts[index].isAside, parts[index].claim) = (false, .other)
         (parts[index].remark, parts[index].isRemark) = (remark, remark != nil)
         // What the node had just heard explains what it does; a read is answered within an apply.
         if index > 0, deed.deed.name != "answersRead",

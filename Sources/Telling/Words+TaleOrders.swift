@@ -4,14 +4,9 @@ extension Words {
     /// Describes a command whose events do not show what it does; nil if they do.
     func part(ordering order: Command, in world: Simulation, _ scene: TaleScene) -> ToldMoment.Part?
     {
-        let thread: TaleThread =
-            switch order {
-            case .propose(_, let proposed, _), .client(_, let proposed):
-                .order(quoted(proposed.payload))
-            default: .other
-            }
-        return sentence(ordering: order, in: world, scene).map {
-            ToldMoment.Part(text: $0, time: world.now, step: world.steps, thread: thread)
+        let claim = claim(of: order, in: world, scene)
+        return (sentence(claim) ?? sentence(ordering: order, in: world, scene)).map {
+            ToldMoment.Part(text: $0, time: world.now, step: world.steps, claim: claim)
         }
     }
 
@@ -39,9 +34,6 @@ extension Words {
             return say(
                 change.isJoint ? "tale.changeJointly" : "tale.change",
                 ["node": node, "steps": change.isLeave ? say("tale.leave") : series(steps)])
-        case .campaign(let node)
-        where scene.isStory && world.nodes.contains { $0.peer.raft.term > 0 }:
-            return world.resolve(node).map { timeout(of: $0, in: world) }
         case .read(let node, let key): return say("tale.read", ["node": node, "key": text(key)])
         case .beat(let node): return say("tale.beats", ["node": node])
         case .forget(let node): return say("tale.forgets", ["node": node])
@@ -49,29 +41,44 @@ extension Words {
         }
     }
 
-    /// Explains why a node times out and starts an election after an earlier one.
-    private func timeout(of id: NodeID, in world: Simulation) -> String {
-        let heard = world.nodes.filter { $0.isUp && $0.id != id && !world.network[$0.id, id].isCut }
-        let roles = heard.map(\.peer.raft.role)
-        return say(
-            roles.contains(.leader)
-                ? "tale.challenge" : roles.contains(.candidate) ? "tale.rival" : "tale.misses",
-            ["node": id])
+    private func claim(of order: Command, in world: Simulation, _ scene: TaleScene) -> TaleClaim {
+        switch order {
+        case .propose(_, let proposed, _), .client(_, let proposed):
+            return .order(quoted(proposed.payload))
+        case .campaign(let node)
+        where scene.isStory && world.nodes.contains { $0.peer.raft.term > 0 }:
+            guard let id = world.resolve(node), let own = world.node(id), own.isRunning,
+                own.peer.raft.campaignRefusal == nil
+            else { return .other }
+            let roles = world.nodes.filter {
+                $0.isUp && $0.id != id && !world.network[$0.id, id].isCut
+            }.map(\.peer.raft.role)
+            return .timeout(id, reachedBy: [Role.leader, .candidate].first(where: roles.contains))
+        case .partition(let named):
+            let sides = named.map(world.resolve)
+            guard sides.count == 2, sides[0].count + sides[1].count == world.nodes.count,
+                let alone = sides.first(where: { $0.count == 1 }), world.nodes.count > 2
+            else { return .other }
+            let rest = NodeSet(first: world.nodes.count).subtracting(alone)
+            let back = rest.filter { one in
+                world.nodes.allSatisfy { $0.id == one || world.network[one, $0.id].isCut }
+            }
+            return .isolation(alone, rejoining: back.count == 1 ? NodeSet(back) : [])
+        default: return .other
+        }
     }
 
-    /// Describes a partition. If one of two sides is a single node, that node is "cut off".
-    private func split(into sides: [NodeSet], in world: Simulation) -> String {
-        guard sides.count == 2, sides[0].count + sides[1].count == world.nodes.count,
-            let alone = sides.first(where: { $0.count == 1 }), world.nodes.count > 2
-        else { return say("tale.split", ["sides": series(sides.map { "(\(series($0)))" })]) }
-        let rest = NodeSet(first: world.nodes.count).subtracting(alone)
-        let back = rest.filter { one in
-            rest.allSatisfy { $0 == one || world.network[one, $0].isCut }
-                && alone.allSatisfy { world.network[one, $0].isCut }
+    private func sentence(_ claim: TaleClaim) -> String? {
+        switch claim {
+        case .timeout(let node, .leader): say("tale.challenge", ["node": node])
+        case .timeout(let node, .candidate): say("tale.rival", ["node": node])
+        case .timeout(let node, _): say("tale.misses", ["node": node])
+        case .isolation(let node, let back) where back.isEmpty:
+            say("tale.onlyIsolated", ["node": series(node)])
+        case .isolation(let node, let back):
+            say("tale.changesPlaces", ["back": series(back), "node": series(node)])
+        default: nil
         }
-        return back.count == 1
-            ? say("tale.changesPlaces", ["back": series(NodeSet(back)), "node": series(alone)])
-            : say("tale.onlyIsolated", ["node": series(alone)])
     }
 
     /// Describes a command that changes the network, the disks or the options.
@@ -80,7 +87,9 @@ extension Words {
     {
         switch order {
         case .isolate(let node): return say("tale.isolated", ["node": node])
-        case .partition(let sides): return split(into: sides.map(world.resolve), in: world)
+        case .partition(let sides):
+            return say(
+                "tale.split", ["sides": series(sides.map { "(\(series(world.resolve($0))))" })])
         case .cut(let link):
             return say(
                 link.isOneWay ? "tale.cutOneWay" : "tale.cut", ["from": link.from, "to": link.to])

@@ -9,14 +9,14 @@ struct TaleDeed {
     let isAside: Bool
     /// The key for comparing two runs, if the sentence has details that may differ incidentally.
     let gist: String?
-    let thread: TaleThread
+    let claim: TaleClaim
 
     init(
         _ name: String, _ values: Values = [:], isAside: Bool = false, gist: String? = nil,
-        thread: TaleThread = .other
+        claim: TaleClaim = .other
     ) {
         (self.name, self.values, self.isAside) = (name, Array(values), isAside)
-        (self.gist, self.thread) = (gist, thread)
+        (self.gist, self.claim) = (gist, claim)
     }
 
     var phrase: Phrase { Phrase(stringLiteral: "tale.deed.\(name)") }
@@ -152,7 +152,7 @@ extension Words {
             } else {
                 parts.append(
                     ToldMoment.Part(
-                        text: text, time: event.time, step: event.step, thread: deed.thread,
+                        text: text, time: event.time, step: event.step, claim: deed.claim,
                         isAside: isAside, deeds: [single]))
             }
             moments[moments.count - 1].parts = parts
@@ -196,7 +196,7 @@ extension Words {
                 deeds.append((event, notice))
             }
             scene.isOpening = false
-            if case .win = deed.thread { scene.isOpening = after.options.noop }
+            if case .win = deed.claim { scene.isOpening = after.options.noop }
             // A change that takes effect at once is adopted before its entry is reported.
             let isCause = deed.name == "appendsChange" && deeds.last?.0.step == event.step
             let isEarly = isCause && deeds.last?.1.name.hasPrefix("counts") == true
@@ -213,9 +213,9 @@ extension Words {
     {
         guard scene.isStory, ["getsRequest", "answersRead", "allowsRead"].contains(deed.name),
             let raft = world.node(id)?.peer.raft, raft.role == .leader,
-            let newest = world.nodes.map(\.peer.raft.term).max(), newest > raft.term
+            let newest = world.nodes.map({ NodeStatus($0).term }).max(), newest > raft.term
         else { return nil }
-        return TaleDeed("stillLeads", ["term": newest], thread: .once)
+        return TaleDeed("stillLeads", ["term": newest], claim: .staleLeader(newest: newest))
     }
 
     /// A leader that gets a reply to an append from its own earlier term resends entries that the

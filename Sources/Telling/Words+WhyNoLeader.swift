@@ -1,245 +1,172 @@
 import RaftSim
 
-/// What keeps the nodes from electing a leader.
+/// The text of `ElectionClaim`s.
 extension Words {
     /// - Parameter events: the latest events, which show what became of the vote requests.
-    package func whyNoLeader(
-        in world: Simulation, after events: Window<Event> = Window()
-    ) -> Page {
-        let quorum = world.quorum
-        let (voters, needed) = (quorum.voters, needed(quorum))
-        let running = world.nodes.filter { voters.contains($0.id) && $0.isRunning }
-        let isEnough = world.hasRunningMajority
-        var lines: [String] = []
-        if !isEnough {
-            lines.append(
-                say(
-                    "why.onlyOfRunAnd", count: running.count,
-                    ["votersCount": voters.count, "needed": needed]))
-        }
-        let isVain = isEnough && world.electable == nil
-        if isVain { lines.append(say("why.nobodyCanEverWin")) }
-        lines += election(among: running, isEnough && !isVain, needed, world)
-        if !lines.isEmpty { lines.append("") }
-        lines.append(say("why.nodeByNode"))
-        lines += world.nodes.map { node in
-            "\(node.id) "
-                + (isVain && node.isRunning && node.peer.raft.role == .follower
-                    ? hopelessness(of: node, world, events)
-                    : standing(of: node, needed, world, events))
-        }
-        return Page(title: say("why.whyNobodyLeads2"), lines: lines)
+    package func whyNoLeader(in world: Simulation, after events: Window<Event> = Window()) -> Page {
+        page(say("why.whyNobodyLeads2"), ElectionOutlook(world, after: events).whyNoLeader)
     }
-
-    /// How far a node is from leading.
-    private func standing(
-        of node: Node, _ needed: String, _ world: Simulation, _ events: Window<Event>
-    ) -> String {
-        if !node.isUp { return say("why.isDown2") }
-        if node.isFrozen { return say("why.isFrozen") }
-        let raft = node.peer.raft
-        switch raft.role {
-        case .leader: return say("why.leadsTerm3", ["term": raft.term])
-        case .follower:
-            let timer = world.timer(of: node.id).map {
-                say("why.itsTimerRunsOut", ["left": milliseconds($0.left)])
-            }
-            return say("why.followsInTerm", ["term": raft.term]) + " "
-                + (timer ?? say("why.noTimerRuns"))
-        case .candidate, .preCandidate:
-            let asks =
-                raft.role == .candidate
-                ? say(
-                    "why.asksInTermOf", count: raft.grants.count,
-                    ["term": raft.term, "needed": needed])
-                : say(
-                    "why.asksAboutTerm", count: raft.grants.count,
-                    ["term": raft.term + 1, "needed": needed])
-            return asks
-                + obstacles(to: node, world, events).lines.map { "; \($0)" }.joined()
-        }
-    }
-
-    /// Why a node will lose every election, however often it tries.
-    private func hopelessness(
-        of node: Node, _ world: Simulation, _ events: Window<Event>
-    ) -> String {
-        guard node.peer.raft.campaignRefusal != .notVoter else {
-            return say("why.isNoVoterAsItKnows")
-        }
-        let lines = obstacles(to: node, world, events).lines
-        return say("why.cannotWin") + (lines.isEmpty ? "" : ": ") + lines.joined(separator: "; ")
-    }
-
-    // MARK: Votes that do not come
-
-    /// The voters that will not vote for `node`, and why.
-    private func obstacles(
-        to node: Node, _ world: Simulation, _ events: Window<Event>
-    ) -> (nodes: NodeSet, lines: [String]) {
-        let raft = node.peer.raft
-        var found = (nodes: NodeSet(), lines: [String]())
-        for other in world.nodes
-        where other.id != node.id && !raft.grants.contains(other.id)
-            && raft.configuration.electors.contains(other.id)
-        {
-            guard let reason = obstacle(other, to: node, world, events) else { continue }
-            found.nodes.insert(other.id)
-            found.lines.append("\(name(other.id)) \(reason)")
-        }
-        return found
-    }
-
-    private func obstacle(
-        _ other: Node, to node: Node, _ world: Simulation, _ events: Window<Event>
-    ) -> String? {
-        let raft = node.peer.raft
-        if !other.isUp { return say("why.isDown2") }
-        if other.isFrozen { return say("why.isFrozen") }
-        if world.network[node.id, other.id].isCut { return say("why.isCutOffFrom") }
-        if world.network[other.id, node.id].isCut { return say("why.cannotAnswerTheLink") }
-        if world.turnsAway(node.id, at: other.id) {
-            return say("why.knowsItAsRemoved", ["node": node.id])
-        }
-        let own = raft.log.entries.last
-        let theirs = other.peer.raft.log.entries.last
-        if !own.isUpToDate(with: theirs) {
-            return say("why.hasANewerLog", ["theirs": theirs, "own": own])
-        }
-        let isAsking = raft.role == .candidate
-        if isAsking, world.prospect(of: other.id, for: node.id) == .lost {
-            return lostVote(of: other.id, for: node.id, in: raft.term, events)
-        }
-        // A candidate asks in its own term; a node that starts an election now asks in the next.
-        return veto(of: other, in: isAsking ? raft.term : raft.term + 1, to: node.id, world)
-    }
-
-    /// What became of a vote that was asked for and never counted: the last thing that happened to
-    /// the request or to its reply.
-    private func lostVote(
-        of voter: NodeID, for candidate: NodeID, in term: Term, _ events: Window<Event>
-    ) -> String {
-        for event in events.reversed() {
-            switch event.kind {
-            case .fact(.election(.voteIgnored(candidate, term, let leader, _, false)))
-            where event.node == voter:
-                return say("why.ignoredRequest", ["leader": leader])
-            case .network(.lost(let number, .vote, candidate, voter, _)):
-                return say("why.requestWasLost", ["number": number])
-            case .network(.lost(let number, .voteResponse, voter, candidate, _)):
-                return say("why.replyWasLost", ["number": number])
-            case .fact(.election(.roleChanged(let change)))
-            where event.node == candidate && change.term == term && change.to == .candidate:
-                return say("why.voteIsLost")
-            default: continue
-            }
-        }
-        return say("why.voteIsLost")
-    }
-
-    /// Why a node grants no vote in a term, whatever log the candidate has.
-    private func veto(
-        of other: Node, in term: Term, to candidate: NodeID, _ world: Simulation
-    ) -> String? {
-        let raft = other.peer.raft
-        if raft.term > term {
-            return say("why.isInAHigherTerm", ["term": raft.term, "asked": term])
-        }
-        let lease = raft.options.electionTicks - world.ticksCounted(by: other)
-        if raft.term < term {
-            guard raft.options.checkQuorum, raft.leader != .none, lease > 0 else { return nil }
-            if raft.role == .leader { return say("why.leadsWithLease", count: lease) }
-            return say("why.heardFromLeader", count: lease, ["leader": raft.leader])
-        }
-        guard raft.vote != candidate else { return nil }
-        if raft.vote != .none {
-            return say("why.hasVotedFor", ["vote": name(raft.vote, by: other.id)])
-        }
-        return raft.leader == .none
-            ? nil : say("why.followsALeader", ["leader": raft.leader, "term": term])
-    }
-
-    // MARK: No victory
 
     package func whyNoVictory(
         of id: NodeID, in world: Simulation, after events: Window<Event> = Window()
     ) -> Page {
-        let title = say("why.whatNeedsToLead2", ["id": id])
-        guard let node = world.node(id) else { return Page(title: title, lines: []) }
-        if let state = state(of: node) { return Page(title: title, lines: [state]) }
-        let raft = node.peer.raft
-        guard raft.role != .leader else {
-            return Page(title: title, lines: [say("why.leadsTerm", ["id": id, "term": raft.term])])
-        }
-        var lines: [String] = []
-        if let leader = world.leader, leader == raft.leader {
-            lines.append(hears(leader, at: node, world))
-        }
-        if let timer = world.timer(of: id), raft.role == .follower {
-            lines.append(say("why.itsTimerWouldRun", ["left": milliseconds(timer.left)]))
-        }
-        if let refusal = raft.campaignRefusal {
-            let fact = ElectionFact.campaignRefused(reason: refusal)
-            let rule = Fact.election(fact).rule
-            lines.append(
-                refusal == .notVoter ? say("why.itIsNoVoter") : sentence(.election(fact), at: id))
-            return Page(
-                title: title, lines: lines + ["", quoted(rule)])
-        }
-        let against = obstacles(to: node, world, events)
-        let voters = raft.configuration.electors
-        let open = voters.subtracting(against.nodes)
-        lines.append(
-            say(
-                raft.quorum.outgoing == nil ? "why.itNeedsOfVotes" : "why.itNeedsBothHalves",
-                count: voters.count,
-                ["quorum": needed(raft.quorum), "value": open.count]))
-        if !against.lines.isEmpty { lines += ["", say("why.whoStandsInIts")] + against.lines }
-        if raft.quorum.isReached(by: open), raft.role == .follower {
-            // With PreVote it keeps its term at first, so the leader's heartbeat still counts.
-            let rival = world.leader.flatMap {
-                raft.options.preVote && !world.network[$0, id].isCut
-                    && world.node($0)?.isRunning == true ? $0 : nil
-            }
-            lines += [
-                "",
-                rival.map {
-                    say("why.soItWouldWinUnless", ["leader": $0, "key": key(.campaign)])
-                } ?? say("why.soItWouldWin", ["key": key(.campaign)]),
-            ]
-            lines += surprises(for: voters, world).map { [$0] } ?? []
-        }
-        return Page(title: title, lines: lines)
+        page(
+            say("why.whatNeedsToLead2", ["id": id]),
+            ElectionOutlook(world, after: events).whyNoVictory(of: id))
     }
 
-    /// Warns of messages, in flight or about to be sent, that may cost votes; nil if none.
-    private func surprises(for voters: NodeSet, _ world: Simulation) -> String? {
-        let flights = world.network.flights.filter { flight in
-            let message = flight.message
-            return voters.contains(message.to)
-                && ([.vote, .snapshot, .timeoutNow].contains(message.kind)
-                    || !message.entries.isEmpty)
+    private func page(_ title: String, _ claims: [ElectionClaim]) -> Page {
+        var page = Page(title: title, lines: [])
+        for claim in claims {
+            switch claim {
+            case .node: page.add(sentence(claim), under: say("why.nodeByNode"))
+            case .obstacle: page.add(sentence(claim), under: say("why.whoStandsInIts"))
+            case .wouldWin: page.lines += ["", sentence(claim)]
+            case .cannotCampaign(_, let refusal):
+                let rule = Fact.election(.campaignRefused(reason: refusal)).rule
+                page.lines += [sentence(claim), "", quoted(rule)]
+            default: page.lines.append(sentence(claim))
+            }
         }
-        guard flights.isEmpty else {
+        return page
+    }
+
+    package func sentence(_ claim: ElectionClaim) -> String {
+        switch claim {
+        case .tooFewRunning(let nodes, let quorum):
+            return say(
+                "why.onlyOfRunAnd", count: nodes.count,
+                ["votersCount": quorum.voters.count, "needed": needed(quorum)])
+        case .nobodyElectable: return say("why.nobodyCanEverWin")
+        case .noCandidate: return say("why.nobodyAsksForVotes")
+        case .outsiders(let nodes):
+            return say("why.outsidersAsk", count: nodes.count, ["nodes": names(nodes)])
+        case .lostTerm(let term, let votes, let quorum): return sentence(votes, in: term, quorum)
+        case .canWin(let campaign):
+            return say(
+                "why.candidateCanWin",
+                [
+                    "node": campaign.node, "term": campaign.term,
+                    "votes": votesNeeded(campaign.quorum),
+                ])
+        case .cannotWin(let campaign, let lost):
+            let text = say(
+                "why.candidateCannotWin", ["node": campaign.node, "term": campaign.term])
+            let votes = lost.map {
+                say("why.voteFor", ["voter": $0.voter, "candidate": $0.candidate])
+            }.joined(separator: ", ")
+            return lost.isEmpty ? text : text + " " + say("why.votesGivenAway", ["votes": votes])
+        case .rivals(let rivals, let winners):
+            let names = rivals.map { name($0.node) }.joined(separator: " ")
+            return winners.isEmpty
+                ? say("why.nobodyCanWin", ["names": names, "votes": votesNeeded(rivals[0].quorum)])
+                : say("why.someCanWin", ["names": names, "winners": list(winners)])
+        case .preCandidates(let campaigns): return sentence(campaigns, canWin: [])
+        case .node(let node, let standing): return "\(name(node)) " + clause(standing, of: node)
+        default: return sentence(aboutOneNode: claim)
+        }
+    }
+
+    private func sentence(aboutOneNode claim: ElectionClaim) -> String {
+        switch claim {
+        case .stopped(let node, let isFrozen): return stopped(node, isFrozen: isFrozen)
+        case .leads(let node, let term, let later):
+            let leads = say("why.leadsTerm", ["id": node, "term": term])
+            let stale = say("headline.isBehindMore", count: later.count, ["nodes": names(later)])
+            return later.isEmpty ? leads : "\(leads) \(stale)."
+        case .follows(_, let leader, let term, .frozen):
+            return say("why.leaderIsFrozen", ["leader": leader, "term": term])
+        case .follows(let node, let leader, let term, let contact):
+            return say(
+                contact == .cut
+                    ? "why.doesNotHear"
+                    : contact == .resetsTimer ? "why.hearsFromWhichLeads" : "why.hearsAsLearner",
+                ["id": node, "leader": leader, "term": term])
+        case .timer(_, let left): return say("why.itsTimerWouldRun", ["left": milliseconds(left)])
+        case .cannotCampaign(_, .notVoter): return say("why.itIsNoVoter")
+        case .cannotCampaign(let node, let refusal):
+            return sentence(Fact.election(.campaignRefused(reason: refusal)), at: node)
+        case .openVotes(_, let open, let quorum):
+            return say(
+                quorum.outgoing == nil ? "why.itNeedsOfVotes" : "why.itNeedsBothHalves",
+                count: quorum.voters.count, ["quorum": needed(quorum), "value": open.count])
+        case .obstacle(let candidate, let obstacle): return clause(obstacle, to: candidate)
+        case .wouldWin(_, let leader?):
+            return say("why.soItWouldWinUnless", ["leader": leader, "key": key(.campaign)])
+        case .wouldWin: return say("why.soItWouldWin", ["key": key(.campaign)])
+        case .mayChange(let flights) where !flights.isEmpty:
             let messages = flights.map { "m\($0.number) \(name($0.message.kind))" }
             return say("why.butSomethingComes", ["messages": messages.joined(separator: ", ")])
+        default: return say("why.butSomethingLeaves")
         }
-        let isWriting = world.nodes.contains { $0.isRunning && !$0.peer.isAtRest }
-        return isWriting ? say("why.butSomethingLeaves") : nil
     }
 
-    /// Says whether a follower hears from its leader, and what that does to its timer.
-    private func hears(_ leader: NodeID, at node: Node, _ world: Simulation) -> String {
-        let (id, term) = (node.id, node.peer.raft.term)
-        if world.network[leader, id].isCut {
-            return say("why.doesNotHear", ["id": id, "leader": leader, "term": term])
+    private func sentence(_ votes: [ElectionClaim.Vote], in term: Term, _ quorum: Quorum) -> String
+    {
+        let candidates = NodeSet(votes.map(\.candidate))
+        let counts = candidates.map { candidate in votes.count { $0.candidate == candidate } }
+        let voters = quorum.voters.count
+        if candidates.count > 1, Set(counts).count == 1 {
+            let names = series(candidates.map(name))
+            return say(
+                "why.candidatesLostAlike",
+                ["term": term, "names": names, "votes": counts[0], "voters": voters])
         }
-        if world.node(leader)?.isFrozen == true {
-            return say("why.leaderIsFrozen", ["leader": leader, "term": term])
+        let tally = zip(candidates, counts).map {
+            say("why.candidateGot", ["candidate": $0, "votes": $1])
+        }.joined(separator: ", ")
+        return say(
+            "why.candidatesLost",
+            ["term": term, "tally": tally, "voters": voters, "needed": needed(quorum)])
+    }
+
+    private func clause(_ standing: ElectionClaim.Standing, of node: NodeID) -> String {
+        switch standing {
+        case .down: return say("why.isDown2")
+        case .frozen: return say("why.isFrozen")
+        case .notVoter: return say("why.isNoVoterAsItKnows")
+        case .leads(let term): return say("why.leadsTerm3", ["term": term])
+        case .follows(let term, let left):
+            let timer = left.map { say("why.itsTimerRunsOut", ["left": milliseconds($0)]) }
+            return say("why.followsInTerm", ["term": term]) + " "
+                + (timer ?? say("why.noTimerRuns"))
+        case .campaigns(let campaign, let obstacles):
+            let asks = say(
+                campaign.isPreVote ? "why.asksAboutTerm" : "why.asksInTermOf",
+                count: campaign.grants.count,
+                ["term": campaign.term, "needed": needed(campaign.quorum)])
+            return ([asks] + obstacles.map { clause($0, to: node) }).joined(separator: "; ")
+        case .hopeless(let obstacles):
+            return say("why.cannotWin") + (obstacles.isEmpty ? "" : ": ")
+                + obstacles.map { clause($0, to: node) }.joined(separator: "; ")
         }
-        // A node that cannot start an election has no election timer.
-        return node.peer.raft.isPromotable
-            ? say("why.hearsFromWhichLeads", ["id": id, "leader": leader, "term": term])
-            : say("why.hearsAsLearner", ["id": id, "leader": leader, "term": term])
+    }
+
+    private func clause(_ obstacle: ElectionClaim.Obstacle, to candidate: NodeID) -> String {
+        let reason =
+            switch obstacle.reason {
+            case .down: say("why.isDown2")
+            case .frozen: say("why.isFrozen")
+            case .requestCut: say("why.isCutOffFrom")
+            case .replyCut: say("why.cannotAnswerTheLink")
+            case .knowsRemoval: say("why.knowsItAsRemoved", ["node": candidate])
+            case .refused: say("why.hasRefused")
+            case .moreUpToDate(let theirs, let own):
+                say("why.hasANewerLog", ["theirs": theirs, "own": own])
+            case .laterTerm(let term, let asked):
+                say("why.isInAHigherTerm", ["term": term, "asked": asked])
+            case .votedFor(let other):
+                say("why.hasVotedFor", ["vote": name(other, by: obstacle.voter)])
+            case .followsLeader(let leader, let term):
+                say("why.followsALeader", ["leader": leader, "term": term])
+            case .lease(obstacle.voter, let ticks): say("why.leadsWithLease", count: ticks)
+            case .lease(let leader, let ticks):
+                say("why.heardFromLeader", count: ticks, ["leader": leader])
+            case .ignoredRequest(let leader): say("why.ignoredRequest", ["leader": leader])
+            case .requestLost(let number): say("why.requestWasLost", ["number": number])
+            case .replyLost(let number): say("why.replyWasLost", ["number": number])
+            case .voteLost: say("why.voteIsLost")
+            }
+        return "\(name(obstacle.voter)) \(reason)"
     }
 }

@@ -146,6 +146,31 @@ package struct Words: Sendable {
         return NodeSetReference(nodes).items.map(\.description).joined(separator: " ")
     }
 
+    /// "n1, n3 and n5", or "7 nodes".
+    /// - Parameter most: the most nodes that are listed by name.
+    package func names(_ nodes: some Sequence<NodeID>, most: Int = 5) -> String {
+        let nodes = nodes.sorted()
+        guard nodes.count <= most else { return say("headline.nodes", ["count": nodes.count]) }
+        return series(nodes.map(name))
+    }
+
+    package func series(_ items: [String]) -> String {
+        guard let last = items.last, items.count > 1 else {
+            return items.first ?? say("list.nobody")
+        }
+        return "\(items.dropLast().joined(separator: ", ")) \(say("why.and")) \(last)"
+    }
+
+    package func entries(_ first: LogIndex, _ last: LogIndex) -> String {
+        first == last
+            ? say("headline.entry", ["index": first])
+            : say("headline.entries", ["first": first, "last": last])
+    }
+
+    func entries(_ range: ClosedRange<LogIndex>) -> String {
+        entries(range.lowerBound, range.upperBound)
+    }
+
     /// Milliseconds for bars and message lists, with one decimal place below a second.
     package func milliseconds(_ span: Duration) -> String {
         let tenths = (span.microseconds + 50) / 100

@@ -34,6 +34,12 @@ struct StoryTellingTests {
         #expect(told.contains("of the logs on disk. n1 has 'put x 1' there, from term 1."))
     }
 
+    @Test("a crash names what it loses, and a limit says what it limits")
+    func named() throws {
+        #expect(try told(.votesAskedBeforeSync).contains("crashes before it has written"))
+        #expect(try told(.windowIgnored).contains("limits its unanswered AppendEntries to "))
+    }
+
     @Test("old voters are said to decide alone only where they can")
     func rivals() throws {
         #expect(try told(.directSwap).contains("they could elect a leader without n1."))

@@ -133,17 +133,16 @@ private struct TroubledRun {
     /// All that was done to the world, to be done again.
     private(set) var moves: [Move] = []
     private(set) var witness: CauseWitness
-    private var random: Random
-    private var proposals = 0
+    private var trouble: Trouble
 
     init(seed: UInt64) {
         self.seed = seed
-        random = Random(seed: seed)
+        trouble = Trouble(random: Random(seed: seed))
         var setup = FuzzCase(seed: seed, nodes: nil, members: true).setup
         // The witness handles each message with a raft; none is turned away before.
         setup.options.destroy = false
         witness = CauseWitness(setup)
-        if random.chance(partsPerMillion: 300_000) {
+        if trouble.random.chance(partsPerMillion: 300_000) {
             give(.workload(Workload(clients: 2, keys: 3, puts: 500_000, rate: 40)))
         }
         give(.campaign(NodeID(1)))
@@ -151,7 +150,9 @@ private struct TroubledRun {
 
     mutating func go(steps: Int) {
         for _ in 0..<steps {
-            if random.next(below: 8) == 0, let input = trouble() { give(input) }
+            if trouble.random.next(below: 8) == 0, let input = trouble.next(in: witness.world) {
+                give(input)
+            }
             moves.append { $0.step(into: &$1) }
             guard witness.step(), witness.world.violation == nil else { return }
         }
@@ -160,53 +161,5 @@ private struct TroubledRun {
     private mutating func give(_ input: Input) {
         moves.append { _ = $0.apply(input, into: &$1) }
         witness.give(input)
-    }
-
-    private mutating func trouble() -> Input? {
-        let world = witness.world
-        let id = NodeID(1 + random.next(below: world.nodes.count))
-        let leader = world.leader ?? id
-        switch random.next(below: 32) {
-        case 0...6:
-            proposals += 1
-            let command = KeyValueCommand([.put(key: [97], value: Array("\(proposals)".utf8))])
-            return .propose(random.next(below: 4) == 0 ? id : leader, payload: command.payload)
-        case 7: return .crash(id, keep: nil)
-        case 8...10: return world.nodes.first { !$0.isUp }.map { .restart($0.id) }
-        case 11: return .links(.isolate(id))
-        case 12: return .links(.cut(LinkChoice(from: leader, to: id, isOneWay: true)))
-        case 13...14: return .links(.healAll)
-        case 15: return .campaign(id)
-        case 16...18: return .change(leader, change(of: id, in: world))
-        case 19...20: return .transfer(leader, to: id)
-        case 21...23:
-            return .read(random.next(below: 2) == 0 ? id : leader, [UInt8(world.reads.count & 255)])
-        case 24: return .freeze(id)
-        case 25: return world.nodes.first(where: \.isFrozen).map { .thaw($0.id) }
-        case 26...27:
-            let orders: [MessageOrder] = [.drop, .duplicate, .hold, .delay(.milliseconds(90))]
-            let order = orders[random.next(below: orders.count)]
-            return world.network.flights.first { !$0.isHeld }.map { .message($0.number, order) }
-        case 28:
-            return world.network.flights.first(where: \.isHeld).map {
-                .message($0.number, .release)
-            }
-        case 29:
-            let orders: [Input] = [.alignTimers, .spreadTimers, .forgetLeader(id), .beat(leader)]
-            return orders[random.next(below: orders.count)]
-        case 30: return .tick(id, count: 5)
-        default:
-            let applied = world.node(leader)?.peer.raft.log.applied ?? 0
-            return .compact(leader, to: max(0, applied - 1))
-        }
-    }
-
-    private mutating func change(of id: NodeID, in world: Simulation) -> ConfigurationChange {
-        guard world.configuration.voters.contains(id) else {
-            let learns = random.next(below: 4) == 0
-            return ConfigurationChange([learns ? .learner(id) : .voter(id)])
-        }
-        return world.configuration.voters.count > 2
-            ? ConfigurationChange([.removal(id)]) : .leave
     }
 }

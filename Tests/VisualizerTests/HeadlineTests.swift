@@ -38,7 +38,7 @@ struct HeadlineTests {
             (led + "crash n1\nrun 200ms", "n3 leads, and n1 is down", ""),
             (
                 led + "isolate n3\npropose n3 put x 1\nrun 110ms", "x=1 is not committed yet",
-                "it has 1 of 3 needed confirmations"
+                "it has 1 of 3 needed acknowledgments"
             ),
             (led + "propose n3 delete x", "Entry 2 is not committed yet", "it has 0 of 3 need"),
             (
@@ -49,7 +49,7 @@ struct HeadlineTests {
             (
                 led + "change n3 r1 r2 transition=explicit\nrun until outgoing == 5\n"
                     + "isolate n3\npropose n3 put x 1\nrun 110ms", "x=1 is not committed yet",
-                "it has 1 of 2 new and 1 of 3 old needed confirmations"
+                "it has 1 of 2 new and 1 of 3 old needed acknowledgments"
             ),
             (
                 led + "change n3 r1 r2 r4 r5\nrun until voters == 1 and outgoing == 0 within 1s",

@@ -159,10 +159,7 @@ extension OrderEvent {
             row("timersAligned", .story, says: "event.timersAligned", [.number("ticks", ticks)])
         case .timersSpread: row("timersSpread", .story, says: "event.timersSpread")
         case .crashed(let lost):
-            row(
-                "crashed", .story, .faults,
-                says: lost == 0 ? "event.crashed" : "event.crashedLosing", count: lost,
-                [.number("lostWrites", lost)])
+            row("crashed", .story, .faults, says: "event.crashed", [.number("lostWrites", lost)])
         case .restarted(let term, let vote):
             row(
                 "restarted", .story, .faults,

@@ -122,6 +122,13 @@ extension Simulation {
         settle(place, into: &trace)
     }
 
+    /// Gives new requests their log positions ahead of `settleAnswers`. With an instant disk, their
+    /// entries are written and sent before it runs.
+    mutating func notePositions(at place: Int) {
+        guard nodes[place].peer.hasNewProposals else { return }
+        requests.noteProposed(nodes[place].peer.proposals.fresh, at: now)
+    }
+
     /// Sends a node's answers, and checks what has become of its pending requests.
     mutating func settleAnswers(of place: Int, into trace: inout [Event]) {
         // Read field by field, because passing the peer would copy it.

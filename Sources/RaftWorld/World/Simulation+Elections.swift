@@ -137,6 +137,9 @@ extension Simulation {
 
     // MARK: For those who ask why
 
+    /// Whether any node has ever led this term.
+    package func hasHadLeader(_ term: Term) -> Bool { checker.leaders.leader(of: term) != nil }
+
     /// What will become of a voter's vote for a candidate, if nobody interferes.
     public func prospect(of voter: NodeID, for candidate: NodeID) -> VoteProspect {
         let raft = nodes[candidate.arrayIndex].peer.raft

@@ -39,7 +39,8 @@ extension Words {
         let headline = headline(of: model.world, model.history.events)
         let reading = RowsReading(model)
         let nodes = reading.groups.flatMap(Array.init)
-        return [linear(.now, "\(closed(headline.text)) \(headline.more.capitalizedFirst)")]
+        let more = headline.more.isEmpty ? "" : " " + headline.more.capitalizedFirst
+        return [linear(.now, closed(headline.text) + more)]
             + nodes.map { node in
                 spoken(NodeFacts(node, in: reading, self, model.glyphs))
             }

@@ -38,6 +38,8 @@ struct RequestReading {
     /// The first stage that the request has not reached; nil once it is answered.
     var next: RequestStage? {
         guard record.isOpen else { return nil }
+        // A leader that is the only voter commits without sending the entry.
+        if record.committedAt != nil { return record.appliedAt == nil ? .applied : .answered }
         return RequestStage.allCases.first { time(of: $0) == nil }
     }
 
@@ -151,6 +153,14 @@ struct RequestReading {
         guard let peer = world.node(node)?.peer, world.node(node)?.isUp == true else {
             return words.say("request.nodeIsDown", ["node": node])
         }
+        if let entry = record.position {
+            switch world.fate(of: entry) {
+            case .superseded(let other): return words.sentence(.superseded(entry, by: other))
+            case .committed where record.committedAt == nil:
+                return words.sentence(.committed(entry, unaware: node))
+            case .committed, .undecided: break
+            }
+        }
         switch next {
         case .asked, .queued: return words.say("request.onItsWay", ["node": node])
         case .proposed:
@@ -159,9 +169,10 @@ struct RequestReading {
                 return words.say("request.queued", count: count, ["node": node])
             }
             return words.say("request.queuedBehind", count: count, ["node": node, "phase": phase])
-        case .persisted: return words.say("request.writes", ["node": node])
+        case .persisted where record.entrySentAt == nil:
+            return words.say("request.writes", ["node": node])
         case .sent: return words.say("request.goesOut", ["node": node])
-        case .copied, .committed: return missing
+        case .persisted, .copied, .committed: return missing
         case .applied: return words.say("request.applies", ["node": node])
         case .answered, nil: return words.say("request.answerOnItsWay")
         }

@@ -7,7 +7,7 @@ extension WhyQuestion {
     /// Nil if none applies.
     static func missing(in model: Model) -> WhyQuestion? {
         let world = model.world
-        let commit = world.nodes.map { NodeStatus($0).commit }.max() ?? 0
+        let commit = world.committedAnywhere
         if model.selection.focus == .log, let index = model.selection.logCursor {
             return world.isCommitted(index, on: model.target)
                 ? .commit(index) : .entry(index, model.target)
@@ -25,14 +25,35 @@ extension WhyQuestion {
 extension Model {
     /// Explains why the selected entry is not committed, or why the selected node has not won.
     mutating func whyNot() {
-        if let question = WhyQuestion.missing(in: self) { return answer(question) }
+        let waiting = CommitClaim.waiting(in: world)
+        if let question = WhyQuestion.missing(in: self) {
+            answer(question)
+            guard case .page(var page, _) = typing.overlay else { return }
+            let said = page.lines.filter { $0.hasSuffix(".") }
+            for claim in waiting where !said.contains(words.sentence(claim)) {
+                if case .readUnanswered = claim { continue }
+                page.add(words.sentence(claim), under: words.say("why.alsoWaiting"))
+            }
+            return open(page)
+        }
+        guard waiting.isEmpty else {
+            let lines = waiting.map(words.sentence)
+            return open(Page(title: words.say("why.whatIsWaiting"), lines: lines))
+        }
         if let leader = world.leader.flatMap(world.node),
             !NodeStatus(leader).configuration.electors.contains(leader.id)
         {
             return say(words.leadsWithoutVote(leader))
         }
         // A request that was just sent may not have reached a log yet.
-        guard let record = followedRequest, record.isOpen else { return say(words.nothingMissing) }
+        guard let record = followedRequest, record.isOpen else {
+            let outlook = ElectionOutlook(world, after: history.events)
+            let leader =
+                world.isObserved ? nil : outlook.whyNoVictory(of: world.leader ?? .none).first
+            // The leader may be frozen or stale.
+            if case .leads(_, _, []) = leader { return say(words.nothingMissing) }
+            return say(leader.map(words.sentence) ?? words.nothingMissing)
+        }
         let reading = RequestReading(record, in: world, words)
         say("\(reading.title): \(reading.present)")
     }
@@ -97,8 +118,7 @@ extension Model {
     }
 
     private mutating func answerCommit(_ index: LogIndex) {
-        let commit = world.nodes.map { NodeStatus($0).commit }.max() ?? 0
-        guard index <= commit else {
+        guard index <= world.committedAnywhere else {
             return open(words.whyNotCommitted(index, in: world, after: history.events))
         }
         let first = history.move(of: .committed(index))
@@ -229,10 +249,18 @@ extension Event.Kind {
 }
 
 extension Simulation {
+    /// The highest committed index. In a watched cluster, only the nodes' reports show it.
+    fileprivate var committedAnywhere: LogIndex {
+        nodes.reduce(lastCommitted.index) { max($0, NodeStatus($1).commit) }
+    }
+
     /// Whether a node's entry at `index` is committed. If it has none there, whether any node has
     /// committed that index.
     fileprivate func isCommitted(_ index: LogIndex, on id: NodeID) -> Bool {
         let own = node(id).map(NodeStatus.init)?.log.term(at: index)
+        if index <= lastCommitted.index {
+            return own.map { fate(of: Position(index: index, term: $0)).isCommitted } ?? true
+        }
         return nodes.map(NodeStatus.init).contains { status in
             guard status.commit >= index else { return false }
             guard let own, let term = status.log.term(at: index) else { return true }

@@ -36,7 +36,7 @@ struct WhyReading: Sendable {
         sentence =
             WhyReading.cause(row, events, aim: model.asking.path.aim(at: place)).map {
                 words.sentence($0.kind, at: $0.node)
-            } ?? reading.sentence
+            } ?? WhyReading.crash(events[row.headline], in: world, words) ?? reading.sentence
         tone = reading.tone
         cause = finder.cause(of: row, in: events)
         causeSentence =
@@ -54,8 +54,10 @@ struct WhyReading: Sendable {
         // Leave out a decision that only repeats the row's own sentence.
         let said = sentence
         steps =
-            (race.map { [words.step($0)] } ?? [])
+            (race.map(words.steps) ?? [])
             + decisions.filter { !$0.operands.isEmpty || $0.outcome != said }
+            + (facts.map(\.fact).resetsTimerByTermAlone
+                ? [WhyStep("", words.say("why.timerResetByTerm"))] : [])
         holders = WhyReading.holders(of: row, events, words)
         let decided = WhyReading.rules(facts.map(\.fact), first: reading.rule)
         // After a split vote, a node that tries again was waiting for votes, not for a leader.
@@ -72,6 +74,16 @@ struct WhyReading: Sendable {
         message = WhyReading.messageUnderWay(from: row, events, model.world)
     }
 
+    /// Names what a crash has lost; nil for other events, and if it lost no entry, term or vote.
+    private static func crash(_ event: Event, in world: Simulation, _ words: Words) -> String? {
+        guard case .order(.crashed) = event.kind, let node = world.node(event.node), !node.isUp
+        else { return nil }
+        let loss = CrashLoss(of: node)
+        guard loss.count > 0 else { return nil }
+        return words.say(
+            "event.crashedLosing", count: loss.count, ["node": node.id, "what": words.name(loss)])
+    }
+
     /// The decision that the user followed to this row, if it is not the row's headline.
     private static func cause(
         _ row: StoryRow, _ events: Window<Event>, aim: Int?
@@ -83,20 +95,12 @@ struct WhyReading: Sendable {
         return events[index]
     }
 
-    /// The row's decisions. A timer reset counts only if there is no other. If the node worked
-    /// through its queue, only decisions caused by the same message as the headline count.
+    /// The decisions that share the headline's cause. A timer reset counts only if there is no other.
     private static func facts(
         of row: StoryRow, _ events: Window<Event>
     ) -> [(fact: Fact, node: NodeID)] {
-        let hasQueue = row.events.contains { index in
-            if case .store(.stepped) = events[index].kind { return true }
-            return false
-        }
-        let origin = events.origin(of: events[row.headline], in: row)
-        let facts = row.events.compactMap { index -> (fact: Fact, node: NodeID)? in
-            guard case .fact(let fact) = events[index].kind,
-                !hasQueue || events.origin(of: events[index], in: row) == origin
-            else { return nil }
+        let facts = events.related(in: row).compactMap { index -> (fact: Fact, node: NodeID)? in
+            guard case .fact(let fact) = events[index].kind else { return nil }
             return (fact, events[index].node)
         }
         let deciding = facts.filter { !$0.fact.isTimerReset }
@@ -180,18 +184,6 @@ extension StoryRow {
 }
 
 extension Window<Event> {
-    /// The number of the event outside `row` that led to `event`.
-    fileprivate func origin(of event: Event, in row: StoryRow) -> Int {
-        let numbers = numbers(of: row)
-        var event = event
-        while numbers.contains(event.cause), event.cause < event.number,
-            let cause = self.event(numbered: event.cause)
-        {
-            event = cause
-        }
-        return event.cause
-    }
-
     /// The best headline other than the violation: the most important event, the last one in a tie.
     fileprivate func deed(in row: Range<Int>) -> Int {
         var best = row.lowerBound
@@ -208,6 +200,17 @@ extension Fact {
     fileprivate var isTimerReset: Bool {
         if case .election(.timerReset) = self { return true }
         return false
+    }
+}
+
+extension [Fact] {
+    /// Whether a follower adopts a candidate's term and denies its vote. Figure 2 would leave its
+    /// election timer running.
+    fileprivate var resetsTimerByTermAlone: Bool {
+        guard case .election(.roleChanged(let change)) = first, change.from == .follower,
+            case .election(.voteRefused) = last
+        else { return false }
+        return true
     }
 }
 
@@ -247,13 +250,14 @@ private struct Effects {
         of row: StoryRow, among later: [StoryRow], _ events: Window<Event>, _ words: Words
     ) -> [String] {
         let finder = CauseFinder(events: events)
-        var chain = [events.numbers(of: row)]
+        var chain = Set(events.related(in: row).map { events[$0].number })
         var found: [StoryRow] = []
         for next in later {
             let cause = finder.cause(of: next, in: events)
-            guard chain.contains(where: cause.lies) else { continue }
-            chain.append(events.numbers(of: next))
-            guard next.level <= .messages, next.events.contains(where: { events[$0].kind.isFact })
+            guard cause.lies(in: chain) else { continue }
+            let related = events.related(in: next)
+            chain.formUnion(related.map { events[$0].number })
+            guard next.level <= .messages, related.contains(where: { events[$0].kind.isFact })
             else { continue }
             if found.isEmpty || next.level == .story { found.append(next) }
             if next.level == .story { break }

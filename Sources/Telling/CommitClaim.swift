@@ -1,0 +1,233 @@
+import RaftSim
+
+/// One line of the answer to "why is this not committed?", or to "what is still waiting?".
+package enum CommitClaim: Sendable {
+    case noEntry(LogIndex, longestLog: LogIndex)
+    /// The nodes that have any entry at this index.
+    case holders(LogIndex, NodeSet)
+    case noLeader
+    case notAtLeader(LogIndex, leader: NodeID, last: Position)
+    /// The entry is committed, but this node's commitIndex is lower.
+    case committed(Position, unaware: NodeID)
+    case superseded(Position, by: Position)
+    case conflict(Position, holders: NodeSet, leader: NodeID, rival: Position)
+    case replaceable(Position, leader: NodeID, rival: Position)
+    /// These holders could still be elected and keep the entry.
+    case heirs(Position, NodeSet)
+    case replacement(Flight, rival: Position)
+    /// The voters that have the entry on disk.
+    case copies(Entry, holders: NodeSet, Quorum)
+    case acknowledged(Position, leader: NodeID, by: NodeSet)
+    case frozenLeader(NodeID)
+    /// Counting copies cannot commit an entry of an earlier term (§5.4.2).
+    case olderTerm(Position, Companion)
+    case needsOwnEntry(leader: NodeID, Term)
+    case needsMajority(Position, Companion, Quorum)
+    /// Why the leader has no acknowledgment of the entry from this voter.
+    case voter(NodeID, leader: NodeID, Position, Blocker)
+
+    // What waits besides the current leader's entries.
+    case staleEntry(Entry, leader: NodeID, by: Position)
+    case joint(JointWait)
+    /// The oldest read at a leader, and the voters that have acknowledged its leadership since.
+    case readNeedsQuorum(leader: NodeID, acknowledged: NodeSet, Quorum)
+    /// Why the leader has no such acknowledgment from this voter.
+    case readVoter(NodeID, leader: NodeID, Blocker)
+    case readNeedsCommit(leader: NodeID, Term)
+    case readNeedsApply(NodeID, LogIndex)
+    /// The latest read has no answer, and nothing else waits.
+    case readUnanswered(NodeID)
+
+    package enum Blocker: Sendable {
+        case down, frozen, partitioned, silent
+        case laterTerm(Term, leaderTerm: Term)
+        case writing(isDiskFull: Bool)
+        /// It has the entry on disk, but the link to the leader is cut.
+        case replyCut
+        /// It has the entry on disk; this is its acknowledgment, if that is in flight.
+        case unacknowledged(Flight?)
+        /// `own` is its entry at that index or, if it has none, its last one.
+        case lacks(own: Position, Route)
+    }
+
+    /// How an entry is getting to a voter that lacks it.
+    package enum Route: Sendable {
+        case cut, queued, paused, idle
+        case snapshot(Position)
+        case inFlight(Flight)
+    }
+}
+
+extension CommitClaim {
+    /// Why an entry is not committed.
+    /// - Parameter id: the node whose entry is meant; the leader's is meant if it has none.
+    package static func whyNot(_ index: LogIndex, on id: NodeID?, in world: Simulation) -> [Self] {
+        let statuses = world.nodes.map(NodeStatus.init)
+        let longest = statuses.map { $0.log.lastIndex }.max() ?? 0
+        guard index <= longest else { return [.noEntry(index, longestLog: longest)] }
+        func entry(at node: NodeID?) -> Position? {
+            statuses.first { $0.id == node }?.log.term(at: index)
+                .map { Position(index: index, term: $0) }
+        }
+        let leading = entry(at: world.leader)
+        if let own = entry(at: id) ?? leading {
+            if let leader = world.leader, let leading, leading != own,
+                !world.fate(of: own).isCommitted
+            {
+                return conflict(own, with: leading, at: leader, world)
+            }
+            switch world.fate(of: own) {
+            case .superseded(let other): return [.superseded(own, by: other)]
+            case .committed:
+                let unaware = [id, world.leader].compactMap(\.self).first {
+                    entry(at: $0) == own && statuses[$0.arrayIndex].commit < index
+                }
+                return [.committed(own, unaware: unaware ?? .none)]
+            case .undecided: break
+            }
+        }
+        let holders = Self.holders(
+            index, NodeSet(statuses.filter { $0.log.lastIndex >= index }.map(\.id)))
+        guard let leader = world.leader.flatMap(world.node) else { return [holders, .noLeader] }
+        guard let leading else {
+            let last = leader.peer.raft.log.entries.last
+            return [holders, .notAtLeader(index, leader: leader.id, last: last)]
+        }
+        return count(leading, at: leader, statuses, world)
+    }
+
+    private static func conflict(
+        _ own: Position, with rival: Position, at leader: NodeID, _ world: Simulation
+    ) -> [Self] {
+        let holders = NodeSet(world.nodes.filter { NodeStatus($0).log.matches(own) }.map(\.id))
+        var claims: [Self] = [.conflict(own, holders: holders, leader: leader, rival: rival)]
+        if case .superseded(let other) = world.fate(of: own) {
+            claims.append(.superseded(own, by: other))
+        } else {
+            claims.append(.replaceable(own, leader: leader, rival: rival))
+            let heirs = world.possibleHeirs(of: own)
+            if !heirs.isEmpty { claims.append(.heirs(own, heirs)) }
+        }
+        let flights = world.network.flights.filter {
+            $0.message.from == leader && holders.contains($0.message.to)
+                && $0.message.covers(rival)
+        }
+        return claims + flights.map { .replacement($0, rival: rival) }
+    }
+
+    private static func count(
+        _ entry: Position, at leader: Node, _ statuses: [NodeStatus], _ world: Simulation
+    ) -> [Self] {
+        let raft = leader.peer.raft
+        let voters = raft.configuration.electors
+        let holders = NodeSet(statuses.filter { $0.holds(entry) }.map(\.id)).intersection(voters)
+        var claims: [Self] = [
+            .copies(raft.log.entries[entry.index], holders: holders, raft.quorum),
+            .acknowledged(entry, leader: leader.id, by: raft.voters(matching: entry.index)),
+        ]
+        if leader.isFrozen { claims.append(.frozenLeader(leader.id)) }
+        var wanted = entry
+        if let companion = Companion(of: entry, at: raft) {
+            claims.append(.olderTerm(entry, companion))
+            guard let own = companion.place else {
+                return claims + [.needsOwnEntry(leader: leader.id, raft.term)]
+            }
+            claims.append(.needsMajority(own, companion, raft.quorum))
+            wanted = own
+        }
+        return claims
+            + voters.subtracting(raft.voters(matching: wanted.index)).compactMap(world.node).map {
+                .voter($0.id, leader: leader.id, wanted, blocker(of: wanted, at: $0, leader, world))
+            }
+    }
+
+    private static func blocker(
+        of entry: Position, at node: Node, _ leader: Node, _ world: Simulation
+    ) -> Blocker {
+        let term = leader.peer.raft.term
+        func flight(from: NodeID, to: NodeID, _ isWanted: (Message) -> Bool) -> Flight? {
+            world.network.flights.first {
+                $0.message.from == from && $0.message.to == to && $0.message.term == term
+                    && isWanted($0.message)
+            }
+        }
+        let status = NodeStatus(node)
+        let reply = flight(from: node.id, to: leader.id) {
+            $0.kind == .appendResponse && !$0.reject && $0.index >= entry.index
+        }
+        if reply != nil, status.holds(entry) { return .unacknowledged(reply) }
+        if let blocker = blocker(at: node, term: term) { return blocker }
+        if status.holds(entry) {
+            return world.network[node.id, leader.id].isCut ? .replyCut : .unacknowledged(nil)
+        }
+        if status.log.matches(entry) { return .writing(isDiskFull: node.lacksRoom) }
+        let own = status.log.term(at: entry.index).map { Position(index: entry.index, term: $0) }
+        let progress = leader.peer.raft.progress(of: node.id)
+        let transfer = leader.peer.outgoing.first { $0.to == node.id }
+        var route: Route = progress?.isFlowPaused == true ? .paused : .idle
+        if let transfer, progress?.state == .snapshot { route = .snapshot(transfer.position) }
+        if let append = flight(from: leader.id, to: node.id, { $0.brings(entry) }) {
+            route = .inFlight(append)
+        }
+        if world.network[leader.id, node.id].isCut { route = .cut }
+        if node.hasQueued(entry) { route = .queued }
+        return .lacks(own: own ?? status.log.last, route)
+    }
+
+    /// What keeps a node from answering a leader of `term` at all.
+    private static func blocker(at node: Node, term: Term) -> Blocker? {
+        guard node.isUp else { return .down }
+        if node.peer.raft.term > term { return .laterTerm(node.peer.raft.term, leaderTerm: term) }
+        return node.isFrozen ? .frozen : nil
+    }
+
+    /// What waits although it is not an uncommitted entry of the current leader.
+    package static func waiting(in world: Simulation) -> [Self] {
+        var claims: [Self] = []
+        for node in world.nodes where node.isUp && node.peer.raft.role == .leader {
+            let raft = node.peer.raft
+            let backlog = Backlog(of: raft, in: world)
+            if backlog.open == nil, let known = backlog.committed {
+                let entry = raft.log.entries[known.upperBound].position
+                claims.append(.committed(entry, unaware: node.id))
+            }
+            if node.id != world.leader, let open = backlog.open,
+                case .superseded(let other) = open.wait
+            {
+                claims.append(.staleEntry(open.first, leader: node.id, by: other))
+            }
+            if node.id == world.leader, let wait = JointWait(at: raft) {
+                claims.append(.joint(wait))
+            }
+            claims += reads(at: raft, in: world)
+        }
+        if let read = world.reads.last, let node = world.node(read.node), node.isUp,
+            let index = read.index, node.peer.machine.position.index < index
+        {
+            claims.append(.readNeedsApply(node.id, index))
+        }
+        guard claims.isEmpty, let read = world.reads.last, read.index == nil else { return claims }
+        return [.readUnanswered(read.node)]
+    }
+
+    private static func reads(at raft: Raft, in world: Simulation) -> [Self] {
+        guard let heard = raft.reads.waiting.first?.followers else {
+            return raft.earlyReads.isEmpty ? [] : [.readNeedsCommit(leader: raft.id, raft.term)]
+        }
+        let voters = raft.configuration.electors.subtracting(heard).compactMap(world.node)
+        return [.readNeedsQuorum(leader: raft.id, acknowledged: heard, raft.quorum)]
+            + voters.map { node in
+                let isCut =
+                    world.network[raft.id, node.id].isCut || world.network[node.id, raft.id].isCut
+                let blocker = blocker(at: node, term: raft.term) ?? (isCut ? .partitioned : .silent)
+                return .readVoter(node.id, leader: raft.id, blocker)
+            }
+    }
+}
+
+extension Message {
+    /// Whether it carries an entry, by itself or within a snapshot.
+    fileprivate func covers(_ entry: Position) -> Bool {
+        snapshot.map { $0.position.index >= entry.index } ?? brings(entry)
+    }
+}

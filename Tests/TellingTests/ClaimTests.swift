@@ -1,0 +1,189 @@
+import Foundation
+import RaftSim
+import RaftTrials
+import Testing
+
+@testable import Telling
+
+/// `CLAIM_RUNS=1000` tries that many runs instead of the default.
+@Suite("Every claim is true at every step of a random run")
+struct ClaimTests {
+    static let runs = ProcessInfo.processInfo.environment["CLAIM_RUNS"].flatMap { Int($0) } ?? 40
+
+    @Test("headlines, why not answers and timer races", arguments: 0..<2)
+    func claims(half: Int) {
+        var counts: [String: Int] = [:]
+        var failures: [String: Int] = [:]
+        for seed in stride(from: 1 + half, through: Self.runs, by: 2) {
+            var audit = Audit(seed: UInt64(seed))
+            audit.run()
+            counts.merge(audit.counts, uniquingKeysWith: +)
+            for (kind, text) in audit.wrong {
+                failures[kind, default: 0] += 1
+                if failures[kind] ?? 0 <= 2 { Issue.record("seed \(seed), \(text)") }
+            }
+        }
+        #expect(failures == [:])
+        #expect(counts.count > 50, "too few kinds of claims were made: \(counts.keys.sorted())")
+        if ProcessInfo.processInfo.environment["CLAIM_RUNS"] != nil {
+            print(
+                counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(
+                    separator: ", "))
+        }
+    }
+}
+
+/// One random run, in which every claim is checked after every step and every input.
+private struct Audit {
+    /// How often each kind of claim was checked, and the first false claim of each kind.
+    private(set) var counts: [String: Int] = [:]
+    private(set) var wrong: [String: String] = [:]
+    private let seed: UInt64
+    private var truth: GroundTruth
+    private var trouble: Trouble
+    private let words = Words()
+    /// Claims about the future: entries that will never be committed, and hopeless campaigns.
+    private var doomed: Set<Position> = []
+    private var losers: [Term: NodeSet] = [:]
+    /// The events that brief headlines have reported, in order.
+    private var shown: [Int] = []
+    private var isShowing = false
+
+    init(seed: UInt64) {
+        self.seed = seed
+        trouble = Trouble(random: Random(seed: seed))
+        truth = GroundTruth(Simulation(FuzzCase(seed: seed, nodes: nil, members: true).setup))
+    }
+
+    mutating func run() {
+        let calm = [6, 12, 30][Int(seed % 3)]
+        if seed.isMultiple(of: 5) {
+            give(.workload(Workload(clients: 2, keys: 3, puts: 500_000, rate: 40)))
+        }
+        give(.campaign(NodeID(1)))
+        for _ in 0..<500 where truth.world.violation == nil {
+            while trouble.random.next(below: calm) == 0 {
+                let isRare = trouble.random.next(below: 5) == 0
+                (isRare ? trouble.rare(in: truth.world) : trouble.next(in: truth.world))
+                    .map { give($0) }
+            }
+            let first = truth.events.endIndex
+            guard truth.step() else { continue }
+            checkRace(from: first)
+            check()
+        }
+        let entries = doomed.filter(truth.isCommitted)
+        note("never committed", entries.isEmpty, "\(entries) was committed after all")
+        let winners = truth.leaders.filter { losers[$0.key]?.contains($0.value) == true }
+        note("cannot win", winners.isEmpty, "\(winners) won after all")
+    }
+
+    private mutating func give(_ input: Input) {
+        truth.apply(input)
+        check()
+    }
+
+    private mutating func note(_ kind: String, _ isTrue: Bool, _ text: @autoclosure () -> String) {
+        counts[kind, default: 0] += 1
+        guard !isTrue, wrong[kind] == nil else { return }
+        wrong[kind] = "step \(truth.world.steps), \(kind): \(text())"
+    }
+
+    /// Checks a claim, and that its first few sentences are complete.
+    private mutating func note(claim: Any, _ isTrue: Bool, _ text: () -> String) {
+        let kind = Mirror(reflecting: claim).children.first?.label ?? "\(claim)"
+        let name = "\(type(of: claim)).\(kind)"
+        note(name, isTrue && (counts[name] ?? 0 > 3 || !text().contains("{")), text())
+    }
+
+    private mutating func check() {
+        guard truth.world.violation == nil else { return }
+        counts["moments", default: 0] += 1
+        checkHeadline()
+        let (world, words) = (truth.world, words)
+        // Each moment asks about another node, and about another index around the commit point.
+        let id = NodeID(1 + world.steps % world.nodes.count)
+        let index = max(1, truth.committed.count + [1, 2, 0][world.steps / 7 % 3])
+        var answer = CommitClaim.whyNot(truth.committed.count + 1, on: nil, in: world)
+        if index >= truth.log(id).firstIndex, index <= truth.log(id).lastIndex {
+            answer += CommitClaim.whyNot(index, on: id, in: world)
+        }
+        let waiting = CommitClaim.waiting(in: world)
+        for claim in answer + waiting {
+            note(claim: claim, truth.confirms(claim)) { words.sentence(claim) }
+            if case .superseded(let entry, _) = claim { doomed.insert(entry) }
+        }
+        let readers = truth.nodes { truth.leads($0) && !truth.raft($0).reads.waiting.isEmpty }
+        let named = waiting.compactMap { claim -> NodeID? in
+            if case .readNeedsQuorum(let leader, _, _) = claim { leader } else { nil }
+        }
+        note("every waiting read", readers == NodeSet(named), "reads wait at \(readers)")
+        let outlook = ElectionOutlook(world, after: truth.events)
+        for claim in outlook.whyNoVictory(of: id) + (truth.hasLeader ? [] : outlook.whyNoLeader) {
+            note(claim: claim, truth.confirms(claim)) { words.sentence(claim) }
+            if case .cannotWin(let campaign, _) = claim { predictDefeat(of: [campaign], but: []) }
+            if case .rivals(let rivals, let winners) = claim {
+                predictDefeat(of: rivals, but: winners)
+            }
+        }
+    }
+
+    private mutating func predictDefeat(of campaigns: [Campaign], but winners: NodeSet) {
+        for campaign in campaigns where !winners.contains(campaign.node) {
+            losers[campaign.term, default: []].insert(campaign.node)
+        }
+    }
+
+    private mutating func checkHeadline() {
+        let (claim, words) = (HeadlineClaim(of: truth.world, truth.events), words)
+        func text() -> String {
+            let headline = words.headline(claim)
+            return "\(headline.text) / \(headline.more)"
+        }
+        if case .event(let news) = claim {
+            note(
+                "HeadlineTopic.\(news.topic)", truth.confirms(claim) && !text().contains("{"),
+                text())
+        } else {
+            note(claim: claim, truth.confirms(claim), text)
+        }
+        switch claim {
+        case .commandLost(_, let request): doomed.insert(request.position ?? .zero)
+        case .deletion(_, let lost): doomed.formUnion(lost.compactMap(\.position))
+        default: break
+        }
+        let news = HeadlineTopic.newest(in: truth.events, of: truth.world)
+        let number = news.flatMap { $0.topic.isLasting ? nil : $0.event.number }
+        if let number, !isShowing || number != shown.last {
+            note("no return", !shown.contains(number), text())
+            shown.append(number)
+        }
+        isShowing = number != nil
+    }
+
+    /// Compares what `why` says of an election timeout with the timers just before it.
+    private mutating func checkRace(from first: Int) {
+        guard truth.events.indices.contains(first), truth.events[first].kind.isElectionTimeout
+        else { return }
+        let (event, before) = (truth.events[first], truth.before)
+        let row = StoryRow(
+            events: first..<truth.events.endIndex, step: event.step, time: event.time,
+            level: .story, headline: first)
+        guard let race = ElectionRace(row, of: truth.events, in: truth.world) else { return }
+        let leader = truth.world.leader.flatMap { truth.node($0).isRunning ? $0 : nil }
+        let isRight = race.timers.dropFirst().allSatisfy { timer in
+            let hasExpired = truth.events.reversed().contains {
+                $0.node == timer.node && $0.time == timer.expiry && $0.kind.isElectionTimeout
+            }
+            let isDue = before.timer(of: timer.node).map { before.now + $0.left } == timer.expiry
+            return (hasExpired || isDue) && leader.map { truth.isCut($0, timer.node) } ?? true
+        }
+        let isCut = leader.map { truth.isCut($0, event.node) } ?? false
+        let isOrdered =
+            race.lengths.map { $0.dropFirst().sorted() == Array($0.dropFirst()) } ?? true
+        let text = "\(words.steps(race))"
+        note(
+            "timer race", isRight && isOrdered && (!isCut || race.leader?.silence == .linkCut), text
+        )
+    }
+}
