@@ -86,15 +86,9 @@ package enum PlayerPage {
         ("ok", .invariantOK), ("warn", .noticeWarning), ("err", .noticeError), ("term0", .textDim),
     ]
 
-    /// The colors that terms take in turn, from term 1 on.
-    private static let termColors = (
-        dark: ["6cb2ff", "56d9a3", "ffcf5c", "c49bff", "ff9f5e", "4fd6e6", "f79ad3", "c3e05a"],
-        light: ["1856a9", "096945", "785900", "663aae", "9b4308", "066474", "962874", "476308"]
-    )
-
     /// The CSS class that gives an element a term's color, like `termClass` in `state.js`.
     static func termClass(_ term: Term) -> String {
-        "term-\(term > 0 ? (term - 1) % termColors.dark.count + 1 : 0)"
+        "term-\(term > 0 ? (term - 1) % Tone.logTerms.count + 1 : 0)"
     }
 
     /// The page's colours are those of the screen's themes.
@@ -112,13 +106,11 @@ package enum PlayerPage {
         var text = " --paper: \(theme.paperPaint); --chosen: \(ground(.selection));"
         text += " --raised: \(ground(.menu));"
         // `ink` is the text on a solid term color, and `tint` is that color's share in a pale cell.
-        let isDark = theme.kind == .dark
-        text +=
-            isDark
-            ? " --ink: #101418; --tint: 27%; color-scheme: dark;"
-            : " --ink: #ffffff; --tint: 20%; color-scheme: light;"
-        for (place, color) in (isDark ? termColors.dark : termColors.light).enumerated() {
-            text += " --term\(place + 1): #\(color);"
+        // The colors for color vision have less contrast to spare.
+        let tint = !theme.promise.visions.isEmpty ? 6 : theme.kind == .dark ? 24 : 16
+        text += " --ink: \(theme.paperPaint); --tint: \(tint)%; color-scheme: \(theme.kind);"
+        for term in 1...Tone.logTerms.count {
+            text += " --term\(term): \(theme.paint(.term(term)));"
         }
         for (name, tone) in tones { text += " --\(name): \(theme.paint(tone));" }
         return text

@@ -1,8 +1,3 @@
-/// Prefixes of keys that earlier versions had. A language file may keep them without a warning.
-private let retiredKeys = [
-    "firstMinute.key.", "firstMinute.page.patience", "firstMinute.page.election",
-]
-
 extension Catalogue {
     /// Loads a language that is built into the program. Missing texts fall back to English.
     package init(shipped code: String) {
@@ -65,7 +60,7 @@ private struct CatalogueReader {
     mutating func take(_ entry: LanguageSource.Entry) {
         let phrase = Phrase(entry.key)
         if let base, base.find(phrase) == nil {
-            if retiredKeys.contains(where: entry.key.hasPrefix) { return }
+            if phrase.isRetired { return }
             let nearest = Spelling.nearest(to: entry.key, among: base.phrases.map(\.key))
             return note(.unknownKey(nearest: nearest), entry)
         }

@@ -72,6 +72,12 @@ struct CatalogueTests {
         #expect(try CatalogueTests.english().say("event.nothing") == "event.nothing")
     }
 
+    @Test("a key that an earlier version had is accepted without a warning")
+    func retiredKey() throws {
+        #expect(try CatalogueTests.faults(of: "[rows.sign]\nleader = \"führt\"") == [])
+        #expect(try CatalogueTests.faults(of: "[rows.sign]\nleadr = \"führt\"").count == 1)
+    }
+
     @Test("an unknown key is named with its line and the nearest one")
     func unknownKey() throws {
         #expect(

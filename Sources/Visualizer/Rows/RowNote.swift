@@ -80,8 +80,8 @@ struct RowNote {
 }
 
 extension Node {
-    /// How many reads wait until a majority confirms that this node still leads.
-    fileprivate var waitingReads: Int { peer.raft.reads.waiting.count }
+    /// How many reads wait for a majority to confirm this leader, or to commit its first entry.
+    fileprivate var waitingReads: Int { peer.raft.reads.waiting.count + peer.raft.earlyReads.count }
 }
 
 extension Changes {

@@ -1,0 +1,54 @@
+extension Phrase {
+    /// Whether an earlier version had this text. A language file may keep it without a warning.
+    var isRetired: Bool {
+        guard let dot = key.lastIndex(of: ".") else { return false }
+        let (table, name) = (String(key[..<dot]), String(key[key.index(after: dot)...]))
+        return Phrase.retired[table]?.contains(name) == true
+    }
+
+    /// The names of the retired texts, by table.
+    private static let retired: [String: [String]] = [
+        "clients": [
+            "more", "title",
+        ],
+        "firstMinute.key": [
+            "committed", "leader", "patience",
+        ],
+        "firstMinute.page": [
+            "election", "patience",
+        ],
+        "help.signs": [
+            "boundaries", "changes", "conflict", "copies", "heartbeat", "log", "messages", "nodes",
+            "onDisk", "progress", "roles", "truncated",
+        ],
+        "log": [
+            "commitApplied", "conflict", "fromASnapshot", "matchNext", "missing", "notOnDisk",
+            "scroll", "truncatedStillOnDisk",
+        ],
+        "node": [
+            "breaks", "cut", "cutOff", "destroyed", "diskFull", "down", "frozen", "getsSnapshot",
+            "handsOver", "jointVotes", "makesSnapshot", "match", "newVoter", "noMember", "oldVoter",
+            "probe", "takesOver", "votes",
+        ],
+        "rows": [
+            "answer", "chunks", "commit", "entry", "entryNumber", "frozen", "has", "heartbeat",
+            "heartbeatIn", "held", "logEnds", "manyLead", "mayRead", "more", "myVote", "noVote",
+            "notWritten", "read", "stillLeader", "truncated", "upTo",
+        ],
+        "rows.sign": [
+            "asks", "boxes", "candidate", "changed", "commit", "conflict", "down", "empty",
+            "follower", "frozen", "hidden", "laneEnd", "leader", "learner", "message", "notOnDisk",
+            "timer", "truncated", "truncates", "wall",
+        ],
+        "screen": [
+            "acked", "applied", "branch", "copies", "engine", "follow", "leader", "leaderOfTerm",
+            "leaders", "noLeader", "nodesUpQuorum", "step", "step2", "stepTime", "tabGoesToThe",
+        ],
+        "status": [
+            "autoSpeed", "branch", "commitOf", "invariantsOk", "running", "safe",
+        ],
+        "theme": [
+            "missing"
+        ],
+    ]
+}
