@@ -94,6 +94,8 @@ package struct ScreenFigure {
                     "y": "\(line * ScreenFigure.cell.height)",
                     "width": "\((x - start) * ScreenFigure.cell.width)",
                     "height": "\(ScreenFigure.cell.height)", "fill": ground,
+                    // Smoothed edges would leave a seam between the two rows of a cell.
+                    "shape-rendering": "crispEdges",
                 ])
         }
     }

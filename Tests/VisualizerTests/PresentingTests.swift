@@ -183,6 +183,16 @@ struct PresentingTests {
         #expect(screen(of: model).text.contains("The end."))
     }
 
+    @Test("the card of an entry waits until a pending question is answered")
+    func cardWaits() throws {
+        var model = try Self.model(
+            "raftarium 1\ncluster nodes=3\nrun 400ms\nlook log 1\nask \"Committed?\" answer yes\nwait\n")
+        for _ in 0..<3 where model.presenting.presentation?.question == nil { model.handle(.pageDown) }
+        #expect(model.selection.logCursor == 1 && !screen(of: model).text.contains("Committed by"))
+        model.handle(.pageDown)
+        #expect(screen(of: model).text.contains("The story of entry 1"))
+    }
+
     @Test("the caption's rows are always the same, whatever is told")
     func stillCaption() throws {
         for size in [Size(width: 80, height: 24), Size(width: 120, height: 40)] {

@@ -2,43 +2,29 @@ import RaftSim
 import Telling
 import TerminalUI
 
-/// A card with details of the node or entry under the cursor, below the table.
+/// A card with details of the node or entry under the cursor. It takes the place of the history.
 struct CardView: View {
     let page: Page
     /// The hint that names the key for the full page.
     private let more: String
 
-    /// The card of a node, with the fields that its row does not show.
-    init(of node: NodeID, in model: Model, _ reading: RowsReading) {
-        more = CardView.more(model)
-        let facts = NodeFacts(node, in: reading, model.words, model.glyphs)
-        page = model.words.page(of: facts, telling: NodeField.besideRow)
-    }
-
-    private static func more(_ model: Model) -> String {
-        "[\(model.words.key(.inspect))] \(model.words.say("rows.showsAll"))"
-    }
-
-    /// The card that replaces the story below the table.
-    /// - Returns: nil if there is no card to show there.
+    /// - Returns: nil if nothing is selected, or there is nothing to say about it.
     init?(in model: Model, _ reading: RowsReading) {
         let words = model.words
-        more = CardView.more(model)
-        if model.selection.focus == .log, let index = model.selection.logCursor {
-            guard !model.world.isObserved,
-                let story = EntryStory(index, on: model.target, in: model.history)
-            else {
-                let line = model.entryLine(columns: model.size.width - 4)
-                page = Page(
-                    title: words.say("headline.entry", ["index": index]),
-                    lines: line.map { [$0] } ?? [])
-                return
-            }
+        more = "[\(words.key(.inspect))] \(words.say("rows.showsAll"))"
+        if model.selection.focus == .nodes, let node = model.selectedNode {
+            let facts = NodeFacts(node, in: reading, words, model.glyphs)
+            page = words.page(of: facts, telling: NodeField.besideRow)
+            return
+        }
+        // The story of an entry could give away the answer to a lesson's question.
+        let isAsking = model.presenting.presentation.map { $0.question != nil && !$0.isAnswered }
+        guard model.selection.focus == .log, let index = model.selection.logCursor, isAsking != true
+        else { return nil }
+        if !model.world.isObserved, let story = EntryStory(index, on: model.target, in: model.history) {
             page = words.page(of: story, in: model.world)
-        } else if model.selection.focus == .nodes,
-            let node = model.selectedNode
-        {
-            page = CardView(of: node, in: model, reading).page
+        } else if let line = model.entryLine(columns: model.size.width - 4) {
+            page = Page(title: words.say("headline.entry", ["index": index]), lines: [line])
         } else {
             return nil
         }
