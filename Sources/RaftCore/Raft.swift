@@ -58,7 +58,7 @@ public struct Raft: Sendable {
     // What the next Ready carries.
     var messages: [Message] = [] { didSet { isQuiet = false } }
     /// Acknowledgements and votes for others, sent behind `messages`.
-    var answers: [Message] = [] { didSet { isQuiet = false } }
+    package internal(set) var answers: [Message] = [] { didSet { isQuiet = false } }
     /// This node's own vote and acknowledgements: they count once they are on disk.
     var ownAnswers: [OwnAnswer] = [] { didSet { isQuiet = false } }
     /// Own answers that wait for the writes in progress, oldest first.

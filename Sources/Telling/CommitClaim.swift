@@ -93,7 +93,7 @@ extension CommitClaim {
             let last = leader.peer.raft.log.entries.last
             return [holders, .notAtLeader(index, leader: leader.id, last: last)]
         }
-        return count(leading, at: leader, statuses, world)
+        return count(leading, at: leader, world)
     }
 
     private static func conflict(
@@ -115,12 +115,13 @@ extension CommitClaim {
         return claims + flights.map { .replacement($0, rival: rival) }
     }
 
-    private static func count(
-        _ entry: Position, at leader: Node, _ statuses: [NodeStatus], _ world: Simulation
-    ) -> [Self] {
+    private static func count(_ entry: Position, at leader: Node, _ world: Simulation) -> [Self] {
         let raft = leader.peer.raft
         let voters = raft.configuration.electors
-        let holders = NodeSet(statuses.filter { $0.holds(entry) }.map(\.id)).intersection(voters)
+        // Ask the disks: a node does not count a write that ends after its term has changed.
+        let stored = world.nodes.filter { $0.peer.disk.raft.durable.entries.matches(entry) }
+        let holders = NodeSet(stored.map(\.id).filter { !world.lacks(entry, at: $0) })
+            .intersection(voters)
         var claims: [Self] = [
             .copies(raft.log.entries[entry.index], holders: holders, raft.quorum),
             .acknowledged(entry, leader: leader.id, by: raft.voters(matching: entry.index)),

@@ -155,11 +155,11 @@ package struct ElectionOutlook {
         // A candidate asks in its own term; a node that starts an election now asks in the next.
         let isCandidate = raft.role == .candidate
         let term = isCandidate ? raft.term : raft.term + 1
-        let isGranted = world.network.flights.contains {
-            $0.message.kind == .voteResponse && $0.message.from == voter.id
-                && $0.message.to == raft.id && $0.message.term == term && !$0.message.reject
+        if isCandidate, !raft.refusals.contains(voter.id),
+            world.isGrantUnderWay(from: voter.id, to: raft), !world.network[voter.id, raft.id].isCut
+        {
+            return nil
         }
-        if isCandidate, isGranted, !raft.refusals.contains(voter.id) { return nil }
         guard voter.isRunning else { return voter.isUp ? .frozen : .down }
         if world.network[raft.id, voter.id].isCut { return .requestCut }
         if world.network[voter.id, raft.id].isCut { return .replyCut }

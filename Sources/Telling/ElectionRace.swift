@@ -46,9 +46,11 @@ package struct ElectionRace {
         for voter in world.quorum.voters where voter != timeout.node {
             // The leader keeps resetting the timers of the nodes that hear it.
             if let running, !world.network[running, voter].isCut { continue }
-            let timer = world.timer(of: voter).flatMap { $0.kind == .election ? $0 : nil }
-            guard let expiry = expired[voter]?.time ?? timer.map({ world.now + $0.left })
-            else { continue }
+            // A timer stands still while its node waits for a write, so its expiry is unknown.
+            let isHeld = world.node(voter)?.peer.holdsTicks == true
+            let timer = isHeld ? nil : world.timer(of: voter)
+            let due = timer.flatMap { $0.kind == .election ? world.now + $0.left : nil }
+            guard let expiry = expired[voter]?.time ?? due else { continue }
             timers.append(Timer(node: voter, expiry: expiry))
         }
         for place in timers.indices {

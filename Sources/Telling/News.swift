@@ -22,7 +22,7 @@ package struct News: Sendable {
             return world.leader.map { world.nodes[$0.arrayIndex].peer.raft.term < term } ?? true
         case .order(.timersAligned):
             let running = world.nodes.count { world.timer(of: $0.id)?.kind == .election }
-            return running == world.nextTimeout?.nodes.count ?? 0
+            return world.steps == event.step && running == world.nextTimeout?.nodes.count ?? 0
         case .order(.workloadChanged): return world.workload != nil
         case .order(.broke(let bug)): return world.nodes.contains { $0.bugs.contains(bug) }
         default: break

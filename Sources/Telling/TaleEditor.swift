@@ -35,10 +35,9 @@ struct TaleEditor {
         {
             parts[place].text = words.say("tale.again", ["node": words.series(part.nodes)])
         }
-        if place > 0, part.isRemark, part.time - parts[place - 1].time >= TaleEditor.longWait {
-            if parts[place].text == part.text {
-                parts[place].text = words.say("tale.wait") + " " + part.text
-            }
+        let hasWaited = place > 0 && part.time - parts[place - 1].time >= TaleEditor.longWait
+        if part.isRemark, hasWaited, parts[place].text == part.text {
+            parts[place].text = words.say("tale.wait") + " " + part.text
         }
         switch part.claim {
         case .refusal(let candidate, let term):
@@ -170,7 +169,7 @@ struct TaleEditor {
         let others = copies.filter {
             $0.claim == .copy(through: to) && $0.step <= parts[place].step
         }
-        .reduce(counted) { $0.union($1.nodes) }
+        .reduce(counted) { $0.union($1.nodes.subtracting(losers(of: to, before: place))) }
         while let last = told(before: place) {
             if case .copy(let through) = parts[last].claim, through.index <= to.index,
                 parts[last].nodes.allSatisfy(others.contains)
@@ -203,6 +202,14 @@ struct TaleEditor {
             isBehind(at: place, in: to.term)
                 ? "tale.commitsLate" : isCopied ? "tale.commitsConfirmed" : "tale.copiesAndCommits",
             count: to.index - from + 1, ["node": node, "entries": entries, "others": who])
+    }
+
+    /// The nodes that have lost an entry at this one's index in a crash.
+    private func losers(of entry: Position, before place: Int) -> NodeSet {
+        parts[..<place].reduce([]) { nodes, part in
+            guard case .crash(let loss) = part.claim else { return nodes }
+            return loss.entries?.contains(entry.index) == true ? nodes.union(part.nodes) : nodes
+        }
     }
 
     /// The sentence's node, with a note on why it still acts in a term that others have left.

@@ -216,10 +216,9 @@ extension Words {
         let votes = rivals.prefix(5).map {
             say("headline.hasVotes", ["node": $0.node, "share": tally($0.grants, of: $0.quorum)])
         }
+        let (nodes, term) = (names(rivals.map(\.node)), rivals[0].term)
         return Headline(
-            text: say(
-                "headline.compete",
-                ["nodes": names(rivals.map(\.node)), "term": rivals[0].term, "count": rivals.count]),
+            text: say("headline.compete", ["nodes": nodes, "term": term, "count": rivals.count]),
             more: say("headline.competeMore", ["votes": votes.joined(separator: ", ")]))
     }
 

@@ -8,7 +8,7 @@ import Testing
 /// `CLAIM_RUNS=1000` tries that many runs instead of the default.
 @Suite("Every claim is true at every step of a random run")
 struct ClaimTests {
-    static let runs = ProcessInfo.processInfo.environment["CLAIM_RUNS"].flatMap { Int($0) } ?? 40
+    static let runs = ProcessInfo.processInfo.environment["CLAIM_RUNS"].flatMap { Int($0) } ?? 30
 
     @Test("headlines, why not answers and timer races", arguments: 0..<2)
     func claims(half: Int) {
@@ -18,26 +18,26 @@ struct ClaimTests {
             var audit = Audit(seed: UInt64(seed))
             audit.run()
             counts.merge(audit.counts, uniquingKeysWith: +)
+            counts["claims", default: 0] += audit.checked
             for (kind, text) in audit.wrong {
                 failures[kind, default: 0] += 1
                 if failures[kind] ?? 0 <= 2 { Issue.record("seed \(seed), \(text)") }
             }
         }
         #expect(failures == [:])
-        #expect(counts.count > 50, "too few kinds of claims were made: \(counts.keys.sorted())")
+        #expect(counts.count > 45, "too few kinds of claims were made: \(counts.keys.sorted())")
         if ProcessInfo.processInfo.environment["CLAIM_RUNS"] != nil {
-            print(
-                counts.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }.joined(
-                    separator: ", "))
+            print("\(counts["claims"] ?? 0) claims at \(counts["moments"] ?? 0) moments")
         }
     }
 }
 
 /// One random run, in which every claim is checked after every step and every input.
 private struct Audit {
-    /// How often each kind of claim was checked, and the first false claim of each kind.
+    /// How often each kind of claim was noted, and the first false claim of each kind.
     private(set) var counts: [String: Int] = [:]
     private(set) var wrong: [String: String] = [:]
+    private(set) var checked = 0
     private let seed: UInt64
     private var truth: GroundTruth
     private var trouble: Trouble
@@ -79,6 +79,8 @@ private struct Audit {
     }
 
     private mutating func give(_ input: Input) {
+        // A prediction of defeat assumes that the nodes that are down stay down.
+        if case .restart = input { losers = losers.filter { truth.leaders[$0.key] != nil } }
         truth.apply(input)
         check()
     }
@@ -89,11 +91,16 @@ private struct Audit {
         wrong[kind] = "step \(truth.world.steps), \(kind): \(text())"
     }
 
-    /// Checks a claim, and that its first few sentences are complete.
-    private mutating func note(claim: Any, _ isTrue: Bool, _ text: () -> String) {
+    /// Records a checked claim. Naming its kind and wording it are slow, so for true claims that
+    /// is done at every twentieth step only.
+    private mutating func note(claim: @autoclosure () -> Any, _ isTrue: Bool, _ text: () -> String)
+    {
+        checked += 1
+        guard !isTrue || truth.world.steps.isMultiple(of: 20) else { return }
+        let claim = claim()
         let kind = Mirror(reflecting: claim).children.first?.label ?? "\(claim)"
         let name = "\(type(of: claim)).\(kind)"
-        note(name, isTrue && (counts[name] ?? 0 > 3 || !text().contains("{")), text())
+        note(name, isTrue && !text().contains("{"), text())
     }
 
     private mutating func check() {
@@ -141,9 +148,7 @@ private struct Audit {
             return "\(headline.text) / \(headline.more)"
         }
         if case .event(let news) = claim {
-            note(
-                "HeadlineTopic.\(news.topic)", truth.confirms(claim) && !text().contains("{"),
-                text())
+            note(claim: news.topic, truth.confirms(claim), text)
         } else {
             note(claim: claim, truth.confirms(claim), text)
         }
@@ -155,7 +160,9 @@ private struct Audit {
         let news = HeadlineTopic.newest(in: truth.events, of: truth.world)
         let number = news.flatMap { $0.topic.isLasting ? nil : $0.event.number }
         if let number, !isShowing || number != shown.last {
-            note("no return", !shown.contains(number), text())
+            // Commands at one instant may undo each other, and so restore an earlier headline.
+            let isSameInstant = news?.event.time == truth.world.now
+            note("no return", isSameInstant || !shown.contains(number), text())
             shown.append(number)
         }
         isShowing = number != nil

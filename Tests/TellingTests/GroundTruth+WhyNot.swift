@@ -166,14 +166,20 @@ extension GroundTruth {
         }
     }
 
-    /// The voters that have not turned to another candidate or term, or whose vote is in flight.
+    /// The voters that have not turned to another candidate or term, or have granted their vote.
     private func possibleVotes(_ campaign: Campaign) -> NodeSet {
         campaign.grants.union(
             nodes { voter in
                 let state = hardState(voter)
                 return state.term < campaign.term
                     || state.term == campaign.term && [.none, campaign.node].contains(state.vote)
-                    || isInFlight(.voteResponse, from: voter, to: campaign.node) { !$0.reject }
+                    || events.reversed().contains { event in
+                        guard
+                            case .fact(.election(.voteGranted(_, _, let term, let node, false))) =
+                                event.kind
+                        else { return false }
+                        return event.node == voter && term == campaign.term && node == campaign.node
+                    }
             })
     }
 

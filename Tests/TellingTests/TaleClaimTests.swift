@@ -57,7 +57,8 @@ struct TaleClaimTests {
             for part in sentences.filter({ $0.cue == cue }).sorted(by: { $0.lastStep < $1.lastStep }
             ) {
                 while truth.world.steps < part.lastStep, truth.step() {}
-                #expect(truth.confirms(part), "\(name), step \(part.step): \(part.text)")
+                let isTrue = truth.confirms(part)
+                #expect(isTrue, "\(name), step \(part.step): \(part.text)")
                 #expect(!part.text.contains("{"), "\(name): \(part.text)")
                 kinds.insert(
                     Mirror(reflecting: part.claim).children.first?.label ?? "\(part.claim)")

@@ -114,7 +114,7 @@ struct LectureTests {
             // The leader has it in memory alone.
             lecture.expect("( t1  )")
             lecture.type("x")
-            lecture.expect("x=1 is lost")
+            lecture.expect("crashes, and x=1 is lost")
             lecture.expect("entry 2 is lost: it was not on its disk")
         }
     }

@@ -1,5 +1,6 @@
 import RaftSim
 import Telling
+import TerminalUI
 import Testing
 
 @testable import Visualizer
@@ -105,12 +106,27 @@ struct TrueSentenceTests {
 
     @Test("why cites no rule and no effect of another message of the same round")
     func foreignRule() throws {
-        var model = modelAfter(
-            Self.led + "disk n2 latency=30ms\ncrash n3\npropose n1 put x 1\nrun 6ms\n"
-                + "propose n1 put y 2\nrun 6ms\nset forward=off\npropose n2 put z 3\nrun 200ms")
+        let script = """
+            raftarium 1
+            cluster nodes=5 seed=7393699452849804004 latency=5ms..80ms loss=5% corrupt=2% \
+            disk=1ms..60ms noop=off entries=0 inflight=2 gc-limit=8 gc-tick=20ms engine=8
+            @0 workload clients=5 keys=3 puts=60% rate=10/s shared=on
+            @237 isolate n2
+            @237 propose n5 put b 1
+            @237 propose n5 put c 2
+            @237 propose n5 put d 3
+            @237 propose n5 delete e
+            @269 propose n5 put f 5
+            @269 heal
+            @396 expect no violation
+            """
+        var model = Model(
+            walkthrough: try Walkthrough(SessionParser().parse(Array(script.utf8))),
+            size: Size(width: 120, height: 40))
+        model.travel(to: Place(branch: model.history.current, moves: model.history.tipMoves))
         let row = try #require(
             model.story.rows.lastIndex { row in
-                model.headline(of: row).contains("not leader")
+                model.headline(of: row).contains("n1 answers r32: not leader")
             })
         let events = model.story.rows[row].events.map { model.history.events[$0] }
         try #require(events.contains { $0.kind.isFact }, "the round has handled an AppendEntries")

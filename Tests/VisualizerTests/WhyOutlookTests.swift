@@ -42,7 +42,7 @@ struct WhyOutlookTests {
         let last = model.world.node(NodeID(1))?.peer.raft.log.entries.lastIndex ?? 0
         let page = model.words.whyNotCommitted(last, in: model.world)
         let text = page.lines.joined(separator: "\n")
-        #expect(text.contains("n3 has entries only up to 1 t1: a snapshot up to"))
+        #expect(text.contains("n3 has entries only up to 1 t1, and gets no entries until"))
     }
 
     @Test("a leader that became a learner still takes commands")

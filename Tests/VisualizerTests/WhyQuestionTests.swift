@@ -85,7 +85,7 @@ struct WhyQuestionTests {
     func pages() {
         var model = modelAfter("run 1ms")
         ask("why leader", &model)
-        #expect(page(model).contains("every election timer is still running"))
+        #expect(page(model).contains("the nodes wait for their election timers"))
         #expect(page(model).contains("n3 is a follower in term 0: its timer runs out in"))
         model.handle(.escape)
         ask("why vote n2", &model)

@@ -27,8 +27,8 @@ extension WhyQuestionsAnsweredTests {
                 "cluster nodes=3 seed=5 disk=15ms..20ms; run until leader; run 200ms; "
                     + "propose leader put a 1; run 40ms; propose leader put b 2; "
                     + "propose leader put c 3; run 300ms"), ask: "event 117",
-            says: ["n2 commits entry 2", "2 confirmed, was 1: n3"],
-            neverSays: ["n2 appends 4", "n1 has every entry up to 2"]),
+            says: ["n2 commits entry 2", "matchIndex 1 to 2: n3"],
+            neverSays: ["n2 appends 4", "n1 has acknowledged every entry up to 2"]),
         AskedQuestion(
             "a lost message has no consequences",
             text(

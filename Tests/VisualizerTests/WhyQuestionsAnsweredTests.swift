@@ -131,7 +131,7 @@ struct WhyQuestionsAnsweredTests {
             ask: "why leader",
             says: [
                 "No node that is up can win", "n1 starts no elections: it is not a voter",
-                "n1 has a newer log",
+                "n1 has a more up-to-date log",
             ],
             neverSays: ["Nobody is asking for votes yet", "starts a new term"])
     ]

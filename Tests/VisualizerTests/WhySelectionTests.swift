@@ -80,7 +80,7 @@ struct WhySelectionTests {
         press("\n", on: &model)
         text = page(model)
         #expect(text.contains(" to its next heartbeat"))
-        #expect(text.contains("\(leader) knows that \(old) has entries up to"))
+        #expect(text.contains("\(leader)'s record of \(old): matchIndex"))
         press("⎋", on: &model)
         model.perform("crash \(old)")
         press(":inspect \(old)\n", on: &model)

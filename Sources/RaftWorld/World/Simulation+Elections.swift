@@ -145,6 +145,7 @@ extension Simulation {
         let raft = nodes[candidate.arrayIndex].peer.raft
         if raft.grants.contains(voter) { return .given }
         if raft.refusals.contains(voter) { return .refused }
+        if isGrantUnderWay(from: voter, to: raft) { return .underWay }
         guard nodes[voter.arrayIndex].isUp else { return .lost }
         let other = nodes[voter.arrayIndex].peer.raft
         let isGone = other.term == raft.term && other.vote != .none && other.vote != candidate
@@ -155,6 +156,21 @@ extension Simulation {
         }
         let ways = network.votesUnderWay(in: raft.term)
         return openVotes(of: candidate.arrayIndex, ways).contains(voter) ? .underWay : .lost
+    }
+
+    /// Whether a granted vote waits for a write, is in flight or is queued. It counts even if the
+    /// voter has moved on to a later term.
+    package func isGrantUnderWay(from voter: NodeID, to candidate: Raft) -> Bool {
+        let peer = nodes[voter.arrayIndex].peer
+        var messages = network.flights.map(\.message) + peer.writes.flatMap(\.answers)
+        if peer.phase != .idle { messages += peer.ready.messages + peer.raft.answers }
+        for case .message(let queued) in nodes[candidate.id.arrayIndex].peer.queue {
+            messages.append(queued)
+        }
+        return messages.contains {
+            $0.kind == .voteResponse && !$0.reject && $0.term == candidate.term
+                && $0.from == voter && $0.to == candidate.id
+        }
     }
 
     /// The candidates that can still win their term, with the votes that they have and those that

@@ -95,7 +95,7 @@ struct WhyReading: Sendable {
         return events[index]
     }
 
-    /// The decisions that share the headline's cause. A timer reset counts only if there is no other.
+    /// The decisions that share the headline's cause. A timer reset counts only if it is alone.
     private static func facts(
         of row: StoryRow, _ events: Window<Event>
     ) -> [(fact: Fact, node: NodeID)] {
