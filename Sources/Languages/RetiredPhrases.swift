@@ -31,6 +31,8 @@ extension Phrase {
             "probe", "takesOver", "votes",
         ],
         "rows": [
+            "chunk", "command", "entries", "lacks", "preVote", "snapshot", "timeoutNow",
+            "transferLeader", "vote",
             "answer", "chunks", "commit", "entry", "entryNumber", "frozen", "has", "heartbeat",
             "heartbeatIn", "held", "logEnds", "manyLead", "mayRead", "more", "myVote", "noVote",
             "notWritten", "read", "stillLeader", "truncated", "upTo",

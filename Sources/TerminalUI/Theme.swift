@@ -28,7 +28,9 @@ package struct Theme: Equatable, Sendable {
         self.paper = paper
         self.styles = styles
         for tone in Tone.logTerms + [.textDim, .linkCut, .messageSnapshot] {
-            let percent = (kind == .dark ? 24 : 16) + (promise.visions.isEmpty ? 0 : 8)
+            let percent =
+                (kind == .dark ? 24 : 16)
+                + (promise.visions.isEmpty || promise.isHighContrast ? 0 : 8)
             let tint = style(for: tone, depth: .trueColor).foreground?
                 .mixed(percent: percent, into: paper.background)
             tints[tone] = tint.map { Tint(exact: $0, indexed: $0.quantizedTo256) }

@@ -94,8 +94,8 @@ struct HelpTests {
     @Test("the page on signs begins with the rows, which the screen opens with")
     func signs() {
         let lines = HelpTopic.signs.lines(.unicode, Words())
-        #expect(lines.first?.hasPrefix("The rows") == true)
-        #expect(lines.contains { $0.hasPrefix("t1 noop: the empty entry") })
+        #expect(lines.first?.hasPrefix("The table of nodes") == true)
+        #expect(lines.contains { $0.contains("noop is the empty entry") })
     }
 
     @Test("an answer names its own question, unless that is what was asked")

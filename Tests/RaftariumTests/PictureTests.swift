@@ -22,13 +22,16 @@ struct PictureTests {
     /// The picture in README, which is made from the script beside it.
     static let overview = Picture(
         name: "overview",
-        arguments: [root.appendingPathComponent("\(folder)/overview.raft").path, "--size", "120x36"])
+        arguments: [
+            root.appendingPathComponent("\(folder)/overview.raft").path, "--size", "120x36",
+        ])
 
     static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent()
     static let folder = "Sources/Visualizer/Visualizer.docc/Resources"
 
-    @Test("each is what its command makes now (UPDATE=1 makes it anew)", arguments: all + [overview])
+    @Test(
+        "each is what its command makes now (UPDATE=1 makes it anew)", arguments: all + [overview])
     func current(_ picture: Picture) throws {
         let kept = PictureTests.root
             .appendingPathComponent("\(PictureTests.folder)/\(picture.name).svg")

@@ -74,7 +74,7 @@ struct KeptPanesTests {
         #expect(kept > 50)
     }
 
-    @Test("another node changes its card alone, where that stands beside the table")
+    @Test("selecting another node redraws its card, but not the table or the timeline")
     func fewPlaces() {
         var model = ActionScene.model(ActionScene.proposed, nodes: 5)
         model.playback.isPlaying = false
@@ -87,7 +87,7 @@ struct KeptPanesTests {
             return frame(model, &panes).new
         }
         _ = new(after: "2")
-        #expect(new(after: "4").isSubset(of: [.why]))
+        #expect(new(after: "4").isSubset(of: [.history, .why]))
         #expect(new(after: "s").contains(.nodes))
     }
 
@@ -102,12 +102,12 @@ struct KeptPanesTests {
             _ = model.takeRecords()
             return frame(model, &panes).new
         }
-        #expect(new(after: "2").count == 8)
-        #expect(new(after: "j") == [.why])
+        #expect(new(after: "2").count == 6)
+        #expect(new(after: "j") == [.history, .why])
         #expect(new(after: ":") == [])
         #expect(new(after: "crash n1") == [])
-        #expect(new(after: "\n").count == 8)
-        #expect(new(after: "h") == [.log])
+        #expect(new(after: "\n").count == 6)
+        #expect(new(after: "h").contains(.nodes))
         #expect(new(after: "\t\t\t\t").contains(.history))
         #expect(new(after: "k") == [.history, .why])
     }

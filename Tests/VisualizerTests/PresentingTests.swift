@@ -186,8 +186,10 @@ struct PresentingTests {
     @Test("the card of an entry waits until a pending question is answered")
     func cardWaits() throws {
         var model = try Self.model(
-            "raftarium 1\ncluster nodes=3\nrun 400ms\nlook log 1\nask \"Committed?\" answer yes\nwait\n")
-        for _ in 0..<3 where model.presenting.presentation?.question == nil { model.handle(.pageDown) }
+            "raftarium 1\ncluster nodes=3\nrun 400ms\nlook log 1\nask \"Safe?\" answer yes\nwait\n")
+        for _ in 0..<3 where model.presenting.presentation?.question == nil {
+            model.handle(.pageDown)
+        }
         #expect(model.selection.logCursor == 1 && !screen(of: model).text.contains("Committed by"))
         model.handle(.pageDown)
         #expect(screen(of: model).text.contains("The story of entry 1"))

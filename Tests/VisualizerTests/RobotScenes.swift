@@ -112,9 +112,12 @@ struct ActionScene: Sendable {
             selection(action)
         case .nextPane, .previousPane:
             ActionScene(holds: { $0.selection.focus != $1.selection.focus })
-        case .nextView: ActionScene(holds: { $1.selection.side == $0.selection.side.moved(by: 1) })
+        case .nextView:
+            ActionScene(
+                before: keys("r"), holds: { $1.selection.side == $0.selection.side.moved(by: 1) })
         case .previousView:
-            ActionScene(holds: { $1.selection.side == $0.selection.side.moved(by: -1) })
+            ActionScene(
+                before: keys("r"), holds: { $1.selection.side == $0.selection.side.moved(by: -1) })
         case .zoom: ActionScene(holds: { !$0.selection.isZoomed && $1.selection.isZoomed })
         case .up: ActionScene(before: keys("3"), holds: { $1.selectedNode == NodeID(2) })
         case .down: ActionScene(before: keys("3"), holds: { $1.selectedNode == NodeID(4) })

@@ -62,6 +62,8 @@ package struct App<Screen: Terminal> {
             switchMouse()
             record()
             if key != nil { waiting = glide(from: start) }
+            // A frame of the old size would not fit.
+            if case .resize? = waiting { continue }
             draw()
         }
         record()

@@ -96,7 +96,8 @@ struct HelpView: View {
                 .map { place, text in
                     let sample =
                         place == 0
-                        ? symbol.sample(term: term, glyphs, hasTints: model.hasTints) : []
+                        ? symbol.sample(term: term, model.words, glyphs, hasTints: model.hasTints)
+                        : []
                     let rest = indent - 1 - Text.width(sample.map(\.text).joined(), glyphs: glyphs)
                     let gap = Line.Span(String(repeating: " ", count: max(1, rest)))
                     return Line([Line.Span(" ")] + sample + [gap, Line.Span(text, .menu)])

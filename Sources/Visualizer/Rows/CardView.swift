@@ -21,7 +21,9 @@ struct CardView: View {
         let isAsking = model.presenting.presentation.map { $0.question != nil && !$0.isAnswered }
         guard model.selection.focus == .log, let index = model.selection.logCursor, isAsking != true
         else { return nil }
-        if !model.world.isObserved, let story = EntryStory(index, on: model.target, in: model.history) {
+        if !model.world.isObserved,
+            let story = EntryStory(index, on: model.target, in: model.history)
+        {
             page = words.page(of: story, in: model.world)
         } else if let line = model.entryLine(columns: model.size.width - 4) {
             page = Page(title: words.say("headline.entry", ["index": index]), lines: [line])

@@ -40,7 +40,7 @@ enum Symbol: String, CaseIterable {
     }
 
     /// How it looks, with `term` as the example of a term.
-    func sample(term: Term, _ glyphs: Glyphs, hasTints: Bool) -> [Line.Span] {
+    func sample(term: Term, _ words: Words, _ glyphs: Glyphs, hasTints: Bool) -> [Line.Span] {
         let (tone, name) = (Tone.term(term), "t\(term)")
         func twice(_ symbol: Character) -> String { "\(symbol)\(symbol)" }
         func packet(_ head: String, isOutbound: Bool = true) -> [Line.Span] {
@@ -52,8 +52,8 @@ enum Symbol: String, CaseIterable {
         case .appendEntries: packet("x=1")
         case .installSnapshot: [Line.Span("\(glyphs.wayLeft)\(glyphs.boxFull)", .messageSnapshot)]
         case .requestVote: packet("n1?")
-        case .appendReply: packet("ok", isOutbound: false)
-        case .voteReply: packet("yes", isOutbound: false)
+        case .appendReply: packet(words.say("wire.ok"), isOutbound: false)
+        case .voteReply: packet(words.say("rows.yes"), isOutbound: false)
         case .snapshotReply: [Line.Span("\(glyphs.dot)\(glyphs.wayRight)", .messageSnapshot)]
         case .crash: [Line.Span("\(glyphs.wall)", .roleDown)]
         case .term: [Line.Span(name, tone, .bold)]
@@ -104,7 +104,10 @@ struct Legend: View {
         guard !rect.isEmpty else { return }
         let glyphs = buffer.glyphs
         let items = Symbol.allCases.filter(symbols.contains).map { symbol in
-            (symbol.sample(term: term, glyphs, hasTints: hasTints), words.meanings(of: symbol))
+            (
+                symbol.sample(term: term, words, glyphs, hasTints: hasTints),
+                words.meanings(of: symbol)
+            )
         }
         func lines(longer count: Int) -> [Line] {
             var (lines, used) = ([Line()], 0)

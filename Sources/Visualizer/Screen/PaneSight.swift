@@ -54,11 +54,14 @@ struct PaneSight: Equatable {
             let hasAll = layout.shape.shown >= model.world.nodes.count
             if hasAll, selection.focus != .log { selection.node = nil }
             (selection.row, selection.rowKey, selection.sideOffset) = (nil, nil, 0)
+        // With the focus, the timeline scrolls to the lane of the selected node.
+        case .time where selection.focus == .time: break
         case .time, .invariants:
             selection = Selection()
             selection.focus = model.selection.focus
         case .why where selection.focus != .log: selection.node = nil
-        case .messages where selection.side == .messages: selection.node = nil
+        case .messages where selection.side == .messages:
+            (selection.node, selection.row, selection.rowKey) = (nil, nil, nil)
         case .why, .messages, .snapshots, .history, .log: break
         }
     }

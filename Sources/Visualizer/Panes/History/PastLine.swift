@@ -10,7 +10,7 @@ enum PastLine: Hashable {
     /// Panes with fewer rows than this show no chapter names.
     private static let leastHeight = 4
 
-    /// The lines that fit, ending with the newest, or scrolled back until the selected one is first.
+    /// The lines that fit, ending with the newest, or scrolled back to start with the selection.
     static func shown(of model: Model, rows: VisibleRows, in height: Int) -> [PastLine] {
         guard height > 0 else { return [] }
         let selected = model.selectedRow.flatMap(rows.place) ?? rows.count - 1
