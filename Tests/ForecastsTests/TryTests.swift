@@ -43,7 +43,7 @@ struct TryTests {
             ("elction=3s", "Did you mean election?"), ("election=3", "as in election=3s"),
             ("voters=0", "from 1 to 15"), ("heartbeat=1s", "2 to 500 heartbeats"),
             ("latency=1s", "a quarter"), ("--freeze n1", "leader=2s"),
-            ("--cut leader=2sx0", "up to 20 repeats"), ("--runs 0", "from 1 to 1000"),
+            ("--cut leader=2sx0", "repeats from 1 to 20"), ("--runs 0", "from 1 to 1000"),
             ("voters=1 --crash follower", "at least 2 voters"), ("--lesson /", "exists already"),
         ])
     func wrong(call: String, says: String) throws {
