@@ -68,11 +68,12 @@ extension Asciicast.Colors {
     /// Takes the colours from a theme. Each palette slot gets a tone that fits its usual meaning.
     init(_ theme: Theme) {
         let plain: [Tone] = [
-            .border, .noticeError, .timerLow, .roleLeader, .roleFollower, .rolePreCandidate,
+            .border, .noticeError, .invariantOK, .roleLeader, .roleFollower, .rolePreCandidate,
             .borderFocus, .textDim,
         ]
         let bright: [Tone] = [
-            .textDim, .roleCandidate, .timerLow, .timerMid, .roleFollower, .rolePreCandidate,
+            .textDim, .roleCandidate, .invariantOK, .noticeWarning, .roleFollower,
+            .rolePreCandidate,
             .borderFocus, .text,
         ]
         self.init(

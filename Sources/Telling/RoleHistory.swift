@@ -22,6 +22,8 @@ package struct RoleHistory: Sendable {
     private var phases: [[Phase]] = []
     /// The move at which each node was added; the first nodes are not listed.
     private var additions: [(node: NodeID, moves: Int)] = []
+    /// The time of a move, whenever the clock has advanced by another 0.4 %.
+    private var clock: [(moves: Int, time: VirtualTime)] = []
     /// How many moves have been taken in.
     private(set) var known = 0
 
@@ -37,8 +39,14 @@ package struct RoleHistory: Sendable {
         }.max() ?? 0
     }
 
-    /// Whether the node was added while the cluster ran. Its first phase is then its arrival.
-    package func wasAdded(_ node: NodeID) -> Bool { additions.contains { $0.node == node } }
+    /// The move at which a node was added, which starts its first phase; nil for the first nodes.
+    package func addition(of node: NodeID) -> Int? { additions.first { $0.node == node }?.moves }
+
+    /// The time after a number of moves, to within a column of the timeline.
+    package func time(at moves: Int) -> VirtualTime {
+        let count = clock.partitioningIndex { $0.moves > moves }
+        return count > 0 ? clock[count - 1].time : .start
+    }
 
     /// Takes in the moves after `known`, all of which `history` must hold in full.
     mutating func follow(_ history: History) {
@@ -60,6 +68,7 @@ package struct RoleHistory: Sendable {
     mutating func forget(after moves: Int) {
         known = min(known, moves)
         additions.removeAll { $0.moves > moves }
+        while let last = clock.last, last.moves > moves { clock.removeLast() }
         for place in phases.indices {
             while let last = phases[place].last, last.moves > moves { phases[place].removeLast() }
         }
@@ -78,6 +87,8 @@ package struct RoleHistory: Sendable {
             (phase.moves, phase.time) = (moves(), event.time)
             phases[node.arrayIndex].append(phase)
         }
+        let sampled = clock.last?.time.microseconds ?? 0
+        if event.time.microseconds > sampled + sampled / 250 { clock.append((moves(), event.time)) }
         switch event.kind {
         case .fact(.election(.roleChanged(let new))):
             change(event.node) { ($0.role, $0.term) = (new.to, new.term) }

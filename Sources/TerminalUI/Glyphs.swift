@@ -20,7 +20,6 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     package var check: Character { pick("✓", "+") }
     package var cross: Character { pick("✗", "x") }
     package var times: Character { pick("×", "x") }
-    package var separator: Character { pick("│", "|") }
 
     package var barFull: Character { pick("█", "#") }
     package var barRest: Character { pick("░", ".") }

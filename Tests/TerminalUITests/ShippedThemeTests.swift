@@ -25,7 +25,8 @@ struct ShippedThemeTests {
     /// What is drawn in lines and shapes, or says the same beside it in words.
     private static let quiet: Set<Tone> = [
         .border, .scrollbar, .progressRest, .textDim, .hint, .roleLearner, .logMissing,
-        .logSnapshot, .messageHeartbeat, .eventFuture, .logApplied, .logBoundary, .timer,
+        .logSnapshot, .messageHeartbeat, .eventFuture, .logApplied, .logBoundary, .timer, .timerLow,
+        .timerMid,
     ]
     /// The tones that views lay over others.
     private static let overlays: [Tone?] = [nil, .selection, .menu, .match]

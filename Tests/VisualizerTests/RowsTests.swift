@@ -104,6 +104,14 @@ struct RowsTests {
         }
     }
 
+    @Test("no index loses a digit, however long the names and the logs", arguments: [40, 60, 80])
+    func digits(width: Int) {
+        for (names, digits) in [(2, 5), (5, 2), (7, 7)] {
+            let columns = RowColumns(width: width, names: names, digits: digits, lines: 1)
+            #expect(columns.slots.contains { $0.field == .applied && $0.end <= width })
+        }
+    }
+
     @Test("a wall stands where no message passes, with the nodes of each side together")
     func wall() throws {
         var model = rows(RowsTests.partitioned)

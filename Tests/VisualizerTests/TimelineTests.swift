@@ -68,6 +68,15 @@ struct TimelineTests {
         #expect(model.history.moves == tip && model.history.tipMoves == tip)
     }
 
+    @Test("a mark in an idle cluster is drawn at its own time")
+    func idleMark() throws {
+        var model = modelAfter("cluster nodes=3\nrun 3s\nmark \"idle\"\nrun 3s")
+        model.pin(.rows)
+        let rule = try lanes(model)[0]
+        let place = rule.distance(from: rule.startIndex, to: try #require(rule.firstIndex(of: "◆")))
+        #expect((50...66).contains(place), "\(rule)")
+    }
+
     @Test("the future is hidden when the forecast is, and a new branch forgets the old one")
     func future() throws {
         var model = model()

@@ -26,6 +26,8 @@ struct AxisHeadings {
             let word = words.say("grid.committed")
             let label = canvas.fitting([" \(word) ", word], end - 1 - axis.start)
             canvas.center(label, axis.start, end - 1, y + 1, .logBoundary)
+            let bracket = Rect(x: axis.start, y: y + 1, width: end - axis.start, height: 1)
+            canvas.overlay(bracket, tone: .logGround)
         }
         drawAcknowledgments(after: committed, y + 1, on: &canvas)
     }

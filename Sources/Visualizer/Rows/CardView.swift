@@ -5,13 +5,10 @@ import TerminalUI
 /// A card with details of the node or entry under the cursor. It takes the place of the history.
 struct CardView: View {
     let page: Page
-    /// The hint that names the key for the full page.
-    private let more: String
 
     /// - Returns: nil if nothing is selected, or there is nothing to say about it.
     init?(in model: Model, _ reading: RowsReading) {
         let words = model.words
-        more = "[\(words.key(.inspect))] \(words.say("rows.showsAll"))"
         if model.selection.focus == .nodes, let node = model.selectedNode {
             let facts = NodeFacts(node, in: reading, words, model.glyphs)
             page = words.page(of: facts, telling: NodeField.besideRow)
@@ -40,22 +37,10 @@ struct CardView: View {
         let half = rect.width / 2
         let isWide = lines.count > rect.height && lines.allSatisfy { Text.width($0) < half - 3 }
         // Lines that do not fit are left to the full page.
-        let room = max(1, rect.height) * (isWide ? 2 : 1)
-        let shown = lines.count > room ? lines.prefix(room - 1) + [more] : lines
-        for (place, line) in shown.enumerated() {
-            let (column, row) = (place / max(1, rect.height), place % max(1, rect.height))
-            guard column < (isWide ? 2 : 1) else { return }
-            let place = rect.row(row).dropFirst(columns: column * half + 2)
-            // A line that starts with a key in brackets tells the user to press it.
-            guard line.hasPrefix("["), let end = line.firstIndex(of: "]") else {
-                Line(line, line.hasSuffix(":") ? .textDim : .text)
-                    .render(in: place, on: &buffer)
-                continue
-            }
-            Line([
-                Line.Span(" \(line[..<end].dropFirst()) ", .statusPaused, .bold),
-                Line.Span(String(line[end...].dropFirst())),
-            ]).render(in: place, on: &buffer)
+        let rows = max(1, rect.height)
+        for (place, line) in lines.prefix(isWide ? 2 * rows : rows).enumerated() {
+            Line(line, line.hasSuffix(":") ? .textDim : .text).render(
+                in: rect.row(place % rows).dropFirst(columns: place / rows * half + 2), on: &buffer)
         }
     }
 }

@@ -92,6 +92,7 @@ struct EntryCell {
         for line in 0..<height { canvas.fill(" ", x, end, y + line, tone, style) }
         if state == .conflicting, !hasRail { return canvas.fill("!", x, end, y, tone, style) }
         if number.count == 1 { return canvas.fill(Character(number), x, end, y, tone, style) }
-        canvas.put(canvas.fitting(["t" + number, number, "t"], end - x), x, y, tone, style)
+        // A bare 12 would read as terms 1 and 2.
+        canvas.put(canvas.fitting(["t" + number, "t"], end - x), x, y, tone, style)
     }
 }

@@ -44,7 +44,9 @@ package struct Glide: Sendable {
             var buffer = screen
             guard let layout = model.layout, let table = layout.table else { return buffer }
             buffer.fill(table)
-            RowsView(model, layout)?.render(on: &buffer)
+            let rows = RowsView(model, layout)
+            rows?.render(on: &buffer)
+            rows?.renderCursor(on: &buffer)
             if layout.arrangement == .hall { HallLetters.brighten(in: table, on: &buffer) }
             return buffer
         }

@@ -60,7 +60,7 @@ struct HallLetters: View {
         buffer.retone(rect) { tone in
             switch tone {
             case .textDim, .eventFuture, .hint, .messageHeartbeat, .logSnapshot, .logBoundary,
-                .timer:
+                .timerLow:
                 .text
             default: tone
             }

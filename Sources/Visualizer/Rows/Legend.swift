@@ -77,7 +77,7 @@ enum Symbol: String, CaseIterable {
         case .held: [Line.Span("\(glyphs.paused)", .messageDelayed, .bold)]
         case .moreMessages: [Line.Span("+2", .text, .bold)]
         case .message, .noEntries: [Line.Span("\(glyphs.wayLeft)\(glyphs.dot)", tone)]
-        case .timer: [Line.Span(twice(glyphs.boxFull) + "\(glyphs.missing)", .timer)]
+        case .timer: [Line.Span(twice(glyphs.boxFull) + "\(glyphs.missing)", .timerLow)]
         }
     }
 }
@@ -98,6 +98,8 @@ struct Legend: View {
     /// The term that serves as the example.
     let term: Term
     let hasTints: Bool
+    /// Whether the logs are those of a watched cluster, whose disks are not known.
+    let isWatched: Bool
     let words: Words
 
     func render(in rect: Rect, on buffer: inout Buffer) {
@@ -112,7 +114,7 @@ struct Legend: View {
         func lines(longer count: Int) -> [Line] {
             var (lines, used) = ([Line()], 0)
             for (place, (sample, meanings)) in items.enumerated() {
-                let meaning = meanings[place < count ? 1 : meanings.count - 1]
+                let meaning = meanings[place < count && !isWatched ? 1 : meanings.count - 1]
                 let width = Text.width(sample.map(\.text).joined() + meaning, glyphs: glyphs) + 2
                 if used + width > rect.width {
                     lines.append(Line())

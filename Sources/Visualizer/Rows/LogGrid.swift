@@ -106,6 +106,7 @@ struct LogGrid {
         _ cell: EntryCell, _ indices: ClosedRange<LogIndex>, _ x: Int, _ end: Int, _ y: Int,
         on canvas: inout Canvas
     ) {
+        if indices.count > end - x { canvas.symbols.insert(.folded) }
         guard indices.count > end - x, end - x > 2 else {
             return cell.drawDigits(x, end, y, height: height, hasRail: lines > 1, on: &canvas)
         }
@@ -116,7 +117,6 @@ struct LogGrid {
             "\(canvas.glyphs.times)\(indices.count)",
         ]
         cell.draw(x, end, y, height: height, on: &canvas)
-        canvas.symbols.insert(.folded)
     }
 
     private func command(
@@ -134,24 +134,26 @@ struct LogGrid {
 
     /// Draws the entries that the node lacks: hatched if they are in flight to it, else as dots.
     private func drawMissing(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
-        let messages = log.status.isAlive ? appends[log.status.id] ?? [] : []
-        func term(at index: LogIndex) -> Term? {
-            let message = messages.first {
-                $0.index < index && index <= $0.index + $0.entries.count
-            }
-            return message.map { $0.entries[index - $0.index - 1].term }
+        for column in axis.columns where column.isCell && column.indices.lowerBound > log.last {
+            let x = axis.middle(of: column.indices.lowerBound)
+            canvas.put(canvas.glyphs.missing, at: x, y, .logMissing)
         }
-        for column in axis.columns where column.kind == .entries {
-            let (first, last) = (column.indices.lowerBound, column.indices.upperBound)
-            guard first > log.last else { continue }
-            if let coming = term(at: first), term(at: last) == coming {
-                let end = column.end - (column.isCell && column.width < 4 ? 1 : 0)
+        for message in log.status.isAlive ? appends[log.status.id] ?? [] : [] {
+            let (first, last) = (
+                max(message.index, log.last) + 1, message.index + message.entries.count
+            )
+            guard first <= last else { continue }
+            for column in axis.columns
+            where column.kind == .entries && column.indices.overlaps(first...last) {
+                let part = column.indices.clamped(to: first...last)
+                let x = axis.left(of: part.lowerBound)
+                let end =
+                    axis.right(of: part.upperBound) - (column.isCell && column.width < 4 ? 1 : 0)
+                let tone = Tone.term(message.entries[part.lowerBound - message.index - 1].term)
                 for line in 0..<height {
-                    canvas.fill(canvas.glyphs.inFlight, column.x, end, y + line, .term(coming))
+                    canvas.fill(canvas.glyphs.inFlight, x, max(x + 1, end), y + line, tone)
                 }
                 canvas.symbols.insert(.inFlight)
-            } else if column.isCell {
-                canvas.put(canvas.glyphs.missing, at: axis.middle(of: first), y, .logMissing)
             }
         }
         // A watched node that reports only its last entry has unknown ones before it.

@@ -71,18 +71,19 @@ struct NodeLog {
             log.digest(at: last) != other.digest(at: last)
         else { return nil }
         // Digests cover everything before an index, so they differ from some point on.
-        let start = (first..<last).partitioningIndex { log.digest(at: $0) != other.digest(at: $0) }
-        let found = (start...last).first { index in
-            guard let own = log.term(at: index), let theirs = other.term(at: index) else {
-                return false
+        var index = (first..<last).partitioningIndex { log.digest(at: $0) != other.digest(at: $0) }
+        // Watched logs may have equal terms and different digests, and term 0 where it is unknown.
+        while index <= last {
+            let (own, theirs) = (log.term(at: index) ?? 0, other.term(at: index) ?? 0)
+            if own != theirs, own > 0, theirs > 0 { break }
+            index = (index + 1..<last + 1).partitioningIndex {
+                log.term(at: $0) != own || other.term(at: $0) != theirs
             }
-            // A watched log has term 0 where the term was not reported.
-            return own != theirs && own > 0 && theirs > 0
         }
         // A leader of an older term cannot replace newer or committed entries.
-        guard let found,
-            leader.term >= status.term || log.last.term <= leader.term && found > status.commit
+        guard index <= last,
+            leader.term >= status.term || log.last.term <= leader.term && index > status.commit
         else { return nil }
-        return found
+        return index
     }
 }

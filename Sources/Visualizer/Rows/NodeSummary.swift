@@ -196,7 +196,7 @@ struct TimerBar {
     init(of id: NodeID, _ timer: TimerReading, in reading: RowsReading) {
         let hasLeader = reading.leader(near: id) != nil
         isFirst = !hasLeader && reading.timeToCampaign(beside: id) == timer.left
-        tone = isFirst ? .text : hasLeader ? .timer : .term(reading.status(of: id).term)
+        tone = isFirst ? .timerHigh : hasLeader ? .timerLow : .term(reading.status(of: id).term)
         left = timer.left.microseconds
         scale = max(1, reading.world.longestElectionTimeout)
     }

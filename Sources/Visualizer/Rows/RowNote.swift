@@ -94,9 +94,9 @@ extension Changes {
         guard first <= last, old.log.digest(at: last) != now.log.digest(at: last) else {
             return nil
         }
-        let index = (first...last).first { old.log.digest(at: $0) != now.log.digest(at: $0) }
-        return index.flatMap { index in
-            old.log.term(at: index).map { Position(index: index, term: $0) }
+        let index = (first..<last).partitioningIndex {
+            old.log.digest(at: $0) != now.log.digest(at: $0)
         }
+        return old.log.term(at: index).map { Position(index: index, term: $0) }
     }
 }

@@ -8,6 +8,8 @@ package struct RowsReading {
     let logs: [NodeLog]
     /// The messages in flight.
     let flights: [Flight]
+    /// Those that are a snapshot or a chunk of one.
+    let snapshotFlights: [Flight]
     /// Who leads, the highest term first.
     let leaders: [NodeID]
     /// Leaders and candidates, which are the far ends of the wires.
@@ -33,6 +35,7 @@ package struct RowsReading {
         let newest = leaders.first.map { statuses[$0.arrayIndex] }
         logs = statuses.map { NodeLog($0, leader: newest) }
         flights = world.network.flights
+        snapshotFlights = flights.filter { $0.carriesSnapshot }
         hubs = NodeSet(
             statuses.filter { $0.role != nil && $0.role != .follower }.map(\.id))
         groups = world.groupsApart
@@ -75,6 +78,13 @@ package struct RowsReading {
             world.timer(of: node).flatMap { $0.kind == .election ? $0.left : nil }
         }.min()
     }
+}
+
+extension Flight {
+    var isWholeMessage: Bool { if case .message = cargo { true } else { false } }
+    var isChunkReply: Bool { if case .reply = cargo { true } else { false } }
+    /// Whether it is a snapshot or a chunk of one.
+    var carriesSnapshot: Bool { message.kind == .snapshot && !isChunkReply }
 }
 
 extension Simulation {

@@ -20,7 +20,7 @@ struct RowsShape: Hashable {
     init(
         nodes: Int, walls: Int, width: Int, rows: Int, isAlone: Bool, mostLines: Int, reserved: Int
     ) {
-        // One wall is always allowed for, so that a partition does not change the shape.
+        // One wall is always allowed for, so that a partition rarely changes the lines of a node.
         let room = rows - RowsShape.headings - max(1, walls)
         let single = rows - RowsShape.headings - walls - reserved
         let tallest = min(mostLines, width < 100 ? 2 : 4)

@@ -16,7 +16,7 @@ struct SnapshotBar {
     init?(to log: NodeLog, in reading: RowsReading) {
         let node = log.status.id
         guard log.status.isAlive else { return nil }
-        let flights = reading.flights.filter { $0.message.to == node && $0.carriesSnapshot }
+        let flights = reading.snapshotFlights.filter { $0.message.to == node }
         (after, inFlight) = (log.last, flights.count)
         if let transfer = reading.snapshots.transfer(to: node) {
             (index, chunks) = (transfer.position.index, transfer.count)
@@ -58,11 +58,4 @@ struct SnapshotBar {
         }
         return labels[0].hasPrefix(name) && !labels.contains("") ? [] : whole + [name]
     }
-}
-
-extension Flight {
-    var isWholeMessage: Bool { if case .message = cargo { true } else { false } }
-    var isChunkReply: Bool { if case .reply = cargo { true } else { false } }
-    /// Whether it is a snapshot or a chunk of one.
-    var carriesSnapshot: Bool { message.kind == .snapshot && !isChunkReply }
 }

@@ -46,7 +46,7 @@ struct PanesView {
             buffer.fill(layout.legend)
             Legend(
                 symbols: Set(panes.flatMap(\.symbols)), term: table.reading.exampleTerm,
-                hasTints: model.hasTints, words: model.words
+                hasTints: model.hasTints, isWatched: model.world.isObserved, words: model.words
             ).render(in: layout.legend, on: &buffer)
         }
         kept.keep(panes, new: new, on: buffer)
@@ -104,7 +104,10 @@ struct PanesView {
     private func title(of pane: PaneName, _ why: WhyView?) -> Pane {
         let words = model.words
         if pane == .history, let card {
-            return Pane(card.page.title, isFocused: model.selection.focus == .log, isBoxed: false)
+            let note = "\(words.key(.inspect)) \(words.say("rows.showsAll"))"
+            return Pane(
+                card.page.title, note: note, isFocused: model.selection.focus == .log,
+                isBoxed: false)
         }
         let note =
             switch pane {

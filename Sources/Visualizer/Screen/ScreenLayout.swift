@@ -137,7 +137,7 @@ package struct ScreenLayout: Sendable {
         } else {
             places = [Place(pane: .nodes, rect: body.prefix(rows: shape.height))]
             let rest = body.dropFirst(rows: shape.height)
-            let isCramped = rest.height < ScreenLayout.leastPane || arrangement == .hall
+            let isCramped = rest.height < ScreenLayout.leastPane + 2 || arrangement == .hall
             let isAsked = !isUsual || isCramped && !needs.isTableFocused
             placeBelowTable(in: rest, needs, isAsked: isAsked, isWide: isWide)
         }

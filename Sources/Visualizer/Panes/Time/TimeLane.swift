@@ -84,9 +84,11 @@ struct TimeLane {
         let roles = model.timeline.roles
         let all = roles.phases(of: node)
         let phases = all.prefix(all.partitioningIndex { $0.moves > scale.lastMove })
-        let others = NodeSet(first: model.world.nodes.count).subtracting([node])
         let founders = NodeSet(first: model.world.setup.nodeCount)
+        let added = NodeSet(first: model.world.nodes.count).subtracting(founders)
         func slice(_ phase: RoleHistory.Phase) -> Slice {
+            let present = added.filter { roles.addition(of: $0) ?? 0 <= phase.moves }
+            let others = founders.union(NodeSet(present)).subtracting([node])
             let reached = others.subtracting(phase.cutTo).subtracting(phase.cutFrom)
             let voters = phase.voters ?? founders
             let hasMajority =
@@ -96,7 +98,9 @@ struct TimeLane {
                 role: phase.isUp ? phase.role : nil, term: phase.term,
                 reach: hasMajority ? .majority : reached.isEmpty ? .nobody : .minority)
         }
-        var current = roles.wasAdded(node) ? nil : Slice(role: .follower, term: 0, reach: .majority)
+        var current =
+            roles.addition(of: node) != nil
+            ? nil : Slice(role: .follower, term: 0, reach: .majority)
         var next = 0
         let covered = scale.covered
         slices = (0..<covered).map { column in

@@ -66,7 +66,7 @@ struct TimeView {
             isFocused ? .borderFocus : .border)
         let title = "\(isFocused ? glyphs.focus : " ")\(model.words.say("screen.time")) "
         canvas.put(title, rect.x + 1, y, isFocused ? .titleFocus : .title)
-        let now = scale.x(of: scale.now)
+        let (now, marks) = (scale.x(of: scale.now), marks)
         let label = " \(model.words.say("screen.now")) "
         let width = canvas.width(label)
         let left = now - width < scale.start ? now + 1 : now - width
@@ -76,6 +76,7 @@ struct TimeView {
             guard end <= min(left, now) || x > max(now, left + width), end < rect.maxX else {
                 continue
             }
+            if marks.contains(where: { (x..<end).contains($0.x) }) { continue }
             canvas.put(glyphs.tick, at: x, y, .border)
             canvas.put(" \(text) ", x + 1, y, .textDim)
         }
@@ -119,9 +120,12 @@ struct TimeView {
                 forms.dropLast(2).map { " " + $0 } + forms.suffix(3), end - x)
             canvas.put(label, x, rect.y, tone, [.solid, .bold])
         }
-        if scale.now < scale.last {
-            canvas.put(canvas.glyphs.present, at: scale.x(of: scale.now), rect.y, .eventNow, .bold)
-        }
+        guard scale.now < scale.last else { return }
+        // The present never hides a term's number or a leader's name.
+        let now = scale.x(of: scale.now)
+        let below = Character(canvas.buffer[now, rect.y].scalar)
+        let isText = below.isLetter || below.isNumber
+        canvas.put(isText ? below : canvas.glyphs.present, at: now, rect.y, .eventNow, .bold)
     }
 
     /// Draws each mark's name below its moment, moved right if it would overlap the previous one.
@@ -170,9 +174,6 @@ extension Model {
     fileprivate func position(ofMove moves: Int, on scale: TimeScale) -> Int? {
         guard moves <= scale.lastMove else { return nil }
         guard scale.isTimed else { return moves }
-        // A mark has no time of its own; the story's last row before it is close enough.
-        let rows = timeline.rowCount(within: moves)
-        if moves == history.moves { return scale.now }
-        return rows == 0 ? 0 : timeline.rows[rows - 1].row.time.microseconds
+        return moves == history.moves ? scale.now : timeline.roles.time(at: moves).microseconds
     }
 }
