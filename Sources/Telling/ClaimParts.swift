@@ -112,9 +112,9 @@ package struct Backlog: Sendable {
         let missing = raft.configuration.electors.subtracting(known)
         let replies = world.senders(of: .appendResponse, raft.term, to: raft.id, from: entry.index)
             .intersection(missing)
-        let appends = NodeSet(
-            world.network.flights.filter { $0.message.brings(entry) }.map(\.message.to)
-        ).intersection(missing)
+        // A later leader may send the same entry, but the reply to that goes to the later leader.
+        let own = world.network.flights.map(\.message).filter { $0.term == raft.term }
+        let appends = NodeSet(own.filter { $0.brings(entry) }.map(\.to)).intersection(missing)
         let next: Next =
             known.isEmpty && raft.log.stable < entry.index
             ? .ownWrite

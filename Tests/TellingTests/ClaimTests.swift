@@ -5,16 +5,41 @@ import Testing
 
 @testable import Telling
 
-/// `CLAIM_RUNS=1000` tries that many runs instead of the default.
+/// The seeds that one of a test's two parallel cases tries.
+///
+/// `CLAIM_RUNS=1000` selects seeds 1 to 1000, and `CLAIM_RUNS=60..80` seeds 60 to 80.
+struct ClaimSeeds {
+    static let setting = ProcessInfo.processInfo.environment["CLAIM_RUNS"]
+    private static let usualCount = 30
+
+    let values: [Int]
+    /// Whether there are enough runs to expect most kinds of claims.
+    let areMany: Bool
+
+    /// - Parameter regressions: seeds that once failed. They are added to the default seeds.
+    init(half: Int, regressions: [Int]) throws {
+        var all = Array(1...Self.usualCount) + regressions
+        if let setting = Self.setting {
+            let ends = setting.components(separatedBy: "..").map { Int($0) ?? 0 }
+            let (first, last) = (ends.count == 1 ? 1 : ends[0], ends[ends.count - 1])
+            try #require(
+                ends.count <= 2 && 1 <= first && first <= last,
+                "CLAIM_RUNS=\(setting) is neither a count such as 1000 nor a range such as 60..80")
+            all = Array(first...last)
+        }
+        values = all.filter { $0 % 2 != half }
+        areMany = all.count >= Self.usualCount
+    }
+}
+
 @Suite("Every claim is true at every step of a random run")
 struct ClaimTests {
-    static let runs = ProcessInfo.processInfo.environment["CLAIM_RUNS"].flatMap { Int($0) } ?? 30
-
     @Test("headlines, why not answers and timer races", arguments: 0..<2)
-    func claims(half: Int) {
+    func claims(half: Int) throws {
+        let seeds = try ClaimSeeds(half: half, regressions: [69, 76, 163, 351])
         var counts: [String: Int] = [:]
         var failures: [String: Int] = [:]
-        for seed in stride(from: 1 + half, through: Self.runs, by: 2) {
+        for seed in seeds.values {
             var audit = Audit(seed: UInt64(seed))
             audit.run()
             counts.merge(audit.counts, uniquingKeysWith: +)
@@ -25,8 +50,10 @@ struct ClaimTests {
             }
         }
         #expect(failures == [:])
-        #expect(counts.count > 45, "too few kinds of claims were made: \(counts.keys.sorted())")
-        if ProcessInfo.processInfo.environment["CLAIM_RUNS"] != nil {
+        if seeds.areMany {
+            #expect(counts.count > 45, "too few kinds of claims were made: \(counts.keys.sorted())")
+        }
+        if ClaimSeeds.setting != nil {
             print("\(counts["claims"] ?? 0) claims at \(counts["moments"] ?? 0) moments")
         }
     }

@@ -47,7 +47,7 @@ extension GroundTruth {
         case .snapshot(let news, let chunks):
             return confirms(news) && chunks.map { $0.received <= $0.count } ?? true
         case .configuration(let news, let voters, let outsider):
-            return confirms(news) && raft(news.event.node).configuration.voters == voters
+            return confirms(news) && configuration?.voters == voters
                 && outsider.map { leads($0) && !voters.contains($0) } ?? true
         case .transfer(let from, let to, let isCaughtUp):
             return leads(from) && raft(from).transferee == to
@@ -262,8 +262,8 @@ extension GroundTruth {
         case .snapshot(.snapshotChosen(let peer, let snapshot, _, let compacted)):
             return leads(id) && !has(peer, snapshot) && log(id).base.index >= compacted
         case .membership(.configurationAdopted(_, let old, _, _, let version)):
-            return own.configuration.outgoing == old
-                && all.allSatisfy { !isUp($0) || raft($0).configuration.version <= version }
+            // The headline is about the cluster: a node that applies its own removal is destroyed.
+            return configuration?.outgoing == old && configuration?.version == version
         case .membership(.changeRefused(_, let reason, let pending, _)):
             return (reason != .pending || own.log.applied < pending)
                 && (reason != .joint || own.configuration.isJoint)

@@ -212,7 +212,7 @@ extension GroundTruth {
         case .frozen: node(voter).isFrozen
         case .requestCut: isCut(id, voter)
         case .replyCut: isCut(voter, id)
-        case .knowsRemoval: !raft(voter).configuration.members.contains(id)
+        case .knowsRemoval: knowsRemoval(of: id, voter)
         case .refused: raft(id).refusals.contains(voter)
         case .moreUpToDate(let theirs, let own):
             log(voter).last == theirs && log(id).last == own

@@ -7,6 +7,8 @@ struct GroundTruth {
     /// The term of each committed entry, and the term of the leader that committed it first.
     private(set) var committed: [LogIndex: (term: Term, by: Term)] = [:]
     private(set) var leaders: [Term: NodeID] = [:]
+    /// The members of each configuration that a node has adopted, by version.
+    private(set) var members: [Int: NodeSet] = [:]
     /// The memory of each node just before its last crash.
     private(set) var memories: [NodeID: Raft] = [:]
     /// The world before the last step or input.
@@ -41,6 +43,9 @@ struct GroundTruth {
                 }
             case .fact(.election(.roleChanged(let change))) where change.to == .leader:
                 leaders[change.term] = event.node
+            case .fact(
+                .membership(.configurationAdopted(let new, let old, let learners, _, let version))):
+                members[version] = new.union(old).union(learners)
             case .order(.crashed): memories[event.node] = before.node(event.node)?.peer.raft
             default: break
             }
@@ -101,6 +106,21 @@ struct GroundTruth {
 
     func leads(_ id: NodeID, _ term: Term? = nil) -> Bool {
         role(id) == .leader && raft(id).term == term ?? raft(id).term
+    }
+
+    /// The cluster's configuration: the newest that any node has.
+    var configuration: Configuration? {
+        all.map { raft($0).configuration }.max { $0.version < $1.version }
+    }
+
+    /// Whether a voter has applied the removal of a node. If the node has been added again since,
+    /// that counts only while the node itself is still in a configuration from before its removal.
+    func knowsRemoval(of id: NodeID, _ voter: NodeID) -> Bool {
+        let (own, known) = (raft(id).configuration, raft(voter).configuration)
+        return !known.members.contains(id)
+            || members.contains {
+                own.version < $0.key && $0.key < known.version && !$0.value.contains(id)
+            }
     }
 
     var all: NodeSet { NodeSet(first: world.nodes.count) }

@@ -9,7 +9,8 @@ struct TaleClaimTests {
     @Test("in random scripts", arguments: 0..<2)
     func random(half: Int) throws {
         var kinds: Set<String> = []
-        for seed in stride(from: 1 + half, through: ClaimTests.runs, by: 2) {
+        let seeds = try ClaimSeeds(half: half, regressions: [99, 997])
+        for seed in seeds.values {
             var random = Random(seed: UInt64(seed))
             let options = [
                 "", "prevote=on", "checkquorum=on", "noop=off", "gc-limit=2 gc-tick=20ms",
@@ -33,7 +34,7 @@ struct TaleClaimTests {
             }
             kinds.formUnion(try check(lines.joined(separator: "\n"), "seed \(seed)"))
         }
-        #expect(kinds.count >= 12, "\(kinds)")
+        if seeds.areMany { #expect(kinds.count >= 12, "\(kinds)") }
     }
 
     /// Narrates a script, and checks each sentence in the world right after its step.
@@ -75,6 +76,16 @@ extension ToldMoment.Part {
     fileprivate var lastStep: Int { deeds.map(\.step).max() ?? step }
 }
 
+extension Event.Kind {
+    fileprivate var ignoresVote: Bool {
+        if case .fact(.election(.voteIgnored)) = self { true } else { false }
+    }
+
+    fileprivate var servesClient: Bool {
+        if case .fact(.leader(.proposalAppended)) = self { true } else { false }
+    }
+}
+
 extension GroundTruth {
     fileprivate func confirms(_ part: ToldMoment.Part) -> Bool {
         switch part.claim {
@@ -94,19 +105,35 @@ extension GroundTruth {
         }
     }
 
+    /// A node's role, term and leader at an event of the last step; nil if the node is down.
+    /// One step can handle several queued messages, so the role may have changed after the event.
+    private func state(of id: NodeID, at isWanted: (Event.Kind) -> Bool) -> Raft? {
+        guard isUp(id) else { return nil }
+        let own = events.reversed().prefix { $0.step == world.steps }.filter { $0.node == id }
+        let change = own.lastIndex {
+            if case .fact(.election(.roleChanged)) = $0.kind { true } else { false }
+        }
+        let isEarlier = change.map { own[$0...].contains { isWanted($0.kind) } } ?? false
+        return isEarlier ? before.node(id)?.peer.raft : raft(id)
+    }
+
     private func confirms(_ claim: TaleClaim, of id: NodeID) -> Bool {
         switch claim {
         case .campaign(let term): hardState(id).term == term && hardState(id).vote == id
         case .refusal(let candidate, let term):
             hardState(id).term != term || hardState(id).vote != candidate
-        case .lease(let isOwn): raft(id).leader != .none && leads(id) == isOwn
+        case .lease(let isOwn):
+            state(of: id, at: \.ignoresVote).map {
+                $0.leader != .none && ($0.role == .leader) == isOwn
+            } ?? false
         case .win(let term, let voters):
             leaders[term] == id && raft(id).quorum.isReached(by: voters.union([id]))
                 && voters.allSatisfy { hardState($0).term > term || hardState($0).vote == id }
         case .defeat(let term): leaders[term] != id && raft(id).term == term
         case .deposed(let term): !leads(id) && raft(id).term >= term
         case .staleLeader(let term):
-            leads(id) && raft(id).term < term && all.contains { hardState($0).term == term }
+            state(of: id, at: \.servesClient).map { $0.role == .leader && $0.term < term } == true
+                && all.contains { hardState($0).term == term }
         case .opening: leads(id) && log(id).last.term == raft(id).term
         case .request(_, let entry): has(id, entry) && leaders[entry.term] == id
         case .copy(let entry): has(id, entry)
