@@ -41,7 +41,8 @@ struct Run: ParsableCommand, Checked {
         let source = try SessionSource.load(file, admitsAbsentNodes: json)
         let session = source.session
         let name = SessionFile.name(of: file)
-        var runner = SessionRunner(keepsEvents: json || events, limits: source.limits)
+        let limits = source.limits(printsJSON: json)
+        var runner = SessionRunner(keepsEvents: json || events, limits: limits)
         for line in session.lines {
             let outcome = runner.run(line)
             report(line, outcome, of: runner, in: name)
@@ -98,7 +99,7 @@ struct Run: ParsableCommand, Checked {
     /// Serves another program: reads commands line by line and answers each with a JSON object.
     private func answerLines() throws {
         let parser = SessionParser(file: SessionFile.name(of: "-"))
-        var runner = SessionRunner(limits: ProcessMemory.scriptLimits)
+        var runner = SessionRunner(limits: ProcessMemory.scriptLimits(printsJSON: true))
         var order = SessionOrder()
         var number = 0
         var exit = ExitCode.success

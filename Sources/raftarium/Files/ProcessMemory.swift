@@ -11,14 +11,15 @@ enum ProcessMemory {
     static let isMeasured = Atomic(false)
 
     /// The limits for a script that starts now.
-    static var scriptLimits: HistoryLimits {
+    /// - Parameter printsJSON: whether the events are printed as JSON, which takes as much again.
+    static func scriptLimits(printsJSON: Bool) -> HistoryLimits {
         var limits = HistoryLimits.ofText
         guard isMeasured.load(ordering: .relaxed) else { return limits }
         // A peak that an earlier script reached is not this one's.
         let earlier = peak + 32 << 20
         limits.gauge = MemoryGauge {
             let bytes = peak
-            return bytes > earlier ? bytes : 0
+            return bytes > earlier ? bytes * (printsJSON ? 2 : 1) : 0
         }
         return limits
     }

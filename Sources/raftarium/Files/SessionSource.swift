@@ -102,7 +102,11 @@ struct SessionSource {
     }
 
     /// The limits for running it: a recording may hold hours of work; any other text must end soon.
-    var limits: HistoryLimits { isRecording ? .ofRecording : ProcessMemory.scriptLimits }
+    var limits: HistoryLimits { limits(printsJSON: false) }
+
+    func limits(printsJSON: Bool) -> HistoryLimits {
+        isRecording ? .ofRecording : ProcessMemory.scriptLimits(printsJSON: printsJSON)
+    }
 
     /// The same text, treated as a recording even if nothing has happened in it yet.
     var asRecording: SessionSource {
