@@ -7,7 +7,7 @@ enum Symbol: String, CaseIterable {
     case term, committed, stored, conflicting
     // Messages whose names have no room on their wires.
     case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
-    case snapshotReply
+    case snapshotReply, heartbeatReply
     case memory, narrowMemory, inFlight, applied, underlinedApplied, compacted, unknown, elided
     case folded, matchIndex, nextIndex, acknowledged, candidate, crash, noLeader, held
     case moreMessages, message, timer
@@ -21,6 +21,7 @@ enum Symbol: String, CaseIterable {
         case .noEntries: .heartbeat
         case .appendReply: .appendResponse
         case .voteReply: .voteResponse
+        case .heartbeatReply: .heartbeatResponse
         default: nil
         }
     }
@@ -55,6 +56,7 @@ enum Symbol: String, CaseIterable {
         case .appendReply: packet(words.say("wire.ok"), isOutbound: false)
         case .voteReply: packet(words.say("rows.yes"), isOutbound: false)
         case .snapshotReply: [Line.Span("\(glyphs.dot)\(glyphs.wayRight)", .messageSnapshot)]
+        case .heartbeatReply: [Line.Span("\(glyphs.dot)\(glyphs.wayRight)", tone)]
         case .crash: [Line.Span("\(glyphs.wall)", .roleDown)]
         case .term: [Line.Span(name, tone, .bold)]
         case .committed: [Line.Span(" \(name) ", tone, [.solid, .bold])]

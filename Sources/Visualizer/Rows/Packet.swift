@@ -86,6 +86,7 @@ struct Packet {
         case .append:
             (symbol, detail) = (.noEntries, words.say("wire.commit", ["index": message.commit]))
         case .heartbeat: symbol = .noEntries
+        case .heartbeatResponse: symbol = .heartbeatReply
         case .appendResponse:
             let index = flights.map(\.message.index).max() ?? 0
             (symbol, head) = (.appendReply, words.say(message.reject ? "rows.no" : "wire.ok"))

@@ -122,7 +122,7 @@ struct RowsView {
         let title = wiring.isRace ? nil : model.words.title(of: NodeField.messages)
         for (y, text) in [(rect.y, title), (rect.y + 1, wiring.missingName)] {
             let free = canvas.freeColumns(columns.grid, rect.width - 1, y, atEnd: true)
-            guard let text, canvas.width(text) <= free.count else { continue }
+            guard let text, canvas.width(text) < free.count else { continue }
             canvas.put(text, before: free.upperBound, y, .textDim)
         }
     }

@@ -104,9 +104,11 @@ struct Wiring {
     /// Whether there is nothing but the race of the timers.
     var isRace: Bool { trunks.isEmpty && wires.isEmpty }
 
-    /// The name of the first request that had no room for it, for the heading.
+    /// For the heading: the name that all requests without room for one have in common.
     var missingName: String? {
-        wires.flatMap(\.placed).first { $0.name.isEmpty && $0.packet.isOutbound }?.packet.names.last
+        let unnamed = wires.flatMap(\.placed).filter { $0.name.isEmpty && $0.packet.isOutbound }
+        let names = Set(unnamed.compactMap(\.packet.names.last))
+        return names.count == 1 ? names.first : nil
     }
 
     /// - Parameters:
