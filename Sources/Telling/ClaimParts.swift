@@ -210,6 +210,17 @@ extension Simulation {
 }
 
 extension Node {
+    /// The messages that wait for the ready loop to send them, in this round or the next.
+    var unsentMessages: [Message] {
+        // A raft shows its messages only in a Ready, so take the next one from a copy.
+        var (raft, next) = (peer.raft, Ready())
+        let count = raft.unsentCount - raft.answers.count
+        guard count > 0 else { return peer.ready.messages }
+        while !raft.mayTakeReady { raft.persisted() }
+        raft.takeReady(into: &next)
+        return peer.ready.messages + next.messages.prefix(count)
+    }
+
     /// Whether a message with this entry has arrived, and waits in the node's queue.
     func hasQueued(_ entry: Position) -> Bool {
         peer.queue.contains { inbound in

@@ -53,6 +53,8 @@ package enum CommitClaim: Sendable {
     /// How an entry is getting to a voter that lacks it.
     package enum Route: Sendable {
         case cut, queued, paused, idle
+        /// The leader has made the message, but its ready loop has not sent it yet.
+        case unsent
         case snapshot(Position)
         case inFlight(Flight)
     }
@@ -167,6 +169,11 @@ extension CommitClaim {
         let transfer = leader.peer.outgoing.first { $0.to == node.id }
         var route: Route = progress?.isFlowPaused == true ? .paused : .idle
         if let transfer, progress?.state == .snapshot { route = .snapshot(transfer.position) }
+        if leader.unsentMessages.contains(where: {
+            $0.to == node.id && $0.term == term && $0.brings(entry)
+        }) {
+            route = .unsent
+        }
         if let append = flight(from: leader.id, to: node.id, { $0.brings(entry) }) {
             route = .inFlight(append)
         }

@@ -254,6 +254,10 @@ extension Words {
                 to == .snapshot
                     ? say("why.waitsForSnapshot", ["node": node, "peer": peer])
                     : say("why.sendsWhatFollowsFrom", ["node": node, "peer": peer, "next": next]))
+        case .sendingPaused(let peer, .snapshot, _):
+            return WhyStep(
+                say("why.snapshotIsPending"),
+                say("why.sendsNoEntriesFor", ["node": node, "peer": peer]))
         case .sendingPaused(let peer, let state, let inflight):
             return WhyStep(
                 state == .replicate

@@ -72,6 +72,10 @@ extension Words {
         case .olderTerm(let entry, let companion): waiting(for: companion, entry)
         case .needsOwnEntry(let leader, let term):
             say("why.noEntryOfOwnTerm", ["id": leader, "term": term])
+        case .needsMajority(let entry, let companion, let quorum) where quorum.outgoing != nil:
+            say(
+                "why.bothMajoritiesMustHold",
+                ["place": entry, "share": tally(companion.acknowledged, of: quorum)])
         case .needsMajority(let entry, let companion, let quorum):
             say(
                 "why.aMajorityMustHold", count: companion.acknowledged.count,
@@ -131,6 +135,7 @@ extension Words {
             return switch route {
             case .cut: say("why.andTheLinkFrom", ["end": end, "id": leader])
             case .paused: end + say("why.andSendingIsPaused", ["id": leader])
+            case .unsent: end + say("why.andItIsUnsent", ["id": leader])
             case .queued: end + say("why.andItIsQueued")
             case .snapshot(let place): end + say("why.getsSnapshotFirst", ["snapshot": place])
             case .inFlight(let flight): end + inFlight(flight)

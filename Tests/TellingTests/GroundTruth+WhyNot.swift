@@ -1,5 +1,6 @@
 import RaftSim
 
+@testable import RaftCore
 @testable import Telling
 
 /// What each line of a `why not` answer says, checked against the ground truth.
@@ -40,8 +41,9 @@ extension GroundTruth {
         case .olderTerm(let entry, let companion):
             return leads(companion.leader, companion.term) && entry.term < companion.term
         case .needsOwnEntry(let id, let term): return leads(id, term) && log(id).last.term < term
-        case .needsMajority(let entry, let companion, _):
+        case .needsMajority(let entry, let companion, let quorum):
             return isOpen(entry) && leads(companion.leader, entry.term)
+                && quorum == raft(companion.leader).quorum
                 && companion.acknowledged == matched(entry.index, by: companion.leader)
         case .voter(let id, let leader, let entry, let blocker):
             return !matched(entry.index, by: leader).contains(id)
@@ -90,11 +92,16 @@ extension GroundTruth {
             let isSent = isInFlight(.append, from: leader, to: id) {
                 $0.term == raft(leader).term && $0.entries.contains { $0.position == entry }
             }
+            let isUnsent = (node(leader).peer.ready.messages + raft(leader).messages).contains {
+                $0.to == id && $0.term == raft(leader).term
+                    && $0.entries.contains { $0.position == entry }
+            }
             return switch route {
             case .cut: isCut(leader, id)
+            case .unsent: isUnsent && !isSent
             case .queued: !node(id).peer.queue.isEmpty
-            case .idle: !isSent
-            case .paused: !isSent && raft(leader).progress(of: id)?.isPaused == true
+            case .idle: !isSent && !isUnsent
+            case .paused: !isSent && !isUnsent && raft(leader).progress(of: id)?.isPaused == true
             case .inFlight(let flight): isSent && flight.message.to == id
             case .snapshot(let place):
                 node(leader).peer.outgoing.contains { $0.to == id && $0.position == place }
