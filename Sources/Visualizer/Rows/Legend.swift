@@ -4,11 +4,11 @@ import TerminalUI
 
 /// Something on the screen that needs explaining. The cases are in order of importance.
 enum Symbol: String, CaseIterable {
-    case term, committed, stored, conflicting
+    case term, committed, stored, conflicting, memory, narrowMemory
     // Messages whose names have no room on their wires.
     case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
     case snapshotReply, heartbeatReply
-    case memory, narrowMemory, inFlight, applied, underlinedApplied, compacted, unknown, elided
+    case inFlight, applied, underlinedApplied, compacted, unknown, elided
     case folded, matchIndex, nextIndex, acknowledged, candidate, crash, noLeader, held
     case moreMessages, message, timer
 
@@ -100,7 +100,7 @@ struct Legend: View {
     /// The term that serves as the example.
     let term: Term
     let hasTints: Bool
-    /// Whether the logs are those of a watched cluster, whose disks are not known.
+    /// Whether the cluster is only watched, so that its disks are not known.
     let isWatched: Bool
     let words: Words
 
