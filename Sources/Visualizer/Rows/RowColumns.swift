@@ -81,7 +81,7 @@ struct RowColumns {
             (.applied, max(digits, width < 100 ? 3 : 7)),
         ]
         if width >= 120 { fields += [(.matchIndex, max(5, digits)), (.nextIndex, max(4, digits))] }
-        // With long names or indices, the timer and then the vote give way, so that no digit is cut.
+        // With long names or indices, the timer and then the vote are dropped, so no digit is cut.
         let room = width - roleEnd - (width < 60 ? -1 : 14)
         for spare in [Field.timer, .vote] where fields.reduce(0, { $0 + $1.1 + 1 }) > room {
             fields.removeAll { $0.0 == spare }
