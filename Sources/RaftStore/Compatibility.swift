@@ -2,7 +2,7 @@ import RaftCore
 
 /// Declarations of earlier releases that Raftarium itself no longer uses.
 extension Peer {
-    /// Replaces the raft's state with an observed one.
+    /// Replaces the peer's Raft state with an observed one.
     @available(*, deprecated, message: "Use NodeStatus for an observed node.")
     public mutating func show(_ seen: SeenState) { raft.show(seen) }
 

@@ -56,7 +56,7 @@ package enum ElectionClaim: Sendable {
     }
 
     package enum Reason: Sendable {
-        case down, frozen, requestCut, replyCut, knowsRemoval, refused
+        case down, frozen, requestCut, replyCut, knowsRemoval, destroyed, refused
         case moreUpToDate(Position, than: Position)
         case laterTerm(Term, asked: Term)
         case votedFor(NodeID)
@@ -164,6 +164,7 @@ package struct ElectionOutlook {
         if world.network[raft.id, voter.id].isCut { return .requestCut }
         if world.network[voter.id, raft.id].isCut { return .replyCut }
         if world.turnsAway(raft.id, at: voter.id) { return .knowsRemoval }
+        if !world.hears(raft.id, at: voter.id) { return .destroyed }
         let (own, theirs) = (raft.log.entries.last, other.log.entries.last)
         if !own.isUpToDate(with: theirs) { return .moreUpToDate(theirs, than: own) }
         if isCandidate, world.prospect(of: voter.id, for: raft.id) == .lost {
@@ -253,7 +254,7 @@ package struct ElectionOutlook {
         return claims + (flights.isEmpty && !isWriting ? [] : [.mayChange(flights)])
     }
 
-    /// - Returns: nil unless the raft follows this leader in its term, and is one of its members.
+    /// - Returns: nil unless the node follows this leader in its term, and is one of its members.
     private func contact(of raft: Raft, with leader: Node) -> ElectionClaim.Contact? {
         guard raft.leader == leader.id, raft.term == leader.peer.raft.term,
             leader.peer.raft.configuration.members.contains(raft.id)

@@ -20,7 +20,7 @@ package enum HeadlineClaim: Sendable {
     /// The leader is the first to commit these entries.
     case commit(NodeID, ClosedRange<LogIndex>, holders: NodeSet)
     case backlog(Backlog)
-    /// A follower deletes entries; those of these requests can never be committed.
+    /// A follower deletes entries; the entries of the `lost` requests can never be committed.
     case deletion(News, lost: [RequestRecord])
     case snapshot(News, chunks: (received: Int, count: Int)?)
     case configuration(News, voters: NodeSet, nonvotingLeader: NodeID?)
@@ -46,9 +46,23 @@ package enum HeadlineClaim: Sendable {
     package enum Remedy: Sendable { case notMember, replace, noMajority, unknown }
 
     package init(of world: Simulation, _ events: Window<Event>) {
-        self =
-            HeadlineTopic.newest(in: events, of: world).map { Self.claim($0, world) }
-            ?? Self.state(of: world)
+        let news = HeadlineTopic.newest(in: events, of: world)
+        self = news.map { Self.claim($0, world).onlyNewCommits(events) } ?? Self.state(of: world)
+    }
+
+    /// Leaves out entries that a stale leader committed in the step in which it stepped down. The
+    /// world attributes those to the term that the node had after that step.
+    private func onlyNewCommits(_ events: Window<Event>) -> Self {
+        guard case .commit(let leader, let range, let holders) = self, range.count > 1
+        else { return self }
+        let earlier = events.suffix(HeadlineTopic.reach).compactMap { event -> LogIndex? in
+            guard event.node != leader,
+                case .fact(.leader(.commitAdvanced(_, let to, _, _))) = event.kind
+            else { return nil }
+            return to.index < range.upperBound ? to.index : nil
+        }
+        let first = max(range.lowerBound, (earlier.max() ?? 0) + 1)
+        return .commit(leader, first...range.upperBound, holders: holders)
     }
 
     /// The news together with the present state of what it reports.

@@ -73,7 +73,7 @@ package struct News: Sendable {
         }
     }
 
-    /// - Parameter raft: that of the event's node, which is up.
+    /// - Parameter raft: the state of the event's node, which is up.
     private func holds(at raft: Raft, in world: Simulation) -> Bool {
         switch event.kind {
         case .order(.restarted(let term, _)): raft.term == term
@@ -86,8 +86,10 @@ package struct News: Sendable {
             world.leads(leader, in: raft.term) && world.lacks(previous, at: raft.id)
         case .fact(.leader(.commitAdvanced(_, let to, let term, _))):
             world.fate(of: to) == .committed(in: term)
-        case .fact(.leader(.commitHeldBack(let entry, let term, _))):
+        case .fact(.leader(.commitHeldBack(let entry, let term, let holders))):
             world.leads(raft.id, in: term) && raft.log.committed < entry.index
+                && (world.fate(of: entry) != .undecided
+                    || !holders.contains { world.lacks(entry, at: $0) })
         case .fact(.leader(.proposalDropped(let reason, let term))):
             raft.term == term && (reason != .transferring || raft.transferee != .none)
                 && (![.noLeader, .campaigning].contains(reason) || raft.leader == .none)
@@ -132,7 +134,7 @@ package struct News: Sendable {
 
 extension HeadlineTopic {
     /// How many events to search backwards.
-    private static let reach = 512
+    static let reach = 512
 
     /// The most important news of the latest moment that has any.
     ///
@@ -154,7 +156,7 @@ extension HeadlineTopic {
             else { continue }
             let news = News(topic: topic, event: event)
             if !isReplaced, !topic.endsWithNews { later = news }
-            // On a tie the earliest event wins: the later ones belong to it and are told with it.
+            // On a tie the earliest event wins, and the later ones are merged into it.
             if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true, news.holds(in: world) {
                 best = News(topic: topic, event: best.map { event.merged(with: $0.event) } ?? event)
             }
@@ -171,16 +173,21 @@ extension Window<Event> {
             case .network(.delivered(let rejected, _, let leader)) =
                 event(numbered: self[place].cause)?.kind
         else { return false }
+        // A message that the user held back at the time was not on its way.
+        func wasOvertaken(_ number: Int) -> Bool {
+            number < rejected
+                && !self[place...].contains { $0.kind == .network(.released(message: number)) }
+        }
         let isInFlight = world.network.flights.contains {
-            $0.number < rejected && $0.message.kind == .append && $0.message.from == leader
+            wasOvertaken($0.number) && $0.message.kind == .append && $0.message.from == leader
                 && $0.message.to == node && !$0.isHeld
         }
         return isInFlight
             || self[place...].contains { event in
                 switch event.kind {
                 case .network(.delivered(let number, .append, leader)):
-                    number < rejected && event.node == node
-                case .network(.lost(let number, .append, leader, node, _)): number < rejected
+                    event.node == node && wasOvertaken(number)
+                case .network(.lost(let number, .append, leader, node, _)): wasOvertaken(number)
                 default: false
                 }
             }

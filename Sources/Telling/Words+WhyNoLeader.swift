@@ -150,6 +150,7 @@ extension Words {
             case .requestCut: say("why.isCutOffFrom")
             case .replyCut: say("why.cannotAnswerTheLink")
             case .knowsRemoval: say("why.knowsItAsRemoved", ["node": candidate])
+            case .destroyed: say("why.hasLeftTheCluster")
             case .refused: say("why.hasRefused")
             case .moreUpToDate(let theirs, let own):
                 say("why.hasANewerLog", ["theirs": theirs, "own": own])

@@ -36,7 +36,8 @@ struct ClaimSeeds {
 struct ClaimTests {
     @Test("headlines, why not answers and timer races", arguments: 0..<2)
     func claims(half: Int) throws {
-        let seeds = try ClaimSeeds(half: half, regressions: [69, 76, 163, 351])
+        let seeds = try ClaimSeeds(
+            half: half, regressions: [69, 76, 163, 351, 510, 682, 774, 925])
         var counts: [String: Int] = [:]
         var failures: [String: Int] = [:]
         for seed in seeds.values {

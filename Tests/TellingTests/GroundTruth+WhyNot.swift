@@ -220,6 +220,7 @@ extension GroundTruth {
         case .requestCut: isCut(id, voter)
         case .replyCut: isCut(voter, id)
         case .knowsRemoval: knowsRemoval(of: id, voter)
+        case .destroyed: node(voter).peer.isDestroyed
         case .refused: raft(id).refusals.contains(voter)
         case .moreUpToDate(let theirs, let own):
             log(voter).last == theirs && log(id).last == own

@@ -165,7 +165,7 @@ extension Simulation {
 
     /// Whether `voter` would consider a vote request from `candidate`. If the voter's peer was
     /// destroyed, it does so only if the candidate knows of a newer peer on that node.
-    func hears(_ candidate: NodeID, at voter: NodeID) -> Bool {
+    package func hears(_ candidate: NodeID, at voter: NodeID) -> Bool {
         guard candidate != voter, let stamp = stamp(for: Message(.vote, from: candidate, to: voter))
         else { return true }
         let peer = nodes[voter.arrayIndex].peer

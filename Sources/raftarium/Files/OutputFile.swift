@@ -17,7 +17,7 @@ enum OutputFile {
     /// Why an existing file must stay.
     enum Protection: String {
         case script, log
-        /// Neither its name nor its content is that of a web page or a figure.
+        /// A file that is not a web page or a figure, judging by its name and its content.
         case notMarkup
     }
 
