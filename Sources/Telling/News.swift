@@ -173,7 +173,7 @@ extension Window<Event> {
             case .network(.delivered(let rejected, _, let leader)) =
                 event(numbered: self[place].cause)?.kind
         else { return false }
-        // A message that the user held back at the time was not on its way.
+        // A message that the user was holding at the time does not count as overtaken.
         func wasOvertaken(_ number: Int) -> Bool {
             number < rejected
                 && !self[place...].contains { $0.kind == .network(.released(message: number)) }

@@ -31,7 +31,7 @@ struct PictureTests {
     static let folder = "Sources/Visualizer/Visualizer.docc/Resources"
 
     @Test(
-        "each is what its command makes now (UPDATE=1 makes it anew)", arguments: all + [overview])
+        "each is what its command makes now (UPDATE=1 regenerates it)", arguments: all + [overview])
     func current(_ picture: Picture) throws {
         let kept = PictureTests.root
             .appendingPathComponent("\(PictureTests.folder)/\(picture.name).svg")
@@ -45,7 +45,7 @@ struct PictureTests {
             try text.write(to: kept, atomically: true, encoding: .utf8)
         } else {
             let keptText = try String(contentsOf: kept, encoding: .utf8)
-            #expect(keptText == text, "UPDATE=1 swift test --filter PictureTests makes it anew")
+            #expect(keptText == text, "UPDATE=1 swift test --filter PictureTests regenerates it")
         }
     }
 

@@ -51,7 +51,7 @@ struct RealClusterTests {
         #expect(members.map(\.name) == (1...count).map { "s\($0)" })
     }
 
-    @Test("a frozen leader is told from a killed one, and its followers are not blamed")
+    @Test("a frozen leader is not taken for a killed one, and its followers are not blamed")
     func frozenLeader() throws {
         func causes(_ folder: String) throws -> [String] {
             try report(folder).incidents[0].gaps.map { "\($0.cause.kind) \($0.cause.who[0])" }

@@ -147,7 +147,7 @@ struct WayBackTests {
         #expect(model.selection.sideOffset == side && model.selection.snapshotsOffset == 0)
     }
 
-    @Test("a change of speed by itself is told once each way, and the screen shows the speed")
+    @Test("an automatic speed change is announced once each way, and the speed is shown")
     func speed() {
         var model = Model(size: Size(width: 120, height: 40))
         var told: [String] = []

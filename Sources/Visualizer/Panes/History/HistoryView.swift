@@ -94,7 +94,7 @@ struct HistoryView: View {
         let place = pen.take(pen.left)
         let sentence = self.sentence(
             reading, row, of: events, columns: place.width, buffer.glyphs)
-        // Roles have no colors of their own: an election is told in the color of its term.
+        // Roles have no colors of their own: an election is shown in the color of its term.
         let isElection = [.roleLeader, .roleCandidate, .rolePreCandidate].contains(reading.tone)
         Line(sentence, isElection ? term : reading.tone, isNow ? .bold : []).render(
             in: place, on: &buffer)
