@@ -41,6 +41,22 @@ struct ExcerptTests {
     }
 
     @Test(
+        "the peer with a newer term is the one that the line names, never the time",
+        arguments: [
+            "peer 10.0.0.10:8300 has newer term, stopping replication",
+            "peer {Voter 10.0.0.10:8300 10.0.0.10:8300} has newer term, stopping replication",
+            #"peer has newer term, stopping replication: peer="{Voter id 10.0.0.10:8300}""#,
+        ])
+    func newerTerm(message: String) throws {
+        let incident = try told(
+            "2016/02/02 18:27:01 [INFO] raft: Node at 10.0.0.9:8300 [Leader] entering Leader state",
+            "2016/02/02 18:27:09 [ERR] raft: \(message)",
+            "2016/02/02 18:27:09 [INFO] raft: Node at 10.0.0.9:8300 [F] entering Follower state")
+        let names = incident.members.map(\.name)
+        #expect(names.count == 2 && !names.contains { $0.hasPrefix("18") })
+    }
+
+    @Test(
         "a leader that is stopped after its excerpt ends is not reported as killed",
         arguments: ["consul", "nomad"])
     func endsEarly(folder: String) throws {

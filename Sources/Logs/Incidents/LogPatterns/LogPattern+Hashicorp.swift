@@ -50,7 +50,13 @@ extension LogPattern {
             let peer = match.rest.field("server-id")?.address ?? match.rest.word
             return [LogRecord(.hearsNothing, peer, seconds: seconds)]
         }, LogPattern("requestVote with a newer term", .meetsHigherTerm),
-        LogPattern("has newer term, stopping replication") { peer(in: $0.line, .meetsHigherTerm) },
+        LogPattern("has newer term, stopping replication") { match in
+            // Older versions name the peer before the phrase, and newer ones after it.
+            let text =
+                match.rest.field("peer") != nil
+                ? match.rest : match.before.rest(after: ": peer") ?? match.before.field("peer")
+            return text.map { peer(in: $0, .meetsHigherTerm) } ?? []
+        },
         LogPattern("rejecting ") { match in
             let text = match.rest
             guard text.has("since our last") || text.has("have a leader") else { return [] }
@@ -127,13 +133,15 @@ extension LogPattern {
 }
 
 extension LogLineBytes {
-    /// `10.0.0.9:8300` or `[fd00::9]:8300`, with or without quotes; nil if it is empty.
+    /// `10.0.0.9:8300` or `[fd00::9]:8300`, with or without quotes; nil if it is empty or a time.
     var address: String? {
         var word = bytes.dropFirst(bytes.first == 34 ? 1 : 0).prefix {
             $0 > 44 && $0 != 92 && $0 < 123
         }
         if word.last == UInt8(ascii: ":") { word.removeLast() }
-        return word.isEmpty ? nil : LogLineBytes(word).string
+        // A host is never a bare number, as the hour in `18:27:09` is.
+        let isTime = word.drop { 48...57 ~= $0 }.first == UInt8(ascii: ":") && word.first != 58
+        return word.isEmpty || isTime ? nil : LogLineBytes(word).string
     }
 
     /// The product that embeds hashicorp/raft.
