@@ -21,8 +21,8 @@ struct FileListTests {
         #expect(
             groups.map(\.name)
                 == [
-                    "answers", "uses", "messages", "systems", "symptoms", "tests", "wordings",
-                    "vectors",
+                    "answers", "operations", "uses", "messages", "systems", "symptoms", "tests",
+                    "wordings", "vectors",
                 ])
         let paths = try listed(groups.flatMap(\.files).map { "\($0).txt" }, in: "Help")
         try expectEmbedded(paths, of: "help.txt", in: "Help")

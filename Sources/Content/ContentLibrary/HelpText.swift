@@ -17,12 +17,12 @@ import HelpSearch
 /// comment.
 package enum HelpText {
     package static let answers: [HelpEntry] =
-        entries(of: "answers") + entries(of: "uses", as: .use)
+        entries(of: "answers") + productionEntries(of: "operations") + entries(of: "uses", as: .use)
     /// Specific ones come before general ones.
     package static let troubles: [HelpEntry] =
         entries(of: "messages") + ofSystems + symptoms
     /// Messages of etcd and others, whose wordings are exactly as logs have them.
-    package static let ofSystems: [HelpEntry] = entries(of: "systems")
+    package static let ofSystems: [HelpEntry] = productionEntries(of: "systems")
     package static let symptoms: [HelpEntry] = entries(of: "symptoms")
     package static let tests: [HelpEntry] = entries(of: "tests")
     /// The everyday words for keys, commands, options and pages; each is named by an entry's `id`.
@@ -39,6 +39,14 @@ package enum HelpText {
     ) -> [HelpEntry] {
         lines(of: group).filter { $0.first != UInt8(ascii: "#") }.split { $0.isEmpty }
             .map { HelpEntry(paragraph: $0, kind: kind) }
+    }
+
+    private static func productionEntries(of group: String) -> [HelpEntry] {
+        entries(of: group).map { entry in
+            var entry = entry
+            entry.isAboutProduction = true
+            return entry
+        }
     }
 
     /// The lines of a group's files, with an empty line after each file.

@@ -33,6 +33,8 @@ package struct HelpEntry: Hashable, Sendable {
     package var lines: [String]
     /// A lesson's captions, which are searched but not shown.
     package let sentences: [String]
+    /// Whether it is advice on running a system such as etcd or Consul.
+    package var isAboutProduction = false
 
     /// A lesson, and where in it to look.
     package struct Place: Hashable, Sendable {

@@ -64,10 +64,21 @@ package struct HelpIndex: Sendable {
     /// The program's own entries that answer a question directly, and the ranked answers to show
     /// after them. Both are empty if nothing fits.
     package func search(_ text: String) -> (direct: [HelpEntry], ranked: [HelpMatch]) {
-        let ranked = answers(to: text)
+        let found = answers(to: text)
+        let wantsAdvice = ProductionAdvice.isWanted(by: text, matches: found)
+        let further = found.filter { wantsAdvice || !ProductionAdvice.isGiven(by: $0.entry) }
+        // The best answer stays, whatever it is about.
+        let ranked = found.prefix(1) + further.filter { $0 != found.first }
+        return search(text, ranked: Array(ranked), further: further)
+    }
+
+    /// - Parameter further: the answers that may follow another one.
+    private func search(_ text: String, ranked: [HelpMatch], further: [HelpMatch])
+        -> (direct: [HelpEntry], ranked: [HelpMatch])
+    {
         guard text.utf8.count <= 300 else { return ([], ranked) }
         var lookup = HelpLookup(text, entries: entries, wordings: wordings)
-        let aboutRaft = ranked.filter { $0.entry.kind != .use && $0.entry.kind.isProse }
+        let aboutRaft = further.filter { $0.entry.kind != .use && $0.entry.kind.isProse }
         let closeMatches = aboutRaft.filter(\.isClose)
         let symbols = lookup.symbols
         if !symbols.isEmpty { return (symbols, closeMatches) }
@@ -106,7 +117,7 @@ package struct HelpIndex: Sendable {
                 score: printed + score
                     * weight(of: entry, match, asksForKey: asksForKey || isExact),
                 coverage: printed > 0 || isExact ? 1 : match.coverage,
-                isClose: isExact || match.similarity > 0.74)
+                isClose: isExact || match.similarity > 0.74, isQuoted: printed > 0)
         }
         // Best first; ties keep the order of the list.
         return found.indices.sorted { (found[$1].score, $0) < (found[$0].score, $1) }
@@ -182,6 +193,8 @@ package struct HelpMatch: Hashable, Sendable {
     package let coverage: Double
     /// Whether the question is nearly one of the entry's own.
     package let isClose: Bool
+    /// Whether the question contains the entry's error message or test name.
+    let isQuoted: Bool
 }
 
 extension HelpIndex {

@@ -14,6 +14,21 @@ struct HelpLookupTests {
     private let index = HelpCommand.index
 
     @Test(
+        "advice for production systems follows an answer only if the question is about one",
+        arguments: [
+            ("restarting the leader leaves the cluster without a leader", false),
+            ("what happens when a node loses its disk", false),
+            ("restarting the Consul leader leaves the cluster without a leader", true),
+            ("what happens when an etcd node loses its disk", true),
+        ])
+    func productionAdvice(question: String, isShown: Bool) {
+        let found = index.answers(to: question).dropFirst()
+        #expect(found.contains { $0.entry.isAboutProduction }, "there is advice to leave out")
+        let further = index.search(question).ranked.dropFirst()
+        #expect(further.contains { $0.entry.isAboutProduction } == isShown)
+    }
+
+    @Test(
         "a how-to question gets the key, command or option first",
         arguments: [
             ("how do I force a snapshot", ":snapshot n1"),

@@ -82,7 +82,7 @@ package struct HelpReply: Sendable {
         if isAll, first.entry.places.isEmpty { return [part(first.entry, isAsked: true, index)] }
         let near = found.dropFirst().filter { $0.score >= first.score * 0.15 }
         // A close match (`isClose`) is followed only by answers and entries of its own kind.
-        let others = near.filter { $0.score >= first.score * (first.isClose ? 0.4 : 0.2) }
+        let others = near.filter { $0.score >= first.score * (first.isClose ? 0.6 : 0.2) }
             .map(\.entry).filter { $0.kind != .lesson }
             .filter {
                 first.isClose ? [first.entry.kind, .answer].contains($0.kind) : $0.kind.isProse
