@@ -24,10 +24,12 @@ package struct ElectionRace {
     private static let searchLimit = 8_192
 
     /// - Parameter world: the world right after the row.
-    /// - Returns: nil if the row is not an election timeout.
+    /// - Returns: nil if the row is not about an election timeout.
     package init?(_ row: EventRow, of events: Window<Event>, in world: Simulation) {
         let timeout = events[row.events.lowerBound]
-        guard case .timer(.electionTimedOut(let term)) = timeout.kind else { return nil }
+        guard case .timer(.electionTimedOut(let term)) = timeout.kind,
+            events.related(in: row).contains(row.events.lowerBound)
+        else { return nil }
         let earlier = events[..<row.events.lowerBound].suffix(Self.searchLimit)
         timers = [Timer(node: timeout.node, expiry: timeout.time)]
         let running = world.leader.flatMap(world.node).flatMap { $0.isFrozen ? nil : $0.id }

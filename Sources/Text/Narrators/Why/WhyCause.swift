@@ -125,6 +125,19 @@ extension EventCollection {
     }
 }
 
+extension EventRow {
+    /// The same row, about one of its events that another row names as its cause. A node handles
+    /// its whole queue in one row, so that event may have nothing to do with the headline.
+    package func focused(onEventNumbered number: Int?, in all: Window<Event>) -> EventRow {
+        guard let index = number.flatMap(all.index), events.contains(index),
+            all[index].kind.isFact || !all.related(in: self).contains(index)
+        else { return self }
+        var row = self
+        row.headline = index
+        return row
+    }
+}
+
 extension Event.Kind {
     package var isElectionTimeout: Bool {
         if case .timer(.electionTimedOut) = self { true } else { false }

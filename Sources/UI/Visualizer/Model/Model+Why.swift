@@ -99,8 +99,9 @@ extension Model {
             return showNotice(WhyExplainer(l10n).noCause)
         }
         let around = why.context(ofRow: explained, in: player)
+        let effect = why.explainedRow(explained, in: around)
         guard
-            let event = history.causeFinder(around: around).cause(of: around.row, in: around.events)
+            let event = history.causeFinder(around: around).cause(of: effect, in: around.events)
                 .event
         else { return showNotice(WhyExplainer(l10n).noCause) }
         guard let row = player.row(ofEventNumbered: event.number), row != explained else {

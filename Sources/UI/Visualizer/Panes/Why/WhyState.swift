@@ -37,6 +37,11 @@ struct WhyState: Sendable {
             ?? EventRowContext(alone: player.story.rows[number], of: player.story.events)
     }
 
+    /// The row to explain. If the user followed a cause to it, it is about that cause.
+    func explainedRow(_ number: Int, in around: EventRowContext) -> EventRow {
+        around.row.focused(onEventNumbered: path.causeEvent(at: number), in: around.events)
+    }
+
     /// The surroundings of an earlier row: cached, or else rebuilt by replaying the moves.
     func replayedEvents(ofRow number: Int, in player: Player) -> ReplayedEvents? {
         guard number < player.story.rows.firstLatest, let key = player.key(ofRow: number) else {

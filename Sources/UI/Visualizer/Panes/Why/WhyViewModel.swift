@@ -5,6 +5,8 @@ import TerminalUI
 /// Everything the Why pane says about one row of the history: what happened, what caused it, the
 /// decisions behind it with the values they compared, their rules, and the consequences.
 struct WhyViewModel: Sendable {
+    /// The event that `sentence` describes.
+    let subject: Event
     let sentence: String
     let style: StyleRole
     let cause: WhyCause
@@ -27,16 +29,17 @@ struct WhyViewModel: Sendable {
     init(_ index: Int, in model: Model) {
         let around = model.why.context(ofRow: index, in: model.player)
         let events = around.events
-        let row = around.row.narrowedToLoss(in: events)
+        let row = model.why.explainedRow(index, in: around).narrowedToLoss(in: events)
         let l10n = model.l10n
         let viewModel = EventRowViewModel(row.withoutViolation(in: events), of: events, l10n)
         let world = model.player.world(ofRow: index)
         let finder = model.history.causeFinder(around: around)
         let race = ElectionRace(row, of: events, in: world)
+        subject = events[row.withoutViolation(in: events).headline]
         sentence =
-            WhyViewModel.cause(row, events, aim: model.why.path.causeEvent(at: index)).map {
-                EventNarrator(l10n).sentence($0.kind, at: $0.node)
-            } ?? WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
+            row.headline != around.row.headline
+            ? EventNarrator(l10n).sentence(subject.kind, at: subject.node)
+            : WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
         style = viewModel.style
         cause = finder.cause(of: row, in: events)
         causeSentence =
@@ -73,7 +76,7 @@ struct WhyViewModel: Sendable {
                     ![.campaignAfterSilence, .campaignAgain, .electionTimeoutRandomised]
                         .contains($0)
                 }
-        effects = EventEffects(of: around, in: model).sentences.map {
+        effects = EventEffects(of: row, around, in: model).sentences.map {
             WhyExplainer(l10n).effect($0)
         }
         bugs = WhyViewModel.bugs(behind: row, events, world)
@@ -89,15 +92,6 @@ struct WhyViewModel: Sendable {
         return l10n.say(
             "event.crashedLosing", count: loss.count,
             ["node": node.id, "what": EventNarrator(l10n).lostState(loss)])
-    }
-
-    /// The decision that the user followed to this row, if it is not the row's headline.
-    private static func cause(_ row: EventRow, _ events: Window<Event>, aim: Int?) -> Event? {
-        guard let index = aim.flatMap(events.index), index != row.headline,
-            row.events.contains(index), case .fact = events[index].kind,
-            case .fact = events[row.headline].kind
-        else { return nil }
-        return events[index]
     }
 
     /// The decisions that share the headline's cause. A timer reset counts only if it is alone.
@@ -150,10 +144,15 @@ struct WhyViewModel: Sendable {
         let leader = events[row.headline].node
         return holders.compactMap { holder in
             let found = events[..<row.events.upperBound].last { event in
-                guard event.node == leader,
-                    case .fact(.leader(.acknowledged(holder, let from, let known))) = event.kind
-                else { return false }
-                return from < to.index && known >= to.index
+                guard event.node == leader else { return false }
+                return switch event.kind {
+                case .fact(.leader(.acknowledged(holder, let from, let known))):
+                    from < to.index && known >= to.index
+                // A leader that counts its own copy at once does not acknowledge it later.
+                case .fact(.leader(.proposalAppended(let first, let count))):
+                    holder == leader && (first.index..<first.index + count).contains(to.index)
+                default: false
+                }
             }
             return found.map { WhyExplainer(l10n).held(by: holder, since: $0) }
         }
@@ -216,7 +215,7 @@ private struct EventEffects {
     /// The maximum number of later rows to search.
     private static let limit = 120
 
-    init(of around: EventRowContext, in model: Model) {
+    init(of row: EventRow, _ around: EventRowContext, in model: Model) {
         let (index, rows, events) = (around.rowIndex, around.rows, around.events)
         var all = Window<Event>()
         all.restart(at: rows[index].events.lowerBound)
@@ -236,8 +235,7 @@ private struct EventEffects {
                 return row
             }
         }
-        sentences = EventEffects.sentences(
-            of: rows[index].narrowedToLoss(in: events), among: later, all, model.l10n)
+        sentences = EventEffects.sentences(of: row, among: later, all, model.l10n)
     }
 
     private static func sentences(
