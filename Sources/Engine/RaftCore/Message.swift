@@ -111,10 +111,10 @@ public struct Message: Hashable, Sendable {
     public var isTransfer: Bool
     /// Leadership transfer: the node that should become leader.
     public var transferee: NodeID
-    /// Whether this is an empty append that serves as a heartbeat, or the reply to one.
+    /// Whether it is only a sign of life: an empty append that serves as a heartbeat, the reply to
+    /// one, or a chunk that does not complete a snapshot.
     package var isBeat = false
-    /// Whether this rejection of an append has no `rejectHint` and no `logTerm`.
-    package var omitsHint = false
+    var rejection = Rejection.ordinary
     /// The sender's term; 0 for a forwarded proposal or read. A pre-vote carries the term that it
     /// asks for.
     public var term: Term
@@ -142,6 +142,18 @@ public struct Message: Hashable, Sendable {
         get { cargo?.snapshot }
         set { cargo = MessagePayload.of(entries, newValue) }
     }
+
+    /// What sets a rejection apart from others with the same fields.
+    enum Rejection: UInt8, Sendable {
+        case ordinary, withoutHint, ofEarlierElection
+    }
+
+    /// Whether this rejection of an append has no `rejectHint` and no `logTerm`.
+    package var omitsHint: Bool { rejection == .withoutHint }
+
+    /// Whether this rejects a vote request for an earlier term than any for which a candidate
+    /// would count it. A real reply does not say so; explanations need to know.
+    package var rejectsEarlierElection: Bool { rejection == .ofEarlierElection }
 
     /// Whether it is a heartbeat or a reply to one, other than a rejection.
     package var isHeartbeat: Bool {

@@ -7,9 +7,9 @@ extension Raft {
     @inlinable @inline(__always) var timers: RaftTimers {
         RaftTimers(
             id: id, role: role, options: options, configuration: configuration, bugs: bugs,
-            pendingSnapshot: log.pendingSnapshot, holdsApply: holdsApply, transferee: transferee,
-            heartbeatElapsed: heartbeatElapsed, electionElapsed: electionElapsed,
-            electionTimeout: electionTimeout)
+            pendingSnapshot: log.pendingSnapshot, holdsApply: holdsApply, isResending: isResending,
+            transferee: transferee, heartbeatElapsed: heartbeatElapsed,
+            electionElapsed: electionElapsed, electionTimeout: electionTimeout)
     }
 
     /// Advances the logical clock by one tick.
@@ -39,6 +39,8 @@ extension Raft {
             }
         } else if electionElapsed >= electionTimeout {
             electionTimerFired()
+        } else if isResending {
+            resendVoteRequestsIfDue()
         }
     }
 
@@ -118,8 +120,7 @@ extension Raft {
     /// term.
     private mutating func becomePreCandidate(reason: RoleReason) {
         let old = roleAndTerm
-        grants = []
-        refusals = []
+        forgetVotes()
         leader = .none
         role = .preCandidate
         recordRoleChange(since: old, reason: reason, cause: id)
@@ -140,12 +141,8 @@ extension Raft {
         let last = log.last
         let recipients =
             bugs.contains(.learnersVote) ? configuration.members : configuration.electors
-        for node in recipients where node != id {
-            let request = Message(
-                kind, from: id, to: node, term: term, logTerm: last.term, index: last.index,
-                isTransfer: isTransfer)
-            if waitsForVote, kind == .vote { reply(request) } else { send(request) }
-        }
+        ask(recipients, for: kind, term: term, isTransfer: isTransfer)
+        updateResending()
         guard recipients.contains(id) else { return }
         let own = SelfResponse(kind: kind == .vote ? .voteResponse : .preVoteResponse, term: term)
         // A sole voter leads at once, so it must not send or count anything that a crash can undo.
@@ -155,6 +152,38 @@ extension Raft {
         } else {
             selfResponses.append(own)
         }
+    }
+
+    private mutating func ask(_ nodes: NodeSet, for kind: MessageKind, term: Term, isTransfer: Bool)
+    {
+        let last = log.last
+        for node in nodes where node != id {
+            let request = Message(
+                kind, from: id, to: node, term: term, logTerm: last.term, index: last.index,
+                isTransfer: isTransfer)
+            if waitsForVote, kind == .vote { reply(request) } else { send(request) }
+        }
+    }
+
+    /// The other voters that have not replied to this candidate's request.
+    private var silentVoters: NodeSet {
+        configuration.electors.intersection(others).subtracting(grants.union(denials))
+    }
+
+    mutating func updateResending() {
+        isResending = options.resendsVotes && role == .candidate && !silentVoters.isEmpty
+    }
+
+    /// Whether this candidate will resend its request before its election times out.
+    package var willResend: Bool {
+        isResending && isPromotable && electionElapsed + timers.ticksUntilResend < electionTimeout
+    }
+
+    /// Retries the requests that have had no reply (§5.1).
+    @inline(never)
+    private mutating func resendVoteRequestsIfDue() {
+        guard isPromotable, electionElapsed.isMultiple(of: options.heartbeatTicks) else { return }
+        ask(silentVoters, for: .vote, term: term, isTransfer: false)
     }
 
     /// Whether vote requests wait until the candidate's own vote is on disk, although other
@@ -168,6 +197,7 @@ extension Raft {
 
     /// Decides on a vote or pre-vote request from this node's term, or a pre-vote for a later one.
     mutating func handleVoteRequest(_ request: Message) {
+        if options.isSticky, ignoresUnderLease(request) { return }
         let isPreVote = request.kind == .preVote
         let isFree = vote == .none && (leader == .none || follows(.votesDespiteLeader))
         var mayVote = vote == request.from || isFree || (isPreVote && request.term > term)
@@ -176,13 +206,10 @@ extension Raft {
         if bugs.contains(.longestLogWins) { isUpToDate = request.index >= log.last.index }
         if bugs.contains(.anyLogWins) { isUpToDate = true }
 
-        let responseKind: MessageKind = isPreVote ? .preVoteResponse : .voteResponse
         guard mayVote && isUpToDate else {
             let reason: VoteRefusal =
                 !mayVote ? (vote == .none ? .knowsLeader : .alreadyVoted) : .logBehind
-            recordDecision(refusal(of: request, reason: reason))
-            reply(Message(responseKind, from: id, to: request.from, term: term, reject: true))
-            return
+            return deny(request, reason: reason)
         }
         recordDecision(
             .election(
@@ -190,7 +217,8 @@ extension Raft {
                     theirs: request.position, ours: log.last, term: request.term,
                     candidate: request.from, isPreVote: isPreVote)))
         // The reply carries the requested term, which for a pre-vote is the next one.
-        reply(Message(responseKind, from: id, to: request.from, term: request.term))
+        let kind: MessageKind = isPreVote ? .preVoteResponse : .voteResponse
+        reply(Message(kind, from: id, to: request.from, term: request.term))
         if !isPreVote {
             if vote != request.from { causes.write = causes.present }
             vote = request.from
@@ -202,34 +230,50 @@ extension Raft {
         }
     }
 
-    func refusal(of request: Message, reason: VoteRefusal) -> Fact {
-        .election(
-            .voteRefused(
-                theirs: request.position, ours: log.last, term: request.term,
-                candidate: request.from, votedFor: reason == .knowsLeader ? leader : vote,
-                reason: reason,
-                isPreVote: request.kind == .preVote))
+    /// Ignores a vote request if this node has recently heard from its leader (§6, D §4.2.3).
+    /// - Returns: whether it did.
+    mutating func ignoresUnderLease(_ request: Message) -> Bool {
+        guard isInLease, !request.isTransfer else { return false }
+        recordFact(
+            .election(
+                .voteIgnored(
+                    candidate: request.from, term: request.term, leader: leader,
+                    ticksLeft: options.electionTicks - electionElapsed,
+                    isPreVote: request.kind == .preVote)))
+        return true
+    }
+
+    mutating func deny(_ request: Message, reason: VoteRefusal) {
+        let isPreVote = request.kind == .preVote
+        recordDecision(
+            .election(
+                .voteRefused(
+                    theirs: request.position, ours: log.last, term: request.term,
+                    candidate: request.from, votedFor: reason == .knowsLeader ? leader : vote,
+                    reason: reason, isPreVote: isPreVote)))
+        var response = Message(
+            isPreVote ? .preVoteResponse : .voteResponse, from: id, to: request.from, term: term,
+            reject: true)
+        // The reply counts at a candidate in this term, or at a pre-candidate for the next one.
+        if request.term < term + (isPreVote ? 1 : 0) { response.rejection = .ofEarlierElection }
+        reply(response)
     }
 
     /// Counts a reply in this node's own election; only the first reply of each voter counts.
     mutating func countVote(_ response: Message) {
-        if !grants.contains(response.from) && !refusals.contains(response.from) {
-            if response.reject {
-                refusals.insert(response.from)
-            } else {
-                grants.insert(response.from)
-            }
-        } else if follows(.staleRequestsRejected), !response.reject {
-            // The earlier reply may have rejected a request of an older term.
-            refusals.remove(response.from)
-            grants.insert(response.from)
-        }
-        recordDecision(
-            .election(
-                .voteCounted(
-                    voter: response.from, granted: !response.reject, term: response.term,
-                    grants: grants,
-                    refusals: refusals, isPreVote: role == .preCandidate)))
+        tally(response)
+        updateResending()
+        let isPreVote = role == .preCandidate
+        let fact: ElectionFact =
+            response.rejectsEarlierElection
+            ? .earlierRequestRejected(
+                voter: response.from, term: term + (isPreVote ? 1 : 0),
+                isCounted: staleRefusals.contains(response.from)
+                    && (isPreVote || !follows(.candidateStays)))
+            : .voteCounted(
+                voter: response.from, granted: !response.reject, term: response.term,
+                grants: grants, refusals: denials, isPreVote: isPreVote)
+        recordDecision(.election(fact))
         let isWonWithLearners = bugs.contains(.learnersVote) && grants.count >= quorum.needed
         switch isWonWithLearners ? .won : quorum.outcome(grants: grants, refusals: refusals) {
         case .won:
@@ -245,6 +289,28 @@ extension Raft {
         case .lost, .pending:
             break
         }
+    }
+
+    private mutating func tally(_ response: Message) {
+        let voter = response.from
+        let isFirst = !grants.contains(voter) && !refusals.contains(voter)
+        if response.reject {
+            if isFirst { refusals.insert(voter) }
+            if !response.rejectsEarlierElection {
+                staleRefusals.remove(voter)
+            } else if isFirst {
+                staleRefusals.insert(voter)
+            }
+        } else if isFirst || follows(.staleRequestsRejected) {
+            // An earlier reply may have rejected a request of an older term.
+            refusals.remove(voter)
+            staleRefusals.remove(voter)
+            grants.insert(voter)
+        }
+    }
+
+    private mutating func forgetVotes() {
+        (grants, refusals, staleRefusals, isResending) = ([], [], [], false)
     }
 
     // MARK: Roles
@@ -274,8 +340,10 @@ extension Raft {
         progress[id.arrayIndex].becomeReplicate()
         progress[id.arrayIndex].isRecentlyActive = true
         recordRoleChange(since: old, reason: .voteWon, cause: id)
-        // Any entry from an earlier term may be a membership change that is not applied yet.
-        pendingChange = log.last.index
+        // etcd does not look: any entry from an earlier term may be an unapplied membership change.
+        pendingChange =
+            follows(.firstChangeAtOnce)
+            ? lastChange(after: log.applied, through: log.last.index) ?? 0 : log.last.index
         if options.appendsEmptyEntry { append(Entry()) }
     }
 
@@ -312,8 +380,7 @@ extension Raft {
             drawElectionTimeout()
         }
         heartbeatElapsed = 0
-        grants = []
-        refusals = []
+        forgetVotes()
         lastPayload = nil
         endTransfer(.leadershipOver)
         pendingChange = 0

@@ -83,7 +83,7 @@ extension Raft {
         var response = Message(
             .appendResponse, from: id, to: leader, term: term, logTerm: hint.term,
             index: index, reject: true, rejectHint: max(0, hint.index))
-        response.omitsHint = hint == .noHint
+        if hint == .noHint { response.rejection = .withoutHint }
         return response
     }
 

@@ -12,7 +12,11 @@ extension Raft {
 
     /// The index of the last committed change in the log, if it is greater than `floor`.
     func lastCommittedChange(after floor: LogIndex) -> LogIndex? {
-        stride(from: log.committed, to: max(floor, log.entries.base.index), by: -1)
+        lastChange(after: floor, through: log.committed)
+    }
+
+    package func lastChange(after floor: LogIndex, through last: LogIndex) -> LogIndex? {
+        stride(from: last, to: max(floor, log.entries.base.index), by: -1)
             .first { log.entries[$0].kind == .change }
     }
 

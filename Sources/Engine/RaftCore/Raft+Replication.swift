@@ -33,7 +33,22 @@ extension Raft {
                 .proposalAppended(
                     at: Position(index: first, term: term), count: last - first + 1)))
         causes.write = causes.present
+        if follows(.ownMatchAtOnce), countOwnAtOnce(from: first) { return }
         selfResponses.append(SelfResponse(kind: .appendResponse, term: term, index: last))
+    }
+
+    /// Counts the leader's new entries before they are written, as TinyKV does. That is safe only
+    /// if a Ready is written before its messages are sent and its entries are applied.
+    /// - Returns: false if that is not so, for these entries or for earlier ones, or if a committed
+    ///   membership change may take effect before the write.
+    @inline(never)
+    private mutating func countOwnAtOnce(from first: LogIndex) -> Bool {
+        guard options.writes == 1, progress[id.arrayIndex].match == first - 1 else { return false }
+        if pendingChange > log.applied, hasUnappliedChange { return false }
+        countedEarly = log.last.index
+        _ = progress[id.arrayIndex].acknowledge(countedEarly)
+        preservingCause { if $0.advanceCommit() { $0.handlePostponedReads() } }
+        return true
     }
 
     /// Appends entries that already have an index and term, at a leader or a follower.
@@ -132,7 +147,7 @@ extension Raft {
 
     private mutating func sendSnapshot(to node: NodeID) -> Bool {
         let slot = node.arrayIndex
-        guard progress[slot].isRecentlyActive else { return false }
+        guard progress[slot].isRecentlyActive || follows(.snapshotsToSilent) else { return false }
         let next = progress[slot].next
         let truncated = log.entries.base.index
         guard let snapshot = storedSnapshot, snapshot.position.index >= max(truncated, 1),
@@ -149,8 +164,10 @@ extension Raft {
                 .snapshot(
                     .snapshotChosen(
                         peer: node, snapshot: snapshot.position, next: next, truncated: truncated)))
+            let keepsNext = raft.follows(.nextAfterSnapshot)
             raft.change(node, reason: .snapshotSent) {
                 $0.becomeSnapshot(index: snapshot.position.index)
+                if keepsNext { $0.next = next }
             }
             raft.send(
                 Message(.snapshot, from: raft.id, to: node, term: raft.term, snapshot: snapshot))
@@ -198,9 +215,10 @@ extension Raft {
             hint = log.findConflictByTerm(notAfter: hint.index, term: hint.term)
         }
         let next = progress[slot].next
+        let awaitsSnapshot = follows(.nextAfterSnapshot) && progress[slot].state == .snapshot
         let isCurrent =
             follows(.backByOne)
-            ? progress[slot].stepBack(from: response.index)
+            ? !awaitsSnapshot && progress[slot].stepBack(from: response.index)
             : progress[slot].reject(response.index, hint: hint.index)
         guard isCurrent else {
             return recordFact(
@@ -343,16 +361,18 @@ extension Raft {
         change(node, reason: .unreachable) { $0.becomeProbe() }
     }
 
-    /// Reports whether a snapshot reached its peer. Either way, the next append waits for a reply
-    /// to the snapshot or to a heartbeat.
+    /// Reports whether a snapshot reached its peer. The next append waits for a reply to the
+    /// snapshot or to a heartbeat, unless a silent follower is sent snapshots too.
     public mutating func reportSnapshot(_ node: NodeID, ok: Bool) {
         guard role == .leader, let peer = progress(of: node), peer.state == .snapshot else {
             return
         }
+        let keepsNext = !ok && follows(.nextAfterSnapshot)
         change(node, reason: ok ? .snapshotReported : .snapshotFailed) {
             if !ok { $0.pendingSnapshot = 0 }
             $0.becomeProbe()
+            if keepsNext { $0.next = peer.next }
         }
-        progress[node.arrayIndex].isFlowPaused = true
+        progress[node.arrayIndex].isFlowPaused = ok || !follows(.snapshotsToSilent)
     }
 }

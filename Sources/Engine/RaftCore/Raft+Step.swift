@@ -97,17 +97,7 @@ extension Raft {
     private mutating func adoptHigherTerm(of message: Message) -> Bool {
         switch message.kind {
         case .vote, .preVote:
-            if options.checkQuorum, leader != .none, electionElapsed < options.electionTicks,
-                !message.isTransfer
-            {
-                recordFact(
-                    .election(
-                        .voteIgnored(
-                            candidate: message.from, term: message.term, leader: leader,
-                            ticksLeft: options.electionTicks - electionElapsed,
-                            isPreVote: message.kind == .preVote)))
-                return false
-            }
+            if ignoresUnderLease(message) { return false }
             // A pre-vote asks about a term that the candidate has not entered yet.
             if message.kind == .preVote, !bugs.contains(.preVoteRaisesTerm) { return true }
         case .preVoteResponse:
@@ -132,21 +122,15 @@ extension Raft {
             ignore(message, reason: .staleLeaderTold)
             // It names no index, because the sender may lead this term by the time it arrives.
             return reply(rejection(of: 0, to: message.from, hint: .noHint))
-        case .vote where follows(.staleRequestsRejected):
-            recordDecision(refusal(of: message, reason: .staleTerm))
-            return reply(
-                Message(.voteResponse, from: id, to: message.from, term: term, reject: true))
+        case .vote where follows(.staleRequestsRejected), .preVote:
+            return deny(message, reason: .staleTerm)
         case .heartbeat, .append:
             // If no vote request will raise the stale leader's term, this reply has to do it.
-            if options.checkQuorum || options.preVote || !asksForVote(of: message.from) {
+            if options.protectsLeader || options.preVote || !asksForVote(of: message.from) {
                 ignore(message, reason: .staleLeaderTold)
                 reply(Message(.appendResponse, from: id, to: message.from, term: term))
                 return
             }
-        case .preVote:
-            recordDecision(refusal(of: message, reason: .staleTerm))
-            reply(Message(.preVoteResponse, from: id, to: message.from, term: term, reject: true))
-            return
         case .appendResponse, .vote, .voteResponse, .preVoteResponse, .snapshot,
             .heartbeatResponse, .proposal, .timeoutNow, .transferLeader, .readIndex,
             .readIndexResponse:
@@ -272,7 +256,7 @@ extension Message {
         }
         if kind.isForLeader { return true }
         guard term > 0, from != .none else { return false }
-        guard kind != .snapshot || hasPlausibleSnapshot else { return false }
+        guard kind != .snapshot || isBeat || hasPlausibleSnapshot else { return false }
         return kind != .append || hasPlausibleEntries
     }
 

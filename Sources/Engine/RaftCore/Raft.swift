@@ -12,7 +12,7 @@
 /// - Invariant: Without injected bugs, `term` and the commit index never decrease, a vote is never
 ///   changed within its term, and a committed entry is never overwritten. The node's own vote and
 ///   entries count toward a quorum only after `persisted()` (but see
-///   `RaftOptions.commitsWithWrite` and `RuleSwitch.ownVoteAtOnce`).
+///   `RaftOptions.commitsWithWrite`, `RuleSwitch.ownVoteAtOnce` and `RuleSwitch.ownMatchAtOnce`).
 /// - Complexity: Copying is O(1). Handling a message is linear in the entries that it appends or
 ///   causes to be sent, plus O(*n*²) for *n* voters to compute the commit index. A rejected append
 ///   also scans backward over the entries that cannot match.
@@ -40,6 +40,10 @@ public struct Raft: Sendable {
     /// The voters that granted or denied this candidate's request.
     public internal(set) var grants: NodeSet = []
     public internal(set) var refusals: NodeSet = []
+    /// Those of `refusals` that only rejected a request of an earlier election.
+    package internal(set) var staleRefusals: NodeSet = []
+    /// Whether this candidate has vote requests to resend.
+    @usableFromInline var isResending = false
 
     // Volatile on leaders.
     public internal(set) var heartbeatElapsed = 0
@@ -57,6 +61,8 @@ public struct Raft: Sendable {
     package internal(set) var postponedReads: [Message] = []
     /// The entries of the last append, reused for peers that need the same ones.
     var lastPayload: MessagePayload?
+    /// With `ownMatchAtOnce`, the last entry that this node has counted before writing it.
+    var countedEarly: LogIndex = 0
 
     /// Whether the last check found no work for a Ready. Every property that can create work clears
     /// this flag when it changes, because the node is polled far more often than it has work.
@@ -157,6 +163,22 @@ public struct Raft: Sendable {
 
     public var hardState: HardState { HardState(term: term, vote: vote, commit: log.committed) }
 
+    /// The voters that have denied this candidate's current request.
+    package var denials: NodeSet { refusals.subtracting(staleRefusals) }
+
+    /// Whether this node counts entries of its own that are not on its disk yet.
+    @inline(__always) @usableFromInline
+    package var countsUnwritten: Bool { log.stable < countedEarly }
+
+    /// The commit index without the entries that a crash can still undo: a sole voter may have
+    /// committed them before its write. Nothing is applied or sent until that write ends.
+    @inline(__always) @usableFromInline
+    package var settledCommit: LogIndex {
+        // Read all fields before testing any of them: see `RaftTimers`.
+        let (committed, stable, counted) = (log.committed, log.stable, countedEarly)
+        return min(committed, stable < counted ? stable : committed)
+    }
+
     /// How many messages wait for the next Ready.
     package var unsentCount: Int { messages.count + answers.count }
 
@@ -200,6 +222,7 @@ public struct Raft: Sendable {
     public mutating func change(options new: RaftOptions) {
         new.check()
         options = new
+        updateResending()
         for slot in progress.indices { progress[slot].inflight.capacity = new.maxInflight }
     }
 

@@ -27,6 +27,10 @@ public struct RaftOptions: Hashable, Sendable {
     /// Whether a new snapshot is made if the stored one does not list the receiver, which would
     /// ignore it. Otherwise the user takes the snapshots, and the stored one is sent as it is.
     public var makesSnapshots = true
+    /// Whether a node that hears from a leader ignores vote requests, even without CheckQuorum.
+    package var isSticky = false
+    /// Whether a candidate resends unanswered vote requests at the heartbeat interval (§5.1).
+    package var resendsVotes = false
     /// The maximum number of writes in progress. Above 1, the node keeps running during a write, as
     /// with etcd's asynchronous storage writes.
     public var writes = 1
@@ -58,6 +62,9 @@ public struct RaftOptions: Hashable, Sendable {
 
     /// Whether a node that does not lead answers every request with "not leader".
     package var redirects: Bool { switches.contains(.redirects) && !forwardsProposals }
+
+    /// Whether a node ignores vote requests while it hears from a leader.
+    package var protectsLeader: Bool { checkQuorum || isSticky }
 
     func check() {
         precondition(

@@ -12,6 +12,7 @@
     @usableFromInline let bugs: BugSet
     @usableFromInline let pendingSnapshot: Snapshot?
     @usableFromInline let holdsApply: Bool
+    @usableFromInline let isResending: Bool
     @usableFromInline let transferee: NodeID
     @usableFromInline let heartbeatElapsed: Int
     @usableFromInline let electionElapsed: Int
@@ -19,8 +20,8 @@
 
     @inlinable init(
         id: NodeID, role: Role, options: RaftOptions, configuration: Configuration, bugs: BugSet,
-        pendingSnapshot: Snapshot?, holdsApply: Bool, transferee: NodeID, heartbeatElapsed: Int,
-        electionElapsed: Int, electionTimeout: Int
+        pendingSnapshot: Snapshot?, holdsApply: Bool, isResending: Bool, transferee: NodeID,
+        heartbeatElapsed: Int, electionElapsed: Int, electionTimeout: Int
     ) {
         self.id = id
         self.role = role
@@ -29,6 +30,7 @@
         self.bugs = bugs
         self.pendingSnapshot = pendingSnapshot
         self.holdsApply = holdsApply
+        self.isResending = isResending
         self.transferee = transferee
         self.heartbeatElapsed = heartbeatElapsed
         self.electionElapsed = electionElapsed
@@ -37,11 +39,17 @@
 
     @usableFromInline var ticksUntilAction: Int {
         guard role == .leader else {
-            return isPromotable ? max(1, electionTimeout - electionElapsed) : .max
+            guard isPromotable else { return .max }
+            let left = max(1, electionTimeout - electionElapsed)
+            return isResending ? min(left, ticksUntilResend) : left
         }
         let beat = options.heartbeatTicks - heartbeatElapsed
         guard options.checkQuorum || transferee != .none else { return max(1, beat) }
         return max(1, min(beat, options.electionTicks - electionElapsed))
+    }
+
+    var ticksUntilResend: Int {
+        options.heartbeatTicks - electionElapsed % options.heartbeatTicks
     }
 
     @usableFromInline var isPromotable: Bool { isVoter && !awaitsSnapshot }

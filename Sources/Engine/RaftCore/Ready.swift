@@ -99,8 +99,13 @@ extension Raft {
     /// they write, so it waits until they have finished.
     @inline(__always)
     public var mayTakeReady: Bool {
-        write == nil || laterWrites.count + 1 < options.writes && !log.hasSnapshotToOffer
+        write == nil || laterWrites.count + 1 < options.writes && mayWriteBeside
     }
+
+    /// Whether the next write may be asynchronous. Entries that the leader counted while its writes
+    /// were synchronous must be written before they are sent.
+    @inline(__always)
+    private var mayWriteBeside: Bool { !log.hasSnapshotToOffer && log.offered >= countedEarly }
 
     /// The highest index that may be applied. A synchronous write ends before its Ready is applied.
     /// With several writes, other nodes may commit an entry before it is on this node's disk.
@@ -133,7 +138,7 @@ extension Raft {
         ready.messages.clear()
         ready.answers.clear()
         swap(&ready.messages, &messages)
-        ready.isBeside = options.writes > 1 && !log.hasSnapshotToOffer
+        ready.isBeside = options.writes > 1 && mayWriteBeside
         if ready.isBeside {
             swap(&ready.answers, &answers)
         } else if ready.messages.isEmpty {

@@ -9,8 +9,25 @@ package enum RuleSet: String, Hashable, Sendable, CaseIterable {
     /// etcd's raft, in which a stale leader may never learn of a later term.
     case etcd
 
+    /// The switches that are on in the newest engine.
+    package var switches: RuleSwitches { switches(in: .newest) }
+
     /// The switches that are on. Recordings depend on them, so a change needs a new `Engine`.
-    package var switches: RuleSwitches {
+    package func switches(in engine: Engine) -> RuleSwitches {
+        var switches = firstSwitches
+        if engine >= .tenth { switches.mask |= switchesOfTenthEngine.mask }
+        return switches
+    }
+
+    private var switchesOfTenthEngine: RuleSwitches {
+        switch self {
+        case .default, .etcd: []
+        case .paper: [.firstChangeAtOnce, .chunksResetTimer, .nextAfterSnapshot]
+        case .tinykv: [.ownMatchAtOnce, .snapshotsToSilent, .nextAfterSnapshot]
+        }
+    }
+
+    private var firstSwitches: RuleSwitches {
         switch self {
         case .default: []
         case .paper:
@@ -63,6 +80,16 @@ package enum RuleSet: String, Hashable, Sendable, CaseIterable {
     case redirects
     /// A new cluster is in the term of its first snapshot, even at the manual pace.
     case startsInSnapshotTerm
+    /// A leader counts its own entries as it appends them, unless its writes are asynchronous.
+    case ownMatchAtOnce
+    /// A snapshot is also sent to a follower that the leader has not heard from.
+    case snapshotsToSilent
+    /// nextIndex stays where it is until the follower has received the whole snapshot.
+    case nextAfterSnapshot
+    /// Every chunk of a snapshot counts as a message from the leader.
+    case chunksResetTimer
+    /// A new leader accepts a membership change unless its log holds an unapplied one.
+    case firstChangeAtOnce
 }
 
 /// The switches that are on, as a bit mask.

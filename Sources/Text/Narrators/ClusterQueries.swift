@@ -130,9 +130,10 @@ extension Node {
 }
 
 extension Raft {
-    /// The voters whose matchIndex has reached `index`.
+    /// The voters that have acknowledged `index`. The leader's own copy must be written.
     func voters(matching index: LogIndex) -> NodeSet {
-        NodeSet(configuration.electors.filter { (progress(of: $0)?.match ?? 0) >= index })
+        let voters = configuration.electors.filter { (progress(of: $0)?.match ?? 0) >= index }
+        return NodeSet(voters).subtracting(countsUnwritten && log.stable < index ? [id] : [])
     }
 }
 

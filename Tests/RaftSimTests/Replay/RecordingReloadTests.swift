@@ -51,8 +51,8 @@ struct RecordingReloadTests {
             said == [
                 "tick=10ms", "heartbeat=5", "election=15", "latency=2ms..8ms", "loss=0%",
                 "duplicate=0%", "bandwidth=0", "corrupt=0%", "ordered=off", "disk=1ms..2ms",
-                "async=off", "writes=1", "prevote=off", "checkquorum=off", "noop=on",
-                "forward=on",
+                "async=off", "writes=1", "prevote=off", "checkquorum=off", "sticky=off",
+                "resend=off", "noop=on", "forward=on",
                 "reads=quorum", "stepdown=off", "destroy=off", "remember=10000", "entries=64",
                 "inflight=256", "gc-limit=32",
                 "gc-tick=100ms", "chunk=4KiB",

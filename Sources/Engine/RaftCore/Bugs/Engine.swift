@@ -18,8 +18,11 @@ public enum Engine: Int, Sendable, CaseIterable {
     /// `committed N` holds once entry N is committed, not once a majority knows that. A stalled
     /// node queues a limited number of ticks, and no step jumps ahead to a snapshot file's expiry.
     case ninth
+    /// `rules=paper` and `rules=tinykv` have more switches, and `paper` has no limit on entries. A
+    /// cluster at the manual pace is in the term of its first snapshot if that is later than 1.
+    case tenth
 
-    public static let newest = Engine.ninth
+    public static let newest = Engine.tenth
 
     /// The defects that this version reproduces.
     public var mistakes: Mistakes {
@@ -31,7 +34,7 @@ public enum Engine: Int, Sendable, CaseIterable {
         case .fifth: .ofFifthEngine
         case .sixth: .ofSixthEngine
         case .seventh: .removedPeersApply
-        case .eighth, .ninth: []
+        case .eighth, .ninth, .tenth: []
         }
     }
 }

@@ -89,6 +89,9 @@ public enum ElectionFact: Hashable, Sendable {
         isPreVote: Bool)
     case timerReset(reason: TimerReason, ticks: Int)
     case quorumChecked(active: NodeSet, isQuorum: Bool)
+    /// A candidate for `term` received the rejection of a request for an earlier term.
+    /// `isCounted`: whether it takes that for a denied vote, which can make it give up.
+    case earlierRequestRejected(voter: NodeID, term: Term, isCounted: Bool)
 
     var rule: Rule {
         switch self {
@@ -104,6 +107,7 @@ public enum ElectionFact: Hashable, Sendable {
             [.roleChange, .electionTimeout].contains(reason)
                 ? .electionTimeoutRandomised : .campaignAfterSilence
         case .quorumChecked: .checkQuorum
+        case .earlierRequestRejected: .staleLeaderIsTold
         }
     }
 }

@@ -153,7 +153,7 @@ extension Raft {
 
     /// Whether the node ignores candidates because it has recently heard from its leader.
     @inline(__always) package var isInLease: Bool {
-        options.checkQuorum && leader != .none && electionElapsed < options.electionTicks
+        options.protectsLeader && leader != .none && electionElapsed < options.electionTicks
     }
 
     /// Whether a leader has a timer besides its heartbeat: for CheckQuorum, or to abort a

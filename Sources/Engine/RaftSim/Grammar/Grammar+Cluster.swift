@@ -80,7 +80,8 @@ extension Grammar {
         if plan.configuration.voters.isEmpty, let (word, _) = members.first {
             throw word.fail(.leavesNoVoter, expected: .a(.oneVoter))
         }
-        plan.options = try settings.applied(to: plan.options)
+        let engine = try settings.applied(to: plan.options).engine
+        plan.options = try settings.applied(to: Options(rules: plan.options.rules, asOf: engine))
         let options = plan.options
         let named = settings.list.filter { $0.row.isDefault(in: options) }
         plan.namedDefaults.formUnion(named.map({ $0.name }))

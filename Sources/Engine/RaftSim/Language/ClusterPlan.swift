@@ -64,6 +64,14 @@ public struct ClusterPlan: Hashable, Sendable {
         namedDefaults.formUnion(explicit)
     }
 
+    /// Changes the engine. The options that the line sets explicitly keep their values.
+    mutating func run(on engine: Engine) {
+        let explicit = OptionRow.table.filter { !$0.isDefault(in: options) }.map { $0.name }
+        options = options.on(engine, keeping: namedDefaults)
+        namedDefaults.formUnion(explicit)
+        namedDefaults.remove("engine")
+    }
+
     /// Returns the setup for a new simulation, with `defaultSeed` if the plan has no seed.
     public func setup(defaultSeed: UInt64) -> ClusterSetup {
         var setup = ClusterSetup(

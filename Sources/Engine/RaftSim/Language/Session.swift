@@ -123,10 +123,7 @@ extension Session {
 
     /// Sets the engine in the `cluster` line.
     public mutating func run(on engine: Engine) {
-        change { plan in
-            plan.options.engine = engine
-            plan.namedDefaults.remove("engine")
-        }
+        change { $0.run(on: engine) }
     }
 
     private mutating func change(_ body: (inout ClusterPlan) -> Void) {

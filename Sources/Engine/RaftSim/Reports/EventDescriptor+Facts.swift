@@ -60,8 +60,7 @@ extension ElectionFact {
                 "roleChanged", .story, .votes,
                 [
                     .word("to", change.to.word), .number("term", change.term),
-                    .node("leader", change.leader),
-                    .reason(change.reason),
+                    .node("leader", change.leader), .reason(change.reason),
                     .node("cause", change.cause), .word("from", change.from.word),
                     .number("oldTerm", change.oldTerm),
                 ])
@@ -76,15 +75,13 @@ extension ElectionFact {
                     .flag("preVote", isPreVote),
                 ])
         case .voteRefused(
-            let theirs, let ours, let term, let candidate, let votedFor, let reason,
-            let isPreVote):
+            let theirs, let ours, let term, let candidate, let votedFor, let reason, let isPreVote):
             row(
                 "voteRefused", .story, .votes,
                 [
-                    .node("candidate", candidate), .number("term", term),
-                    .reason(reason), .position("theirs", theirs),
-                    .position("ours", ours), .node("votedFor", votedFor),
-                    .flag("preVote", isPreVote),
+                    .node("candidate", candidate), .number("term", term), .reason(reason),
+                    .position("theirs", theirs), .position("ours", ours),
+                    .node("votedFor", votedFor), .flag("preVote", isPreVote),
                 ])
         case .voteIgnored(let candidate, let term, let leader, let ticksLeft, let isPreVote):
             row(
@@ -93,15 +90,18 @@ extension ElectionFact {
                     .node("candidate", candidate), .number("term", term), .node("leader", leader),
                     .number("ticksLeft", ticksLeft), .flag("preVote", isPreVote),
                 ])
-        case .voteCounted(
-            let voter, let granted, let term, let grants, let refusals, let isPreVote):
+        case .voteCounted(let voter, let granted, let term, let grants, let denied, let isPreVote):
             row(
                 "voteCounted", .messages, .votes,
                 [
                     .node("voter", voter), .flag("granted", granted), .number("term", term),
-                    .nodes("grants", grants), .nodes("refusals", refusals),
+                    .nodes("grants", grants), .nodes("refusals", denied),
                     .flag("preVote", isPreVote),
                 ])
+        case .earlierRequestRejected(let voter, let term, let isCounted):
+            row(
+                "earlierRequestRejected", .messages, .votes, says: "fact.earlierRequestRejected",
+                [.node("voter", voter), .number("term", term), .flag("counted", isCounted)])
         case .timerReset(let reason, let ticks):
             row(
                 "timerReset", says: "fact.timerReset", count: ticks,

@@ -53,6 +53,8 @@ extension TimerEvent {
                 [.number("term", term)])
         case .heartbeatDue(let term):
             row("heartbeatDue", .phases, says: "event.heartbeatDue", [.number("term", term)])
+        case .resendDue(let term):
+            row("resendDue", .messages, .votes, says: "event.resendDue", [.number("term", term)])
         case .quorumCheckDue(let term):
             row("quorumCheckDue", .phases, says: "event.quorumCheckDue", [.number("term", term)])
         }

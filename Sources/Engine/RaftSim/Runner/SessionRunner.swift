@@ -237,12 +237,13 @@ public struct SessionRunner: Sendable {
         if record != nil { history?.remainingMoves = SessionLimits.recordedSteps }
     }
 
-    /// Recreates the cluster on the first engine when a later line shows that this is a recording.
+    /// Recreates the cluster when a later line shows that this is a recording: on the first engine
+    /// or, if it names a rule set, on the first engine that had rule sets.
     mutating func settleEngine() {
-        guard var plan = unpinnedPlan, !plan.namesRules else { return }
+        guard var plan = unpinnedPlan else { return }
         unpinnedPlan = nil
         guard history?.tipMoves == 0, history?.world.now == .start else { return }
-        plan.options.engine = .first
+        plan.run(on: plan.namesRules ? .ninth : .first)
         make(plan)
     }
 

@@ -75,6 +75,8 @@ extension Peer {
         /// The position of the snapshot, if this chunk completed it.
         public var finished: Position?
         public var refusal: ChunkRefusal?
+        /// Whether the snapshot's message went on to the Raft module.
+        package var passesMessage = false
     }
 
     /// Receives a chunk. The last one completes the file; the snapshot's message is then handled
@@ -98,7 +100,9 @@ extension Peer {
                 // needs that message, so ask for the first chunk again.
                 return missing(chunk, .fileThere)
             }
-            return ChunkOutcome(reply: done(chunk), refusal: hasFile ? .fileThere : .notNewer)
+            return ChunkOutcome(
+                reply: done(chunk), refusal: hasFile ? .fileThere : .notNewer,
+                passesMessage: chunk.number == 0)
         }
         guard let offset = indexOfIncoming(for: chunk) else {
             return missing(chunk, .unknownTransfer)
@@ -118,7 +122,7 @@ extension Peer {
         incoming.removeAll { $0.position == position }
         disk.files.append(file)
         receive(.message(whole.message))
-        return ChunkOutcome(reply: done(chunk), finished: position)
+        return ChunkOutcome(reply: done(chunk), finished: position, passesMessage: true)
     }
 
     /// The index in `incoming` of the file that a chunk belongs to. A first chunk starts a new

@@ -89,7 +89,7 @@ extension Simulation {
         let note: (Command) -> Void = { commands.append($0) }
         var timeless = options
         // A follower cannot be told to end its lease while reads depend on that lease.
-        if timeless.checkquorum { timeless.reads = .quorum }
+        if timeless.raft.protectsLeader { timeless.reads = .quorum }
         if setup.pace == .auto {
             (timeless.disk, timeless.loss, timeless.duplicate, timeless.corrupt) = (.zero, 0, 0, 0)
         }
@@ -134,7 +134,7 @@ extension Node {
         guard isUp else { return choices.append(.restart(id)) }
         if isRunning {
             let isLeader = peer.raft.role == .leader
-            let hasLease = !isLeader && peer.raft.options.checkQuorum && peer.raft.isInLease
+            let hasLease = !isLeader && peer.raft.isInLease
             if peer.isWaitingForDisk && !isDiskFull || !peer.writes.isEmpty {
                 choices.append(.sync(id))
             }

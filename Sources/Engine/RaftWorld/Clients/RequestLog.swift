@@ -49,6 +49,8 @@ public struct RequestLog: Sendable {
 
     /// The number of the request that was answered last.
     private var lastAnswered = 0
+    /// The highest number of a request that was proposed.
+    private var highestProposed = 0
 
     /// The newest open request, or else the one that was answered last.
     public var newest: RequestRecord? {
@@ -118,6 +120,7 @@ public struct RequestLog: Sendable {
         records[offset].replies = answer.replies
         records[offset].answeredAt = time
         if case .result = answer.kind {
+            records[offset].committedAt = records[offset].committedAt ?? time
             records[offset].appliedAt = time
             successCount += 1
         }
@@ -133,12 +136,24 @@ public struct RequestLog: Sendable {
             records[offset].position = proposal.position
             records[offset].proposedAt = time
             guard records[offset].isOpen else { continue }
-            open[offsetInOpen(of: proposal.request)].position = proposal.position
+            let place = offsetInOpen(of: proposal.request)
+            guard open[place].position != proposal.position else { continue }
+            open[place].position = proposal.position
+            if proposal.request < highestProposed { markOvertaken(at: place) }
+            highestProposed = max(highestProposed, proposal.request)
+        }
+    }
+
+    /// Marks a request that is proposed late, and the newer ones that were proposed before it.
+    private mutating func markOvertaken(at place: Int) {
+        for later in place..<offsetInOpen(of: highestProposed + 1)
+        where open[later].position != nil {
+            open[later].isInOrder = false
         }
     }
 
     /// Records that a node sends an append with entries. The search goes from the newest request
-    /// backwards, and stops at the first one whose entry was sent earlier.
+    /// backwards, and stops at one that was sent earlier and is in order.
     mutating func recordSent(_ message: borrowing Message, at time: VirtualTime) {
         guard message.kind == .append, !message.entries.isEmpty else { return }
         let last = message.index + message.entries.count
@@ -146,7 +161,9 @@ public struct RequestLog: Sendable {
             guard open[request].node == message.from, let index = open[request].position?.index,
                 index <= last
             else { continue }
-            guard index > message.index, !open[request].isSent else { return }
+            guard index > message.index, !open[request].isSent else {
+                if open[request].isInOrder { return } else { continue }
+            }
             open[request].isSent = true
             if let offset = offset(of: open[request].number) { records[offset].entrySentAt = time }
         }
@@ -156,7 +173,9 @@ public struct RequestLog: Sendable {
     mutating func recordPersisted(by id: NodeID, _ log: EntryLog, at time: VirtualTime) {
         for request in open.indices.reversed() {
             guard let position = open[request].position, log.matches(position) else { continue }
-            guard !open[request].holders.contains(id) else { return }
+            guard !open[request].holders.contains(id) else {
+                if open[request].isInOrder { return } else { continue }
+            }
             open[request].holders.insert(id)
             guard let offset = offset(of: open[request].number) else { continue }
             records[offset].holders.insert(id)
@@ -169,21 +188,31 @@ public struct RequestLog: Sendable {
     }
 
     /// Records which requests a node has committed, oldest first.
-    mutating func recordCommitted(by id: NodeID, through commit: LogIndex, at time: VirtualTime) {
-        update(by: id, through: commit) { if $0.committedAt == nil { $0.committedAt = time } }
+    mutating func recordCommitted(
+        by id: NodeID, _ log: EntryLog, through commit: LogIndex, at time: VirtualTime
+    ) {
+        update(by: id, log, through: commit) { if $0.committedAt == nil { $0.committedAt = time } }
     }
 
-    mutating func recordApplied(by id: NodeID, through applied: LogIndex, at time: VirtualTime) {
-        update(by: id, through: applied) { if $0.appliedAt == nil { $0.appliedAt = time } }
+    mutating func recordApplied(
+        by id: NodeID, _ log: EntryLog, through applied: LogIndex, at time: VirtualTime
+    ) {
+        update(by: id, log, through: applied) { if $0.appliedAt == nil { $0.appliedAt = time } }
     }
 
+    /// Updates a node's requests up to an index, except those whose entries were replaced.
     private mutating func update(
-        by id: NodeID, through index: LogIndex, _ body: (inout RequestRecord) -> Void
+        by id: NodeID, _ log: EntryLog, through index: LogIndex,
+        _ body: (inout RequestRecord) -> Void
     ) {
         for request in open where request.node == id {
             guard let position = request.position else { continue }
-            guard position.index <= index else { return }
-            if let offset = offset(of: request.number) { body(&records[offset]) }
+            guard position.index <= index else {
+                if request.isInOrder { return } else { continue }
+            }
+            if log.matches(position), let offset = offset(of: request.number) {
+                body(&records[offset])
+            }
         }
     }
 
@@ -212,6 +241,8 @@ private struct OpenRequest: Sendable {
     var position: Position?
     /// Whether its entry has been sent to a follower.
     var isSent = false
+    /// Whether it was proposed after every older request and before every newer one.
+    var isInOrder = true
     /// The nodes that have its entry on disk.
     var holders: NodeSet = []
 }

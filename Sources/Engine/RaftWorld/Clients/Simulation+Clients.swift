@@ -145,10 +145,11 @@ extension Simulation {
                     because: proposal.cause, into: &trace)
             }
         }
-        let commit = nodes[server].peer.raft.log.committed
+        let commit = nodes[server].peer.raft.settledCommit
         if commit != nodes[server].notedCommit {
             nodes[server].notedCommit = commit
-            requests.recordCommitted(by: id, through: commit, at: now)
+            let log = nodes[server].peer.raft.log.entries
+            requests.recordCommitted(by: id, log, through: commit, at: now)
         }
         if nodes[server].peer.hasAnswers {
             for answer in nodes[server].peer.takeAnswers() { respond(answer, into: &trace) }

@@ -141,6 +141,8 @@ public enum TimerEvent: Hashable, Sendable {
     case electionTimedOut(term: Term)
     case heartbeatDue(term: Term)
     case quorumCheckDue(term: Term)
+    /// A candidate resends the vote requests that have had no reply.
+    case resendDue(term: Term)
 }
 
 /// What happens to messages and links.

@@ -94,7 +94,10 @@ extension Raft {
         let (role, term) = (role, term)
         let (elapsed, beat) = (heartbeatElapsed, options.heartbeatTicks)
         let isBeat = elapsed + count >= beat
-        if role != .leader { return .timer(.electionTimedOut(term: term)) }
+        let isTimeout = electionElapsed + count >= electionTimeout
+        if role != .leader {
+            return .timer(isTimeout ? .electionTimedOut(term: term) : .resendDue(term: term))
+        }
         return isBeat ? .timer(.heartbeatDue(term: term)) : .timer(.quorumCheckDue(term: term))
     }
 }

@@ -60,7 +60,7 @@ extension Simulation {
     func committed(at server: Int) -> LogIndex {
         guard nodes[server].isUp else { return 0 }
         return nodes[server].observedStatus?.wrappedValue.commit
-            ?? nodes[server].peer.raft.log.committed
+            ?? nodes[server].peer.raft.settledCommit
     }
 
     fileprivate func applied(at server: Int) -> LogIndex {

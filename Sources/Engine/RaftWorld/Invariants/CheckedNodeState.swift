@@ -30,7 +30,7 @@ struct CheckedNodeState: Equatable, Sendable {
         term = nodes[server].peer.raft.term
         last = nodes[server].peer.raft.log.entries.last
         digest = nodes[server].peer.raft.log.entries.lastDigest
-        commit = nodes[server].peer.raft.log.committed
+        commit = nodes[server].peer.raft.settledCommit
         applied = nodes[server].peer.raft.log.applied
         machine = nodes[server].peer.machine.position
         members = nodes[server].peer.raft.configuration.version

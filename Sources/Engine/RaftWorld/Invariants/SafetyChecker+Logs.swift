@@ -254,6 +254,8 @@ extension SafetyChecker {
             let match = nodes[server].peer.raft.progress[peer.arrayIndex].match
             let known = matches[server * nodes.count + peer.arrayIndex]
             guard match != known else { continue }
+            // A leader that counts its own copy early is checked once that copy is written.
+            if peer.arrayIndex == server, nodes[server].peer.raft.countsUnwritten { continue }
             matches[server * nodes.count + peer.arrayIndex] = match
             let next = nodes[server].peer.raft.progress[peer.arrayIndex].next
             // Without hints, a late rejection may have moved nextIndex back in the same step.

@@ -109,9 +109,20 @@ extension Simulation {
                 .chunkRefused(transfer: chunk.transfer, chunk: chunk.number, reason: reason),
                 at: id, into: &trace)
         }
+        if follows(.chunksResetTimer), !taken.passesMessage { hearLeader(in: chunk, into: &trace) }
         answer(taken.reply, from: id, to: chunk.message.from, into: &trace)
         noteQueue(of: server, into: &trace)
         settle(server, into: &trace)
+    }
+
+    /// Lets the Raft module check a chunk's term and take it as a sign of life (§7, Figure 13).
+    private mutating func hearLeader(in chunk: SnapshotChunk, into trace: inout [Event]) {
+        let (whole, server) = (chunk.message, chunk.message.to.arrayIndex)
+        var message = Message(.snapshot, from: whole.from, to: whole.to, term: whole.term)
+        message.isBeat = true
+        attend(server)
+        nodes[server].peer.receive(.message(message))
+        drainFacts(of: server, into: &trace)
     }
 
     private mutating func answer(

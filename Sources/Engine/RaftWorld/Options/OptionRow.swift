@@ -31,7 +31,7 @@ public struct OptionRow: Sendable {
 
     /// Whether the option has the default value of the rule set.
     package func isDefault(in options: Options) -> Bool {
-        read(options) == read(Options(rules: options.rules))
+        read(options) == read(Options(rules: options.rules, asOf: options.engine))
     }
 
     /// Options that affect only the display, not the simulation.
@@ -39,7 +39,7 @@ public struct OptionRow: Sendable {
 
     /// Newer options. They enter the digest only when changed, so older digests stay valid.
     static let newerOptionNames = [
-        "ordered", "reads", "stepdown", "destroy", "writes", "remember",
+        "ordered", "reads", "stepdown", "destroy", "writes", "remember", "sticky", "resend",
     ]
 
     public static func named(_ name: String) -> OptionRow? { table.first { $0.name == name } }
@@ -77,6 +77,8 @@ public struct OptionRow: Sendable {
         number("writes", { $1(&$0.raft.writes) }, 1...1_000),
         flag("prevote", { $1(&$0.raft.preVote) }),
         flag("checkquorum", { $1(&$0.raft.checkQuorum) }),
+        flag("sticky", { $1(&$0.raft.isSticky) }),
+        flag("resend", { $1(&$0.raft.resendsVotes) }),
         flag("noop", { $1(&$0.raft.appendsEmptyEntry) }),
         flag("forward", { $1(&$0.raft.forwardsProposals) }),
         OptionRow(

@@ -43,7 +43,9 @@ public struct Options: Hashable, Sendable {
     /// The log position of the first snapshot, from which a cluster starts.
     public var start = Position.zero
     /// The engine version; nil lets the script decide. See `Session.settleEngine`.
-    public var engine: Engine?
+    public var engine: Engine? {
+        didSet { raft.switches = rules.switches(in: engine ?? .newest) }
+    }
     public var speed = Speed.auto
     public var detail = Detail.story
     public var words = Wording.paper
@@ -53,12 +55,15 @@ public struct Options: Hashable, Sendable {
     public init() {}
 
     /// The defaults under a rule set.
-    package init(rules: RuleSet) {
+    /// - Parameter version: the engine whose defaults are meant; it does not set `engine`.
+    package init(rules: RuleSet, asOf version: Engine? = nil) {
         self.rules = rules
         raft.switches = rules.switches
         switch rules {
         case .default, .etcd: break
-        case .paper: (noop, forward, stepdown, machine) = (false, false, true, .volatile)
+        case .paper:
+            (noop, forward, stepdown, machine) = (false, false, true, .volatile)
+            if version ?? .newest >= .tenth { entries = 0 }
         case .tinykv: (start, entries, words) = (Position(index: 5, term: 5), 0, .tinykv)
         }
     }
@@ -66,7 +71,18 @@ public struct Options: Hashable, Sendable {
     /// These options under another rule set. An option keeps its value if it is in `explicit` or
     /// differs from its current default.
     package func under(_ rules: RuleSet, keeping explicit: Set<String> = []) -> Options {
-        var result = Options(rules: rules)
+        over(Options(rules: rules, asOf: engine), keeping: explicit)
+    }
+
+    /// These options on another engine, whose defaults may differ; see `under`.
+    package func on(_ engine: Engine, keeping explicit: Set<String>) -> Options {
+        var result = over(Options(rules: rules, asOf: engine), keeping: explicit)
+        result.engine = engine
+        return result
+    }
+
+    private func over(_ defaults: Options, keeping explicit: Set<String>) -> Options {
+        var result = defaults
         for row in OptionRow.table where explicit.contains(row.name) || !row.isDefault(in: self) {
             row.write(&result, row.read(self))
         }
@@ -200,6 +216,14 @@ extension Options {
     public var checkquorum: Bool {
         get { raft.checkQuorum }
         set { raft.checkQuorum = newValue }
+    }
+    package var sticky: Bool {
+        get { raft.isSticky }
+        set { raft.isSticky = newValue }
+    }
+    package var resend: Bool {
+        get { raft.resendsVotes }
+        set { raft.resendsVotes = newValue }
     }
     public var noop: Bool {
         get { raft.appendsEmptyEntry }

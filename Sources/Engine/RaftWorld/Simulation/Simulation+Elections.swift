@@ -110,13 +110,23 @@ extension Simulation {
         let raft = nodes[server].peer.raft
         // Its requests leave once its own vote is on disk.
         if isWriting(server) {
-            return raft.configuration.electors.subtracting(raft.refusals)
+            return raft.configuration.electors.subtracting(raft.denials)
         }
         var open = raft.grants.union(inFlight[server])
-        for voter in raft.configuration.electors where isAnswering(voter.arrayIndex, raft) {
+        for voter in raft.configuration.electors
+        where isAnswering(voter.arrayIndex, raft) || raft.willResend && mayStillVote(voter, raft) {
             open.insert(voter)
         }
-        return open.subtracting(raft.refusals)
+        return open.subtracting(raft.denials)
+    }
+
+    /// Whether a resent request would reach a node that can still vote for the candidate.
+    private func mayStillVote(_ voter: NodeID, _ candidate: Raft) -> Bool {
+        let (id, state) = (candidate.id, hardState(of: voter.arrayIndex))
+        return nodes[voter.arrayIndex].isUp && !network[id, voter].isCut
+            && !network[voter, id].isCut
+            && (state.term < candidate.term
+                || state.term == candidate.term && [.none, id].contains(state.vote))
     }
 
     /// Whether a node still has this candidate's request in its queue, or has not sent its reply.
@@ -146,7 +156,7 @@ extension Simulation {
     public func prospect(of voter: NodeID, for candidate: NodeID) -> VoteProspect {
         let raft = nodes[candidate.arrayIndex].peer.raft
         if raft.grants.contains(voter) { return .given }
-        if raft.refusals.contains(voter) { return .refused }
+        if raft.denials.contains(voter) { return .refused }
         if isGrantInFlight(from: voter, to: raft) { return .underWay }
         guard nodes[voter.arrayIndex].isUp else { return .lost }
         let other = nodes[voter.arrayIndex].peer.raft
@@ -195,7 +205,7 @@ extension Simulation {
     /// The members that are in a later term than a leader and will never tell it: under etcd's
     /// rules they ignore its messages, and they would not ask for its vote.
     package func silentPeers(of id: NodeID) -> NodeSet {
-        guard follows(.staleLeaderUntold), !options.prevote, !options.checkquorum,
+        guard follows(.staleLeaderUntold), !options.prevote, !options.raft.protectsLeader,
             let leader = node(id), leader.isUp, leader.peer.raft.role == .leader
         else { return [] }
         let silent = nodes.filter {

@@ -185,6 +185,8 @@ extension Simulation {
         nodes[server].stopWorkers()
         record(.crashed(lostWrites: lost), at: id, because: reason, into: &trace)
         nodes[server].stoppedBy = eventCount
+        // A write that was in progress may have reached the disk.
+        requests.recordPersisted(by: id, nodes[server].peer.disk.raft.durable.entries, at: now)
         releaseWaiting(at: id, into: &trace)
         settleAnswers(of: server, into: &trace)
         checkNobodyWaits(at: server, into: &trace)

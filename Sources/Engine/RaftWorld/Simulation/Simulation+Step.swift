@@ -338,7 +338,8 @@ extension Simulation {
             }
             if requests.openCount > 0 {
                 let applied = nodes[server].peer.machine.position.index
-                requests.recordApplied(by: id, through: applied, at: now)
+                let log = nodes[server].peer.raft.log.entries
+                requests.recordApplied(by: id, log, through: applied, at: now)
             }
         case .advanced:
             record(.advanced, at: id, because: cause, into: &trace)

@@ -30,6 +30,13 @@ public struct ClusterSetup: Hashable, Sendable {
 
     public var engine: Engine { options.engine ?? .newest }
 
+    /// Whether the members begin in the term of the first snapshot. At the manual pace, they begin
+    /// in term 0 as in etcd's tests, unless a leader of term 1 could not extend that snapshot.
+    var startsInSnapshotTerm: Bool {
+        pace == .auto || options.raft.switches.contains(.startsInSnapshotTerm)
+            || pace == .manual && options.start.term > 1 && engine >= .tenth
+    }
+
     /// The initial members, as known to a node that receives its log from the first entry on. Other
     /// nodes learn the members from a snapshot.
     var founders: Configuration { options.start == .zero ? configuration : Configuration() }
@@ -130,7 +137,7 @@ public struct Simulation: Sendable {
             let isMember = setup.configuration.members.contains(id)
             let disk = Disk(
                 store: id, start: isMember ? setup.options.start : .zero,
-                hasHardState: isMember && (setup.pace == .auto || follows(.startsInSnapshotTerm)),
+                hasHardState: isMember && setup.startsInSnapshotTerm,
                 region: Region(
                     range: setup.options.region,
                     configuration: isMember ? setup.configuration : Configuration()))

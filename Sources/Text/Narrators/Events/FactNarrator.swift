@@ -50,6 +50,10 @@ package struct FactNarrator: Localizing {
                     "hint": conflictHint(at: hint),
                     "next": next,
                 ])
+        case .leader(.progressChanged(let peer, .snapshot, _, _, let next, let reason)):
+            return say(
+                reason == .snapshotFailed ? "fact.snapshotMissed" : "fact.snapshotOver",
+                ["node": node, "peer": peer, "next": next])
         case .leadership(.leaderKept(node)): return say("members.leadsItself", ["node": node])
         case .messageIgnored(let kind, let from, let term, let ownTerm, let reason)
         where reason != .staleLeaderTold:
@@ -139,7 +143,7 @@ package struct FactNarrator: Localizing {
                     "node": node, "answer": answer, "voter": voter, "term": term,
                     "grants": l10n.list(grants),
                 ])
-        case .voteIgnored, .timerReset, .quorumChecked: return nil
+        case .voteIgnored, .timerReset, .quorumChecked, .earlierRequestRejected: return nil
         }
     }
 

@@ -51,14 +51,14 @@ package struct CampaignProgress: Sendable {
     init(of raft: Raft, in world: Simulation) {
         (node, isPreVote) = (raft.id, raft.role == .preCandidate)
         (term, grants, quorum) = (raft.term + (isPreVote ? 1 : 0), raft.grants, raft.quorum)
-        let open = raft.configuration.electors.subtracting(grants.union(raft.refusals))
+        let open = raft.configuration.electors.subtracting(grants.union(raft.denials))
         let coming = world.senders(of: isPreVote ? .preVoteResponse : .voteResponse, term, to: node)
         if open.contains(node) {
             rest = .ownVote
         } else if !coming.intersection(open).isEmpty {
             rest = .inFlight(coming.intersection(open))
-        } else if !raft.refusals.isEmpty {
-            rest = .refused(raft.refusals)
+        } else if !raft.denials.isEmpty {
+            rest = .refused(raft.denials)
         } else if quorum.voters.subtracting([node]).allSatisfy({ world.network[node, $0].isCut }) {
             rest = .isolated
         }
@@ -98,9 +98,10 @@ package struct UncommittedEntries: Sendable {
     init(of raft: Raft, in world: Simulation) {
         (leader, term, isStale) = (raft.id, raft.term, world.lastCommitted.term > raft.term)
         let log = raft.log.entries
-        var first = raft.log.committed + 1
+        let known = raft.settledCommit
+        var first = known + 1
         while first <= log.lastIndex, world.fate(of: log[first].position).isCommitted { first += 1 }
-        if first > raft.log.committed + 1 { committed = raft.log.committed + 1...first - 1 }
+        if first > known + 1 { committed = known + 1...first - 1 }
         guard first <= log.lastIndex else { return }
         open = (first...log.lastIndex, log[first], Self.wait(for: log[first].position, raft, world))
     }

@@ -8,14 +8,14 @@ import RaftSim
 package enum ImplementationDifference: String, CaseIterable {
     // Elections
     case firstEntry, newLeader, timerResets, refusedVotes, ownVote, knownLeader, voteRequests
-    case oldTerm, preVote, electionWithSnapshot
+    case lostVote, liveLeader, oldTerm, preVote, electionWithSnapshot
     // Replication
     case heartbeat, refusedAppend, belowCommit, slowFollower, newCommit, messageOrder, sizeLimits
-    case leaderWrite, snapshotOnWire
+    case leaderWrite, ownMatch, snapshotOnWire, snapshotToSilent, nextDuringSnapshot
     // Storage
     case duringRound, ticks, takeover, snapshotCrash, logGC, commitAfterCrash, stateAfterCrash
     // Members
-    case changeCounts, severalChanges, removedLeader, removedNode, emptyDisk
+    case changeCounts, firstChange, severalChanges, removedLeader, removedNode, emptyDisk
     // Requests
     case atFollower, read, readBehindWrite, repeatedRequest, sessions, lostPlace, emptyValue
 
@@ -47,6 +47,11 @@ extension RuleSwitch {
         case .localCompaction: .logGC
         case .volatileCommit: .commitAfterCrash
         case .redirects: .atFollower
+        case .ownMatchAtOnce: .ownMatch
+        case .snapshotsToSilent: .snapshotToSilent
+        case .nextAfterSnapshot: .nextDuringSnapshot
+        case .chunksResetTimer: .snapshotOnWire
+        case .firstChangeAtOnce: .firstChange
         }
     }
 }

@@ -11,6 +11,8 @@ package struct BugNarrator: Localizing {
     /// The texts that are written for each injected bug.
     enum BugText: String {
         case usual, fault, how, instead, harm, rule
+        /// Replaces `usual` under the paper's rules, where that would describe etcd or TinyKV.
+        case usualInPaper
     }
 
     func text(_ bug: Bug, _ text: BugText) -> String? {
@@ -19,11 +21,12 @@ package struct BugNarrator: Localizing {
     }
 
     /// What a correct node does and what each bug does instead. Each text starts a page.
-    package func opening(with bugs: [Bug]) -> [String] {
+    package func opening(with bugs: [Bug], under rules: RuleSet) -> [String] {
         bugs.flatMap { bug -> [String] in
+            let usual = (rules == .paper ? text(bug, .usualInPaper) : nil) ?? text(bug, .usual)
             let fault = text(bug, .fault) ?? ""
             return [
-                say("tale.usual", ["text": text(bug, .usual) ?? ""]),
+                say("tale.usual", ["text": usual ?? ""]),
                 bugs.count == 1
                     ? say("tale.fault", ["deed": fault])
                     : say("tale.namedFault", ["name": bug.name, "deed": fault]),

@@ -385,7 +385,7 @@ struct StoryActionBuilder: Localizing {
             return StoryAction(
                 "checks", ["active": counted],
                 isAside: isQuorum && !context.isAbout(.leaderIsHeard, .leavingHasReason))
-        case .campaignRefused, .voteCounted, .timerReset: return nil
+        case .campaignRefused, .voteCounted, .timerReset, .earlierRequestRejected: return nil
         }
     }
 

@@ -42,6 +42,8 @@ package enum CommitClaim: Sendable {
 
     package enum Blocker: Sendable {
         case down, frozen, partitioned, silent
+        /// Its ready loop waits for room on its disk, so it replies to nothing.
+        case stalled
         case laterTerm(Term, leaderTerm: Term)
         case writing(isDiskFull: Bool)
         /// It has the entry on disk, but the link to the leader is cut.
@@ -163,9 +165,11 @@ extension CommitClaim {
         if reply != nil, status.holds(entry) { return .unacknowledged(reply) }
         if let blocker = blocker(at: node, term: term) { return blocker }
         if status.holds(entry) {
-            return world.network[node.id, leader.id].isCut ? .replyCut : .unacknowledged(nil)
+            if world.network[node.id, leader.id].isCut { return .replyCut }
+            return node.lacksRoom ? .stalled : .unacknowledged(nil)
         }
         if status.log.matches(entry) { return .writing(isDiskFull: node.lacksRoom) }
+        if node.lacksRoom { return .stalled }
         let own = status.log.term(at: entry.index).map { Position(index: entry.index, term: $0) }
         let progress = leader.peer.raft.progress(of: node.id)
         let transfer = leader.peer.outgoing.first { $0.to == node.id }
@@ -231,7 +235,8 @@ extension CommitClaim {
             + voters.map { node in
                 let isCut =
                     world.network[raft.id, node.id].isCut || world.network[node.id, raft.id].isCut
-                let blocker = blocker(at: node, term: raft.term) ?? (isCut ? .partitioned : .silent)
+                let silence: Blocker = isCut ? .partitioned : node.lacksRoom ? .stalled : .silent
+                let blocker = blocker(at: node, term: raft.term) ?? silence
                 return .readVoter(node.id, leader: raft.id, blocker)
             }
     }

@@ -150,6 +150,7 @@ package struct CommitExplainer: Localizing {
         case .down: return say("why.isDown2")
         case .frozen: return say("why.isFrozen")
         case .partitioned: return say("why.isPartitioned", ["id": leader])
+        case .stalled: return say("why.isStalled")
         case .silent: return say("why.hasNotAcknowledged")
         case .laterTerm(let term, let own):
             return say("why.isInLaterTerm", ["term": term, "id": leader, "leaderTerm": own])

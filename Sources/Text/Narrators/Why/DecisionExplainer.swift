@@ -101,6 +101,12 @@ package struct DecisionExplainer: Localizing {
             let noes = refusals.isEmpty ? "" : say("why.no", ["refusals": l10n.list(refusals)])
             return WhyStep(
                 tally(grants), say("why.yes", ["grants": l10n.list(grants), "noes": noes]))
+        case .earlierRequestRejected(let voter, let term, let isCounted):
+            return WhyStep(
+                say("why.earlierRequest", ["term": term]),
+                isCounted
+                    ? say("why.countsAsDenial", ["node": node, "term": term])
+                    : say("why.saysNothingOfVote", ["voter": voter, "term": term]))
         case .quorumChecked(let active, let isQuorum):
             return WhyStep(
                 say(
@@ -275,13 +281,31 @@ package struct DecisionExplainer: Localizing {
                     ? say("why.noAtHintCompacted", ["rejected": rejected, "index": hint.index])
                     : say("why.noAtHint", ["rejected": rejected, "hint": hint]),
                 say("why.triesAgainFrom", ["node": node, "peer": peer, "next": next]))
+        case .rejectionIgnored(let peer, _, _, _, .snapshot):
+            return WhyStep(
+                say("why.snapshotIsPending"), say("why.refusalIsOldIgnored", ["peer": peer]))
         case .rejectionIgnored(let peer, let rejected, let match, let next, let state):
             return WhyStep(
                 state == .replicate
                     ? say("why.match3", ["rejected": rejected, "match": match])
                     : say("why.noAnswerToProbe", ["rejected": rejected, "last": next - 1]),
                 say("why.refusalIsOldIgnored", ["peer": peer]))
-        case .progressChanged(let peer, _, let to, _, let next, _):
+        case .commitAdvanced(let from, let to, let term, let holders):
+            return commitStep(from, to, term, holders)
+        case .commitHeldBack(let position, let term, let holders):
+            return WhyStep(
+                "t\(position.term) ≠ t\(term)",
+                say(
+                    "why.holdButCountingCommits", count: holders.count,
+                    ["holders": l10n.names(holders, most: 9), "place": position, "term": term]))
+        case .progressChanged, .sendingPaused, .proposalDropped: return flowStep(fact)
+        }
+    }
+
+    /// A decision about whether to send a follower more.
+    private func flowStep(_ fact: LeaderFact) -> WhyStep {
+        switch fact {
+        case .progressChanged(let peer, let from, let to, _, let next, _) where from != .snapshot:
             return WhyStep(
                 say(.member("\(to)", of: "why.sending")),
                 to == .snapshot
@@ -296,15 +320,7 @@ package struct DecisionExplainer: Localizing {
                 state == .replicate
                     ? say("why.unanswered", ["inflight": inflight]) : say("why.awaitsAnswer"),
                 say("why.sendsNothingMoreFor", ["node": node, "peer": peer]))
-        case .commitAdvanced(let from, let to, let term, let holders):
-            return commitStep(from, to, term, holders)
-        case .commitHeldBack(let position, let term, let holders):
-            return WhyStep(
-                "t\(position.term) ≠ t\(term)",
-                say(
-                    "why.holdButCountingCommits", count: holders.count,
-                    ["holders": l10n.names(holders, most: 9), "place": position, "term": term]))
-        case .proposalDropped: return plainStep(.leader(fact))
+        default: return plainStep(.leader(fact))
         }
     }
 

@@ -23,15 +23,20 @@ package struct DepartureExplainer: Localizing {
         return events.compactMap { note(on: $0, isTimerDue: isTimerDue) }.uniqued()
     }
 
-    /// Whose behavior it is. The default rules are etcd's, and so are the options that the paper's
-    /// rules lack.
-    private var author: String { world.options.rules == .tinykv ? "TinyKV" : "etcd" }
+    private var rules: RuleSet { world.options.rules }
+
+    /// Whose behavior it is, if TinyKV has it too. The default rules are etcd's, and so are the
+    /// options that the paper's rules lack.
+    private var author: String { rules == .tinykv ? "TinyKV" : "etcd" }
 
     private func note(on event: Event, isTimerDue: Bool) -> String? {
         switch event.kind {
         case .fact(.election(.roleChanged(let change))): note(on: change, isTimerDue: isTimerDue)
         case .fact(.membership(.configurationAdopted)): noteOnChange(at: event.node)
-        case .fact(let fact): note(on: fact)
+        case .fact(let fact):
+            world.node(event.node).flatMap { note(on: fact, at: $0.peer.raft) } ?? note(on: fact)
+        case .network(.lost(_, let kind, _, _, _)) where kind == .vote || kind == .voteResponse:
+            rules == .paper && !world.options.resend ? say("departure.noRetry") : nil
         case .timer(.heartbeatDue) where !world.follows(.emptyAppendHeartbeats),
             .network(.delivered(_, .heartbeat, _)):
             say("departure.heartbeat", ["author": author])
@@ -71,11 +76,28 @@ package struct DepartureExplainer: Localizing {
         case .follower(.appendBelowCommit) where !world.follows(.everyAppendChecked):
             say("departure.belowCommit", ["author": author])
         case .leader(.progressChanged(_, _, .replicate, _, _, _)): say("departure.pipelines")
+        case .read where rules == .tinykv: say("departure.noReadIndex")
         case .leader(.proposalForwarded), .read(.forwarded):
             say("departure.forwards", ["author": author])
-        case .snapshot(.snapshotChosen) where world.options.rules == .paper:
-            say("departure.chunks")
-        case .read(.queued) where world.options.rules == .paper: say("departure.readIndex")
+        case .snapshot(.snapshotChosen) where rules == .paper:
+            say(world.follows(.chunksResetTimer) ? "departure.oneSnapshot" : "departure.chunks")
+        case .read(.queued) where rules == .paper: say("departure.readIndex")
+        default: nil
+        }
+    }
+
+    /// The notes that depend on the state of the node after its decision.
+    private func note(on fact: Fact, at raft: Raft) -> String? {
+        switch fact {
+        case .leader(.proposalAppended) where raft.countsUnwritten: say("departure.ownMatch")
+        case .membership(.changeRefused(_, .pending, let pending, let applied))
+        where pending <= raft.log.entries.lastIndex
+            && raft.lastChange(after: applied, through: pending) == nil:
+            say("departure.firstChange")
+        case .election(.voteGranted(_, _, _, let candidate, false)),
+            .election(.voteRefused(_, _, _, let candidate, _, .logBehind, false)):
+            raft.configuration.members.contains(candidate) || raft.configuration.members.isEmpty
+                || raft.options.protectsLeader ? nil : say("departure.notSticky")
         default: nil
         }
     }
@@ -86,7 +108,7 @@ package struct DepartureExplainer: Localizing {
         {
             return say("departure.keepsLeading")
         }
-        return world.options.rules == .paper
+        return rules == .paper
             ? say("departure.changeStopsShort") : say("departure.change", ["author": author])
     }
 }

@@ -31,6 +31,8 @@ package enum ElectionClaim: Sendable {
     case wouldWin(NodeID, unless: NodeID?)
     /// These messages may change a log or a vote first; if there are none, pending writes may.
     case mayChange([Flight])
+    /// The paper's candidate would send a lost request again.
+    case notResent
 
     package struct Vote: Sendable {
         package let voter: NodeID
@@ -53,10 +55,21 @@ package enum ElectionClaim: Sendable {
     package struct Obstacle: Sendable {
         package let voter: NodeID
         package let reason: Reason
+
+        fileprivate var isLoss: Bool {
+            switch reason {
+            case .requestLost, .replyLost, .voteLost: true
+            default: false
+            }
+        }
     }
 
     package enum Reason: Sendable {
-        case down, frozen, requestCut, replyCut, knowsRemoval, destroyed, refused
+        case down, frozen, diskFull, requestCut, replyCut, knowsRemoval, destroyed, refused
+        /// Its rejection of an earlier request counts, because only a voter's first reply does.
+        case earlierRejection
+        /// It is the leader, and its lease never ends.
+        case stickyLeader
         case moreUpToDate(Position, than: Position)
         case laterTerm(Term, asked: Term)
         case votedFor(NodeID)
@@ -98,7 +111,14 @@ package struct ElectionOutlook {
         }
         if early.count > 1 { claims.append(.preCandidates(early)) }
         if candidates.isEmpty, early.isEmpty, isEnough, !isUnwinnable { claims.append(idleClaim) }
-        return claims + world.nodes.map { .node($0.id, standing(of: $0, isVain: isUnwinnable)) }
+        claims += world.nodes.map { .node($0.id, standing(of: $0, isVain: isUnwinnable)) }
+        return claims + noteOnRetries(by: candidates.map(\.node))
+    }
+
+    private func noteOnRetries(by candidates: [NodeID]) -> [ElectionClaim] {
+        guard world.options.rules == .paper, !world.options.resend else { return [] }
+        let rafts = candidates.compactMap { world.node($0)?.peer.raft }
+        return rafts.flatMap(obstacles).contains(where: \.isLoss) ? [.notResent] : []
     }
 
     private func chances(of campaign: CampaignProgress) -> ElectionClaim {
@@ -157,7 +177,9 @@ package struct ElectionOutlook {
         // A candidate asks in its own term; a node that starts an election now asks in the next.
         let isCandidate = raft.role == .candidate
         let term = isCandidate ? raft.term : raft.term + 1
-        if isCandidate, !raft.refusals.contains(voter.id),
+        let stored = voter.peer.disk.raft.durable.local.hardState
+        let lacksRoom = voter.isDiskFull && (stored.term < term || stored.vote == .none)
+        if isCandidate, !raft.denials.contains(voter.id), !lacksRoom || stored.term > term,
             world.isGrantInFlight(from: voter.id, to: raft), !world.network[voter.id, raft.id].isCut
         {
             return nil
@@ -172,8 +194,12 @@ package struct ElectionOutlook {
         if isCandidate, world.prospect(of: voter.id, for: raft.id) == .lost {
             return lostVote(of: voter.id, for: raft.id, in: term)
         }
-        return veto(of: voter, in: term, to: raft.id)
-            ?? (raft.refusals.contains(voter.id) ? .refused : nil)
+        if let veto = veto(of: voter, in: term, to: raft.id) { return veto }
+        if raft.denials.contains(voter.id) { return .refused }
+        if raft.refusals.contains(voter.id), !world.follows(.staleRequestsRejected) {
+            return .earlierRejection
+        }
+        return lacksRoom ? .diskFull : nil
     }
 
     /// What became of a vote that was asked for and never counted: the last thing that happened to
@@ -210,11 +236,15 @@ package struct ElectionOutlook {
     {
         let raft = voter.peer.raft
         if raft.term > term { return .laterTerm(raft.term, asked: term) }
-        if raft.term < term {
-            let ticks = raft.options.electionTicks - world.ticksCounted(by: voter)
-            let hasLease = raft.options.checkQuorum && raft.leader != .none && ticks > 0
-            return hasLease ? .lease(leader: raft.leader, ticks: ticks) : nil
+        if raft.options.isSticky, !raft.options.checkQuorum, raft.role == .leader {
+            return .stickyLeader
         }
+        if raft.term < term || raft.options.isSticky {
+            let ticks = raft.options.electionTicks - world.ticksCounted(by: voter)
+            let hasLease = raft.options.protectsLeader && raft.leader != .none && ticks > 0
+            if hasLease { return .lease(leader: raft.leader, ticks: ticks) }
+        }
+        if raft.term < term { return nil }
         guard raft.vote == .none else { return raft.vote == candidate ? nil : .votedFor(raft.vote) }
         let isFree = raft.leader == .none || world.follows(.votesDespiteLeader)
         return isFree ? nil : .followsLeader(raft.leader, term)
@@ -241,7 +271,9 @@ package struct ElectionOutlook {
         let open = voters.subtracting(NodeSet(obstacles.map(\.voter)))
         claims.append(.openVotes(id, open, raft.quorum))
         claims += obstacles.map { .obstacle(candidate: id, $0) }
-        guard raft.quorum.isReached(by: open), raft.role == .follower else { return claims }
+        guard raft.quorum.isReached(by: open), raft.role == .follower else {
+            return claims + noteOnRetries(by: [id])
+        }
         // With PreVote it keeps its term at first, so the leader's heartbeat still counts.
         let rival = world.leader.flatMap {
             raft.options.preVote && !world.network[$0, id].isCut

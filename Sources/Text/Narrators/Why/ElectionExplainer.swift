@@ -56,7 +56,7 @@ package struct ElectionExplainer: Localizing {
             switch claim {
             case .node: page.add(line(claim), under: say("why.nodeByNode"))
             case .obstacle: page.add(line(claim), under: say("why.whoStandsInIts"))
-            case .wouldWin: page.lines += ["", line(claim)]
+            case .wouldWin, .notResent: page.lines += ["", line(claim)]
             case .cannotCampaign(_, let refusal):
                 let rule = Fact.election(.campaignRefused(reason: refusal)).rule
                 page.lines += [line(claim), "", RuleFormatter(l10n).statementWithSource(rule)]
@@ -74,6 +74,7 @@ package struct ElectionExplainer: Localizing {
                 "why.onlyOfRunAnd", count: nodes.count,
                 ["votersCount": quorum.voters.count, "needed": needed])
         case .nobodyElectable: return say("why.nobodyCanEverWin")
+        case .notResent: return say("why.notResent")
         case .noCandidate: return say("why.nobodyAsksForVotes")
         case .outsiders(let nodes):
             return say("why.outsidersAsk", count: nodes.count, ["nodes": l10n.names(nodes)])
@@ -198,6 +199,9 @@ package struct ElectionExplainer: Localizing {
             case .knowsRemoval: say("why.knowsItAsRemoved", ["node": candidate])
             case .destroyed: say("why.hasLeftTheCluster")
             case .refused: say("why.hasRefused")
+            case .diskFull: say("why.cannotWriteVote")
+            case .earlierRejection: say("why.rejectedEarlierRequest", ["node": candidate])
+            case .stickyLeader: say("why.leadsSticky")
             case .moreUpToDate(let theirs, let own):
                 say("why.hasANewerLog", ["theirs": theirs, "own": own])
             case .laterTerm(let term, let asked):

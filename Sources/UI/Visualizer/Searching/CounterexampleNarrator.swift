@@ -20,7 +20,7 @@ package struct CounterexampleNarrator: Localizing {
         let bugs = story.commands.injectedBugs
         var narrator = ScriptAnnotator(
             runner, l10n: l10n, story: isReadable ? story.commands : [], ending: ending)
-        for text in BugNarrator(l10n).opening(with: bugs) {
+        for text in BugNarrator(l10n).opening(with: bugs, under: story.cluster.options.rules) {
             narrator.narrate([text])
             narrator.turnPage()
         }
@@ -71,11 +71,17 @@ package struct CounterexampleNarrator: Localizing {
                     "tale.majority",
                     ["count": voters.count / 2 + 1, "voters": l10n.series(voters)]))
         }
+        if options.rules != .default {
+            sentences.append(say(.member(options.rules.rawValue, of: "tale.rules")))
+        }
         let names = [
-            "noop", "checkquorum", "writes", "entries", "inflight", "machine", "sessions", "reads",
+            "noop", "checkquorum", "sticky", "resend", "writes", "entries", "inflight", "machine",
+            "sessions", "reads",
         ]
-        for row in names.compactMap(OptionRow.named) where !row.isDefault(in: options) {
+        // Each sentence describes a departure from the default rules. No limit needs no mention.
+        for row in names.compactMap(OptionRow.named) {
             let value = row.text(in: options)
+            guard value != row.defaultText, value != "0" else { continue }
             sentences.append(
                 say(.member(row.name, of: "tale.option"), count: Int(value), ["value": value]))
         }

@@ -7,7 +7,7 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
     case stands, oldCommitted
     case staysCut, staysFrozen, clientsWait
     case noCompaction, instantWrites, noResending, noDuplicates, noLeases, noTimedChecks
-    case noProposals, noOperations
+    case noVoteResending, noProposals, noOperations
 
     /// The limitations that could matter for a search from `world`.
     package static func all(in world: Simulation, of explorer: Explorer) -> [SearchLimitation] {
@@ -47,7 +47,8 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
             return isTimed
                 && (options.duplicate > 0 || options.corrupt > 0
                     || links.contains { $0.duplicate ?? 0 > 0 || $0.corrupt ?? 0 > 0 })
-        case .noLeases: return options.checkquorum && options.reads == .lease
+        case .noLeases: return options.raft.protectsLeader && options.reads == .lease
+        case .noVoteResending: return options.resend
         case .noTimedChecks:
             return conditions.contains(.violation) && world.nodes.contains { !$0.bugs.isEmpty }
         case .noProposals: return bounds.proposals == 0

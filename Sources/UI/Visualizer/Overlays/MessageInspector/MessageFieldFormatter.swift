@@ -180,12 +180,15 @@ extension MessageInterpreter {
                 ? say("inspect.lacksTheEntryBefore", ["from": message.from, "id": id])
                 : say("inspect.hasThemOnDisk", ["from": message.from, "id": id])
         }
+        guard !message.rejectsEarlierElection else {
+            return say("inspect.rejectsEarlierRequest", ["from": message.from, "id": id])
+        }
         guard let raft else { return say("inspect.countsIt", ["id": id]) }
         let word = message.reject ? say("inspect.against") : say("inspect.for")
         return say(
             "inspect.countsItItselfSo", count: raft.grants.count,
             [
-                "id": id, "word": word, "refusalsCount": raft.refusals.count,
+                "id": id, "word": word, "refusalsCount": raft.denials.count,
                 "quorum": QuorumFormatter(l10n).needed(raft.quorum),
             ])
     }

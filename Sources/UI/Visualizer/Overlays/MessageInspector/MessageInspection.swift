@@ -81,7 +81,9 @@ private struct InspectionBuilder: Localizing {
         let cargo: [Row] =
             switch flight.cargo {
             case .message: contents(flight.message)
-            case .chunk(let part): chunk(part) + (part.number == 0 ? contents(flight.message) : [])
+            case .chunk(let part):
+                chunk(part)
+                    + (part.number == 0 ? contents(flight.message, isPart: part.count > 1) : [])
             case .reply(let answer): reply(answer)
             }
         return cargo + transit(flight) + fate()
@@ -89,13 +91,16 @@ private struct InspectionBuilder: Localizing {
 
     // MARK: The message
 
-    private func contents(_ message: Message) -> [Row] {
+    /// - Parameter isPart: whether more chunks must arrive before Raft handles the message.
+    private func contents(_ message: Message, isPart: Bool = false) -> [Row] {
         let interpreter = MessageInterpreter(history, message, l10n)
         let fields = MessageFieldFormatter(l10n)
         let heading = say(
             interpreter.isDown
                 ? "inspect.whatItSays"
-                : interpreter.wasLost ? "inspect.whatItSaysAnd" : "inspect.whatItSaysAndWhat")
+                : interpreter.wasLost
+                    ? "inspect.whatItSaysAnd"
+                    : isPart ? "inspect.whatItSaysLater" : "inspect.whatItSaysAndWhat")
         var rows = [Row.heading(heading)]
         let used = MessageField.used(by: message)
         rows += used.map { field in
@@ -139,6 +144,10 @@ private struct InspectionBuilder: Localizing {
                 say("inspect.crcOfTheseBytes")),
             .field(
                 say("inspect.file"), hexadecimal(chunk.fileChecksum), say("inspect.crcOfTheWhole")),
+            .note(
+                say(
+                    history.world.follows(.chunksResetTimer)
+                        ? "inspect.chunkResetsTimer" : "inspect.chunkKeepsTimer")),
         ]
     }
 

@@ -98,10 +98,10 @@ struct RequestViewModel: Localizing {
         case .persisted: return say("request.detail.persisted", ["node": record.node])
         case .sent: return say("request.detail.sent")
         case .copied:
-            let others = record.holders.subtracting([record.node])
+            let others = holders.subtracting([record.node])
             return others.isEmpty ? "" : say("request.detail.copied", ["others": l10n.list(others)])
         case .committed:
-            let held = record.holders.count
+            let held = holders.count
             return held == 0
                 ? ""
                 : say(
@@ -112,6 +112,17 @@ struct RequestViewModel: Localizing {
             return say(isDurable ? "request.detail.applied" : "request.detail.inMemory")
         case .answered: return outcome
         }
+    }
+
+    /// The nodes whose disks hold the request's entry now, in the log or in a snapshot.
+    var holders: NodeSet {
+        guard let entry = record.position, !world.isObserved else { return record.holders }
+        let isCommitted = world.fate(of: entry).isCommitted
+        let nodes = world.nodes.filter { node in
+            let log = node.peer.disk.raft.durable.entries
+            return log.matches(entry) || isCommitted && entry.index <= log.base.index
+        }
+        return NodeSet(nodes.map(\.id))
     }
 
     private var isDurable: Bool { world.options.machine == .durable }
@@ -152,7 +163,7 @@ struct RequestViewModel: Localizing {
                 "request.isRepeated",
                 ["span": span, "answer": outcome, "place": earlier, "node": node])
         }
-        guard let peer = world.node(node)?.peer, world.node(node)?.isUp == true else {
+        guard let server = world.node(node), server.isUp else {
             return say("request.nodeIsDown", ["node": node])
         }
         if let entry = record.position {
@@ -164,6 +175,14 @@ struct RequestViewModel: Localizing {
             case .committed, .undecided: break
             }
         }
+        if server.isFrozen { return say("request.nodeIsFrozen", ["node": node]) }
+        if server.lacksRoom { return say("request.diskIsFull", ["node": node]) }
+        return nextStep(at: server.peer)
+    }
+
+    /// What the request waits for at a node that is working.
+    private func nextStep(at peer: Peer) -> String {
+        let node = record.node
         switch next {
         case .asked, .queued: return say("request.onItsWay", ["node": node])
         case .proposed:
@@ -173,7 +192,9 @@ struct RequestViewModel: Localizing {
             }
             return say("request.queuedBehind", count: count, ["node": node, "phase": phase])
         case .persisted where record.entrySentAt == nil:
-            return say("request.writes", ["node": node])
+            return say(
+                world.options.writes == 1 ? "request.writes" : "request.writesBeside",
+                ["node": node])
         case .sent: return say("request.goesOut", ["node": node])
         case .persisted, .copied, .committed: return missing
         case .applied:
@@ -186,14 +207,16 @@ struct RequestViewModel: Localizing {
     private var missing: String {
         let quorum = world.quorum
         let voters = quorum.voters
-        let held = record.holders.intersection(voters)
+        let held = holders.intersection(voters)
         let short = quorum.missing(from: held)
         guard short > 0 else {
             return say("request.enough", ["held": l10n.list(held), "node": record.node])
         }
         let rest = l10n.list(voters.subtracting(held))
-        let list = l10n.list(held)
-        return say("request.missing", ["list": list, "short": short, "rest": rest])
+        guard !held.isEmpty else {
+            return say("request.missingAll", ["short": short, "rest": rest])
+        }
+        return say("request.missing", ["list": l10n.list(held), "short": short, "rest": rest])
     }
 
     /// What a node's ready loop is doing; nil when it is idle, sending or advancing.
