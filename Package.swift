@@ -215,8 +215,8 @@ let package = Package(
         testTarget(
             "NarratorsTests",
             uses: [
-                "Narrators", "RaftSim", "RaftWorld", "RaftTrials", "RaftStore", "RaftCore",
-                "TestSupport",
+                "Narrators", "Visualizer", "RaftSim", "RaftWorld", "RaftTrials", "RaftStore",
+                "RaftCore", "TestSupport",
             ]),
         testTarget(
             "ExportsTests",

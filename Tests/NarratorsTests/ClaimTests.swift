@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import Narrators
+@testable import Visualizer
 
 /// The seeds that one of a test's two parallel cases tries.
 ///
@@ -26,7 +27,8 @@ struct ClaimSeeds {
 
 @Suite("Every claim is true at every step of a random run")
 struct ClaimTests {
-    @Test("headlines, why not answers and timer races", arguments: 0..<2)
+    @Test(
+        "headlines, why not answers, timer races, requests and chains of causes", arguments: 0..<2)
     func claims(half: Int) {
         let seeds = ClaimSeeds(
             half: half, regressions: [69, 76, 163, 351, 510, 682, 774, 925])
@@ -55,10 +57,10 @@ struct ClaimTests {
 extension ClaimTests {
     @Test("the same under the other rule sets", arguments: [RuleSet.paper, .tinykv, .etcd])
     func claims(under rules: RuleSet) {
-        for seed in ClaimSeeds.requested ?? sample(1, of: Array(1...6)) {
+        for seed in ClaimSeeds.requested ?? sample(1, of: Array(1...10) + [36]) {
             var audit = Audit(seed: UInt64(seed), rules: rules)
             audit.run()
-            #expect(audit.wrong == [:] && audit.checked > 100, "seed \(seed)")
+            #expect(audit.wrong == [:] && audit.checked > 100, "seed \(seed): \(audit.wrong)")
         }
     }
 }
@@ -79,6 +81,8 @@ private struct Audit {
     /// The events that brief headlines have reported, in order.
     private var shown: [Int] = []
     private var isShowing = false
+    /// The run as a script, for opening it on the screen.
+    private var commands: [Command]
 
     init(seed: UInt64, rules: RuleSet = .default) {
         self.seed = seed
@@ -86,7 +90,11 @@ private struct Audit {
         var setup = FuzzCase(seed: seed, nodes: nil, members: true, rules: rules).setup
         // The ground truth counts entries from index 1.
         setup.options.start = .zero
+        if rules != .default {
+            (setup.options.sticky, setup.options.resend) = (seed % 4 == 2, seed % 3 == 1)
+        }
         truth = GroundTruth(Simulation(setup))
+        commands = [.cluster(ClusterPlan(setup))]
     }
 
     mutating func run() {
@@ -103,6 +111,7 @@ private struct Audit {
             }
             let first = truth.events.endIndex
             guard truth.step() else { continue }
+            commands.append(.step(count: 1, .event))
             checkRace(from: first)
             check()
         }
@@ -110,13 +119,46 @@ private struct Audit {
         note("never committed", entries.isEmpty, "\(entries) was committed after all")
         let winners = truth.leaders.filter { losers[$0.key]?.contains($0.value) == true }
         note("cannot win", winners.isEmpty, "\(winners) won after all")
+        checkCauses()
+    }
+
+    /// Follows `why` from the commits and from a sample of the other rows.
+    private mutating func checkCauses() {
+        var runner = SessionRunner(limits: nil)
+        for command in commands { _ = runner.run(SessionLine(command)) }
+        let model = Model(runner: runner, otherwise: ClusterSetup())
+        note("replay", model.world.digest == truth.world.digest, "the script takes another path")
+        for row in model.story.rows.indices {
+            let level = model.story.rows[row].level
+            guard level < .phases, row.isMultiple(of: level == .story ? 3 : 17) else { continue }
+            let (pages, fault) = truth.followCauses(ofRow: row, in: model)
+            checked += pages
+            note("why", fault == nil, fault ?? "")
+        }
+    }
+
+    private mutating func checkRequests() {
+        let records = truth.world.requests.records
+        for record in records where record.isOpen || record.answeredAt == truth.world.now {
+            let view = RequestViewModel(record, in: truth.world, l10n)
+            let fault = truth.fault(in: view)
+            checked += 1
+            note("request", fault == nil, fault ?? "")
+        }
     }
 
     private mutating func give(_ input: Input) {
-        // A prediction of defeat assumes that the nodes that are down stay down.
-        if case .restart = input { losers = losers.filter { truth.leaders[$0.key] != nil } }
+        // A prediction of defeat assumes that the nodes that are down stay down and, if requests
+        // are resent, that the links stay as they are.
+        if case .restart = input { forgetPredictions() }
+        if case .links = input, truth.world.options.resend { forgetPredictions() }
+        commands.append(Command(input))
         truth.apply(input)
         check()
+    }
+
+    private mutating func forgetPredictions() {
+        losers = losers.filter { truth.leaders[$0.key] != nil }
     }
 
     private mutating func note(_ kind: String, _ isTrue: Bool, _ text: @autoclosure () -> String) {
@@ -141,6 +183,7 @@ private struct Audit {
         guard truth.world.violation == nil else { return }
         counts["moments", default: 0] += 1
         checkHeadline()
+        checkRequests()
         let (world, l10n) = (truth.world, l10n)
         // Each step asks about a different node, and a different index near the commit index.
         let id = NodeID(1 + world.steps % world.nodes.count)

@@ -38,6 +38,26 @@ struct DepartureTests {
         #expect(!notes.isEmpty && notes.allSatisfy { $0.hasPrefix("rules=paper stops short") })
     }
 
+    @Test(
+        "a note names the right source, and the option that follows the paper",
+        arguments: [
+            ("tinykv", "campaign n1;run 50ms;read n2 x", "uses etcd's ReadIndex"),
+            ("tinykv", "campaign n1;run 50ms;propose n1 put x 1", "counts its own copy at once"),
+            ("paper", "campaign n1;run 3ms;isolate n1;campaign n1;run 9ms", "resend=on"),
+            ("paper", "campaign n1;run 50ms;cut n1 -> n3;change n1 r3;run 1s", "sticky=on"),
+            ("etcd", "campaign n1;run 50ms;set noop=off;" + succession, "§6 would accept"),
+        ])
+    func sources(rules: String, lines: String, expected: String) throws {
+        let notes = try notes(rules, lines)
+        #expect(notes.contains { $0.contains(expected) }, "\(notes)")
+        #expect(!notes.contains { $0.hasPrefix("TinyKV forwards") })
+    }
+
+    /// n2 becomes leader with an entry that it does not know to be committed.
+    private static let succession =
+        "propose n1 put x 1;run until n2.last == 2;crash n1;run 20ms;campaign n2;run 50ms;"
+        + "change n2 r1"
+
     @Test("what is waiting includes a stale leader that etcd never tells")
     func staleLeader() throws {
         let lines =

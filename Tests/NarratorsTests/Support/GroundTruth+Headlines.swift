@@ -104,9 +104,10 @@ extension GroundTruth {
         let reply: MessageKind = campaign.isPreVote ? .preVoteResponse : .voteResponse
         return switch campaign.rest {
         case .ownVote: !own.grants.contains(id)
-        case .silence: own.refusals.isEmpty
+        case .silence: own.denials.isEmpty
         case .isolated: own.quorum.voters.allSatisfy { $0 == id || isCut(id, $0) }
-        case .refused(let voters): voters == own.refusals
+        case .refused(let voters):
+            voters == own.denials && voters.allSatisfy { hasDenied($0, id, in: campaign.term) }
         case .inFlight(let voters):
             voters.allSatisfy { voter in
                 isInFlight(reply, from: voter, to: id) { !$0.reject && $0.term == campaign.term }

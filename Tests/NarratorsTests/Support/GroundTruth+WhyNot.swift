@@ -79,7 +79,9 @@ extension GroundTruth {
             return isUp(id) && raft(id).term == term && leads(leader, own) && own < term
         case .frozen: return isInTerm && node(id).isFrozen
         case .partitioned: return isInTerm && (isCut(id, leader) || isCut(leader, id))
-        case .silent: return isInTerm && node(id).isRunning && !isCut(leader, id)
+        case .stalled: return isInTerm && node(id).isDiskFull
+        case .silent:
+            return isInTerm && node(id).isRunning && !isCut(leader, id) && !node(id).lacksRoom
         case .writing(let isFull):
             return isInTerm && has(id, entry) && !hasOnDisk(id, entry)
                 && (!isFull || node(id).isDiskFull)
@@ -89,7 +91,7 @@ extension GroundTruth {
                 && reply.map { $0.message.from == id && $0.message.index >= entry.index }
                     ?? isInTerm
         case .lacks(let own, let route):
-            guard isInTerm, !has(id, entry),
+            guard isInTerm, !has(id, entry), !node(id).lacksRoom,
                 own.index == entry.index ? has(id, own) : log(id).last == own
             else { return false }
             let isSent = isInFlight(.append, from: leader, to: id) {
@@ -152,7 +154,7 @@ extension GroundTruth {
                 if case .fact(.election(.campaignRefused)) = $0.kind { true } else { false }
             }
         case .openVotes(let id, let open, let quorum):
-            return quorum == raft(id).quorum && open.isDisjoint(raft(id).refusals)
+            return quorum == raft(id).quorum && open.isDisjoint(raft(id).denials)
                 && (role(id) != .follower
                     || open.allSatisfy {
                         node($0).isRunning && log(id).last.isUpToDate(with: log($0).last)
@@ -163,6 +165,7 @@ extension GroundTruth {
                 && committed.allSatisfy {
                     has(id, Position(index: $0.key, term: $0.value.term))
                 }
+        case .notResent: return world.options.rules == .paper && !world.options.resend
         case .mayChange(let flights):
             return flights.isEmpty
                 ? all.contains { !node($0).peer.isAtRest }
@@ -224,7 +227,10 @@ extension GroundTruth {
         case .replyCut: isCut(voter, id)
         case .knowsRemoval: knowsRemoval(of: id, voter)
         case .destroyed: node(voter).peer.isDestroyed
-        case .refused: raft(id).refusals.contains(voter)
+        case .refused: hasDenied(voter, id, in: term)
+        case .earlierRejection: role(id) == .preCandidate && raft(id).refusals.contains(voter)
+        case .diskFull: node(voter).isDiskFull
+        case .stickyLeader: leads(voter) && world.options.sticky
         case .moreUpToDate(let theirs, let own):
             log(voter).last == theirs && log(id).last == own
                 && (theirs.term, theirs.index) > (own.term, own.index)
@@ -233,7 +239,8 @@ extension GroundTruth {
         case .votedFor(let other): state.term == term && state.vote == other && other != id
         case .followsLeader(let leader, let own): state.term == own && leaders[own] == leader
         case .lease(let leader, let ticks):
-            raft(voter).leader == leader && raft(voter).options.checkQuorum && ticks > 0
+            raft(voter).leader == leader && ticks > 0
+                && (world.options.checkquorum || world.options.sticky)
         case .ignoredRequest: state.term != term || state.vote != id
         case .requestLost(let number):
             wasLost(number, .vote, id, voter) && (state.term != term || state.vote != id)

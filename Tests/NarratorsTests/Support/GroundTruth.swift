@@ -11,8 +11,19 @@ struct GroundTruth {
     private(set) var members: [Int: NodeSet] = [:]
     /// The memory of each node just before its last crash.
     private(set) var memories: [NodeID: Raft] = [:]
+    /// Every message that was seen in flight, by number.
+    private(set) var messages: [Int: Message] = [:]
+    private var denials: Set<Denial> = []
+    /// The commits that a leader decided alone before its write, which a crash may undo.
+    private var unwritten: [(node: NodeID, entry: Position, term: Term)] = []
     /// The simulation before the last step or input.
     private(set) var before: Simulation
+
+    private struct Denial: Hashable {
+        let voter: NodeID
+        let candidate: NodeID
+        let term: Term
+    }
 
     init(_ world: Simulation) { (self.world, before) = (world, world) }
 
@@ -35,12 +46,19 @@ struct GroundTruth {
         for event in trace {
             events.append(event)
             switch event.kind {
-            case .fact(.leader(.commitAdvanced(let from, let to, let term, _))):
+            case .fact(.leader(.commitAdvanced(let from, let to, let term, let holders))):
                 let logs = [world, before].map { $0.nodes[event.node.arrayIndex].peer.raft.log }
                 for index in from + 1...to.index where committed[index] == nil {
                     let known = logs.compactMap { $0.entries.term(at: index) }.first
-                    committed[index] = (known ?? term, term)
+                    let entry = Position(index: index, term: known ?? term)
+                    if holders == [event.node] {
+                        unwritten.append((event.node, entry, term))
+                    } else {
+                        committed[index] = (entry.term, term)
+                    }
                 }
+            case .fact(.election(.voteRefused(_, _, let term, let candidate, _, _, _))):
+                denials.insert(Denial(voter: event.node, candidate: candidate, term: term))
             case .fact(.election(.roleChanged(let change))) where change.to == .leader:
                 leaders[change.term] = event.node
             case .fact(
@@ -50,6 +68,22 @@ struct GroundTruth {
             default: break
             }
         }
+        for flight in world.network.flights { messages[flight.number] = flight.message }
+        settleUnwritten()
+    }
+
+    private mutating func settleUnwritten() {
+        for (id, entry, term) in unwritten where isUp(id) && committed[entry.index] == nil {
+            let disk = node(id).peer.disk.raft.durable.entries
+            guard disk.matches(entry) || entry.index < disk.base.index else { continue }
+            committed[entry.index] = (entry.term, term)
+        }
+        unwritten = unwritten.filter { committed[$0.entry.index] == nil }
+    }
+
+    /// Whether a voter has really denied a request for this term.
+    func hasDenied(_ voter: NodeID, _ candidate: NodeID, in term: Term) -> Bool {
+        denials.contains(Denial(voter: voter, candidate: candidate, term: term))
     }
 
     // MARK: Entries
@@ -84,11 +118,13 @@ struct GroundTruth {
         return log.matches(entry) || entry.index < log.base.index && isCommitted(entry)
     }
 
-    /// The voters that a leader's progress shows to have an index.
+    /// The voters that a leader's progress shows to have an index, unless it is still writing it.
     func matched(_ index: LogIndex, by leader: NodeID) -> NodeSet {
         let raft = raft(leader)
         return nodes {
             raft.quorum.voters.contains($0) && raft.progress(of: $0)?.match ?? 0 >= index
+                && ($0 != leader || hasOnDisk(leader, entry(index, at: leader))
+                    || index <= raft.log.stable)
         }
     }
 

@@ -1,0 +1,38 @@
+import RaftSim
+
+@testable import Visualizer
+
+/// What the request view says, checked against the disks, the network and the commits.
+extension GroundTruth {
+    /// - Returns: the first false statement about a request; nil if there is none.
+    func fault(in view: RequestViewModel) -> String? {
+        let record = view.record
+        guard let entry = record.position else { return nil }
+        let stored = nodes { hasOnDisk($0, entry) }
+        let followers = stored.subtracting([record.node])
+        func isReached(_ stage: RequestStage) -> Bool { view.time(of: stage) != nil }
+        func isOrdered(_ stages: RequestStage...) -> Bool {
+            let times = stages.compactMap(view.time)
+            return times == times.sorted()
+        }
+        let isSent = world.network.flights.contains {
+            $0.message.from == record.node && $0.message.entries.contains { $0.position == entry }
+        }
+        // A follower that got the entry in a snapshot was never sent the entry itself.
+        let isCopied = followers.contains {
+            node($0).peer.disk.raft.durable.entries.base.index < entry.index
+        }
+        let isKnown = isCommitted(entry) && raft(record.node).log.committed >= entry.index
+        let checks: KeyValuePairs<String, Bool> = [
+            "holders": view.holders == stored,
+            "on disk": !record.isOpen || isReached(.persisted) == stored.contains(record.node),
+            "sent": !record.isOpen || !isSent || isReached(.sent),
+            "replicated": !record.isOpen || !isCopied || isReached(.copied),
+            "committed": isReached(.committed) ? isCommitted(entry) : !record.isOpen || !isKnown,
+            "applied": !isReached(.applied) || isReached(.committed),
+            "order": isOrdered(.asked, .queued, .proposed, .sent, .copied)
+                && isOrdered(.proposed, .committed, .applied, .answered),
+        ]
+        return checks.first { !$0.value }.map { "\($0.key) of \(record)" }
+    }
+}
