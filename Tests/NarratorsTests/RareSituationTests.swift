@@ -81,6 +81,23 @@ struct RareSituationTests {
         #expect(!why.steps.contains { $0.outcome.contains("through index 4") })
     }
 
+    @Test("a leader's message has no timeout as its effect, and a no-op is not a MsgPropose")
+    func noFalseLinks() throws {
+        let lines = "campaign n1;run 200ms;crash n1;run until leader within 60s"
+        var model = try model("nodes=3 disk=1ms rules=tinykv", lines)
+        var pages: [WhyViewModel] = []
+        for row in model.story.rows.indices where model.story.rows[row].time.microseconds < 200_000
+        {
+            model.select(row: row)
+            model.selection.focus = .why
+            model.followCause()
+            pages.append(WhyViewModel(try #require(model.explainedRowNumber), in: model))
+        }
+        #expect(pages.contains { $0.sentence == "n1 appends entry 6 t6" })
+        let beats = pages.filter { $0.sentence.contains("MsgHeartbeat") }
+        #expect(!beats.isEmpty && !beats.flatMap(\.effects).contains { $0.contains("times out") })
+    }
+
     @Test("a request that another has overtaken passes through every stage in order")
     func overtaken() throws {
         let lines =

@@ -38,7 +38,7 @@ struct WhyViewModel: Sendable {
         subject = events[row.withoutViolation(in: events).headline]
         sentence =
             row.headline != around.row.headline
-            ? EventNarrator(l10n).sentence(subject.kind, at: subject.node)
+            ? WhyViewModel.sentence(ofCause: subject, l10n)
             : WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
         style = viewModel.style
         cause = finder.cause(of: row, in: events)
@@ -81,6 +81,14 @@ struct WhyViewModel: Sendable {
         }
         bugs = WhyViewModel.bugs(behind: row, events, world)
         message = WhyViewModel.messageInFlight(from: row, events, model.world)
+    }
+
+    /// Describes an event inside a row. It names no local message: a no-op is not proposed.
+    private static func sentence(ofCause event: Event, _ l10n: Localizer) -> String {
+        guard case .fact(let fact) = event.kind else {
+            return EventNarrator(l10n).sentence(event.kind, at: event.node)
+        }
+        return FactNarrator(l10n, node: event.node).sentence(fact)
     }
 
     /// Names what a crash has lost; nil for other events, and if it lost no entry, term or vote.
@@ -247,6 +255,8 @@ private struct EventEffects {
         for next in later {
             let cause = finder.cause(of: next, in: events)
             guard cause.isContained(in: chain) else { continue }
+            // A message that reset a timer did not make it expire: the silence after it did.
+            if cause.kind == .timer, case .network(.delivered) = cause.event?.kind { continue }
             let related = events.related(in: next)
             chain.formUnion(related.map { events[$0].number })
             guard next.level <= .messages, related.contains(where: { events[$0].kind.isFact })
