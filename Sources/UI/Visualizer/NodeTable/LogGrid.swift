@@ -89,9 +89,12 @@ struct LogGrid {
                 position < columns.count && columns[position].isCell
                 && last.indices.count > last.width
                 && last.width > 3
+            // "t8" before a 9 would read as one term.
+            let touchesDigit =
+                position < columns.count && !columns[position].isCell && last.end - column.x == 3
             drawRun(
                 cell, first...last.indices.upperBound, column.x, last.end - (hasGap ? 1 : 0), y,
-                on: &canvas)
+                asDigits: touchesDigit, on: &canvas)
         }
     }
 
@@ -107,10 +110,10 @@ struct LogGrid {
 
     private func drawRun(
         _ cell: EntryCell, _ indices: ClosedRange<LogIndex>, _ x: Int, _ end: Int, _ y: Int,
-        on canvas: inout Canvas
+        asDigits: Bool, on canvas: inout Canvas
     ) {
         if indices.count > end - x { canvas.symbols.insert(.folded) }
-        guard indices.count > end - x, end - x > 2 else {
+        guard indices.count > end - x, end - x > 2, !asDigits else {
             return cell.drawDigits(x, end, y, height: height, hasRail: lines > 1, on: &canvas)
         }
         var cell = cell
