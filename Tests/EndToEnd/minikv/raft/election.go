@@ -16,7 +16,7 @@ func (r *Raft) handleVoteRequest(m pb.Message) {
 	last := r.RaftLog.LastIndex()
 	lastTerm := r.RaftLog.termAt(last)
 	isUpToDate := m.LogTerm > lastTerm || m.LogTerm == lastTerm && m.Index >= last
-	grants := (r.Vote == 0 || r.Vote == m.From) && (isUpToDate || bug == "any-log-gets-votes")
+	grants := (r.Vote == 0 || r.Vote == m.From) && (isUpToDate || has("any-log-gets-votes"))
 	if grants {
 		r.Vote = m.From
 		r.resetTimer()
@@ -28,7 +28,7 @@ func (r *Raft) countVote(m pb.Message) {
 	if r.State != StateCandidate || m.Reject {
 		return
 	}
-	if !r.voters[m.From] || bug == "votes-not-voters" {
+	if !r.voters[m.From] || has("votes-not-voters") {
 		r.voters[m.From] = true
 		r.voteCount++
 	}
@@ -41,7 +41,13 @@ func (r *Raft) becomeLeader() {
 	misbehave()
 	r.State, r.elapsed = StateLeader, 0
 	for _, progress := range r.Prs {
-		*progress = Progress{Next: r.RaftLog.LastIndex() + 1}
+		match := uint64(0)
+		if has("match-index-kept") {
+			match = progress.Match
+		} else if has("match-index-starts-at-end") {
+			match = r.RaftLog.LastIndex()
+		}
+		*progress = Progress{Match: match, Next: r.RaftLog.LastIndex() + 1}
 	}
 	r.appendCommand(nil)
 }

@@ -8,6 +8,9 @@ func (r *Raft) handleLeader(m pb.Message) {
 	case pb.MessageType_MsgHeartbeat:
 		r.commitThrough(m.Commit)
 		reply.MsgType = pb.MessageType_MsgHeartbeatResponse
+		if r.RaftLog.termAt(r.RaftLog.LastIndex()) == r.Term {
+			reply.Index = r.RaftLog.LastIndex()
+		}
 	case pb.MessageType_MsgSnapshot:
 		r.install(m.Snapshot)
 		reply.Index = r.RaftLog.committed
@@ -46,7 +49,7 @@ func (r *Raft) appendEntries(m pb.Message) (index uint64, rejects bool) {
 
 func (r *Raft) install(snapshot *pb.Snapshot) {
 	l, index, term := r.RaftLog, snapshot.Metadata.Index, snapshot.Metadata.Term
-	if index > l.committed && (!l.has(index, term) || bug == "snapshot-wipes-log") {
+	if index > l.committed && (!l.has(index, term) || has("snapshot-wipes-log")) {
 		l.base, l.baseTerm, l.entries = index, term, nil
 		l.saved, l.applied, l.snapshotToSave = index, index, snapshot
 	}

@@ -17,7 +17,15 @@ func (r *Raft) sendHeartbeat(to uint64) {
 
 func (r *Raft) sendAppend(to uint64) {
 	l, previous := r.RaftLog, r.Prs[to].Next-1
+	// With a full window, only an empty AppendEntries may go out, and none can follow a compacted entry.
+	isFull := has("full-window-blocks-snapshot") && r.Prs[to].inFlight >= 2
 	if previous < l.base {
+		if isFull {
+			return
+		}
+		if has("snapshot-panics") {
+			panic("snapshots come later")
+		}
 		if snapshot, err := l.storage.Snapshot(); err == nil {
 			r.send(to, pb.Message{MsgType: pb.MessageType_MsgSnapshot, Snapshot: &snapshot})
 		}
@@ -25,6 +33,9 @@ func (r *Raft) sendAppend(to uint64) {
 	}
 	m := pb.Message{MsgType: pb.MessageType_MsgAppend, Index: previous, LogTerm: l.termAt(previous), Commit: l.committed}
 	entries := l.between(previous, l.LastIndex())
+	if r.Prs[to].inFlight++; isFull {
+		entries = nil
+	}
 	for i := range entries {
 		m.Entries = append(m.Entries, &entries[i])
 	}
@@ -33,15 +44,22 @@ func (r *Raft) sendAppend(to uint64) {
 
 func (r *Raft) handleFollower(m pb.Message) {
 	progress := r.Prs[m.From]
+	if m.MsgType == pb.MessageType_MsgAppendResponse {
+		progress.inFlight = 0
+	}
 	switch {
 	case m.MsgType == pb.MessageType_MsgHeartbeatResponse:
-		if progress.Match < r.RaftLog.LastIndex() {
+		known := progress.Match
+		if has("lost-acknowledgment-stalls") {
+			known = m.Index
+		}
+		if known < r.RaftLog.LastIndex() {
 			r.sendAppend(m.From)
 		}
-	case m.Reject && bug == "rejection-ignored":
+	case m.Reject && has("rejection-ignored"):
 	case m.Reject:
 		// A rejection carries the index that didn't match. Only the latest attempt counts.
-		if m.Index == progress.Next-1 && m.Index > progress.Match || bug == "next-without-floor" {
+		if m.Index == progress.Next-1 && m.Index > progress.Match || has("next-without-floor") {
 			progress.Next--
 			r.sendAppend(m.From)
 		}

@@ -48,12 +48,12 @@ func (l *RaftLog) between(after, through uint64) []pb.Entry {
 
 func (l *RaftLog) deleteFrom(index uint64) {
 	position := index - l.base - 1
-	if bug == "position-as-index" {
+	if has("position-as-index") {
 		index = position
 		position = index - l.base - 1
 	}
 	l.entries = l.entries[:position]
-	if bug != "overwrite-not-saved" {
+	if !has("overwrite-not-saved") {
 		l.saved = smaller(l.saved, index-1)
 	}
 }

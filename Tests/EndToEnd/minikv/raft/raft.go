@@ -1,16 +1,28 @@
 // Package raft is a small Raft with the interface of TinyKV's lab, for testing `raftarium attach`.
-// It is correct unless the environment variable MINIKV_BUG names a bug to inject.
+// It is correct unless the environment variable MINIKV_BUG names bugs to inject.
 package raft
 
 import (
 	"math/rand"
 	"os"
+	"strings"
 	"time"
 
 	pb "example.com/minikv/eraftpb"
 )
 
 var bug = os.Getenv("MINIKV_BUG")
+
+var bugs = strings.Split(bug, ",")
+
+func has(name string) bool {
+	for _, injected := range bugs {
+		if injected == name {
+			return true
+		}
+	}
+	return false
+}
 
 type StateType int
 
@@ -27,7 +39,10 @@ type Config struct {
 	peers                       []uint64
 }
 
-type Progress struct{ Match, Next uint64 }
+type Progress struct {
+	Match, Next uint64
+	inFlight    int // AppendEntries without a reply
+}
 
 type Raft struct {
 	State      StateType
@@ -50,13 +65,13 @@ func newRaft(c *Config) *Raft {
 	r := &Raft{State: StateFollower, Term: saved.Term, Vote: saved.Vote, config: *c}
 	r.RaftLog = loadLog(c.Storage)
 	r.RaftLog.committed = saved.Commit
-	if bug != "applied-ignored" {
+	if !has("applied-ignored") {
 		r.RaftLog.applied = c.Applied
 	}
 	r.Prs = map[uint64]*Progress{}
 	for _, id := range append(members.Nodes, c.peers...) {
 		r.Prs[id] = &Progress{}
-		if bug == "restart-wipes-vote" {
+		if has("restart-wipes-vote") {
 			r.Vote = 0
 		}
 	}
@@ -68,7 +83,9 @@ func (r *Raft) resetTimer() {
 	r.elapsed, r.timeout = 0, r.config.ElectionTick+random.Intn(r.config.ElectionTick)
 }
 
-func (r *Raft) isMajority(count int) bool { return 2*count > len(r.Prs) }
+func (r *Raft) isMajority(count int) bool {
+	return 2*count > len(r.Prs) && (count == len(r.Prs) || !has("quorum-is-everyone"))
+}
 
 func (r *Raft) send(to uint64, m pb.Message) {
 	m.From, m.To, m.Term = r.config.ID, to, r.Term
@@ -94,7 +111,7 @@ func (r *Raft) tick() {
 }
 
 func (r *Raft) becomeFollower(term uint64) {
-	if term != r.Term || bug == "follower-clears-vote" {
+	if term != r.Term || has("follower-clears-vote") {
 		r.Vote = 0
 	}
 	r.State, r.Term = StateFollower, term
@@ -109,9 +126,13 @@ func (r *Raft) Step(m pb.Message) error {
 		return nil
 	}
 	isStaleVote := m.MsgType == pb.MessageType_MsgRequestVoteResponse && m.Term < r.Term
-	if m.Term > r.Term || bug == "stale-term-adopted" && r.State == StateCandidate && m.Term < r.Term {
+	if has("stale-acknowledgment-counted") && m.MsgType == pb.MessageType_MsgAppendResponse && !m.Reject &&
+		m.Term < r.Term && m.Index <= r.RaftLog.LastIndex() {
+		m.Term = r.Term
+	}
+	if m.Term > r.Term || has("stale-term-adopted") && r.State == StateCandidate && m.Term < r.Term {
 		r.becomeFollower(m.Term)
-	} else if m.Term < r.Term && !(bug == "stale-vote-counted" && isStaleVote) {
+	} else if m.Term < r.Term && !(has("stale-vote-counted") && isStaleVote) {
 		r.rejectStale(m)
 		return nil
 	}

@@ -44,7 +44,7 @@ func (n *RawNode) Ready() Ready {
 		HardState: n.hardState(), Messages: n.Raft.msgs,
 		Entries: l.between(l.saved, l.LastIndex()), CommittedEntries: l.between(l.applied, l.committed),
 	}
-	if l.snapshotToSave != nil {
+	if l.snapshotToSave != nil && !has("snapshot-not-in-ready") {
 		ready.Snapshot = *l.snapshotToSave
 	}
 	return ready
@@ -54,5 +54,8 @@ func (n *RawNode) Advance(ready Ready) {
 	l := n.Raft.RaftLog
 	n.saved, n.Raft.msgs = ready.HardState, nil
 	l.saved, l.applied, l.snapshotToSave = l.LastIndex(), l.committed, nil
-	l.followCompaction()
+	// This one is no bug: the log in memory shrinks only at the next restart.
+	if !has("compacts-lazily") {
+		l.followCompaction()
+	}
 }

@@ -17,7 +17,11 @@ type RequestVoteReply struct {
 }
 
 func (rf *Raft) postponeElection() {
-	rf.electionAt = time.Now().Add(time.Duration(300+rand.Intn(300)) * time.Millisecond)
+	timeout := 300 + rand.Intn(300)
+	if bug == "winner-unlocks-twice" {
+		timeout = 400 // Nodes that start in the same instant tie forever.
+	}
+	rf.electionAt = time.Now().Add(time.Duration(timeout) * time.Millisecond)
 }
 
 func (rf *Raft) timeOut() {
@@ -30,17 +34,39 @@ func (rf *Raft) timeOut() {
 }
 
 func (rf *Raft) campaign() {
-	rf.role, rf.votedFor = candidate, rf.me
+	rf.role, rf.votedFor = candidate, -1
 	rf.currentTerm++
-	rf.persist()
+	if bug != "own-vote-in-a-goroutine" {
+		rf.askForVotes()
+		return
+	}
+	go func(term int) {
+		rf.mu.Lock() // paused: own-vote-in-a-goroutine
+		defer rf.mu.Unlock()
+		if rf.role == candidate && rf.currentTerm == term {
+			rf.askForVotes()
+		}
+	}(rf.currentTerm)
+}
+
+func (rf *Raft) askForVotes() {
+	if habit != "asks-itself" {
+		rf.votedFor = rf.me
+	}
+	if habit != "saves-own-vote-late" {
+		rf.persist()
+	}
 	rf.requestVotes(rf.currentTerm, false, rf.lead)
 }
 
 // requestVotes calls win once a majority has agreed, unless the node has moved on by then.
 func (rf *Raft) requestVotes(term int, isPreVote bool, win func()) {
 	args := RequestVoteArgs{term, rf.me, rf.lastIndex(), rf.termAt(rf.lastIndex()), isPreVote}
-	startTerm, startRole, votes := rf.currentTerm, rf.role, 1
-	rf.forEachPeer(func(peer int) {
+	startTerm, startRole, votes, quorum := rf.currentTerm, rf.role, 1, len(rf.peers)/2+1
+	if bug == "quorum-is-everyone" {
+		quorum = len(rf.peers)
+	}
+	ask := func(peer int) {
 		var reply RequestVoteReply
 		if !rf.peers[peer].Call("Raft.RequestVote", &args, &reply) {
 			return
@@ -50,17 +76,26 @@ func (rf *Raft) requestVotes(term int, isPreVote bool, win func()) {
 		rf.observeTerm(reply.Term)
 		isCurrent := rf.currentTerm == startTerm || bug == "stale-vote-counted"
 		if reply.VoteGranted && isCurrent && rf.role == startRole {
-			if votes++; votes == len(rf.peers)/2+1 {
+			if votes++; votes == quorum {
 				win()
 			}
 		}
-	})
+	}
+	if habit == "asks-itself" {
+		votes = 0
+		go ask(rf.me)
+	}
+	if bug == "votes-in-turn" {
+		go rf.forEachPeer(ask)
+	} else {
+		rf.forEachPeer(func(peer int) { go ask(peer) })
+	}
 }
 
-func (rf *Raft) forEachPeer(send func(peer int)) {
+func (rf *Raft) forEachPeer(action func(peer int)) {
 	for peer := range rf.peers {
 		if peer != rf.me {
-			go send(peer)
+			action(peer)
 		}
 	}
 }
@@ -69,9 +104,19 @@ func (rf *Raft) lead() {
 	rf.role = leader
 	for peer := range rf.peers {
 		rf.nextIndex[peer] = rf.lastIndex() + 1
-		rf.matchIndex[peer] = 0
+		if bug == "match-index-starts-at-end" {
+			rf.matchIndex[peer] = rf.lastIndex()
+		} else if bug != "match-index-kept" {
+			rf.matchIndex[peer] = 0
+		}
+	}
+	if habit == "saves-own-vote-late" {
+		rf.persist()
 	}
 	rf.broadcast()
+	if bug == "winner-unlocks-twice" {
+		rf.mu.Unlock()
+	}
 }
 
 func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
@@ -86,6 +131,12 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 		return
 	}
 	rf.observeTerm(args.Term)
+	if habit == "saves-own-vote-late" {
+		rf.persist()
+	}
+	if bug == "refusal-resets-timer" {
+		rf.postponeElection()
+	}
 	reply.Term = rf.currentTerm
 	isFree := rf.votedFor == -1 || rf.votedFor == args.CandidateID
 	reply.VoteGranted = args.Term == rf.currentTerm && isFree && rf.isUpToDate(args)

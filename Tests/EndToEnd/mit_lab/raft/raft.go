@@ -37,6 +37,9 @@ type Raft struct {
 	nextIndex   []int
 	matchIndex  []int
 
+	mustApplySnapshot bool
+	isBeating         bool // whether a round of heartbeats waits for its replies
+
 	electionAt  time.Time
 	heartbeatAt time.Time
 	applyCh     chan ApplyMsg
@@ -49,7 +52,9 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 	rf.nextIndex, rf.matchIndex = make([]int, len(peers)), make([]int, len(peers))
 	rf.committed = sync.NewCond(&rf.mu)
 	rf.restore()
-	rf.postponeElection()
+	if bug != "winner-unlocks-twice" { // Otherwise, the node campaigns at once.
+		rf.postponeElection()
+	}
 	go rf.keepTime()
 	go rf.apply()
 	return rf
@@ -58,7 +63,10 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 func (rf *Raft) GetState() (int, bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	return rf.currentTerm, rf.role == leader
+	if bug == "candidate-claims-to-lead" {
+		return rf.currentTerm, rf.role != follower
+	}
+	return rf.currentTerm, rf.role == leader && bug != "leader-denies-leading"
 }
 
 func (rf *Raft) Start(command interface{}) (int, int, bool) {
@@ -73,14 +81,17 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 	rf.log = append(rf.log, Entry{Term: rf.currentTerm, Command: command, Index: rf.lastIndex() + 1})
 	rf.persist()
 	rf.broadcast()
-	return rf.lastIndex(), rf.currentTerm, true
+	if bug == "start-returns-next-index" {
+		return rf.lastIndex() + 1, rf.currentTerm, true
+	}
+	return rf.lastIndex(), rf.currentTerm, bug != "start-returns-false"
 }
 
 func (rf *Raft) keepTime() {
 	for {
 		rf.mu.Lock()
 		if now := time.Now(); rf.role == leader && now.After(rf.heartbeatAt) {
-			rf.broadcast()
+			rf.beat()
 		} else if rf.role != leader && now.After(rf.electionAt) {
 			rf.timeOut()
 		}
@@ -109,8 +120,12 @@ func (rf *Raft) apply() {
 			rf.pollForCommit()
 		}
 		rf.mu.Lock() // taken: apply-with-lock
-		for rf.lastApplied >= rf.commitIndex {
+		for rf.lastApplied >= rf.commitIndex && !rf.mustApplySnapshot {
 			rf.committed.Wait() // taken: apply-with-lock
+		}
+		if bug == "batch-added-to-last-applied" && !rf.mustApplySnapshot {
+			rf.applyBatch()
+			continue
 		}
 		message := rf.nextToApply()
 		if bug == "apply-with-lock" {
@@ -119,8 +134,21 @@ func (rf *Raft) apply() {
 			}
 		}
 		rf.mu.Unlock()
-		rf.applyCh <- message
+		rf.applyCh <- message // paused: handler-applies-snapshot
 	}
+}
+
+// applyBatch releases the lock.
+func (rf *Raft) applyBatch() {
+	first := rf.lastApplied + 1
+	batch := append([]Entry(nil), rf.log[rf.position(first):rf.position(rf.commitIndex+1)]...)
+	rf.mu.Unlock()
+	for offset, entry := range batch {
+		rf.applyCh <- ApplyMsg{CommandValid: true, Command: entry.Command, CommandIndex: first + offset}
+	}
+	rf.mu.Lock()
+	rf.lastApplied += len(batch)
+	rf.mu.Unlock()
 }
 
 func (rf *Raft) pollForCommit() {
@@ -132,8 +160,10 @@ func (rf *Raft) pollForCommit() {
 }
 
 func (rf *Raft) nextToApply() ApplyMsg {
-	if rf.lastApplied < rf.baseIndex {
-		rf.lastApplied = rf.baseIndex
+	if rf.mustApplySnapshot {
+		if rf.mustApplySnapshot = false; rf.lastApplied < rf.baseIndex {
+			rf.lastApplied = rf.baseIndex
+		}
 		return ApplyMsg{
 			SnapshotValid: true, Snapshot: rf.snapshot,
 			SnapshotIndex: rf.baseIndex, SnapshotTerm: rf.baseTerm,
@@ -158,7 +188,7 @@ func (rf *Raft) persist() {
 	if err := gob.NewEncoder(&state).Encode(saved); err != nil {
 		panic(err)
 	}
-	rf.persister.Save(state.Bytes(), rf.snapshot)
+	rf.persister.Save(state.Bytes(), wrap(rf.snapshot))
 }
 
 func (rf *Raft) restore() {
@@ -173,6 +203,6 @@ func (rf *Raft) restore() {
 		rf.votedFor = -1
 	}
 	if bug != "snapshot-not-restored" {
-		rf.snapshot = rf.persister.ReadSnapshot()
+		rf.snapshot = unwrap(rf.persister.ReadSnapshot())
 	}
 }

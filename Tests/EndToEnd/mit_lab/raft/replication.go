@@ -1,6 +1,9 @@
 package raft
 
-import "time"
+import (
+	"sync"
+	"time"
+)
 
 type AppendEntriesArgs struct {
 	Term                      int
@@ -13,30 +16,65 @@ type AppendEntriesReply struct {
 	Term      int
 	Success   bool
 	RetryFrom int
+	IsChanged bool // whether the request added to the log
+}
+
+// beat sends the heartbeats that are due.
+func (rf *Raft) beat() {
+	if bug != "role-unchecked-after-unlock" {
+		rf.broadcast()
+		return
+	}
+	rf.heartbeatAt = time.Now().Add(100 * time.Millisecond)
+	go func() {
+		rf.mu.Lock() // paused: role-unchecked-after-unlock
+		defer rf.mu.Unlock()
+		rf.forEachPeer(func(peer int) {
+			if rf.nextIndex[peer] <= rf.lastIndex()+1 {
+				go rf.request(peer)()
+			}
+		})
+	}()
 }
 
 func (rf *Raft) broadcast() {
+	if rf.isBeating {
+		return
+	}
 	rf.heartbeatAt = time.Now().Add(100 * time.Millisecond)
-	for peer := range rf.peers {
-		if peer != rf.me {
-			rf.replicate(peer)
-		}
+	var round sync.WaitGroup
+	rf.forEachPeer(func(peer int) {
+		send := rf.request(peer)
+		round.Add(1)
+		go func() {
+			defer round.Done()
+			send()
+		}()
+	})
+	if rf.isBeating = bug == "round-waits-for-replies"; rf.isBeating {
+		go func() {
+			round.Wait()
+			rf.mu.Lock()
+			defer rf.mu.Unlock()
+			rf.isBeating = false
+		}()
 	}
 }
 
-func (rf *Raft) replicate(peer int) {
+// request returns a function that sends a follower what it needs next, and handles the reply.
+func (rf *Raft) request(peer int) func() {
 	previous := rf.nextIndex[peer] - 1
 	if previous < rf.baseIndex {
 		args := InstallSnapshotArgs{rf.currentTerm, rf.baseIndex, rf.baseTerm, rf.snapshot}
-		go rf.sendSnapshot(peer, args)
-		return
+		return func() { rf.sendSnapshot(peer, args) }
 	}
 	entries := append([]Entry(nil), rf.log[rf.position(previous+1):]...)
-	if bug == "commits-unchecked-entries" && len(entries) > 1 {
-		entries = entries[:1] // This is allowed, and exposes the follower's bug.
+	// This is allowed, and exposes the follower's bug.
+	if (bug == "commits-unchecked-entries" || bug == "one-entry-per-round-trip") && len(entries) > 1 {
+		entries = entries[:1]
 	}
 	args := AppendEntriesArgs{rf.currentTerm, previous, rf.termAt(previous), entries, rf.commitIndex}
-	go rf.sendEntries(peer, args)
+	return func() { rf.sendEntries(peer, args) }
 }
 
 func (rf *Raft) sendEntries(peer int, args AppendEntriesArgs) {
@@ -49,16 +87,28 @@ func (rf *Raft) sendEntries(peer int, args AppendEntriesArgs) {
 		rf.mu.Lock()
 	}
 	defer rf.mu.Unlock()
+	if bug == "stale-acknowledgment-counted" && reply.Success {
+		args.Term = rf.currentTerm
+	}
 	if !isAnswered || !rf.isStillLeader(args.Term, reply.Term) {
 		return
 	}
-	if reply.Success && bug == "match-index-from-own-log" {
+	isLatest := args.PrevLogIndex == rf.nextIndex[peer]-1
+	switch {
+	case reply.Success && bug == "match-index-from-own-log":
 		rf.acknowledge(peer, rf.lastIndex())
-	} else if reply.Success {
+	case reply.Success && bug == "match-index-only-on-change" && !reply.IsChanged:
+	case reply.Success:
 		rf.acknowledge(peer, args.PrevLogIndex+len(args.Entries))
-	} else if args.PrevLogIndex == rf.nextIndex[peer]-1 && bug != "never-backs-up" {
-		rf.nextIndex[peer] = reply.RetryFrom
-		rf.replicate(peer)
+		hasMore := bug == "one-entry-per-round-trip" && rf.nextIndex[peer] <= rf.lastIndex()
+		if isLatest && (hasMore || bug == "never-rests") {
+			go rf.request(peer)()
+		}
+	case isLatest && bug != "never-backs-up":
+		if rf.nextIndex[peer] = reply.RetryFrom; bug == "one-entry-per-round-trip" && reply.RetryFrom < args.PrevLogIndex {
+			rf.nextIndex[peer] = args.PrevLogIndex
+		}
+		go rf.request(peer)()
 	}
 }
 
@@ -81,6 +131,9 @@ func (rf *Raft) acknowledge(peer, index int) {
 				copies++
 			}
 		}
+		if bug == "commit-needs-everyone" && copies < len(rf.peers) {
+			continue
+		}
 		if 2*copies > len(rf.peers) && (rf.termAt(index) == rf.currentTerm || bug == "figure-8") {
 			rf.commit(index)
 		}
@@ -100,10 +153,13 @@ func (rf *Raft) follow(term int) bool {
 		return false
 	}
 	rf.observeTerm(term)
-	rf.role = follower
-	if bug == "heartbeat-clears-vote" {
+	if habit == "saves-own-vote-late" && rf.role == candidate {
+		rf.persist()
+	}
+	if bug == "heartbeat-clears-vote" || habit == "loser-clears-vote" && rf.role == candidate {
 		rf.votedFor = -1
 	}
+	rf.role = follower
 	rf.postponeElection()
 	return true
 }
@@ -122,7 +178,7 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 	case rf.termAt(previous) != args.PrevLogTerm && bug != "previous-term-unchecked":
 		reply.RetryFrom = rf.firstOfTerm(previous)
 	default:
-		rf.store(previous+1, args.Entries)
+		reply.IsChanged = rf.store(previous+1, args.Entries)
 		verified := previous + len(args.Entries)
 		if bug == "commits-unchecked-entries" {
 			verified = rf.lastIndex()
@@ -145,7 +201,7 @@ func (rf *Raft) firstOfTerm(index int) int {
 	return index
 }
 
-func (rf *Raft) store(first int, entries []Entry) {
+func (rf *Raft) store(first int, entries []Entry) (isChanged bool) {
 	for offset, entry := range entries {
 		index := first + offset
 		if index > rf.lastIndex() || rf.termAt(index) != entry.Term || bug == "always-truncates" {
@@ -153,7 +209,8 @@ func (rf *Raft) store(first int, entries []Entry) {
 			if bug != "entries-not-persisted" {
 				rf.persist()
 			}
-			return
+			return true
 		}
 	}
+	return false
 }
