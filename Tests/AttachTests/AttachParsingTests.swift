@@ -43,6 +43,13 @@ struct AttachParsingTests {
         do { _ = try answer(json) } catch { #expect(error.reason == reason) }
     }
 
+    @Test("an older adapter may use the names of newer fields for something else")
+    func reusedNames() throws {
+        let answer = try answer(
+            #"{"paused":false,"state":{"match":{"2":1},"next":[1,"x"],"role":"leader","term":3}}"#)
+        #expect(answer.state == ReportedState(role: .leader, term: 3))
+    }
+
     @Test("a request is one line of JSON")
     func request() {
         var message = NodeMessage(.vote, to: NodeID(2))
@@ -60,13 +67,16 @@ struct AttachParsingTests {
     @Test("every command prints as it is written")
     func roundTrip() throws {
         let lines = [
-            "cluster nodes=5 seed=7 base=5 snapshot-every=2 faults=lab", "step", "tick",
+            "cluster nodes=5 seed=7 base=5 snapshot-every=2 faults=lab blocking=7000ms "
+                + "reply-delay=50ms stagger=1 max-inflight=2 pre-vote=1", "step", "tick",
             "tick n2 3",
             "tick until sent", "timeout n1", "run 200ms n1 n2", "elect", "settle n4 n5", "recover",
             "recover leader", "propose leader", "propose n1 put x 1", "deliver n1 -> n2 3",
             "drop from n1", "duplicate n1 -> n2", "hold to n1", "release to n1",
             "delay n1 -> n2 2 50ms", "crash n1", "restart n1", "compact n1", "partition n1 n2 | n3",
-            "isolate n1", "cut n1 -> n2", "heal n1 -> n2", "heal n1", "heal",
+            "isolate n1", "cut n1 -> n2", "heal n1 -> n2", "heal n1", "heal", "stabilize",
+            "stabilize leader n1 n2 n3",
+            "pause n2 applier/2", "resume n2", "resume", "burst leader 250",
         ]
         let schedule = try ScheduleParser.schedule(
             lines.joined(separator: " # comment\r\n"), defaultSetup: AttachSetup())

@@ -78,6 +78,62 @@ struct AttachedClusterTests {
         #expect(nodes.adapter.requests.suffix(2).map(\.action) == [.fail(call: 4), .tick])
     }
 
+    @Test("a call to a node that is cut off blocks, until its link is part of a stable majority")
+    func blockedCall() throws {
+        var setup = AttachSetup()
+        setup.blockingTime = 100
+        let call = NodeAnswer().sending(.vote, to: 2, term: 0) { $0.call = 4 }
+        for (wait, fails) in [("tick 9", false), ("tick 10", true), ("first 3 of stabilize", true)]
+        {
+            var nodes = ScriptedCluster(setup)
+            try nodes.run("isolate n2; tick n1", call)
+            try nodes.run(wait)
+            #expect(nodes.adapter.requests.contains { $0.action == .fail(call: 4) } == fails)
+        }
+    }
+
+    @Test("staggered nodes each get another head start")
+    func stagger() {
+        var setup = AttachSetup()
+        setup.isStaggered = true
+        let nodes = ScriptedCluster(setup)
+        let ticks = nodes.cluster.allNodes.map { node in
+            nodes.adapter.requests.count { $0.node == node && $0.action == .tick }
+        }
+        #expect(ticks.sorted() == [0, 1, 2])
+    }
+
+    @Test("a run that uses up its steps has no verdict")
+    func budget() throws {
+        var nodes = ScriptedCluster()
+        nodes.cluster.budget = 100
+        try nodes.run("stabilize")
+        #expect(nodes.cluster.isCutShort && nodes.failure == nil)
+        #expect(nodes.adapter.requests.count == 103)
+    }
+
+    @Test("a search counts its runs in the order of their seeds, whichever ends first")
+    func tally() throws {
+        var nodes = ScriptedCluster()
+        try nodes.run("recover")
+        let failure = try #require(nodes.cluster.failure)
+        func run(seed: Int, fails: Bool) -> AttachFuzzer.Run {
+            var setup = AttachSetup()
+            setup.seed = seed
+            let failing = FailingSchedule(Schedule(setup), failure, in: nodes.cluster)
+            return AttachFuzzer.Run(
+                steps: 10, isCutShort: seed == 0, failures: fails ? [failing] : [])
+        }
+        for order in [[0, 1, 2, 3], [3, 2, 1, 0], [2, 0, 3, 1]] {
+            var tally = FuzzTally(runs: nil, keepsGoing: false)
+            for number in order { tally.add(run(seed: number, fails: number > 1), number: number) }
+            tally.finish()
+            #expect((tally.runCount, tally.unfinishedCount, tally.stepCount) == (2, 1, 30))
+            #expect(tally.failures.map(\.schedule.setup.seed) == [2])
+            #expect(!tally.needs(run: 3))
+        }
+    }
+
     @Test("a long backlog of messages is not an endless exchange")
     func backlog() throws {
         var nodes = ScriptedCluster()
@@ -93,7 +149,9 @@ struct AttachedClusterTests {
     func noLeader() throws {
         var nodes = ScriptedCluster()
         try nodes.run("recover")
-        #expect(nodes.failure == .noLeader)
+        let stall = try #require(nodes.cluster.failure?.stall)
+        #expect((stall.goal, stall.milliseconds) == (.election, 4_000))
+        #expect(stall.causes == [.neverCampaigned(nodes.cluster.allNodes)])
         #expect(StageProbe(nodes.adapter).stage == .elections)
     }
 }

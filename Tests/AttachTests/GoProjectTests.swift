@@ -14,12 +14,19 @@ private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
         #expect(project.kind.name == "tinykv")
         let built = try project.build()
         defer { withExtendedLifetime(built) {} }
-        let adapter = try AdapterProcess(command: built.command, sourceFolder: built.sourceFolder)
+        let adapter = try AdapterProcess(
+            command: built.command, sourceFolder: built.sourceFolder, isBuiltIn: true)
         #expect(StageProbe(adapter).stage == .snapshots)
 
-        var fuzzer = AttachFuzzer(adapter, stage: .snapshots, usesAllFaults: true)
-        for _ in 0..<5 { #expect(fuzzer.runNext()?.finding == nil) }
-        #expect(fuzzer.stepCount > 1_000)
+        let fuzzer = AttachFuzzer(stage: .snapshots, usesAllFaults: true)
+        for seed in 1...5 {
+            // Only the first tree sends the ticks of all nodes together.
+            let runs = [false, true].map {
+                fuzzer.run(seed: seed, on: AnswerTree(adapter, reusesAnswers: $0))
+            }
+            #expect(runs.allSatisfy { $0.failures.isEmpty && !$0.isCutShort })
+            #expect(runs[0].steps == runs[1].steps && runs[0].steps > 50)
+        }
     }
 
     @Test func aFolderWithoutRaftIsRejected() {

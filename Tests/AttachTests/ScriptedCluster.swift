@@ -24,10 +24,8 @@ struct ScriptedCluster {
     let tree: AnswerTree
     var cluster: AttachedCluster
 
-    init(faults: FaultModel = .all, usesAllFaults: Bool = true) {
+    init(_ setup: AttachSetup = AttachSetup(), faults: FaultModel = .all) {
         adapter.greeting.faults = faults
-        var setup = AttachSetup()
-        setup.usesAllFaults = usesAllFaults
         tree = AnswerTree(adapter)
         cluster = AttachedCluster(setup, on: tree)
     }
@@ -72,6 +70,15 @@ extension NodeAnswer {
         edit(&message)
         var answer = self
         answer.sent.append(message)
+        return answer
+    }
+
+    func with(_ edit: (inout ReportedState) -> Void) -> NodeAnswer {
+        var answer = self
+        if var state = answer.state {
+            edit(&state)
+            answer.state = state
+        }
         return answer
     }
 

@@ -29,6 +29,94 @@ struct StepCheckerTests {
         #expect(nodes.failure == .violation(.vote(.twice(term: 1, first: 0, second: 2))))
     }
 
+    /// n3 campaigns in term 1, and then grants n1's request with this answer.
+    private mutating func campaignAndGrant(between commands: String = "", _ answers: NodeAnswer...)
+        throws
+    {
+        try nodes.run(
+            "tick n3; tick n1",
+            .state(.candidate, term: 1).with { $0.vote = NodeID(3) }.sending(.vote, to: 2, term: 1),
+            .state(.candidate, term: 1).sending(.vote, to: 3, term: 1))
+        nodes.adapter.answers = answers
+        nodes.cluster.run(
+            try ScheduleParser.schedule(commands, defaultSetup: AttachSetup()).commands)
+        try nodes.run(
+            "deliver n1 -> n3", .state(.follower, term: 1).sending(.voteReply, to: 1, term: 1))
+    }
+
+    @Test("a candidate may give up its own vote, unless it then wins with it")
+    mutating func withdrawnVote() throws {
+        try campaignAndGrant()
+        #expect(nodes.failure == nil && nodes.cluster.warnings.map(\.rule) == [.voteOncePerTerm])
+        try nodes.run(
+            "deliver n3 -> n2; deliver n2 -> n3",
+            .state(.follower, term: 1).sending(.voteReply, to: 3, term: 1),
+            .state(.leader, term: 1))
+        #expect(nodes.failure == .violation(.vote(.twice(term: 1, first: 0, second: 2))))
+    }
+
+    @Test(
+        "a restart may lose a candidacy together with its term, but not the vote alone",
+        arguments: [0, 1])
+    mutating func lostOwnVote(term: Int) throws {
+        try campaignAndGrant(
+            between: "restart n3", NodeAnswer(),
+            .state(.follower, term: term).with { $0.vote = NodeID.none })
+        #expect(nodes.cluster.failure?.rule == (term == 1 ? .voteOncePerTerm : nil))
+    }
+
+    @Test("only the winner of a term sends AppendEntries in it")
+    mutating func appendWithoutLeading() throws {
+        try nodes.elect(1, by: 2, term: 1)
+        try nodes.run("tick n1", .state(.follower, term: 2).sending(.append, to: 2, term: 1))
+        #expect(nodes.failure == nil)
+        try nodes.run("tick n1", NodeAnswer().sending(.append, to: 2, term: 2))
+        #expect(nodes.failure == .observed(.appendWithoutLeading(term: 2, to: NodeID(2))))
+    }
+
+    @Test("matchIndex covers only what the follower has acknowledged", arguments: [false, true])
+    mutating func matchIndex(isAccepted: Bool) throws {
+        try nodes.elect(1, by: 2, term: 1)
+        let leader = NodeAnswer.state(.leader, term: 1, log: [1])
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n2 -> n1",
+            leader.sending(.append, to: 2, term: 1) { ($0.index, $0.count) = (0, 1) },
+            .state(.follower, term: 1, log: isAccepted ? [1] : []).sending(
+                .appendReply, to: 1, term: 1
+            ) { $0.isSuccess = isAccepted },
+            leader.with { $0.matchIndexes = [0, 1, 0] })
+        #expect(nodes.cluster.failure?.ruleName == (isAccepted ? nil : "matchIndex"))
+    }
+
+    @Test("the follower is blamed if it accepts entries without storing them")
+    mutating func acceptedWithoutStoring() throws {
+        try nodes.elect(1, by: 2, term: 1)
+        let leader = NodeAnswer.state(.leader, term: 1, log: [1])
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n2 -> n1",
+            leader.sending(.append, to: 2, term: 1) { ($0.index, $0.count) = (0, 1) },
+            NodeAnswer().sending(.appendReply, to: 1, term: 1),
+            leader.with { $0.matchIndexes = [0, 1, 0] })
+        #expect(nodes.cluster.failure?.node == NodeID(2))
+        #expect(nodes.cluster.failure?.rule == .acknowledgeWhatMatched)
+    }
+
+    @Test("a leader that adopts a later term has not won an election, but failed to step down")
+    mutating func keptLeading() throws {
+        try nodes.elect(1, by: 2, term: 1)
+        try nodes.run("tick n1", .state(.leader, term: 4))
+        #expect(nodes.failure == .observed(.keptLeading(from: 1, to: 4)))
+    }
+
+    @Test("an unfounded matchIndex for a committed entry is a warning")
+    mutating func harmlessMatchIndex() throws {
+        try commitOneEntry()
+        let leader = NodeAnswer.state(.leader, term: 1, log: [1], commit: 1)
+        try nodes.run(
+            "tick n1", leader.with { $0.matchIndexes = [0, 0, 1] }.sending(.append, to: 3, term: 1))
+        #expect(nodes.failure == nil && nodes.cluster.warnings.map(\.ruleName) == ["matchIndex"])
+    }
+
     @Test("a later leader's snapshot may replace entries, even if the node keeps its old term")
     mutating func snapshotOfLaterTerm() throws {
         try nodes.run("tick n2", .state(.follower, term: 1, log: [1, 1, 1]))

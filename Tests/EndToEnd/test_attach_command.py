@@ -14,6 +14,7 @@ pytestmark = pytest.mark.cpu
 
 PYTHON_RAFT = Path(__file__).with_name("python_raft.py")
 GREETING = """read -r _; echo '{"protocol":1}'"""
+FOLLOWER = '{"state":{"role":"follower","term":0}}'
 
 
 def attach(program, *arguments, code=0):
@@ -43,6 +44,7 @@ def test_a_bug_is_found_shrunk_and_explained(program):
     assert "restarts in term" in result.stdout
     assert "§5.2" in result.stdout
     assert "--ignore voteOncePerTerm" in result.stdout
+    assert "the adapter may be at fault" in " ".join(result.stdout.split())
 
 
 def test_the_reported_commands_replay(program, folder):
@@ -87,7 +89,7 @@ def test_an_interrupted_search_does_not_look_like_a_pass(program):
 
 def test_a_large_message_to_a_dead_adapter_does_not_hang(program, folder):
     message = json.dumps({"send": [{"to": 2, "data": "x" * 200_000}]})
-    starts = "read -r _; echo {}; " * 3
+    starts = f"read -r _; echo '{FOLLOWER}'; " * 3
     adapter = shell_adapter(folder, f"{GREETING}; {starts}read -r _; echo '{message}'; sleep 1")
     script = write(folder / "commands.txt", "tick n1; deliver n1 -> n2")
     assert "n2 ended the process" in attach(program, *adapter, "--replay", script, code=1).stdout
@@ -99,6 +101,9 @@ def test_a_large_message_to_a_dead_adapter_does_not_hang(program, folder):
         ("echo no such module >&2; exit 3", "no such module"),
         ("read -r _; echo starting; sleep 5", "expected { at column 1"),
         (GREETING + r"; read -r _; printf '{}\n{}\n'; sleep 5", "more than one line"),
+        (GREETING + "; while read -r _; do echo {}; done", "'start' has no 'state'"),
+        (GREETING + """; read -r _; echo '{"abort":"no license"}'; sleep 5""", "no license"),
+        (GREETING + "; read -r _; kill -KILL $$", "trouble with the machine"),
         ("""read -r _; echo '{"protocol":2}'; sleep 5""", "speaks version 2"),
         (
             GREETING + """; read -r _; echo '{"state":{"role":"boss"}}'; sleep 5""",
@@ -108,7 +113,47 @@ def test_a_large_message_to_a_dead_adapter_does_not_hang(program, folder):
 )
 def test_a_broken_adapter_is_an_error_and_not_a_finding(program, folder, script, message):
     result = attach(program, *shell_adapter(folder, script), "--fuzz", code=2)
-    assert message in result.stderr
+    assert message in " ".join(result.stderr.split())
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "message"),
+    [
+        (", flush=True", "", "flush its standard output"),
+        ("[e[0] for e in self.log]", "[0] + [e[0] for e in self.log]", "dummy entry"),
+        (
+            '    elif action == "restart":',
+            '    elif action == "crash":\n        node.term = 0\n    elif action == "restart":',
+            "'crash'",
+        ),
+        ('{"to": to,', '{"to": to - 1,', "counted from 1"),
+    ],
+)
+def test_a_common_mistake_in_an_adapter_is_not_held_against_the_raft(
+    program, folder, old, new, message
+):
+    assert old in PYTHON_RAFT.read_text()
+    adapter = write(folder / "adapter.py", PYTHON_RAFT.read_text().replace(old, new))
+    command = "unset PYTHONUNBUFFERED; " + quoted(sys.executable, adapter)
+    result = attach(program, "--command", command, "--fuzz", "--runs", "200", code=2)
+    assert message in " ".join(result.stderr.split())
+
+
+def test_a_command_may_change_its_folder_and_a_list_may_be_pasted(program, folder):
+    command = f"cd {quoted(PYTHON_RAFT.parent)} && {quoted(sys.executable, PYTHON_RAFT.name)}"
+    script = write(
+        folder / "commands.txt", "```\n$ partition n1,n2 | n3\ntick n1\uff1btick n2\n```\n"
+    )
+    assert "found no failure" in attach(program, "--command", command, "--replay", script).stdout
+
+
+def test_the_time_limit_holds_within_a_run_which_then_is_no_pass(program, folder):
+    slow = f"{GREETING}; while read -r _; do sleep 0.05; echo '{FOLLOWER}'; done"
+    result = attach(
+        program, *shell_adapter(folder, slow), "--fuzz", "--seconds", "1", "--json", code=2
+    )
+    report = json.loads(result.stdout)
+    assert (report["verdict"], report["runs"]) == ("unfinished", 0)
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,7 @@ def attach(program, search_path):
         variables = {f"LAB_{name.upper()}": value for name, value in variant.items()}
         variables.update(PATH=search_path, GOPROXY="off", GOTOOLCHAIN="local", CGO_ENABLED="0")
         result = program.run("attach", lab, *arguments, **variables)
-        assert result.code == code, result
+        assert code is None or result.code == code, result
         return result
 
     return run
@@ -62,8 +62,10 @@ def lines_marked(comment):
     return places
 
 
-def assert_passes(report, stage="snapshots", unknown=()):
-    assert (report["failure"], report["warnings"], report["stage"]) == (None, [], stage)
+def assert_passes(report, stage="snapshots", unknown=(), tolerated=None):
+    warnings = [warning for warning in report["warnings"] if warning["rule"] != tolerated]
+    assert (report["failure"], warnings, report["stage"]) == (None, [], stage)
+    assert report["unfinishedRuns"] == 0
     assert re.findall(r"--field (\S+)=FIELD", " ".join(report["notes"])) == list(unknown)
 
 
@@ -79,6 +81,50 @@ def test_a_correct_raft_is_not_accused(fuzz, scaled, runs, arguments, variant):
     report = fuzz(scaled(runs), *arguments, **variant)
     assert_passes(report)
     assert report["runs"] == scaled(runs)
+
+
+@pytest.mark.parametrize(
+    "habit, warning",
+    [
+        ("wraps-snapshot", None),
+        ("asks-itself", None),
+        ("saves-own-vote-late", "termGrows"),
+        ("loser-clears-vote", "voteOncePerTerm"),
+    ],
+)
+def test_an_unusual_but_correct_raft_gets_at_most_a_warning(fuzz, scaled, habit, warning):
+    report = fuzz(scaled(2000) // 2, habit=habit)
+    assert_passes(report, unknown=["vote"] if habit == "asks-itself" else [], tolerated=warning)
+
+
+def with_logger(folder, start):
+    """A copy of the lab whose leaders log through a channel that `start` creates on first use."""
+    lab = Path(shutil.copytree(LAB, folder / "lab"))
+    election = lab / "raft/election.go"
+    write(
+        election,
+        election.read_text().replace("\trf.role = leader\n", "\trf.role = leader; note()\n"),
+    )
+    logger = f"""package raft
+        import "sync"
+        var once sync.Once
+        var lines chan string
+        func open() {{ lines = make(chan string, 9); go func() {{ for range lines {{}} }}() }}
+        func note() {{ {start}; lines <- "elected" }}"""
+    write(lab / "raft/note.go", logger)
+    return lab
+
+
+def test_a_logger_may_create_its_channel_once(fuzz, folder):
+    assert_passes(fuzz(20, lab=with_logger(folder, "once.Do(open)")))
+
+
+def test_a_limit_of_the_adapter_is_an_error_and_not_a_finding(attach, folder):
+    lab = with_logger(folder, "if lines == nil { open() }")
+    error = " ".join(attach("--fuzz", "--runs", 20, lab=lab, code=2).stderr.split())
+    assert "note.go:6" in error and "limit of attach" in error
+    error = attach("--fuzz", "--runs", 200, habit="saves-snapshot-as-json", code=2).stderr
+    assert "the service can't restart from it" in " ".join(error.split())
 
 
 @pytest.mark.parametrize("stage", ["elections", "replication", "persistence"])
@@ -102,8 +148,11 @@ def slow(*values):
         ("longer-log-wins", "lastTermFirst"),
         ("previous-term-unchecked", "previousEntryMatches"),
         ("always-truncates", "truncateOnlyConflict"),
-        ("match-index-from-own-log", "commitByMajority"),
-        ("entries-not-persisted", "leaderIsComplete"),
+        ("match-index-from-own-log", "matchIndex"),
+        ("match-index-kept", "matchIndex"),
+        ("stale-acknowledgment-counted", "matchIndex"),
+        slow("match-index-starts-at-end", "matchIndex"),
+        ("entries-not-persisted", "persistBeforeSend|leaderIsComplete"),
         ("never-backs-up", "progress"),
         ("snapshot-not-restored", "applyInOrder"),
         slow("heartbeat-clears-vote", "voteOncePerTerm"),
@@ -114,7 +163,98 @@ def slow(*values):
 )
 def test_a_bug_is_found_with_the_faults_of_the_lab(fuzz, bug, rule):
     failure = fuzz(500, bug=bug, code=1)["failure"]
-    assert (failure["rule"], failure["harshFaults"], failure["repeatable"]) == (rule, [], True)
+    assert re.fullmatch(rule, failure["rule"])
+    assert (failure["harshFaults"], failure["repeatable"]) == ([], True)
+
+
+@pytest.mark.parametrize(
+    "bug, rule, words",
+    [
+        ("start-returns-false", "misreport", "Start returned isLeader=false"),
+        ("start-returns-next-index", "misreport", "Start returned index 2"),
+        ("candidate-claims-to-lead", "misreport", "only just asked for votes"),
+        ("leader-denies-leading", "progress", "it says that it is not the leader"),
+        ("winner-unlocks-twice", "panic", "unlock of unlocked mutex"),
+        ("quorum-is-everyone", "progress", "which are a majority, but it did not become leader"),
+        ("commit-needs-everyone", "progress", "but the commitIndex of"),
+        ("votes-in-turn", "progress", "was still blocked"),
+        ("round-waits-for-replies", "progress|deadline", "was still blocked"),
+        ("match-index-only-on-change", "progress", "did not commit entry 1 from its own term"),
+    ],
+)
+def test_what_the_labs_tests_demand_is_checked_and_explained(fuzz, bug, rule, words):
+    failure = fuzz(500, bug=bug, code=1)["failure"]
+    assert re.fullmatch(rule, failure["rule"]) and words in failure["says"]
+    assert failure["harshFaults"] == [] and len(failure["commands"]) <= 8
+
+
+def test_a_deadline_of_the_lab_is_reported_as_such(fuzz):
+    failure = fuzz(500, bug="one-entry-per-round-trip", code=1)["failure"]
+    assert (failure["rule"], failure["labTest"]) == ("deadline", "TestFigure8Unreliable")
+    assert "the lab's, not Raft's" in failure["statement"] and "within 10 s" in failure["says"]
+
+
+@pytest.mark.long
+def test_a_refusal_that_resets_the_timer_is_a_warning(fuzz):
+    [warning] = fuzz(600, bug="refusal-resets-timer")["warnings"]
+    assert warning["rule"] == "campaignAfterSilence"
+
+
+# Overtaken goroutines
+
+
+@pytest.mark.parametrize(
+    "bug, waiter, overtaker",
+    [
+        ("own-vote-in-a-goroutine", None, "RequestVote"),
+        ("role-unchecked-after-unlock", None, "handled"),
+        ("handler-applies-snapshot", None, "InstallSnapshot"),
+        ("batch-added-to-last-applied", "in applyBatch", "InstallSnapshot"),
+        ("snapshot-index-unchecked", "slow to call Snapshot", "InstallSnapshot"),
+    ],
+)
+def test_the_story_names_the_paused_goroutine_and_what_overtook_it(fuzz, bug, waiter, overtaker):
+    failure = fuzz(500, bug=bug, code=1)["failure"]
+    [pause] = failure["pauses"]
+    assert any(place in pause for place in ([waiter] if waiter else lines_marked(f"paused: {bug}")))
+    assert overtaker in pause and failure["repeatable"] and failure["harshFaults"] == []
+
+
+def test_a_pause_replays_after_an_edit_has_moved_its_line(attach, folder):
+    bug, saved = "own-vote-in-a-goroutine", folder / "pause.raft"
+    attach("--fuzz", "--runs", 500, "--save", saved, bug=bug, code=1)
+    lab = Path(shutil.copytree(LAB, folder / "lab"))
+    write(lab / "raft/election.go", "\n\n\n" + (LAB / "raft/election.go").read_text())
+    again = json.loads(attach("--replay", saved, "--json", lab=lab, bug=bug, code=1).stdout)
+    line = int(lines_marked(f"paused: {bug}")[0].split(":")[1])
+    assert (
+        again["departsAt"] is None and f"election.go:{line + 3} " in again["failure"]["pauses"][0]
+    )
+    script = write(folder / "commands", "pause n1 campaign/7; elect")
+    assert "no pause point campaign/7" in " ".join(attach("--replay", script).stdout.split())
+
+
+def test_a_long_pause_is_neither_a_deadlock_nor_a_lack_of_progress(attach, folder):
+    commands = """cluster nodes=3 snapshot-every=2
+        elect; pause n1 service/applyCh; pause n2 service/Snapshot; pause n3 keepTime/1
+        burst leader 4; run 5s; stabilize"""
+    attach("--replay", write(folder / "commands", commands))
+
+
+# Reports
+
+
+def test_a_panic_in_a_later_stage_is_a_failure_once_the_earlier_ones_are_clean(fuzz):
+    report = fuzz(5, bug="snapshot-panics", code=1)
+    assert (report["stage"], report["runs"]) == ("persistence", 5)
+    assert report["failure"]["where"][:1] == lines_marked("at: snapshot-panics")
+
+
+def test_an_endless_exchange_ends_in_time_and_is_no_pass(attach):
+    result = attach("--fuzz", "--seconds", 1, "--json", bug="never-rests", code=None)
+    report = json.loads(result.stdout)
+    assert result.code == {"none": 0, "unfinished": 2}[report["verdict"]]
+    assert report["cpuSeconds"] < 10 and (report["runs"] > 0) == (report["verdict"] == "none")
 
 
 def test_a_failure_that_needs_harsher_faults_says_so(attach, folder):
@@ -220,7 +360,7 @@ def test_the_layout_of_2020_with_renamed_rpcs(fuzz, folder):
     before = contents(folder)
     report = fuzz(40, lab=folder)
     assert_passes(report, "persistence")
-    assert "before 2021" in " ".join(report["notes"])
+    assert "since 2021" in " ".join(report["notes"])
     # Only the contents of RPCs can show this bug before it does harm.
     failure = fuzz(100, lab=folder, bug="longer-log-wins", code=1)["failure"]
     assert failure["rule"] == "lastTermFirst"
@@ -255,7 +395,9 @@ def test_fields_with_unusual_names_are_unknown_until_the_user_names_them(fuzz, l
 def test_a_field_that_holds_something_else_is_not_believed(fuzz, lab_of_2021):
     report = fuzz(10, "--field", "commit=currentTerm", lab=lab_of_2021)
     assert_passes(report, unknown=["vote"])
-    assert "currentTerm didn't behave like commitIndex" in " ".join(report["notes"])
+    notes = " ".join(report["notes"])
+    assert "currentTerm didn't behave like commitIndex" in notes
+    assert re.search(r"applied its last entry at index \d+, but currentTerm was \d+", notes)
 
 
 def test_a_wrong_field_name_gets_the_list_of_fields(attach):
@@ -264,12 +406,50 @@ def test_a_wrong_field_name_gets_the_list_of_fields(attach):
     assert "baseTerm" in attach("--fuzz", "--field", "ballot=votedFor", code=2).stderr
 
 
-def test_the_layout_of_2025_needs_none_of_the_testers_dependencies(fuzz, folder):
+def test_the_apply_message_of_2016_in_a_gopath_checkout_without_raft_go(fuzz, folder):
+    replacements = {
+        '"lab/labrpc"': '"labrpc"',
+        r"\tCommandValid +bool\n|CommandValid: true, ": "",
+        "CommandIndex": "Index",
+        "SnapshotValid": "UseSnapshot",
+    }
+    source = copy_lab(folder, replacements)
+    (source / "raft/raft.go").rename(source / "raft/node.go")
+    assert_passes(fuzz(20, lab=folder), "persistence")
+    assert fuzz(500, lab=folder, bug="figure-8", code=1)["failure"]["rule"] == "commitOnlyOwnTerm"
+
+
+def test_a_preallocated_log_and_a_snapshot_method_with_a_result(fuzz, folder):
+    replacements = {
+        '"lab/labrpc"': '"../labrpc"',
+        r"(Snapshot\(index int, snapshot \[\]byte\)) \{": r"\1 (_ bool) {",
+        r"(rf.termAt\(index\), snapshot, true\)\n\t\})": r"\1; return",
+        # Between critical sections, the slice has unused entries at its end.
+        r"\bmu +sync.Mutex": "mu padding; lastLogIndex int; unused sync.Mutex",
+        r"\trf.restore\(\)": "\trf.restore(); rf.mu.rf = rf; rf.mu.Mutex.Lock(); rf.mu.Unlock()",
+    }
+    source = copy_lab(folder, replacements)
+    padding = """package raft
+        import "sync"
+        type padding struct { sync.Mutex; rf *Raft }
+        func (p *padding) Lock() { p.Mutex.Lock(); p.rf.log = p.rf.log[:len(p.rf.log)-50] }
+        func (p *padding) Unlock() {
+            p.rf.lastLogIndex = p.rf.lastIndex()
+            p.rf.log = append(p.rf.log, make([]Entry, 50)...)
+            p.Mutex.Unlock()
+        }"""
+    write(source / "raft/padding.go", padding)
+    assert_passes(fuzz(20, lab=folder))
+    failure = fuzz(500, lab=folder, bug="always-truncates", code=1)["failure"]
+    assert failure["rule"] == "truncateOnlyConflict"
+
+
+def test_the_layouts_since_2025_need_none_of_the_testers_dependencies(fuzz, folder):
     imports = '"6.5840/labrpc"; "6.5840/raftapi"; tester "6.5840/tester1"'
     replacements = {
         '"lab/labrpc"': imports,
         r"(?<!p )\*Persister": "*tester.Persister",
-        r"(chan |\) |return )ApplyMsg": r"\1raftapi.ApplyMsg",
+        r"(chan |\) |return |<- )ApplyMsg": r"\1raftapi.ApplyMsg",
         r"\) \*Raft \{": ') raftapi.Raft { tester.Annotate("Raft", "starts", "")',
     }
     source = copy_lab(folder, replacements, package="raft1")
@@ -280,6 +460,8 @@ def test_the_layout_of_2025_needs_none_of_the_testers_dependencies(fuzz, folder)
         write(source / package / moved.name, moved.read_text().replace("raft\n", f"{name}\n", 1))
         moved.unlink()
     write(source / "raftapi/raft.go", "package raftapi\n\ntype Raft interface{}\n")
+    proxy = 'package raft\n\nimport tester "6.5840/tester1"\n\nvar _ *tester.DaemonClnt\n'
+    write(source / "raft1/proxy.go", proxy)
     write(source / "tester1/annotation.go", 'package tester\n\nimport _ "example.com/checker"\n')
     write(source / "go.mod", "module 6.5840\n\ngo 1.22\n\nrequire example.com/checker v1.0.0\n")
     assert_passes(fuzz(40, lab=folder))

@@ -33,6 +33,12 @@ BUGS = {
     "any-log-gets-votes": "logUpToDate",
     "overwrite-not-saved": "invalid",
     "rejection-ignored": "progress",
+    "quorum-is-everyone": "progress",
+    "lost-acknowledgment-stalls": "progress",
+    "full-window-blocks-snapshot": "progress",
+    "match-index-starts-at-end": "matchIndex",
+    "stale-acknowledgment-counted": "matchIndex",
+    "snapshot-not-in-ready": "invalid",
 }
 
 # What a new leader does, and the finding. The line in misbehave.go ends with the same word.
@@ -145,6 +151,16 @@ def test_minikv_is_not_accused_under_any_fault(program):
     assert any("raftstore" in note for note in result["notes"])
 
 
+def test_the_result_does_not_depend_on_the_number_of_jobs(program):
+    arguments = [MINIKV, "--fuzz", "--runs", 3000, "--jobs"]
+    one, two = (
+        report(program, *arguments, n, code=1, MINIKV_BUG="stale-vote-counted") for n in (1, 2)
+    )
+    assert [one[key] for key in ("runs", "steps", "failure")] == [
+        two[key] for key in ("runs", "steps", "failure")
+    ]
+
+
 # Injected bugs
 
 
@@ -187,6 +203,43 @@ def test_only_counting_votes_needs_faults_beyond_the_labs(findings):
     harsh = {bug: finding(result)["harshFaults"] for bug, result in findings.items()}
     assert {bug for bug in harsh if harsh[bug]} == {"votes-not-voters"}
     assert "duplication" in harsh["votes-not-voters"]
+
+
+def test_a_lack_of_progress_is_explained_and_gets_only_a_lesson_that_fits(findings):
+    repeats, silent = (
+        findings[bug]["failure"] for bug in ("rejection-ignored", "full-window-blocks-snapshot")
+    )
+    assert re.search(r"within 4\S* s.* the same request \d+ times.*\(rejected", repeats["says"])
+    assert (repeats["lesson"], silent["lesson"]) == ("back-up-one-by-one", None)
+    assert "nextIndex for" in silent["says"]
+
+
+def test_the_deciding_message_is_named_even_inside_settle(program, folder):
+    commands = (
+        "timeout n1; settle; propose n1; drop from n1; timeout n2; settle n2 n3; timeout n2; settle"
+    )
+    script = write(folder / "commands", commands)
+    failure = report(program, MINIKV, "--replay", script, code=1, MINIKV_BUG="overwrite-not-saved")[
+        "failure"
+    ]
+    assert re.search(r"n1 received n2's AppendEntries \(term 7, prevLogIndex 6", failure["trigger"])
+
+
+def test_keep_going_lists_each_failure_and_tells_panics_apart(program):
+    bugs = "restart-wipes-vote,position-as-index,snapshot-panics"
+    result = report(
+        program, MINIKV, "--fuzz", "--runs", 150, "--keep-going", code=1, MINIKV_BUG=bugs
+    )
+    first = [failure for failure in result["failures"] if failure["after"] == []]
+    panics = {failure["where"][0].split(":")[0] for failure in first if failure["rule"] == "panic"}
+    assert panics == {"log.go", "leader.go"} and "voteOncePerTerm" in [f["rule"] for f in first]
+    assert result["runs"] == 150 and result["failure"] == result["failures"][0]
+
+
+def test_snapshots_are_reached_if_a_leader_compacts_only_at_a_restart(program):
+    bugs = "compacts-lazily,snapshot-not-in-ready"
+    result = report(program, MINIKV, "--fuzz", "--runs", 1000, code=1, MINIKV_BUG=bugs)
+    assert result["stage"] == "snapshots" and "no Ready has it" in result["failure"]["says"]
 
 
 def test_a_panic_names_its_line(findings):
@@ -347,6 +400,21 @@ def test_a_read_only_checkout_behind_a_symlink_with_spaces(program, folder):
     with pytest.MonkeyPatch.context() as patch:
         patch.chdir(checkout)
         attach_without_writing(program, folder / "a link", checkout)
+
+
+def test_a_raft_folder_that_links_to_a_solution_elsewhere(program, folder, checkout):
+    (checkout / "raft").rename(folder / "solution")
+    (checkout / "raft").symlink_to("../solution")
+    for target in (checkout, checkout / "raft"):
+        attach_without_writing(program, target, folder / "solution")
+
+
+def test_code_finds_its_subfolders_and_is_told_what_it_cannot_find(program, checkout):
+    opening = 'package raft\n\nimport "os"\n\nfunc init() { if _, e := os.Create("logs/raft.log"); e != nil { panic(e) } }\n'
+    write(checkout / "raft/logging.go", opening)
+    assert "working folder" in " ".join(attach(program, checkout, "--fuzz", code=2).stderr.split())
+    (checkout / "raft/logs").mkdir()
+    attach_without_writing(program, checkout, checkout)
 
 
 @pytest.fixture

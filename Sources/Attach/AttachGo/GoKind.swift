@@ -8,6 +8,8 @@ package struct GoKind: Sendable {
     let recognizes: @Sendable (GoSource) -> Bool
     /// Adds the adapter, whose entry point must be the package `main`.
     let addAdapter: @Sendable (inout GoOverlay, _ fields: [String: String]) throws(GoError) -> Void
+    /// Whether its goroutines can be paused, which takes the instrumenter.
+    var hasPausePoints = false
     /// Files that simplify the build, by their absolute paths; nil removes a file. If the package
     /// does not build with them, it is built as it is.
     var substitutes: @Sendable (GoSource) -> [String: String?] = { _ in [:] }

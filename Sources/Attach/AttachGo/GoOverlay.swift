@@ -27,7 +27,7 @@ struct GoOverlay {
                     ?? (($0.folder + "/").hasPrefix(raft.folder.parentFolder + "/")
                         && !$0.importPath.contains("/vendor/"))
         }
-        for name in ["types", "encode", "serve", "panics", "random"] {
+        for name in ["types", "encode", "decode", "serve", "panics", "random"] {
             add("shared/protocol/\(name).go", toPackage: "protocol")
         }
         add("shared/rand/rand.go", toPackage: "rand")
@@ -72,6 +72,9 @@ struct GoOverlay {
             if changed != original { files[path] = changed }
         }
     }
+
+    /// Takes the instrumenter's versions of some of the user's files, before any other change.
+    mutating func replace(_ texts: [String: String]) { files.merge(texts) { $1 } }
 
     /// Points the user's packages at the shims, and starts the protocol before they print.
     /// - Parameter trapsExits: whether `log.Fatal` and `os.Exit` become panics with a location.

@@ -7,6 +7,8 @@ package struct GoAdapter {
     /// The folder of the Raft package, as it appears in stack traces.
     package let sourceFolder: String
     package let temporaryFolder: TemporaryFolder
+    /// Whether its goroutines cannot be paused, although those of its kind can.
+    package let lacksPausePoints: Bool
 }
 
 /// A Raft package in Go, for which an adapter can be built without writing to its checkout.
@@ -18,37 +20,47 @@ package struct GoProject: Sendable {
     /// Finds the Raft package in a folder or below it.
     package init(folder path: String) throws(GoError) {
         guard let resolved = path.resolvedPath else { throw .noFolder(path: path) }
-        let found = GoProject.search(path.hasSuffix(".go") ? resolved.parentFolder : resolved)
+        let found = GoProject.search(
+            path.hasSuffix(".go") ? resolved.parentFolder : path.resolvingParent)
         guard let first = found.first else { throw .noPackage(folder: path) }
         guard found.count == 1 else { throw .severalPackages(folders: found.map(\.folder)) }
         self = first
     }
 
-    private init?(packageAt folder: String) {
-        let source = GoSource(folder: folder)
+    /// - Parameter path: a folder, or a link to one.
+    private init?(packageAt path: String) {
+        let source = GoSource(folder: path)
         guard let kind = GoKind.all.first(where: { $0.recognizes(source) }) else { return nil }
-        (self.folder, self.kind) = (folder, kind)
+        // A link may lead into a checkout, or from a checkout to a solution that is kept elsewhere.
+        let resolved = path.resolvedPath ?? path
+        (folder, self.kind) = (
+            [resolved, path].first(where: source.fitsCheckout) ?? resolved, kind
+        )
     }
 
     /// Searches breadth first, and gives up on a folder that is as large as a whole disk.
     private static func search(_ root: String) -> [GoProject] {
-        if let project = GoProject(packageAt: root) { return [project] }
         var found: [GoProject] = []
-        var (queue, seen): (ArraySlice<String>, Set<String>) = ([root], [root])
+        var (queue, seen): (ArraySlice<String>, Set<String>) = ([root], [])
+        // Reading every Go file is slow, so the usual name comes first.
+        var unusual: [String] = []
         while seen.count < 20_000, let folder = queue.popFirst() {
+            guard let resolved = (folder + "/.").resolvedPath, seen.insert(resolved).inserted else {
+                continue
+            }
             let names = GoSource.names(in: folder)
-            if names.contains("raft.go"), let project = GoProject(packageAt: folder) {
+            if folder == root || names.contains("raft.go"),
+                let project = GoProject(packageAt: folder)
+            {
                 found.append(project)
                 continue
             }
+            if names.contains(where: { $0.hasSuffix(".go") }) { unusual.append(folder) }
             // A name with @ is a module in Go's cache.
-            for name in names
-            where !["vendor", "node_modules"].contains(name) && !name.contains("@") {
-                guard let child = "\(folder)/\(name)/.".resolvedPath else { continue }
-                if seen.insert(child).inserted { queue.append(child) }
-            }
+            queue += names.filter { !["vendor", "node_modules"].contains($0) && !$0.contains("@") }
+                .map { resolved + "/" + $0 }
         }
-        return found
+        return found.isEmpty ? unusual.prefix(2_000).compactMap(GoProject.init(packageAt:)) : found
     }
 
     /// Compiles the package as it is now, together with its adapter.
@@ -78,18 +90,31 @@ package struct GoProject: Sendable {
         guard let packages = try go.packages(), let raft = packages.last else {
             throw GoProject.classify(try go.build(["."]) ?? "")
         }
-        var overlay = GoOverlay(raft: raft, among: packages, version: go.version)
-        try kind.addAdapter(&overlay, fields)
-        if let errors = try compile(overlay, trapsExits: true, with: go, in: path) {
-            // Without the overlay, the errors are exactly those that the user's own build shows.
-            if let own = try go.build(["."]) { throw GoProject.classify(own) }
+        let plain = GoOverlay(raft: raft, among: packages, version: go.version)
+        let instrumented =
+            kind.hasPausePoints ? try plain.withPausePoints(using: go, in: path) : nil
+        var firstErrors: String?
+        for (start, hasPoints) in (instrumented.map { [($0, true)] } ?? []) + [(plain, false)] {
+            var overlay = start
+            try kind.addAdapter(&overlay, fields)
             // Some loggers have a `Fatal` with other parameters.
-            guard try compile(overlay, trapsExits: false, with: go, in: path) == nil else {
-                throw .incompatible(output: errors)
+            for trapsExits in [true, false] {
+                guard let errors = try compile(overlay, trapsExits: trapsExits, with: go, in: path)
+                else {
+                    WorkingFolder.create(at: path + "/work", like: raft.folder)
+                    return GoAdapter(
+                        command: [path + "/adapter"], sourceFolder: raft.folder,
+                        temporaryFolder: scratch,
+                        lacksPausePoints: kind.hasPausePoints && !hasPoints)
+                }
+                // Without the overlay, the errors are exactly those that the user's own build shows.
+                if firstErrors == nil, let own = try go.build(["."]) {
+                    throw GoProject.classify(own)
+                }
+                if firstErrors == nil || trapsExits { firstErrors = errors }
             }
         }
-        return GoAdapter(
-            command: [path + "/adapter"], sourceFolder: raft.folder, temporaryFolder: scratch)
+        throw .incompatible(output: firstErrors ?? "")
     }
 
     /// - Returns: Go's messages if the build fails.
@@ -118,11 +143,14 @@ package struct GoProject: Sendable {
 
     private static func classify(_ output: String) -> GoError {
         let missing = [
-            "cannot find package", "cannot find module", "no required module provides",
+            "cannot find package", "cannot find module", "is not in std", "is not in GOROOT",
+            "no required module provides",
             "missing go.sum entry", "module lookup disabled", "go: downloading",
             "inconsistent vendoring",
             "updates to go.mod needed", "replacement directory",
         ]
+        let trouble = ["no space left on device", "disk quota exceeded", "signal: killed"]
+        if trouble.contains(where: { output.contains($0) }) { return .goFailed(output: output) }
         // After a download, the compiler may still have run.
         let isCompiled = output.split(separator: "\n").contains { $0.hasPrefix("# ") }
         if !isCompiled, missing.contains(where: { output.contains($0) }) {

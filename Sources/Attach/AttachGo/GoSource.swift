@@ -33,6 +33,27 @@ struct GoSource {
 
     func contains(_ text: String) -> Bool { files.values.contains { $0.offset(of: text) != nil } }
 
+    /// Whether a package with these files could be built at a path, because the module or the lab
+    /// around that path has what it imports.
+    func fitsCheckout(at path: String) -> Bool {
+        if (path.parentFolder + "/labrpc").resolvedPath != nil { return true }
+        for ancestor in sequence(first: path, next: { $0.isEmpty ? nil : $0.parentFolder }) {
+            guard let manifest = GoSource(folder: ancestor, names: ["go.mod"]).files["go.mod"]
+            else { continue }
+            let module = manifest.split(whereSeparator: \.isWhitespace).drop { $0 != "module" }
+                .dropFirst().first
+            return contains("\"\(module ?? "")/")
+        }
+        return false
+    }
+
+    /// The name in the package clause.
+    var packageName: String? {
+        let lines = texts.lazy.flatMap { $0.split(whereSeparator: \.isNewline) }
+        let clause = lines.first { $0.hasPrefix("package ") && !$0.hasPrefix("package main") }
+        return clause?.split(whereSeparator: \.isWhitespace).dropFirst().first.map(String.init)
+    }
+
     /// The path of an imported package whose last component is `name`.
     func importPath(endingIn name: String) -> String? {
         for text in texts {
@@ -80,6 +101,19 @@ extension String {
 
     /// The folder that contains the file or folder at this absolute path.
     var parentFolder: String { String(self[..<(lastIndex(of: "/") ?? startIndex)]) }
+
+    /// The absolute path of an existing file, in which only the last component may be a link.
+    var resolvingParent: String {
+        let name = split(separator: "/").last ?? "."
+        guard name != ".", name != "..", let parent = parentOfLastComponent.resolvedPath else {
+            return resolvedPath ?? self
+        }
+        return (parent == "/" ? "" : parent) + "/" + name
+    }
+
+    private var parentOfLastComponent: String {
+        (hasPrefix("/") ? "/" : "./") + split(separator: "/").dropLast().joined(separator: "/")
+    }
 
     /// The absolute path without symbolic links; nil if there is no such file.
     var resolvedPath: String? {

@@ -22,19 +22,18 @@ package struct GoTestWriter {
     package func text(
         for failure: FailingSchedule, on adapter: any Adapter, path: String, summary: [String]
     ) -> String {
-        let deadline = ContinuousClock.now + .seconds(5)
-        let exact = ScheduleShrinker.withExplicitTimeouts(failure, on: adapter) { .now > deadline }
+        let exact = ScheduleShrinker.withExplicitTimeouts(failure, on: adapter)
         let schedule = (exact ?? failure).schedule
         let check = GoTestWriter.check(for: (exact ?? failure).finding)
-        let setup =
+        let setup: String =
             "nodes: \(schedule.setup.nodeCount), base: \(schedule.setup.base), "
             + "snapshotEvery: \(schedule.setup.snapshotEvery), attempts: \(exact == nil ? 500 : 10)"
-            + (check.map { ", check: " + $0 } ?? "")
+            + GoTestWriter.options(of: schedule.setup) + (check.map { ", check: " + $0 } ?? "")
         let support = (["runner", "cluster", "commands"].map { "gotest/\($0).go" } + binding.paths)
             .map { GoFile(GoOverlay.embeddedFile($0)) }
         let name = GoTestWriter.name(ofFile: path)
         let code = [
-            "{{Name}}": name, "{{package}}": packageName, " {{setup}} ": setup,
+            "{{Name}}": name, "{{package}}": source.packageName ?? "raft", " {{setup}} ": setup,
             "{{imports}}": imports(of: support),
             "{{commands}}": schedule.commands.map {
                 "\t\tc." + $0.goCall(tick: adapter.greeting.tick)
@@ -50,20 +49,25 @@ package struct GoTestWriter {
             .replacingText("{{summary}}", with: comment.joined(separator: "\n"))
     }
 
-    private var packageName: String {
-        let lines = source.files["raft.go"]?.split(whereSeparator: \.isNewline) ?? []
-        let clause = lines.first { $0.hasPrefix("package ") }?.split(whereSeparator: \.isWhitespace)
-        return String(clause?.dropFirst().first ?? "raft")
+    /// The library's options as a field of `zzSetup`, with its comma; empty if there are none.
+    private static func options(of setup: AttachSetup) -> String {
+        let fields: [String] = setup.libraryOptions.map { option in
+            switch option.name {
+            case "max-inflight": "maxInflight: \(option.value)"
+            case "max-message-bytes": "maxMessageBytes: \(option.value)"
+            case "pre-vote": "preVote: true"
+            default: "checkQuorum: true"
+            }
+        }
+        return fields.isEmpty ? "" : ", options: zzOptions{\(fields.joined(separator: ", "))}"
     }
 
     private func imports(of files: [GoFile]) -> String {
-        let all = Set(files.flatMap(\.imports)).map {
-            $0.replacingText("raftarium/pb", with: binding.messages)
+        let all = Set(files.flatMap(\.imports)).map { line in
+            binding.aliases.reduce(line) { $0.replacingText("raftarium/" + $1.key, with: $1.value) }
         }
-        let (named, plain) = (
-            all.filter { $0.hasPrefix("pb ") }, all.filter { !$0.hasPrefix("pb ") }
-        )
-        let groups = [plain.sorted(), named].map { $0.map { "\t\($0)\n" }.joined() }
+        let (named, plain) = (all.filter { !$0.hasPrefix("\"") }, all.filter { $0.hasPrefix("\"") })
+        let groups = [plain.sorted(), named.sorted()].map { $0.map { "\t\($0)\n" }.joined() }
         return "import (\n" + groups.joined(separator: "\n") + ")"
     }
 
@@ -107,6 +111,16 @@ package struct GoTestWriter {
 
     /// The function of `checks.go` that corresponds to a check of `StepChecker`.
     private static func check(for finding: AttachFinding) -> String? {
+        switch finding.kind {
+        case .observed(.matchIndexTooHigh): return "zzCheckMatchIndex"
+        case .observed(.appendWithoutLeading): return "zzCheckSender"
+        case .observed(.acceptedWithoutStoring): return "zzCheckAcknowledgment"
+        case .observed(.keptLeading): return "zzCheckElection"
+        case .observed(.appliedAfterSnapshot): return "zzCheckApplying"
+        case .observed(.misstatedLog): return "zzCheckRequestVote"
+        case .observed(.campaignNotSaved): return "zzCheckCampaignSaved"
+        default: break
+        }
         guard case .violation(let violation) = finding.kind else { return nil }
         return switch violation {
         case .term: "zzCheckTerm"
@@ -159,7 +173,11 @@ extension ClusterCommand {
         case .run(let milliseconds, _): call("run", "\(max(1, milliseconds / tick))")
         case .elect: call("elect")
         case .settle: call("settle")
-        case .recover(let commits): "recover(\(commits))"
+        case .recover(let commits): "stabilize(\(commits))"
+        case .stabilize(_, let commits): call("stabilize", "\(commits)")
+        case .burst(let node, let count): "burst(\(node?.goNumber ?? "c.leader()"), \(count))"
+        // These libraries have no goroutines to pause.
+        case .pause, .resume: "tick(0)"
         case .propose(let node, _): "propose(\(node?.goNumber ?? "c.leader()"))"
         case .message(.hold, let selection): "delay(1<<30, \(selection.goCall))"
         case .message(.release, let selection): "delay(0, \(selection.goCall))"

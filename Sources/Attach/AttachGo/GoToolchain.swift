@@ -30,9 +30,10 @@ struct GoToolchain {
     private mutating func protectModuleFiles(scratch: String) throws(GoError) {
         let settings = try GoToolchain.run(["env", "GOMOD", "GOFLAGS"], in: folder, environment)
             .output.split(separator: "\n", omittingEmptySubsequences: false)
-        guard settings.count > 1, !settings[0].isEmpty else { return }
-        if settings[0] == "/dev/null" {
+        guard settings.count > 1 else { return }
+        if settings[0] == "/dev/null" || settings[0].isEmpty {
             environment["GO111MODULE"] = "off"
+            try addCheckoutToGoPath()
         } else if settings[1].contains("-mod=mod"), !settings[1].contains("-modfile") {
             for name in ["/go.mod", "/go.sum"] {
                 let path = String(settings[0]).parentFolder + name
@@ -43,6 +44,34 @@ struct GoToolchain {
             }
             flags.append("-modfile=\(scratch)/go.mod")
         }
+    }
+
+    /// The older labs tell students to set GOPATH to their checkout, which contains `src`.
+    private mutating func addCheckoutToGoPath() throws(GoError) {
+        let own = try GoToolchain.run(["env", "GOPATH"], in: folder, environment).output
+            .split { $0 == ":" || $0.isNewline }.map(String.init)
+        let source = folder.parentFolder
+        // Relative imports, as in the lab of 2020, work only outside GOPATH.
+        guard source.hasSuffix("/src"), GoSource(folder: folder).contains("\"labrpc\""),
+            !own.contains(where: { $0.resolvedPath == source.parentFolder })
+        else { return }
+        environment["GOPATH"] = ([source.parentFolder] + own).joined(separator: ":")
+    }
+
+    /// Builds and runs a program that needs only the standard library.
+    /// - Returns: what it printed; nil if it failed.
+    func run(program files: [String], arguments: [String]) throws(GoError) -> String? {
+        // Outside the user's module, its flags and its version of the language do not apply.
+        let settings = environment.merging(["GO111MODULE": "off", "GOFLAGS": "-buildvcs=false"]) {
+            $1
+        }
+        let program = (files.first ?? "") + ".program"
+        let built = try GoToolchain.run(
+            ["build", "-ldflags=-w", "-o", program] + files, in: folder, settings)
+        guard built.code == 0, let result = try? ChildProcess.run([program] + arguments) else {
+            return nil
+        }
+        return result.code == 0 ? result.output : nil
     }
 
     /// Makes all later commands see other text in some files, or no file for nil.
@@ -126,6 +155,8 @@ struct GoPackage {
 
     /// False outside any module and GOPATH, where only relative imports work.
     var isImportable: Bool { !importPath.hasPrefix("_/") }
+
+    var paths: [String] { fileNames.map { folder + "/" + $0 } }
 
     var source: GoSource { GoSource(folder: folder, names: fileNames) }
 }

@@ -9,6 +9,17 @@ package enum AdapterError: Error, Sendable {
     case protocolViolation(ProtocolError)
     /// Its greeting has this error message for the user.
     case refused(String)
+    /// The code failed because of where or how it is run here, and not because of its Raft.
+    case limit(Limit, NodeProblem)
+
+    package enum Limit: String, Sendable {
+        /// Nodes share a channel or a timer, which virtual time does not allow.
+        case sharedChannel
+        /// A file or a folder is not where the code expects it.
+        case workingFolder
+        /// The machine has run out of something, or the process was killed from outside.
+        case machine
+    }
 }
 
 /// An adapter that runs as a child process. Whatever its code does, `ask` returns within seconds.
@@ -19,45 +30,74 @@ package final class AdapterProcess: Adapter {
     package private(set) var error: AdapterError?
 
     private let command: [String]
+    private let sourceFolder: String
+    private let isBuiltIn: Bool
     private let stackTraces: GoStackTraces
     private var child: ChildProcess?
     private var endedCPUNanoseconds = 0
     private var requestCount = 0
     private var line: [UInt8] = []
     private var answer: [UInt8] = []
+    /// The requests that were sent ahead, and what has been read of their answers.
+    private var announced: ArraySlice<NodeRequest> = []
+    private var laterAnswers: [UInt8] = []
     private var output = CapturedOutput()
 
     /// Starts the program and greets it.
-    /// - Parameter sourceFolder: stack traces are reduced to the files in this folder.
-    package init(command: [String], sourceFolder: String) throws(AdapterError) {
-        self.command = command
+    /// - Parameters:
+    ///   - sourceFolder: stack traces are reduced to the files in this folder.
+    ///   - isBuiltIn: whether it is one of our own adapters.
+    package init(command: [String], sourceFolder: String, isBuiltIn: Bool) throws(AdapterError) {
+        (self.command, self.sourceFolder, self.isBuiltIn) = (command, sourceFolder, isBuiltIn)
         stackTraces = GoStackTraces(sourceFolder: sourceFolder)
         _ = try launch()
+    }
+
+    /// Starts another process of the same program.
+    package func sibling() throws(AdapterError) -> AdapterProcess {
+        try AdapterProcess(command: command, sourceFolder: sourceFolder, isBuiltIn: isBuiltIn)
     }
 
     /// The CPU time of all the adapter's processes so far.
     package var cpuNanoseconds: Int { endedCPUNanoseconds + (child?.cpuNanoseconds ?? 0) }
 
+    /// Returns the error, and lets the next request try again in a new process.
+    package func takeError() -> AdapterError? {
+        defer { error = nil }
+        return error
+    }
+
     package func stop() {
         guard child != nil else { return }
         endedCPUNanoseconds = cpuNanoseconds
-        child = nil
+        (child, announced, laterAnswers) = (nil, [], [])
         generation += 1
     }
 
+    package func announce(_ requests: [NodeRequest]) {
+        guard isBuiltIn, announced.isEmpty, let child else { return }
+        line.removeAll(keepingCapacity: true)
+        for request in requests { request.encode(into: &line) }
+        // The pipe is empty, and takes a write of this size whole or not at all.
+        if write(child.input, line, line.count) == line.count { announced = requests[...] }
+    }
+
     package func ask(_ request: NodeRequest) -> NodeAnswer {
+        while let abandoned = announced.first, abandoned != request { _ = ask(abandoned) }
         do throws(AdapterError) {
             if let error { throw error }
             let child = if let child { child } else { try launch() }
-            try checkSilence(of: child)
+            if !isBuiltIn { try checkSilence(of: child) }
             line.removeAll(keepingCapacity: true)
-            request.encode(into: &line)
+            if announced.popFirst() == nil { request.encode(into: &line) }
             var result: NodeAnswer
-            if let problem = exchange(with: child, Watchdog(isStarting: false)) {
+            if let problem = try exchange(with: child, Watchdog(isStarting: false)) {
                 result = NodeAnswer(problems: [problem])
             } else {
                 result = try parseAnswer(NodeAnswer.init)
             }
+            if let reason = result.abortReason { throw .refused(reason) }
+            for problem in result.problems { try checkLimits(problem) }
             result.output = output.text
             return result
         } catch {
@@ -72,12 +112,34 @@ package final class AdapterProcess: Adapter {
         do { child = try ChildProcess(command) } catch { throw .launch(error) }
         self.child = child
         line = Greeting.request
-        if let problem = exchange(with: child, Watchdog(isStarting: true)) {
+        if let problem = try exchange(with: child, Watchdog(isStarting: true)) {
+            try checkLimits(problem)
             throw .noGreeting(problem, output: output.text)
         }
         greeting = try parseAnswer(Greeting.init)
         if let refusal = greeting.refusal { throw .refused(refusal) }
         return child
+    }
+
+    /// - Throws: if the problem is none of the Raft code.
+    private func checkLimits(_ problem: NodeProblem) throws(AdapterError) {
+        guard problem.kind == .panic || problem.kind == .exit else { return }
+        // Our adapters give a Raft no files, but another adapter's Raft may keep its log in some.
+        let signs: [(AdapterError.Limit, [String])] = [
+            (.sharedChannel, isBuiltIn ? ["synctest"] : []),
+            (
+                .workingFolder,
+                isBuiltIn ? ["no such file", "permission denied", "read-only file"] : []
+            ),
+            (
+                .machine,
+                ["no space left", "too many open files", "disk quota", GoStackTraces.killed]
+            ),
+        ]
+        let message = problem.message.lowercased()
+        for (limit, phrases) in signs where phrases.contains(where: { message.contains($0) }) {
+            throw .limit(limit, problem)
+        }
     }
 
     /// A line that nobody asked for would otherwise pass for the next node's answer.
@@ -97,9 +159,11 @@ package final class AdapterProcess: Adapter {
 
     /// Sends `line`, and reads the answer and the output.
     /// - Returns: the problem, if the process has ended or had to be ended.
-    private func exchange(with child: ChildProcess, _ watchdog: consuming Watchdog) -> NodeProblem?
+    private func exchange(with child: ChildProcess, _ watchdog: consuming Watchdog)
+        throws(AdapterError) -> NodeProblem?
     {
         answer.removeAll(keepingCapacity: true)
+        answer += laterAnswers
         output.reset()
         requestCount += 1
         // A slow leak never makes a single request take long.
@@ -112,7 +176,7 @@ package final class AdapterProcess: Adapter {
             pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
         }
         streams.append(pollfd(fd: child.input, events: Int16(POLLOUT), revents: 0))
-        while true {
+        while !takeAnswer() {
             if !unsent.isEmpty {
                 let count = unsent.withUnsafeBytes { write(child.input, $0.baseAddress, $0.count) }
                 unsent = unsent.dropFirst(max(0, count))
@@ -125,15 +189,29 @@ package final class AdapterProcess: Adapter {
                 guard answer.appendRead(from: child.output) != 0 else {
                     return collectExit(of: child)
                 }
-                if answer.last == UInt8(ascii: "\n") { break }
+                if answer.last == UInt8(ascii: "\n") { continue }
             }
             if let kind = watchdog.check(child, printed: output.total + answer.count) {
                 return interrupt(child, for: kind)
+            }
+            if watchdog.hasJustBecomeIdle, child.isWaitingForInput {
+                throw .protocolViolation(ProtocolError(reason: .unflushed, bytes: answer))
             }
         }
         guard output.total > Watchdog.outputLimit else { return nil }
         stop()
         return NodeProblem(.flood, locations: stackTraces.locationInLastLine(of: output.text))
+    }
+
+    /// Whether `answer` is complete. What follows it belongs to the announced requests.
+    private func takeAnswer() -> Bool {
+        laterAnswers.removeAll(keepingCapacity: true)
+        let newline = UInt8(ascii: "\n")
+        guard !announced.isEmpty else { return answer.last == newline }
+        guard let end = answer.firstIndex(of: newline) else { return false }
+        laterAnswers += answer[(end + 1)...]
+        answer.removeSubrange((end + 1)...)
+        return true
     }
 
     /// Ends a process that has stopped answering. SIGQUIT makes Go print where each goroutine is.
@@ -148,9 +226,10 @@ package final class AdapterProcess: Adapter {
         output.append(readRemainingErrors(of: child))
         // The clock of a process goes away with its exit code.
         endedCPUNanoseconds = cpuNanoseconds
+        let wasKilled = child.exitCodeIfEnded() == 128 + SIGKILL
         let code = child.end()
         stop()
-        return stackTraces.problem(in: output.text, exitCode: code)
+        return stackTraces.problem(in: output.text, exitCode: code, wasKilled: wasKilled)
     }
 
     /// Reads standard error until it is closed, for at most two seconds.

@@ -26,12 +26,17 @@ package final class ChildProcess {
     private let inputReader: Int32
     private var status: Int32?
 
+    /// A child that starts while another thread opens its pipes would keep those open.
+    private static let spawning = Lock()
+
     /// - Parameters:
     ///   - command: the program, which is looked up in `PATH`, and its arguments.
     ///   - environment: variables to add to ours.
     package init(_ command: [String], in folder: String? = nil, environment: [String: String] = [:])
         throws(LaunchError)
     {
+        ChildProcess.spawning.lock()
+        defer { ChildProcess.spawning.unlock() }
         janitor = try Janitor(running: "kill -KILL 0")
         let (input, output, errors) = (try openPipe(), try openPipe(), try openPipe())
         defer { for end in [output.write, errors.write] { close(end) } }
@@ -39,7 +44,8 @@ package final class ChildProcess {
         (self.input, inputReader) = (input.write, input.read)
         (self.output, self.errors) = (output.read, errors.read)
         // Not every system can change the folder in `posix_spawn`.
-        let prefix = folder.map { ["/bin/sh", "-c", #"cd "$0" && exec "$@""#, $0] } ?? []
+        let prefix =
+            folder.map { ["/bin/sh", "-c", #"cd "$0" && export PWD && exec "$@""#, $0] } ?? []
         do {
             id = try spawn(
                 prefix + command, streams: [input.read, output.write, errors.write],
@@ -89,6 +95,16 @@ package final class ChildProcess {
         return wait()
     }
 
+    /// Gives a program that has closed its output a moment to end by itself.
+    /// - Returns: what `end` would; nil if it still runs.
+    func exitCodeIfEnded() -> Int32? {
+        for _ in 0..<100 where status == nil {
+            var raw: Int32 = 0
+            if waitpid(id, &raw, WNOHANG) == id { status = raw } else { usleep(500) }
+        }
+        return status == nil ? nil : wait()
+    }
+
     private func wait() -> Int32 {
         let raw = status ?? waitForExit(of: id)
         status = raw
@@ -110,6 +126,16 @@ package final class ChildProcess {
         #endif
     }
 
+    /// Whether the program has read all of its input, and is blocked in a read of more. False if
+    /// the system does not report it.
+    var isWaitingForInput: Bool {
+        var stream = pollfd(fd: inputReader, events: Int16(POLLIN), revents: 0)
+        let call = FileManager.default.contents(atPath: "/proc/\(id)/syscall") ?? Data()
+        // The number of `read` on x86-64 and on ARM64, and the descriptor.
+        return poll(&stream, 1, 0) == 0
+            && ["0 0x0 ", "63 0x0 "].contains { call.starts(with: $0.utf8) }
+    }
+
     /// Nil if the system does not report it.
     var residentBytes: Int? {
         let sizes = try? String(contentsOfFile: "/proc/\(id)/statm", encoding: .utf8)
@@ -124,7 +150,9 @@ package final class TemporaryFolder {
     private let janitor: Janitor
 
     package init() throws(LaunchError) {
-        let parent = ProcessInfo.processInfo.environment["TMPDIR"].flatMap { $0.isEmpty ? nil : $0 }
+        // Where programs cannot run in TMPDIR, Go's users set GOTMPDIR.
+        let parent = ["GOTMPDIR", "TMPDIR"].compactMap { ProcessInfo.processInfo.environment[$0] }
+            .first { !$0.isEmpty }
         var template = Array(
             ((parent ?? "/tmp") + "/raftarium-" + String(repeating: "X", count: 6)).utf8CString)
         guard
@@ -158,6 +186,17 @@ private final class Janitor {
         close(lifeline)
         _ = waitForExit(of: id)
     }
+}
+
+/// A mutex that a throwing initializer can hold while it sets its properties.
+private struct Lock: Sendable {
+    nonisolated(unsafe) private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(
+        capacity: 1)
+
+    init() { pthread_mutex_init(mutex, nil) }
+
+    func lock() { pthread_mutex_lock(mutex) }
+    func unlock() { pthread_mutex_unlock(mutex) }
 }
 
 private func openPipe() throws(LaunchError) -> (read: Int32, write: Int32) {

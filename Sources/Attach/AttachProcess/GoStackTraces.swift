@@ -5,9 +5,13 @@ import Platform
 struct GoStackTraces {
     let sourceFolder: String
 
+    /// The message for a process that got SIGKILL, which we send only after we have given up on it.
+    static let killed = "killed from outside"
+
     /// Why a process ended, judging by its last output.
-    func problem(in text: String, exitCode: Int32) -> NodeProblem {
+    func problem(in text: String, exitCode: Int32, wasKilled: Bool) -> NodeProblem {
         let lines = text.split(separator: "\n")
+        if wasKilled { return NodeProblem(.exit, message: GoStackTraces.killed) }
         let prefixes = ["panic: ", "fatal error: "]
         guard
             let start = lines.firstIndex(where: { line in prefixes.contains(where: line.hasPrefix) }

@@ -25,6 +25,9 @@ struct Watchdog {
         idleLimit = (isStarting ? 60_000 : 3_000) / Int(Watchdog.interval)
     }
 
+    /// Whether the adapter has now been idle for as long as any request may take.
+    var hasJustBecomeIdle: Bool { idleChecks == 3_000 / Int(Watchdog.interval) }
+
     static func usesTooMuchMemory(_ child: ChildProcess) -> Bool {
         child.residentBytes ?? 0 > memoryLimit
     }

@@ -5,20 +5,25 @@ import RaftCore
 /// A schedule in which a comment says what each command did.
 struct AnnotatedSchedule: Localizing {
     let l10n: Localizer
+    private let greeting: Greeting
+    /// The effects that are shown even among many, because a later failure makes no sense without.
+    private var essential: Set<String> = []
     private var commands: [(text: String, effects: [String])]
     private var states: [NodeID: ReportedState] = [:]
 
     /// More effects than this are summarized by the first one and the last ones.
     private static let effectLimit = 3
 
-    init(_ setup: AttachSetup, events: [ClusterEvent], l10n: Localizer) {
-        self.l10n = l10n
+    init(_ setup: AttachSetup, events: [ClusterEvent], _ greeting: Greeting, l10n: Localizer) {
+        (self.l10n, self.greeting) = (l10n, greeting)
         commands = [(setup.description, [])]
         for event in events {
             switch event.kind {
             case .command(let command): commands.append((command.description, []))
             case .step(let step, _):
-                commands[commands.count - 1].effects += effects(of: step)
+                let rare = rareEffects(of: step)
+                essential.formUnion(rare)
+                commands[commands.count - 1].effects += rare + effects(of: step)
                 states[step.node] = step.answer.state ?? states[step.node]
             case .lost, .finding: break
             }
@@ -29,12 +34,37 @@ struct AnnotatedSchedule: Localizing {
         let width = commands.dropFirst().map(\.text.count).max() ?? 0
         return commands.map { command, effects in
             guard !effects.isEmpty else { return command }
-            let limit = AnnotatedSchedule.effectLimit
-            let shown =
-                effects.count > limit ? [effects[0], "…"] + effects.suffix(limit - 1) : effects
+            var shown: [String] = []
+            for (offset, effect) in effects.enumerated() where !shown.contains(effect) {
+                let isKept =
+                    offset == 0 || offset > effects.count - AnnotatedSchedule.effectLimit
+                    || essential.contains(effect) && shown.count < 2 * AnnotatedSchedule.effectLimit
+                if isKept || shown.last != "…" { shown.append(isKept ? effect : "…") }
+            }
             let padding = String(repeating: " ", count: max(0, width - command.count))
             return command + padding + "  # " + shown.joined(separator: ", ")
         }
+    }
+
+    /// Snapshots and pauses.
+    private func rareEffects(of step: NodeStep) -> [String] {
+        let node = step.node.description
+        var effects: [String] = []
+        if let snapshot = step.answer.applied.last(where: \.isSnapshot),
+            step.request.action != .restart
+        {
+            effects.append(say("attach.effect.installs", ["node": node, "index": snapshot.index]))
+        } else if let message = step.delivered?.message, message.kind == .snapshot,
+            let index = message.index
+        {
+            effects.append(say("attach.effect.receives", ["node": node, "index": index]))
+        }
+        for point in step.answer.paused.compactMap(greeting.point) {
+            effects.append(
+                point.location.map { say("attach.effect.waits", ["node": node, "location": $0]) }
+                    ?? say("attach.effect.serviceWaits", ["node": node]))
+        }
+        return effects
     }
 
     private func effects(of step: NodeStep) -> [String] {
@@ -56,9 +86,8 @@ struct AnnotatedSchedule: Localizing {
         where flight.message.kind == .voteReply && flight.message.isSuccess == true {
             effects.append(say("attach.effect.votes", ["node": node, "other": "\(flight.to)"]))
         }
-        if let snapshot = step.answer.applied.last(where: \.isSnapshot) {
-            effects.append(say("attach.effect.installs", ["node": node, "index": snapshot.index]))
-        } else if let log = new.log, let before = old.log, new.role == old.role,
+        if !step.answer.applied.contains(where: \.isSnapshot), let log = new.log,
+            let before = old.log, new.role == old.role,
             log.lastIndex != before.lastIndex || log.terms.last ?? 0 > before.terms.last ?? .max
         {
             effects.append(say("attach.effect.logEnds", ["node": node, "index": log.lastIndex]))

@@ -13,12 +13,16 @@ package struct AttachNarrator: Localizing {
     /// What is tested, what is not, and the adapter's own notes.
     package func notes(_ greeting: Greeting, _ probe: StageProbe) -> [String] {
         var notes = [say(.member(probe.stage.rawValue, of: "attach.tested"))]
-        // If the adapter set the limit, its own note says why.
-        if probe.stage < greeting.stage {
-            notes.append(say(.member(probe.stage.rawValue, of: "attach.untested")))
+        let rest = say(.member(probe.stage.rawValue, of: "attach.remaining"))
+        switch probe.limit {
+        case .adapter: break  // Its own note says why.
+        case .notSeen: notes.append(say(.member(probe.stage.rawValue, of: "attach.untested")))
+        case .noLeader: notes.append(say("attach.limit.noLeader", ["stages": rest]))
+        case .failed: notes.append(say("attach.limit.failed", ["stages": rest]))
+        case .cutShort: notes.append(say("attach.limit.cutShort", ["stages": rest]))
         }
-        if let obstacle = probe.obstacle {
-            notes.append(say("attach.obstacle", ["finding": sentence(obstacle)]))
+        if probe.limit == .failed, let obstacle = probe.obstacle {
+            notes.append(sentence(obstacle.finding))
         }
         return notes + greeting.notes
     }
@@ -29,13 +33,14 @@ package struct AttachNarrator: Localizing {
     package func sentence(_ finding: AttachFinding) -> String {
         let node = finding.node?.description ?? ""
         switch finding.kind {
-        case .violation(let violation): return sentence(violation, by: finding.node ?? .none)
+        case .violation(let violation):
+            let text = sentence(violation, by: finding.node ?? .none)
+            guard finding.isWarning, case .vote = violation else { return text }
+            return text + " " + say("attach.says.harmlessVote")
         case .problem(let problem): return sentence(problem, node)
-        case .noLeader: return say("attach.says.noLeader", ["ticks": AttachedCluster.patience])
-        case .noCommit(let behind):
-            return say(
-                "attach.says.noCommit",
-                ["nodes": l10n.series(behind), "ticks": AttachedCluster.patience])
+        case .observed(let violation): return sentence(violation, node)
+        case .stall(let stall):
+            return StallNarrator(l10n: l10n).sentences(stall).joined(separator: " ")
         case .endlessMessages(let kind):
             return say(
                 "attach.says.endlessMessages",
@@ -48,8 +53,63 @@ package struct AttachNarrator: Localizing {
         switch finding.kind {
         case .violation(let violation):
             RuleFormatter(l10n).statementWithSource(violation.rule, toAuthors: true)
-        case .noLeader, .noCommit: say("attach.progressRule")
+        case .observed(.matchIndexTooHigh): say("attach.matchRule")
+        case .observed(.appendWithoutLeading): say("attach.senderRule")
+        case .observed:
+            finding.rule.map { RuleFormatter(l10n).statementWithSource($0, toAuthors: true) }
+        case .stall(let stall): StallNarrator(l10n: l10n).rule(stall)
         case .problem, .endlessMessages: nil
+        }
+    }
+
+    /// The lesson that shows the violated rule at work; nil if none does.
+    func lesson(for finding: AttachFinding) -> String? {
+        if case .observed(.matchIndexTooHigh) = finding.kind {
+            return Rule.acknowledgeWhatMatched.row.lesson
+        }
+        // The lesson on that rule is about a crash.
+        return finding.rule == .applyInOrder ? nil : finding.rule?.row.lesson
+    }
+
+    private func sentence(_ violation: AttachViolation, _ node: String) -> String {
+        switch violation {
+        case .matchIndexTooHigh(let follower, let match, let acknowledged?, let term):
+            say(
+                "attach.says.matchTooHigh",
+                [
+                    "node": node, "other": "\(follower)", "match": match, "index": acknowledged,
+                    "term": term,
+                ])
+        case .matchIndexTooHigh(let follower, let match, nil, let term):
+            say(
+                "attach.says.matchUnfounded",
+                ["node": node, "other": "\(follower)", "match": match, "term": term])
+        case .appendWithoutLeading(let term, let to):
+            say("attach.says.appendWithoutLeading", ["node": node, "other": "\(to)", "term": term])
+        case .acceptedWithoutStoring(let leader, let match, let last):
+            say(
+                "attach.says.acceptedWithoutStoring",
+                ["node": node, "other": "\(leader)", "match": match, "last": last])
+        case .keptLeading(let old, let new):
+            say("attach.says.keptLeading", ["node": node, "old": old, "term": new])
+        case .appliedAfterSnapshot(let index, let snapshot):
+            say(
+                "attach.says.appliedAfterSnapshot",
+                ["node": node, "index": index, "last": snapshot])
+        case .misstatedLog(let stated, let actual):
+            say(
+                "attach.says.misstatedLog",
+                [
+                    "node": node, "index": stated.index,
+                    "term": stated.term.map(String.init) ?? "?", "last": actual.index,
+                    "lastTerm": actual.term.map(String.init) ?? "?",
+                ])
+        case .campaignNotSaved(let term, let restored):
+            say("attach.says.campaignNotSaved", ["node": node, "term": term, "restored": restored])
+        case .timerNeverExpired(let milliseconds, let refusals):
+            say(
+                "attach.says.timerNeverExpired",
+                ["node": node, "time": StallNarrator.seconds(milliseconds), "refusals": refusals])
         }
     }
 
@@ -61,6 +121,12 @@ package struct AttachNarrator: Localizing {
             return say("attach.says.deletedCommitted", ["node": "\(node)", "index": kept + 1])
         case .log(.replacedCommitted(let index, _, _)):
             return say("attach.says.deletedCommitted", ["node": "\(node)", "index": index])
+        case .vote(.twice(let term, let first, node.arrayIndex)):
+            return say(
+                "attach.says.ownVoteSecond",
+                ["node": "\(node)", "term": term, "other": name(first)])
+        case .term(.forgotten(let from, let to)):
+            return say("attach.says.termForgotten", ["node": "\(node)", "term": to, "old": from])
         case .log(.oldSnapshot(let index, let last)):
             return say(
                 "attach.says.oldSnapshot", ["node": "\(node)", "index": index, "last": last])
@@ -98,7 +164,58 @@ package struct AttachNarrator: Localizing {
         return say("attach.problem.withMessage", ["problem": text, "message": problem.message])
     }
 
+    // MARK: Pauses
+
+    /// Who waited where, without a final period.
+    func waiter(at point: PausePoint, of node: NodeID) -> String {
+        let parts = point.name.split(separator: "/").map(String.init)
+        guard let location = point.location else {
+            return point.operation == .read
+                ? say("attach.pause.reader", ["node": "\(node)"])
+                : say("attach.pause.caller", ["node": "\(node)", "method": parts.last ?? ""])
+        }
+        let step = say(.member(point.operation.rawValue, of: "attach.operation"))
+        return say(
+            "attach.pause.goroutine",
+            ["node": "\(node)", "function": parts.first ?? "", "location": location, "step": step])
+    }
+
+    /// A line for the screen, which shows it among the node's output.
+    package func note(onWaitingAt point: PausePoint) -> String {
+        say("attach.pause.note", ["location": point.location ?? point.name])
+    }
+
     // MARK: Errors
+
+    package func message(unknownPoint name: String, _ greeting: Greeting) -> String {
+        let name = PrintedOutput.word(name)
+        guard !greeting.points.isEmpty else {
+            return say("attach.pause.unsupported", ["point": name])
+        }
+        let near = greeting.points.filter { $0.name.hasPrefix(name.prefix { $0 != "/" }) }
+        let names: [String] = (near.isEmpty ? greeting.points : near).prefix(12).map { point in
+            point.location.map { "\(point.name) (\($0))" } ?? point.name
+        }
+        return say(
+            "attach.pause.unknown", ["point": name, "points": names.joined(separator: ", ")])
+    }
+
+    /// Why a failure is not held against the Raft code.
+    package func message(_ fault: AdapterFault) -> String {
+        let reason =
+            switch fault {
+            case .stateMissing(let request):
+                say("attach.protocol.stateMissing", ["request": request])
+            case .activeInCrash: say("attach.protocol.activeInCrash")
+            case .dummyEntry: say("attach.protocol.dummyEntry")
+            case .unknownReceiver: say("attach.protocol.unknownReceiver")
+            case .replyWithoutCall(let call):
+                say("attach.protocol.replyWithoutCall", ["call": call])
+            case .unknownCommand(let command):
+                say("attach.protocol.unknownCommand", ["command": command])
+            }
+        return say("attach.protocol.fault", ["reason": reason])
+    }
 
     /// What is wrong with a command, without its line number.
     package func message(_ error: ScheduleError) -> String {
@@ -111,6 +228,7 @@ package struct AttachNarrator: Localizing {
             case .option: say("attach.expected.option")
             case .arrow: say("attach.expected.arrow")
             case .duration: say("attach.expected.duration")
+            case .point: say("attach.expected.point")
             case .endOfLine: say("attach.expected.endOfLine")
             case .node(let count): say("attach.expected.node", ["last": count])
             case .number(let range):
@@ -121,12 +239,13 @@ package struct AttachNarrator: Localizing {
     }
 
     package func message(_ error: ProtocolError) -> String {
+        if error.reason == .unflushed { return say("attach.protocol.unflushed") }
         let reason =
             switch error.reason {
             case .expected(let values):
                 say("attach.protocol.expected", ["values": values, "column": error.column])
             case .missing(let field): say("attach.protocol.missing", ["field": field])
-            case .surplus: say("attach.protocol.surplus")
+            case .surplus, .unflushed: say("attach.protocol.surplus")
             case .unsupportedVersion(let version):
                 say("attach.protocol.version", ["theirs": version, "ours": Greeting.version])
             }

@@ -3,7 +3,7 @@ import AttachCore
 /// The result of fuzzing an attached implementation, or of replaying a schedule on it.
 package struct AttachReport {
     /// A failure or a warning, ready to be shown.
-    package struct Case {
+    package struct Case: Sendable {
         package let failing: FailingSchedule
         /// Whether it failed again in a new process.
         let isRepeatable: Bool
@@ -11,52 +11,77 @@ package struct AttachReport {
         let events: [ClusterEvent]
 
         /// Runs the schedule once more to learn what each command did.
-        package init(_ failing: FailingSchedule, isRepeatable: Bool, on adapter: any Adapter) {
-            (self.failing, self.isRepeatable) = (failing, isRepeatable)
+        package init(_ shrunk: ShrunkFailure, on adapter: any Adapter) {
+            (failing, isRepeatable) = (shrunk.failing, shrunk.isRepeatable)
             var cluster = AttachedCluster(
                 failing.schedule.setup, on: AnswerTree(adapter), ignoring: failing.ignoredRules,
                 recordsEvents: true)
             cluster.run(failing.schedule.commands)
             events = cluster.takeEvents()
         }
-
-        /// What the code printed in the step that showed the finding.
-        var output: String {
-            var output = ""
-            for event in events {
-                if case .step(let step, _) = event.kind { output = step.answer.output }
-                if case .finding(failing.finding) = event.kind { return output }
-            }
-            return ""
-        }
     }
 
     /// How much was tried.
     package struct Effort {
-        package var runs: Int
-        package var steps: Int
-        /// Of the driver and the adapter together, without building and shrinking.
-        package var cpuSeconds: Double
-        package var usesAllFaults: Bool
+        let tally: FuzzTally
+        /// Of the driver and the adapters together, without building and shrinking.
+        let cpuSeconds: Double
+        let usesAllFaults: Bool
+        let keepsGoing: Bool
+        let wasInterrupted: Bool
 
-        package init(runs: Int, steps: Int, cpuSeconds: Double, usesAllFaults: Bool) {
-            (self.runs, self.steps) = (runs, steps)
-            (self.cpuSeconds, self.usesAllFaults) = (cpuSeconds, usesAllFaults)
+        package init(
+            _ tally: FuzzTally, cpuSeconds: Double, usesAllFaults: Bool, keepsGoing: Bool,
+            wasInterrupted: Bool
+        ) {
+            (self.tally, self.cpuSeconds, self.usesAllFaults) = (tally, cpuSeconds, usesAllFaults)
+            (self.keepsGoing, self.wasInterrupted) = (keepsGoing, wasInterrupted)
         }
 
-        var stepsPerSecond: Int { Int(Double(steps) / max(cpuSeconds, 0.001)) }
+        var stepsPerSecond: Int { Int(Double(tally.stepCount) / max(cpuSeconds, 0.001)) }
+    }
+
+    package enum Verdict: String {
+        case none, broken
+        /// Nothing was found, but too few runs came to their end for that to mean anything.
+        case unfinished
     }
 
     let greeting: Greeting
     let probe: StageProbe
+    /// What is tested and what is not.
+    package var notes: [String]
+    /// The rules that the user has chosen not to check.
+    let ignoredRules: Set<String>
+    /// Whether the adapter is the user's own, so that it may be at fault too.
+    let hasOwnAdapter: Bool
     /// Nil for a replay.
     package var effort: Effort?
-    package var failure: Case?
+    /// Those that need no other failure before them come first.
+    package var failures: [Case] = []
     package var warnings: [Case] = []
     /// For a replay: the number of the first command whose answers differ from the recorded ones.
     package var departure: Int?
+    /// For a replay: the points of `pause` commands that the code does not have.
+    package var unknownPoints: [String] = []
 
-    package init(greeting: Greeting, probe: StageProbe) {
-        (self.greeting, self.probe) = (greeting, probe)
+    package init(
+        greeting: Greeting, probe: StageProbe, notes: [String], ignoring rules: Set<String>,
+        hasOwnAdapter: Bool
+    ) {
+        (self.greeting, self.probe, self.notes) = (greeting, probe, notes)
+        (ignoredRules, self.hasOwnAdapter) = (rules, hasOwnAdapter)
+    }
+
+    package var verdict: Verdict {
+        guard failures.isEmpty else { return .broken }
+        guard let tally = effort?.tally else { return .none }
+        return tally.runCount > tally.unfinishedCount && probe.limit != .cutShort
+            ? .none : .unfinished
+    }
+
+    /// The rules that are violated earlier in a failure's run.
+    func rules(before item: Case) -> [String] {
+        item.failing.ignoredRules.subtracting(ignoredRules).sorted()
     }
 }

@@ -12,89 +12,174 @@ package struct AttachReportFormatter: Localizing {
 
     /// How many of the last printed lines are shown with a failure.
     private static let outputLines = 6
+    /// The most commands that are printed on one line.
+    private static let inlineCommands = 16
 
     package init(_ report: AttachReport, l10n: Localizer, columns: Int) {
         (self.report, self.l10n, self.columns) = (report, l10n, columns)
     }
 
     private var narrator: AttachNarrator { AttachNarrator(l10n) }
-    private var notes: [String] { narrator.notes(report.greeting, report.probe) }
+
+    private func account(of item: AttachReport.Case) -> FailureAccount {
+        FailureAccount(item.failing.finding, events: item.events, report.greeting, l10n)
+    }
 
     // MARK: Text
 
     /// What is about to be tested.
     package var introduction: String {
         let text = say("attach.introduction", ["name": report.greeting.name])
-        return ([text] + notes).joined(separator: " ").wrapped(columns: columns)
+        return ([text] + report.notes).joined(separator: " ").wrapped(columns: columns)
     }
 
     package var text: String {
         var paragraphs = [summary.joined(separator: " ").wrapped(columns: columns)]
-        if let failure = report.failure { paragraphs += describe(failure) }
+        let first = report.failures.filter { report.rules(before: $0).isEmpty }
+        for (offset, failure) in first.enumerated() {
+            if report.effort?.keepsGoing == true {
+                let heading = say("attach.numbered", ["number": offset + 1, "total": first.count])
+                paragraphs.append(
+                    (heading + " " + reproduction(of: failure)).wrapped(columns: columns))
+            }
+            paragraphs += describe(failure)
+        }
+        for failure in report.failures.dropFirst(first.count) {
+            let sentence = say(
+                "attach.consequence",
+                [
+                    "finding": narrator.sentence(failure.failing.finding),
+                    "rules": report.rules(before: failure).joined(separator: ","),
+                ])
+            paragraphs.append(brief(sentence, failure))
+        }
         for warning in report.warnings {
-            let finding = warning.failing.finding
-            let sentence = say("attach.warning", ["finding": narrator.sentence(finding)])
-            let lines = warning.failing.schedule.lines.joined(separator: "; ")
-            paragraphs.append(sentence.wrapped(columns: columns) + "\n" + indented(lines))
+            paragraphs.append(
+                brief(
+                    say("attach.warning", ["finding": narrator.sentence(warning.failing.finding)]),
+                    warning))
+        }
+        if report.hasOwnAdapter, !report.failures.isEmpty {
+            paragraphs.append(say("attach.ownAdapter").wrapped(columns: columns))
         }
         return paragraphs.joined(separator: "\n\n")
     }
 
+    /// A sentence, and its schedule on one line.
+    private func brief(_ sentence: String, _ item: AttachReport.Case) -> String {
+        let schedule = item.failing.schedule
+        let commands =
+            schedule.commands.count > AttachReportFormatter.inlineCommands
+            ? say("attach.commandsInJSON", ["commands": schedule.commands.count])
+            : schedule.lines.joined(separator: "; ")
+        return sentence.wrapped(columns: columns) + "\n" + indented(commands)
+    }
+
+    private func reproduction(of failure: AttachReport.Case) -> String {
+        let count = failure.failing.schedule.commands.count
+        return count == 0 ? say("attach.failsAtStart") : say("attach.shrunk", count: count)
+    }
+
     private var summary: [String] {
+        guard let effort = report.effort else { return replaySummary }
+        let (tally, seconds) = (effort.tally, effort.cpuSeconds.fixed(2))
         var sentences: [String] = []
-        if let command = report.departure {
-            sentences.append(say("attach.departs", ["command": command]))
-        }
-        let count = report.failure?.failing.schedule.commands.count
-        guard let effort = report.effort else {
-            return sentences
-                + [count.map { say("attach.replayFails", count: $0) } ?? say("attach.replayPasses")]
-        }
-        let seconds = effort.cpuSeconds.fixed(2)
-        if let count {
+        if effort.keepsGoing, !report.failures.isEmpty {
+            let count = report.failures.count { report.rules(before: $0).isEmpty }
             return [
-                say("attach.found", ["run": effort.runs, "seconds": seconds]),
-                say("attach.shrunk", count: count),
+                say(
+                    "attach.foundSeveral", count: count,
+                    ["runs": tally.runCount, "seconds": seconds])
             ]
+        } else if let failure = report.failures.first {
+            let run = tally.runCount + tally.unfinishedCount
+            let found =
+                tally.failures.isEmpty
+                ? say("attach.foundInTrial", count: tally.runCount)
+                : say("attach.found", ["run": run, "seconds": seconds])
+            return [found, reproduction(of: failure)]
+        } else if report.verdict == .unfinished {
+            sentences.append(
+                tally.runCount > tally.unfinishedCount
+                    ? say("attach.trialUnfinished")
+                    : tally.runCount == 0
+                        ? say("attach.noRunFinished")
+                        : say("attach.noVerdict", count: tally.runCount))
+        } else {
+            sentences.append(
+                say(
+                    "attach.nothingFound", count: tally.runCount,
+                    ["steps": tally.stepCount, "seconds": seconds, "rate": effort.stepsPerSecond]))
         }
-        sentences.append(
-            say(
-                "attach.nothingFound", count: effort.runs,
-                ["steps": effort.steps, "seconds": seconds, "rate": effort.stepsPerSecond]))
+        if effort.wasInterrupted { sentences.append(say("attach.interrupted")) }
+        if tally.unfinishedCount > 0 {
+            sentences.append(
+                say(
+                    "attach.unfinished", count: tally.unfinishedCount,
+                    ["steps": AttachFuzzer.runBudget]))
+        }
+        if let request = tally.endlessRequest {
+            let message = MessageDescription(l10n: l10n).text(request)
+            sentences.append(say("attach.endless", ["node": "\(request.to)", "message": message]))
+        }
+        guard report.verdict == .none else { return sentences }
+        if !report.ignoredRules.isEmpty {
+            sentences.append(
+                say("attach.ignored", ["rules": l10n.series(report.ignoredRules.sorted())]))
+        }
         let untried = effort.usesAllFaults ? [] : report.greeting.faults.harshFaults
         if !untried.isEmpty { sentences.append(say("attach.untried", ["faults": list(untried)])) }
         if report.greeting.faults == .mit { sentences.append(say("attach.races")) }
         return sentences
     }
 
+    private var replaySummary: [String] {
+        var sentences = report.unknownPoints.map {
+            narrator.message(unknownPoint: $0, report.greeting)
+        }
+        if let command = report.departure {
+            sentences.append(say("attach.departs", ["command": command]))
+        }
+        switch report.failures.first?.failing.schedule.commands.count {
+        case nil: return sentences + [say("attach.replayPasses")]
+        case 0?: return sentences + [say("attach.failsAtStart")]
+        case let count?: return sentences + [say("attach.replayFails", count: count)]
+        }
+    }
+
     private func describe(_ failure: AttachReport.Case) -> [String] {
         let (failing, finding) = (failure.failing, failure.failing.finding)
         // The comments describe the last run, which is another one if the code is not repeatable.
         let annotated = AnnotatedSchedule(
-            failing.schedule.setup, events: failure.events, l10n: l10n
+            failing.schedule.setup, events: failure.events, report.greeting, l10n: l10n
         ).lines
         let plain = failing.schedule.lines
         let schedule = failure.isRepeatable && annotated.count == plain.count ? annotated : plain
-        var account = [indented(narrator.sentence(finding))]
-        account += printedLines(of: failure).map { "  > " + $0 }
-        account += narrator.rule(of: finding).map { [indented($0)] } ?? []
+        let account = account(of: failure)
+        var sentences = (account.overtakings + [account.trigger, narrator.sentence(finding)])
+            .compactMap { $0.map(indented) }
+        sentences += printedLines(of: failure).map { "  > " + $0 }
+        sentences += narrator.rule(of: finding).map { [indented($0)] } ?? []
         var advice: [String] = []
+        if !account.overtakings.isEmpty { advice.append(say("attach.pause.advice")) }
         if !failing.harshFaults.isEmpty {
             advice.append(say("attach.needsHarshFaults", ["faults": list(failing.harshFaults)]))
         }
         if !failure.isRepeatable { advice.append(say("attach.notRepeatable")) }
-        if let lesson = finding.rule?.row.lesson {
+        if let lesson = narrator.lesson(for: finding) {
             advice.append(say("explain.lesson", ["name": lesson]))
         }
-        if report.effort != nil { advice.append(say("attach.ignore", ["rule": finding.ruleName])) }
-        return [schedule.map { "  " + $0 }, account, advice.map(indented)]
+        if report.effort?.keepsGoing == false {
+            advice.append(say("attach.ignore", ["rule": finding.ruleName]))
+        }
+        return [schedule.map { "  " + $0 }, sentences, advice.map(indented)]
             .filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
     }
 
     /// The last lines that the code printed, without Go's stack trace.
     private func printedLines(of failure: AttachReport.Case) -> [String] {
         let traceStarts = ["panic: ", "fatal error: ", "goroutine "]
-        let lines = failure.output.split(whereSeparator: \.isNewline).prefix { line in
+        let lines = account(of: failure).output.split(whereSeparator: \.isNewline).prefix { line in
             !traceStarts.contains(where: line.hasPrefix)
         }
         return lines.suffix(AttachReportFormatter.outputLines).map {
@@ -117,25 +202,32 @@ package struct AttachReportFormatter: Localizing {
     package var json: String {
         var json = JSONText()
         json.object { json in
-            json.field("verdict", report.failure == nil ? "none" : "broken")
+            json.field("verdict", report.verdict.rawValue)
             json.field("name", report.greeting.name)
             json.field("stage", report.probe.stage.rawValue)
-            json.array("notes", of: notes) { $0.value($1) }
+            json.array(
+                "notes",
+                of: report.notes
+                    + report.unknownPoints.map {
+                        narrator.message(unknownPoint: $0, report.greeting)
+                    }
+            ) { $0.value($1) }
             if let effort = report.effort {
-                json.field("runs", effort.runs)
-                json.field("steps", effort.steps)
+                json.field("runs", effort.tally.runCount)
+                json.field("unfinishedRuns", effort.tally.unfinishedCount)
+                json.field("steps", effort.tally.stepCount)
                 json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))
                 json.field("stepsPerSecond", effort.stepsPerSecond)
             } else {
                 json.field("departsAt", ifKnown: report.departure)
             }
-            if let failure = report.failure {
+            if let failure = report.failures.first {
                 json.object("failure") { write(failure, to: &$0) }
             } else {
                 json.field("failure", raw: "null")
             }
-            json.array("warnings", of: report.warnings) { json, warning in
-                json.object { write(warning, to: &$0) }
+            for (name, items) in [("failures", report.failures), ("warnings", report.warnings)] {
+                json.array(name, of: items) { json, item in json.object { write(item, to: &$0) } }
             }
         }
         return json.text
@@ -148,7 +240,11 @@ package struct AttachReportFormatter: Localizing {
         json.text("node", finding.node?.description)
         json.field("says", narrator.sentence(finding))
         json.array("where", of: finding.locations) { $0.value($1) }
-        json.text("lesson", finding.rule?.row.lesson)
+        json.text("trigger", account(of: item).trigger)
+        json.array("pauses", of: account(of: item).overtakings) { $0.value($1) }
+        json.text("labTest", finding.stall?.labTest)
+        json.array("after", of: report.rules(before: item)) { $0.value($1) }
+        json.text("lesson", narrator.lesson(for: finding))
         json.field("cluster", failing.schedule.setup.description)
         json.array("commands", of: failing.schedule.commands) { $0.value($1.description) }
         json.array("harshFaults", of: failing.harshFaults.map(\.rawValue).sorted()) { $0.value($1) }

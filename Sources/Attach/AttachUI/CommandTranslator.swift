@@ -18,7 +18,8 @@ struct CommandTranslator: Localizing {
     static func refusal(ofCommand name: String, _ greeting: Greeting, _ l10n: Localizer) -> String?
     {
         let stages: [String: Stage] = [
-            "propose": .replication, "restart": .persistence, "compact": .snapshots,
+            "propose": .replication, "burst": .replication, "restart": .persistence,
+            "compact": .snapshots,
             "snapshot": .snapshots,
         ]
         if let stage = stages[name] {
@@ -83,10 +84,17 @@ struct CommandTranslator: Localizing {
         case .propose(nil, _) where cluster.leader == nil: throw refusal(.noLeader)
         case .message(_, let selection) where cluster.network.messages(selection).isEmpty:
             throw refusal(.noSuchMessage)
+        case .burst(nil, _) where cluster.leader == nil: throw refusal(.noLeader)
+        case .pause(_, let point) where cluster.greeting.point(point) == nil:
+            throw Refusal(
+                reason: AttachNarrator(l10n).message(unknownPoint: point, cluster.greeting))
+        case .stabilize(let group, _)
+        where !group.isEmpty && 2 * group.count <= cluster.allNodes.count:
+            throw Refusal(reason: say("attach.noMajority", ["nodes": l10n.series(group)]))
         case .restart(let node) where cluster[node].hasFailed:
             throw Refusal(reason: say("live.hasFailed", ["node": node, "key": l10n.key(.rebuild)]))
         case .propose(let node?, _), .timeout(let node), .tick(let node?, _), .crash(let node),
-            .compact(let node):
+            .compact(let node), .pause(let node, _), .burst(let node?, _):
             if !cluster[node].isUp { throw Refusal(reason: say("screen.isDown", ["node": node])) }
         default: break
         }

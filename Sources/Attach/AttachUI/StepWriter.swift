@@ -42,7 +42,7 @@ struct StepWriter {
     ) {
         (self.before, self.after, self.narrator) = (before, after, narrator)
         for node in after.allNodes {
-            shown[node] = before.map { ($0[node].state, $0.applied(at: node)) }
+            shown[node] = before.map { ($0[node].state?.withoutProgress, $0.applied(at: node)) }
         }
         steps = [Step(time: events.first?.time ?? 0)]
         for event in events { add(event) }
@@ -103,13 +103,9 @@ struct StepWriter {
             .values.sorted { $0[0] < $1[0] }.map { NodeSet($0) }
             return ["\(sides.count > 1 ? ClusterCommand.partition(sides) : .heal(nil))"]
         case .isolate, .link, .heal: return ["\(command)"]
-        case .recover:
-            let nodes = before.allNodes
-            let hasCuts = nodes.contains { from in
-                nodes.contains { before.network.isCut(from: from, to: $0) }
-            }
-            return (hasCuts ? ["heal"] : [])
-                + before.network.messages.filter(\.isHeld).map { "release m\($0.number)" }
+        case .recover: return reconnecting(before.allNodes, in: before)
+        case .stabilize(let group, _):
+            return reconnecting(group.isEmpty ? before.allNodes : group, in: before)
         case .message(let action, let selection):
             return before.network.messages(selection).flatMap { flight -> [String] in
                 switch action {
@@ -123,6 +119,18 @@ struct StepWriter {
             }
         default: return []
         }
+    }
+
+    /// The lines that remove the faults within a majority, and cut off the other nodes.
+    private func reconnecting(_ group: NodeSet, in before: AttachedCluster) -> [String] {
+        let nodes = before.allNodes
+        guard 2 * group.count > nodes.count else { return [] }
+        let hasCuts = nodes.contains { from in
+            nodes.contains { before.network.isCut(from: from, to: $0) }
+        }
+        return (hasCuts ? ["heal"] : [])
+            + before.network.messages.filter(\.isHeld).map { "release m\($0.number)" }
+            + nodes.subtracting(group).map { "\(ClusterCommand.isolate($0))" }
     }
 
     private static func line(for flight: MessageInFlight) -> String {
@@ -150,7 +158,7 @@ struct StepWriter {
     private mutating func lines(for step: NodeStep, applied: Int) -> [String] {
         let (node, name) = (step.node, step.node.traceName)
         let old = shown[node]
-        let state = step.answer.state ?? old?.state
+        let state = step.answer.state?.withoutProgress ?? old?.state
         shown[node] = (state, applied)
         var lines = trigger(of: step, state).map { [$0] } ?? []
         if let state, state != old?.state || applied != old?.applied {
@@ -159,7 +167,11 @@ struct StepWriter {
         }
         if step.request.action == .restart { lines.append("BOOT \(name)") }
         if step.request.action == .crash || step.answer.isFatal { lines.append("KILL \(name)") }
-        return lines + PrintedOutput.lines(step.answer.output).map { "PRINT \(name) \($0)" }
+        let pauses = step.answer.paused.compactMap(after.greeting.point).map {
+            PrintedOutput.line(narrator.note(onWaitingAt: $0), limit: 240)
+        }
+        return lines
+            + (PrintedOutput.lines(step.answer.output) + pauses).map { "PRINT \(name) \($0)" }
     }
 
     /// The line that says what the node reacted to.

@@ -111,7 +111,10 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         if let warning = recorder?.exitWarning {
             printError(warning)
         } else if recorder?.hasWritten == true {
-            printOut(say("cli.look.resume"))
+            printOut(
+                app.model.live == nil
+                    ? say("cli.look.resume")
+                    : say("cli.look.replay", ["file": recorder?.url.path ?? ""]))
             if app.model.hasUserCaptions { printOut(say("cli.look.publish")) }
         }
     }

@@ -7,6 +7,7 @@ import (
 	"os"
 
 	pb "raftarium/pb"
+	zztracker "raftarium/tracker"
 )
 
 const zzEntriesKept = 0
@@ -36,12 +37,20 @@ func (s zzStorage) entries(low, high uint64) ([]zzEntry, error) {
 
 type zzRawNode struct{ node *RawNode }
 
-func zzNewRaft(id uint64, disk *zzDisk) zzRaft {
-	node, err := NewRawNode(&Config{
+func zzNewRaft(id uint64, disk *zzDisk, options zzOptions) zzRaft {
+	config := &Config{
 		ID: id, ElectionTick: zzElectionTicks, HeartbeatTick: zzHeartbeatTicks,
 		Storage: zzStorage{disk}, Applied: disk.applied, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
+		PreVote: options.preVote, CheckQuorum: options.checkQuorum,
 		Logger: &DefaultLogger{Logger: log.New(os.Stderr, "", 0)},
-	})
+	}
+	if options.maxInflight > 0 {
+		config.MaxInflightMsgs = options.maxInflight
+	}
+	if options.maxMessageBytes > 0 {
+		config.MaxSizePerMsg = uint64(options.maxMessageBytes)
+	}
+	node, err := NewRawNode(config)
 	if err != nil {
 		panic(err)
 	}
@@ -74,6 +83,24 @@ var zzRoles = map[StateType]string{
 func (n zzRawNode) status() (string, zzHardState) {
 	status := n.node.BasicStatus()
 	return zzRoles[status.RaftState], zzConvertHardState(status.HardState)
+}
+
+func (n zzRawNode) progress(nodes int) (match, next []int64) {
+	match, next = make([]int64, nodes), make([]int64, nodes)
+	n.node.WithProgress(func(id uint64, _ ProgressType, progress zztracker.Progress) {
+		match[id-1], next[id-1] = int64(progress.Match), int64(progress.Next)
+	})
+	return match, next
+}
+
+// zzLimit returns the entries that fit into one message. The first always does.
+func zzLimit(entries []zzEntry, maxBytes uint64) []zzEntry {
+	for count, size := 0, uint64(0); count < len(entries); count++ {
+		if size += 8 + uint64(len(entries[count].data)); size > maxBytes && count > 0 {
+			return entries[:count]
+		}
+	}
+	return entries
 }
 
 var zzKinds = map[pb.MessageType]string{

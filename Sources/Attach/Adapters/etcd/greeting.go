@@ -3,7 +3,9 @@ package raft
 import zzprotocol "raftarium/protocol"
 
 func zzGreeting() zzprotocol.Greeting {
-	return zzprotocol.Greeting{Name: "etcd", Stage: zzStage, Base: 5, Notes: []string{
-		"PreVote, CheckQuorum, reads, membership changes, and leadership transfer aren't tested.",
-	}}
+	return zzprotocol.Greeting{
+		Name: "etcd", Stage: zzStage, Base: 5,
+		Options: []string{"max-inflight", "max-message-bytes", "pre-vote", "check-quorum"},
+		Notes:   []string{"Reads, membership changes, and leadership transfer aren't tested."},
+	}
 }

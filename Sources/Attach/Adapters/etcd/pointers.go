@@ -18,9 +18,9 @@ func (s zzStorage) members() *pb.ConfState {
 	return &pb.ConfState{Voters: s.disk.voters(), AutoLeave: proto.Bool(false)}
 }
 
-func (s zzStorage) Entries(low, high, _ uint64) (result []*pb.Entry, err error) {
+func (s zzStorage) Entries(low, high, maxBytes uint64) (result []*pb.Entry, err error) {
 	entries, err := s.entries(low, high)
-	for _, entry := range entries {
+	for _, entry := range zzLimit(entries, maxBytes) {
 		index, term := entry.index, entry.term
 		result = append(result, &pb.Entry{Index: &index, Term: &term, Data: entry.bytes()})
 	}

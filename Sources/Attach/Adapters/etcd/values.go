@@ -9,9 +9,9 @@ func (s zzStorage) InitialState() (pb.HardState, pb.ConfState, error) {
 	return state, pb.ConfState{Voters: s.disk.voters()}, nil
 }
 
-func (s zzStorage) Entries(low, high, _ uint64) (result []pb.Entry, err error) {
+func (s zzStorage) Entries(low, high, maxBytes uint64) (result []pb.Entry, err error) {
 	entries, err := s.entries(low, high)
-	for _, entry := range entries {
+	for _, entry := range zzLimit(entries, maxBytes) {
 		result = append(result, pb.Entry{Index: entry.index, Term: entry.term, Data: entry.bytes()})
 	}
 	return result, err

@@ -13,10 +13,70 @@ func zzCheckTerm(c *zzCluster, s *zzStep) {
 	}
 	for _, earlier := range c.steps {
 		for _, m := range earlier.messages {
-			isPromise := m.kind == "RequestVote" || m.ok && (m.kind == "RequestVoteReply" || m.kind == "AppendEntriesReply")
+			isPromise := m.kind == "AppendEntries" || m.ok && (m.kind == "RequestVoteReply" || m.kind == "AppendEntriesReply")
 			if m.from == s.node && isPromise && m.term > s.after.term {
 				c.failf("n%d restarts in term %d, but it sent %s in term %d", s.node, s.after.term, m.kind, m.term)
 			}
+		}
+	}
+}
+
+// zzCheckCampaignSaved requires that a candidate saves its term before it asks for votes (Figure 2).
+func zzCheckCampaignSaved(c *zzCluster, s *zzStep) {
+	if s.isRestart && s.before.role == "candidate" && s.after.term < s.before.term {
+		c.failf("n%d restarts in term %d, but it campaigned in term %d", s.node, s.after.term, s.before.term)
+	}
+}
+
+// zzCheckRequestVote requires that a RequestVote names the candidate's last entry (section 5.4.1).
+func zzCheckRequestVote(c *zzCluster, s *zzStep) {
+	last := s.after.entry(s.after.lastIndex())
+	for _, m := range s.messages {
+		if m.kind == "RequestVote" && s.after.role == "candidate" && (m.index != last.index || m.logTerm != last.term) {
+			c.failf("n%d asks for votes with index %d of term %d, but its log ends with index %d of term %d",
+				s.node, m.index, m.logTerm, last.index, last.term)
+		}
+	}
+}
+
+// zzCheckSender requires that only the leader of a term sends AppendEntries in it (Figure 2).
+func zzCheckSender(c *zzCluster, s *zzStep) {
+	for _, m := range s.messages {
+		leads := c.leaders[m.term] == s.node || s.after.role == "leader" && s.after.term == m.term
+		if m.kind == "AppendEntries" && m.term > 0 && !leads {
+			c.failf("n%d sends AppendEntries in term %d, which it doesn't lead", s.node, m.term)
+		}
+	}
+}
+
+// zzCheckAcknowledgment requires that a follower acknowledges only entries that it has (section 5.3).
+func zzCheckAcknowledgment(c *zzCluster, s *zzStep) {
+	for _, m := range s.messages {
+		if m.kind == "AppendEntriesReply" && m.ok && m.term == s.after.term && m.index > s.after.lastIndex() {
+			c.failf("n%d acknowledges index %d, but its log ends at index %d", s.node, m.index, s.after.lastIndex())
+		}
+	}
+}
+
+// zzCheckMatchIndex requires that a leader's matchIndex for a follower covers only what that follower
+// had when it replied in this term (Figure 2).
+func zzCheckMatchIndex(c *zzCluster, s *zzStep) {
+	for i, match := range s.after.match {
+		id, index := uint64(i+1), uint64(match)
+		isKnown := id == s.node || index <= c.setup.base
+		for j := len(c.steps) - 1; j >= 0 && !isKnown; j-- {
+			if step := c.steps[j]; step.node == id && step.after.term == s.after.term {
+				for _, m := range step.messages {
+					isHeld := index <= s.after.lastIndex() && step.after.lastIndex() >= index &&
+						(index <= s.after.base.index || step.after.holds(s.after.entry(index)))
+					isKnown = isKnown || m.kind != "RequestVoteReply" && isHeld ||
+						m.kind == "AppendEntriesReply" && m.ok && m.index >= index
+				}
+			}
+		}
+		if !isKnown {
+			c.failf("n%d's matchIndex for n%d is %d, which n%d hasn't acknowledged in term %d",
+				s.node, id, index, id, s.after.term)
 		}
 	}
 }

@@ -9,7 +9,8 @@ import (
 // zzState is a copy of a node's state.
 type zzState struct {
 	zzDisk
-	role string
+	role  string
+	match []int64 // for a leader, its matchIndex for each node
 }
 
 // termAt returns 0 for an entry that is compacted or missing.
@@ -84,7 +85,7 @@ func zzNewCluster(t *testing.T, setup zzSetup, stepCount *int64) *zzCluster {
 	}
 	for _, id := range c.ids {
 		disk := zzNewDisk(setup.nodes, setup.base)
-		c.nodes[id] = &zzNode{id: id, disk: disk, snapshotEvery: setup.snapshotEvery}
+		c.nodes[id] = &zzNode{id: id, disk: disk, snapshotEvery: setup.snapshotEvery, options: setup.options}
 		c.states[id] = &zzState{zzDisk: *disk}
 	}
 	for _, id := range c.ids {
@@ -111,6 +112,9 @@ func (c *zzCluster) perform(step *zzStep, label string, action func()) {
 	after := &step.after
 	after.log = append([]zzEntry(nil), after.log...)
 	after.role, after.zzHardState = node.raft.status()
+	if after.role == "leader" {
+		after.match, _ = node.raft.progress(len(c.ids))
+	}
 	c.states[step.node] = after
 	if label != "ticks" || len(step.messages) > 0 {
 		c.describe(step, label)
@@ -172,10 +176,10 @@ func (c *zzCluster) majorityHolds(entry zzEntry) bool {
 	return 2*count > len(c.ids)
 }
 
-// leader returns the live leader with the highest term, or 0.
-func (c *zzCluster) leader() (leader uint64) {
+// leader returns the live leader with the highest term in a group, or 0.
+func (c *zzCluster) leader(group ...uint64) (leader uint64) {
 	for _, id := range c.ids {
-		if state := c.states[id]; c.isUp(id) && state.role == "leader" &&
+		if state := c.states[id]; c.isUp(id) && zzIncludes(group, id) && state.role == "leader" &&
 			(leader == 0 || state.term > c.states[leader].term) {
 			leader = id
 		}

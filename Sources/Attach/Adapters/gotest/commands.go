@@ -83,24 +83,31 @@ func (c *zzCluster) elect(group ...uint64) {
 	}
 }
 
-// recover removes all faults. The cluster must then elect a leader and, if commits is true, apply a
-// new command on every node.
-func (c *zzCluster) recover(commits bool) {
+// stabilize removes all faults within a group, and cuts off the other nodes. The group must then
+// elect a leader and, if commits is true, apply a new command on every node.
+func (c *zzCluster) stabilize(commits bool, group ...uint64) {
 	c.heal()
 	c.delay(0, c.network)
 	for _, id := range c.ids {
-		if !c.isUp(id) {
+		if !zzIncludes(group, id) {
+			c.setLinks(id, true)
+		} else if !c.isUp(id) {
 			c.restart(id)
 		}
 	}
 	var wanted, term uint64
-	for i, proposedAt := 0, 0; i < zzPatience; i++ {
+	for i, proposedAt := 0, 0; i < 4*zzPatience; i++ {
 		c.settle()
-		leader := c.leader()
+		leader := c.leader(group...)
 		if leader != 0 && !commits {
 			return
-		} else if leader != 0 && (c.states[leader].term != term || i-proposedAt > zzPatience/5) {
-			term, proposedAt = c.states[leader].term, i
+		}
+		// A proposal would hide that a leader has given up on an entry of its term.
+		state := c.states[leader]
+		isDue := leader != 0 && state.term == term && i-proposedAt > zzPatience/5 || leader != 0 &&
+			state.term != term && (state.commit == state.lastIndex() || state.termAt(state.lastIndex()) != state.term)
+		if isDue {
+			term, proposedAt = state.term, i
 			c.propose(leader)
 			c.settle()
 			if last := c.states[leader].lastIndex(); wanted == 0 || last < wanted {
@@ -108,18 +115,26 @@ func (c *zzCluster) recover(commits bool) {
 			}
 		}
 		isDone := wanted > 0
-		for _, state := range c.states {
-			isDone = isDone && state.applied >= wanted
+		for id, state := range c.states {
+			isDone = isDone && (state.applied >= wanted || !zzIncludes(group, id))
 		}
 		if isDone {
 			return
 		}
 		c.tick(1)
 	}
-	if term == 0 {
-		c.failf("the cluster elects no leader in %d ticks without faults", zzPatience)
+	if leader := c.leader(group...); leader == 0 {
+		c.failf("the connected nodes elect no leader in %d ticks without faults", 4*zzPatience)
+	} else if wanted == 0 {
+		c.failf("n%d doesn't commit its last entry in %d ticks without faults", leader, 4*zzPatience)
 	}
-	c.failf("some nodes don't apply index %d in %d ticks without faults", wanted, zzPatience)
+	c.failf("some connected nodes don't apply index %d in %d ticks without faults", wanted, 4*zzPatience)
+}
+
+func (c *zzCluster) burst(id uint64, count int) {
+	for ; count > 0; count-- {
+		c.propose(id)
+	}
 }
 
 func (c *zzCluster) propose(id uint64) {

@@ -14,6 +14,7 @@ type zzSetup struct {
 	base          uint64 // Each node starts from a snapshot with this index and term.
 	snapshotEvery uint64
 	attempts      int // The election timeouts are random, so the test runs this many times.
+	options       zzOptions
 	check         func(*zzCluster, *zzStep)
 }
 

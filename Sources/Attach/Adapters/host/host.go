@@ -59,6 +59,14 @@ type zzRaft interface {
 	ready() (ready zzReady, advance func())
 	status() (role string, state zzHardState)
 	termInMemory(index uint64) uint64 // 0 if unknown
+	// progress returns a leader's matchIndex and nextIndex for each node, or nil if they are unknown.
+	progress(nodes int) (match, next []int64)
+}
+
+// zzOptions are the settings that the fuzzer varies in etcd. Zero stands for the default.
+type zzOptions struct {
+	maxInflight, maxMessageBytes int
+	preVote, checkQuorum         bool
 }
 
 // zzDisk is what survives a crash.
@@ -71,6 +79,11 @@ type zzDisk struct {
 
 	snapshotRequests int // in the current step
 	isSnapshotReady  bool
+
+	// The index of a snapshot that has arrived in the current step.
+	received uint64
+	// The log that the latest snapshot replaced.
+	erased []zzEntry
 }
 
 func zzNewDisk(nodes int, base uint64) *zzDisk {
@@ -109,6 +122,7 @@ func (d *zzDisk) voters() []uint64 { return append([]uint64(nil), d.members...) 
 
 func (d *zzDisk) save(ready zzReady) error {
 	if ready.snapshot.index != 0 {
+		d.erased = d.log
 		d.base, d.log, d.applied = ready.snapshot, nil, ready.snapshot.index
 	}
 	for _, entry := range ready.entries {
@@ -147,11 +161,12 @@ type zzNode struct {
 	raft          zzRaft
 	disk          *zzDisk
 	snapshotEvery uint64
+	options       zzOptions
 }
 
 func (n *zzNode) start() {
 	n.disk.snapshotRequests, n.disk.isSnapshotReady = 0, false
-	n.raft = zzNewRaft(n.id, n.disk)
+	n.raft = zzNewRaft(n.id, n.disk, n.options)
 }
 
 // propose does nothing unless the node is the leader, like the servers that use these libraries.
@@ -188,6 +203,9 @@ func (n *zzNode) handleReady(mustCompact bool) (sum zzReady, err error) {
 		}
 	}
 	n.disk.endStep()
+	if err := n.checkSnapshotSaved(); err != nil {
+		return sum, err
+	}
 	// Ranging over a map of peers gives any order.
 	sort.SliceStable(sum.messages, func(i, j int) bool { return sum.messages[i].to < sum.messages[j].to })
 	for _, message := range sum.messages {
@@ -206,10 +224,31 @@ func (n *zzNode) checkSaved(after uint64) error {
 	}
 	for index := after + 1; index <= n.disk.lastIndex()+1; index++ {
 		term := n.raft.termInMemory(index)
-		if term != 0 && (index > n.disk.lastIndex() || term != n.disk.entry(index).term) {
-			return fmt.Errorf("it acknowledges entries, but index %d of term %d was never in Ready.Entries",
-				index, term)
+		if term == 0 || index <= n.disk.lastIndex() && term == n.disk.entry(index).term {
+			continue
 		}
+		for _, entry := range n.disk.erased {
+			if entry.index == index && entry.term == term {
+				return fmt.Errorf("it acknowledges entry %d of term %d, but saving Ready.Snapshot erased "+
+					"that entry from the disk, and Ready.Entries didn't have it again", index, term)
+			}
+		}
+		return fmt.Errorf("it acknowledges entries, but index %d of term %d was never in Ready.Entries",
+			index, term)
+	}
+	return nil
+}
+
+// checkSnapshotSaved finds a snapshot that the node has installed only in its memory.
+func (n *zzNode) checkSnapshotSaved() error {
+	received := n.disk.received
+	n.disk.received = 0
+	if received <= n.disk.lastIndex() {
+		return nil
+	}
+	if _, state := n.raft.status(); state.commit == received {
+		return fmt.Errorf("it accepts a snapshot that ends at index %d, but no Ready has it in Snapshot, "+
+			"so the saved log still ends at index %d", received, n.disk.lastIndex())
 	}
 	return nil
 }

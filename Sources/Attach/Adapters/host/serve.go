@@ -17,6 +17,9 @@ func ZZServe() {
 				id:            uint64(request.Node),
 				disk:          zzNewDisk(request.Nodes, uint64(request.Base)),
 				snapshotEvery: uint64(request.SnapshotEvery),
+				options: zzOptions{
+					request.MaxInflight, request.MaxMessageBytes, request.PreVote, request.CheckQuorum,
+				},
 			}
 		}
 		if node := nodes[request.Node]; node != nil {
@@ -79,6 +82,9 @@ func (n *zzNode) describe() *zzprotocol.State {
 		numbers[i], numbers[count+i] = int64(entry.term), entry.command()
 	}
 	result.Commit = zzKnown(state.commit)
+	if role == "leader" {
+		result.Match, result.Next = n.raft.progress(len(n.disk.members))
+	}
 	result.Log = &zzprotocol.Log{
 		Base: int64(n.disk.base.index), BaseTerm: zzKnown(n.disk.base.term),
 		Terms: numbers[:count], Commands: numbers[count:],

@@ -96,6 +96,25 @@ func zzRole(r *Raft) string {
 	return "precandidate"
 }
 
+// zzProgress reads Prs. Some solutions have changed its type, and their progress is unknown.
+func zzProgress(r *Raft, nodes int) (match, next []int64) {
+	field := reflect.ValueOf(r).Elem().FieldByName("Prs")
+	if !field.IsValid() {
+		return nil, nil
+	}
+	peers, isUnchanged := field.Interface().(map[uint64]*Progress)
+	if !isUnchanged {
+		return nil, nil
+	}
+	match, next = make([]int64, nodes), make([]int64, nodes)
+	for id, progress := range peers {
+		if progress != nil && id >= 1 && id <= uint64(nodes) {
+			match[id-1], next[id-1] = int64(progress.Match), int64(progress.Next)
+		}
+	}
+	return match, next
+}
+
 func zzEntries(entries []pb.Entry) (result []zzEntry) {
 	for i := range entries {
 		if entry := &entries[i]; entry.Index != 0 { // Many solutions keep a dummy at index 0.

@@ -13,7 +13,7 @@ type zzEarlyNode struct {
 	isNew  bool // something has happened since the last Ready
 }
 
-func zzNewRaft(id uint64, disk *zzDisk) zzRaft {
+func zzNewRaft(id uint64, disk *zzDisk, _ zzOptions) zzRaft {
 	frozen := *disk
 	frozen.log = append([]zzEntry(nil), disk.log...)
 	r := newRaft(zzConfig(id, &frozen, true))
@@ -67,5 +67,7 @@ func (n *zzEarlyNode) status() (string, zzHardState) {
 	}
 	return zzRole(n.raft), state
 }
+
+func (n *zzEarlyNode) progress(nodes int) (match, next []int64) { return zzProgress(n.raft, nodes) }
 
 func (n *zzEarlyNode) termInMemory(uint64) uint64 { return 0 }

@@ -7,18 +7,21 @@ import (
 	"reflect"
 )
 
-type zzRawNode struct{ node *RawNode }
+type zzRawNode struct {
+	node *RawNode
+	disk *zzDisk
+}
 
 // zzNewRaft lists the members as the raftstore does, unless the solution is not ready for that.
-func zzNewRaft(id uint64, disk *zzDisk) zzRaft {
+func zzNewRaft(id uint64, disk *zzDisk, _ zzOptions) zzRaft {
 	if node := zzNewWithStoredMembers(id, disk); node != nil {
-		return zzRawNode{node}
+		return zzRawNode{node, disk}
 	}
 	node, err := NewRawNode(zzConfig(id, disk, true))
 	if err != nil || node == nil || node.Raft == nil {
 		panic(fmt.Sprint("NewRawNode returned no node, and the error ", err))
 	}
-	return zzRawNode{node}
+	return zzRawNode{node, disk}
 }
 
 // zzNewWithStoredMembers returns nil before part 2B. It uses reflection, because solutions change
@@ -35,9 +38,18 @@ func zzNewWithStoredMembers(id uint64, disk *zzDisk) *RawNode {
 }
 
 func (n zzRawNode) tick()                     { n.node.Tick() }
-func (n zzRawNode) step(wire []byte) error    { return n.node.Step(zzDecode(wire)) }
 func (n zzRawNode) propose(data []byte) error { return n.node.Propose(data) }
 func (n zzRawNode) hasReady() bool            { return n.node.HasReady() }
+
+func (n zzRawNode) step(wire []byte) error {
+	message := zzDecode(wire)
+	if index := zzLastEntry(message.Snapshot).index; index != 0 {
+		n.disk.received = index
+	}
+	return n.node.Step(message)
+}
+
+func (n zzRawNode) progress(nodes int) (match, next []int64) { return zzProgress(n.node.Raft, nodes) }
 
 func (n zzRawNode) ready() (zzReady, func()) {
 	ready := n.node.Ready()

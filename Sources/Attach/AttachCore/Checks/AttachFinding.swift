@@ -1,4 +1,5 @@
 import LogChecker
+import LogEvents
 import RaftCore
 
 /// Something that an attached implementation did wrong.
@@ -6,10 +7,8 @@ package struct AttachFinding: Hashable, Sendable {
     package enum Kind: Hashable, Sendable {
         case violation(LogViolation)
         case problem(NodeProblem)
-        /// A cluster without faults elected no leader.
-        case noLeader
-        /// In a cluster without faults, these nodes never applied a new command.
-        case noCommit(behind: NodeSet)
+        case observed(AttachViolation)
+        case stall(Stall)
         /// Nodes kept answering each other although no time passed.
         case endlessMessages(NodeMessage.Kind)
     }
@@ -26,7 +25,7 @@ package struct AttachFinding: Hashable, Sendable {
     /// Every value of `ruleName`.
     package static let ruleNames: [String] =
         Rule.allCases.map(\.name) + NodeProblem.Kind.allCases.map(\.rawValue)
-        + ["progress", "endlessMessages"]
+        + ["progress", "deadline", "endlessMessages", "matchIndex", "onlyLeaderAppends"]
 
     init(_ kind: Kind, node: NodeID? = nil, isWarning: Bool = false) {
         (self.kind, self.node, self.isWarning) = (kind, node, isWarning)
@@ -37,25 +36,29 @@ package struct AttachFinding: Hashable, Sendable {
         switch kind {
         case .violation(let violation): violation.rule.name
         case .problem(let problem): problem.kind.rawValue
-        case .noLeader, .noCommit: "progress"
+        case .observed(let violation): violation.ruleName
+        case .stall(let stall): stall.labTest == nil ? "progress" : "deadline"
         case .endlessMessages: "endlessMessages"
         }
     }
 
-    /// The rule of Raft that is violated; nil for a problem in the code.
+    /// The rule of Raft that is violated; nil if none fits, as for a problem in the code.
     package var rule: Rule? {
         switch kind {
         case .violation(let violation): violation.rule
-        case .noLeader: .campaignAgain
-        case .noCommit: .leaderGoesBack
+        case .observed(let violation): violation.rule
+        case .stall(let stall): stall.rule
         case .problem, .endlessMessages: nil
         }
     }
 
-    /// Where in the code it happened, innermost first; empty if that is unknown.
-    package var locations: [String] {
-        if case .problem(let problem) = kind { problem.locations } else { [] }
+    package var stall: Stall? { if case .stall(let stall) = kind { stall } else { nil } }
+    package var problem: NodeProblem? {
+        if case .problem(let problem) = kind { problem } else { nil }
     }
+
+    /// Where in the code it happened, innermost first; empty if that is unknown.
+    package var locations: [String] { problem?.locations ?? [] }
 
     /// Whether both are probably the same bug: the same rule, or the same panic on the same line.
     package func isLike(_ other: AttachFinding) -> Bool {
@@ -65,6 +68,49 @@ package struct AttachFinding: Hashable, Sendable {
         {
             return false
         }
+        // One bug in replication makes a cluster miss any of several goals.
+        if let one = stall, let two = other.stall {
+            return one.labTest == two.labTest && (one.goal == .election) == (two.goal == .election)
+        }
         return ruleName == other.ruleName && isWarning == other.isWarning
+    }
+}
+
+/// A violation that only complete steps can show, so that the log checker has no term for it.
+package enum AttachViolation: Hashable, Sendable {
+    /// - Parameter acknowledged: nil if the follower has acknowledged nothing in this term.
+    case matchIndexTooHigh(follower: NodeID, match: Int, acknowledged: Int?, term: Int)
+    /// A node sent AppendEntries in a term whose election it has not won.
+    case appendWithoutLeading(term: Int, to: NodeID)
+    /// A follower's reply accepted entries that it did not have, and the leader relies on it.
+    case acceptedWithoutStoring(leader: NodeID, match: Int, last: Int)
+    /// A leader adopted a later term without stepping down.
+    case keptLeading(from: Int, to: Int)
+    case appliedAfterSnapshot(index: Int, snapshot: Int)
+    case misstatedLog(stated: LoggedPosition, actual: LoggedPosition)
+    /// A candidate restarted in an earlier term.
+    case campaignNotSaved(term: Int, restored: Int)
+    case timerNeverExpired(milliseconds: Int, refusals: Int)
+
+    var rule: Rule? {
+        switch self {
+        case .matchIndexTooHigh, .appendWithoutLeading: nil
+        case .acceptedWithoutStoring: .acknowledgeWhatMatched
+        case .keptLeading: .higherTermWins
+        case .appliedAfterSnapshot: .applyInOrder
+        case .misstatedLog: .requestTellsLast
+        case .campaignNotSaved: .termGrows
+        case .timerNeverExpired: .campaignAfterSilence
+        }
+    }
+
+    var ruleName: String {
+        switch self {
+        case .matchIndexTooHigh: "matchIndex"
+        case .appendWithoutLeading: "onlyLeaderAppends"
+        case .acceptedWithoutStoring, .keptLeading, .appliedAfterSnapshot, .misstatedLog,
+            .campaignNotSaved, .timerNeverExpired:
+            rule?.name ?? ""
+        }
     }
 }

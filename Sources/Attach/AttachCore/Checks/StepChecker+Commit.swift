@@ -41,13 +41,15 @@ extension StepChecker {
             let newest = committed.indices.lazy.filter { $0 <= index }
                 .compactMap { [committed] in committed[$0]?.command }.max()
             self[node].newestCommand = max(self[node].newestCommand, newest ?? 0)
-            self[node].applied = index
+            (self[node].applied, self[node].installed) = (index, index)
             return
         }
         if index <= self[node].restored, transition.old != nil {
             let violation = ApplyViolation.againAfterRestart(
                 index: index, snapshot: self[node].restored)
             report(.service(violation), by: node, isWarning: toleratesReapplying)
+        } else if index <= self[node].installed {
+            report(.appliedAfterSnapshot(index: index, snapshot: self[node].installed), by: node)
         } else if index <= applied {
             report(.service(.twice(index: index)), by: node)
         } else if index > applied + 1 {

@@ -4,7 +4,9 @@ import RaftCore
 
 /// Checks on terms, votes and leaders.
 ///
-/// Only messages count as votes. Many correct implementations also set votedFor to the leader.
+/// Only replies count as votes, because many correct implementations also set votedFor to the
+/// leader. A candidate's vote for itself binds it once it wins with that vote. Until then, nobody
+/// else relies on it.
 extension StepChecker {
     /// A reply that granted a vote, or may have.
     struct Grant {
@@ -16,8 +18,16 @@ extension StepChecker {
     }
 
     mutating func checkTerm(_ transition: Transition, _ new: ReportedState) {
-        guard let old = transition.old, new.term < old.term else { return }
+        guard let old = transition.old, new.term <= old.term else { return }
         let node = transition.node
+        guard new.term < old.term else {
+            let hadVote = old.vote.map { $0 != .none } ?? false
+            if transition.isRestart, hadVote, new.vote == NodeID.none {
+                self[node].lostVoteTerm = new.term
+            }
+            return
+        }
+        self[node].ownVoteTerm = nil
         // It may campaign in the same term again, and a vote doesn't show which log it was for.
         for key in candidacies.keys where key.node == node && key.term > new.term {
             candidacies[key] = LoggedPosition(index: 0, term: nil)
@@ -26,11 +36,19 @@ extension StepChecker {
             report(.term(.decreased(from: old.term, to: new.term)), by: node)
         } else if new.term < self[node].promisedTerm {
             report(.term(.forgotten(from: self[node].promisedTerm, to: new.term)), by: node)
+        } else if new.term < self[node].campaignTerm {
+            let violation = AttachViolation.campaignNotSaved(
+                term: self[node].campaignTerm, restored: new.term)
+            report(violation, by: node, isWarning: true)
+            self[node].campaignTerm = new.term
         }
     }
 
     /// Remembers a message that may count as a vote. One of an unknown kind may, too.
     mutating func receive(_ flight: MessageInFlight) {
+        if flight.message.kind == .voteReply, let term = flight.message.term {
+            acknowledgeCommonEntries(of: flight.from, with: flight.to, in: term)
+        }
         let term: Int?
         switch flight.message.kind {
         case .voteReply where flight.message.isSuccess != false: term = flight.voteTerm
@@ -39,6 +57,17 @@ extension StepChecker {
         }
         let receivedIn = self[flight.to].isBusy ? nil : self[flight.to].state?.term
         self[flight.to].grants.append(Grant(voter: flight.from, term: term, receivedIn: receivedIn))
+        guard let election = term ?? receivedIn else {
+            return self[flight.to].hasUndatedGrant = true
+        }
+        if voters(for: flight.to, in: election).union([flight.to]).count >= majority {
+            winners.insert(NodeTerm(node: flight.to, term: election))
+        }
+    }
+
+    /// The nodes whose replies may have granted a candidate their vote in a term.
+    private func voters(for candidate: NodeID, in term: Int) -> NodeSet {
+        NodeSet(self[candidate].grants.lazy.filter { $0.term ?? term == term }.map(\.voter))
     }
 
     mutating func forgetGrants(of node: NodeID, before term: Int) {
@@ -50,23 +79,44 @@ extension StepChecker {
         switch flight.message.kind {
         case .vote:
             guard let term = flight.message.term, term > 0 else { return }
-            if let new = transition.new, !self[node].isBusy {
-                // A request for a term that the node has not reached is a pre-vote.
-                guard term <= new.term else { return }
-                let key = NodeTerm(node: node, term: term)
-                if term == new.term, new.role != .leader, transition.isExact,
-                    candidacies[key] == nil
-                {
-                    candidacies[key] = lastEntry(new.log)
-                }
-            }
-            recordVote(of: node, for: node, in: term)
+            checkRequest(flight.message, in: term, transition)
         case .voteReply where flight.message.isSuccess == true:
             if let term = flight.voteTerm { checkGrant(to: flight.to, in: term, transition) }
         case .appendReply where flight.message.isSuccess == true:
             guard let term = flight.requestTerm, term == transition.new?.term else { return }
             self[node].promisedTerm = max(self[node].promisedTerm, term)
         default: break
+        }
+    }
+
+    private mutating func checkRequest(
+        _ request: NodeMessage, in term: Int, _ transition: Transition
+    ) {
+        let node = transition.node
+        let key = NodeTerm(node: node, term: term)
+        // A late request may describe a longer log than the first one did.
+        if let first = candidacies[key],
+            self[node].isBusy || lastEntry(transition.new?.log) != first
+        {
+            candidacies[key] = LoggedPosition(index: 0, term: nil)
+        }
+        // A request for a term that the node has not reached is a pre-vote.
+        guard let new = transition.new, !self[node].isBusy, term == new.term, new.role != .leader
+        else { return }
+        self[node].campaignTerm = max(self[node].campaignTerm, term)
+        if new.vote == node, new.role == .candidate {
+            self[node].ownVoteTerm = term
+            if votes[key] != nil { recordVote(of: node, for: node, in: term) }
+        }
+        guard transition.isExact, candidacies[key] == nil, let last = lastEntry(new.log) else {
+            return
+        }
+        candidacies[key] = last
+        if new.role == .candidate, let index = request.index,
+            index != last.index || request.logTerm.differs(from: last.term)
+        {
+            let stated = LoggedPosition(index: index, term: request.logTerm)
+            report(.misstatedLog(stated: stated, actual: last), by: node, isWarning: true)
         }
     }
 
@@ -95,23 +145,37 @@ extension StepChecker {
 
     private mutating func recordVote(of voter: NodeID, for candidate: NodeID, in term: Int) {
         self[voter].promisedTerm = max(self[voter].promisedTerm, term)
-        guard let first = votes.updateValue(candidate, forKey: NodeTerm(node: voter, term: term)),
+        let key = NodeTerm(node: voter, term: term)
+        let binding = votes[key]
+        if binding == nil { votes[key] = candidate }
+        guard let first = binding ?? (self[voter].ownVoteTerm == term ? voter : nil),
             first != candidate
         else { return }
+        // The second vote elects nobody who would not lead without it.
+        let isHarmless = binding == nil || leaders[term] == candidate && candidate != voter
         let violation = VoteViolation.twice(
             term: term, first: first.arrayIndex, second: candidate.arrayIndex)
-        report(.vote(violation), by: voter)
+        report(
+            .vote(violation), by: voter, isWarning: isHarmless && self[voter].lostVoteTerm != term)
     }
 
-    mutating func checkLeader(_ node: NodeID, _ state: ReportedState) {
-        let term = state.term
+    mutating func checkLeader(_ transition: Transition, _ state: ReportedState) {
+        let (node, term) = (transition.node, state.term)
         let other = leaders.updateValue(node, forKey: term)
         guard other != node else { return }
+        winners.insert(NodeTerm(node: node, term: term))
         let grants = self[node].grants
-        let voters = NodeSet(grants.filter { $0.term ?? term == term }.map(\.voter) + [node])
+        let others = voters(for: node, in: term).subtracting([node])
+        let voters = others.union([node])
+        if others.count == majority - 1 { recordVote(of: node, for: node, in: term) }
         if voters.count < majority {
-            if let stale = grants.last(where: { !voters.contains($0.voter) }), let old = stale.term,
-                old < term
+            if let old = transition.old, old.role == .leader, old.term < term, transition.isExact,
+                !transition.isRestart
+            {
+                report(.keptLeading(from: old.term, to: term), by: node)
+            } else if let stale = grants.last(where: { !voters.contains($0.voter) }),
+                let old = stale.term,
+                old < term, stale.receivedIn ?? term == term
             {
                 let violation = VoteViolation.countedStaleVote(
                     term: term, voter: stale.voter.arrayIndex, old: old)

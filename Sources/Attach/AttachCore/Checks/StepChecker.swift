@@ -15,13 +15,26 @@ struct StepChecker {
         var isBusy = false
         /// Whether the next state is the first since a restart.
         var hasRestarted = false
-        /// The highest term in which the node has asked for or granted something.
+        /// The highest term in which the node has granted a vote, accepted entries, or led.
         var promisedTerm = 0
+        /// The highest term in which it has asked for votes.
+        var campaignTerm = 0
+        /// The term in which it has asked for votes while it reported a vote for itself.
+        var ownVoteTerm: Int?
+        /// The term in which it has restarted without a vote that it had reported.
+        var lostVoteTerm: Int?
+        /// The latest term in which it has sent an AppendEntries.
+        var appendTerm = 0
+        /// Whether it has received something that may be a vote of any term.
+        var hasUndatedGrant = false
+        var timer = ElectionTimer()
         /// The votes that it has received.
         var grants: [Grant] = []
         var applied: Int
         /// The index from which the state machine resumed after the last restart.
         var restored = 0
+        /// The index of the last snapshot that it has handed to its state machine since then.
+        var installed = 0
         /// The highest command number that it has applied.
         var newestCommand = 0
     }
@@ -41,6 +54,12 @@ struct StepChecker {
     var nodes: [NodeRecord]
     var leaders: [Int: NodeID] = [:]
     var votes: [NodeTerm: NodeID] = [:]
+    /// The candidates that have led, or have received the votes of a majority.
+    var winners: Set<NodeTerm> = []
+    /// The highest index that each follower has given the leader of a term reason to count on.
+    var acknowledged: [NodeTerm: Int] = [:]
+    /// The longest log that each follower had when it replied in a term; `Int.max` if unknown.
+    var stored: [NodeTerm: Int] = [:]
     /// Each candidate's last entry.
     var candidacies: [NodeTerm: LoggedPosition] = [:]
     /// Every entry that any log has held.
@@ -49,12 +68,15 @@ struct StepChecker {
     /// Whether applying an entry again after a restart is only a warning. TinyKV's raftstore may
     /// skip such entries.
     let toleratesReapplying: Bool
+    /// The milliseconds in a tick, if election timers are checked. etcd resets its timer by design.
+    private let checkedTick: Int?
     private var findings: [AttachFinding] = []
 
-    init(_ setup: AttachSetup, faults: FaultModel) {
+    init(_ setup: AttachSetup, _ greeting: Greeting) {
         nodes = Array(repeating: NodeRecord(applied: setup.base), count: setup.nodeCount)
         committed = CommittedLog(base: setup.base)
-        toleratesReapplying = faults == .tinykv
+        toleratesReapplying = greeting.faults == .tinykv
+        checkedTick = greeting.isMITLab ? greeting.tick : nil
     }
 
     subscript(node: NodeID) -> NodeRecord {
@@ -72,10 +94,13 @@ struct StepChecker {
         }
         guard !answer.isFatal else { return findings }
         if case .restart = step.request.action {
-            self[node].hasRestarted = true
+            (self[node].hasRestarted, self[node].installed) = (true, 0)
             (self[node].applied, self[node].restored) = (answer.restored, answer.restored)
         }
         if let delivered = step.delivered { receive(delivered) }
+        if let checkedTick, let violation = nodes[node.arrayIndex].timer.check(step, checkedTick) {
+            report(violation, by: node, isWarning: true)
+        }
         let wasBusy = self[node].isBusy
         // A crashed node keeps its last state, which may have been out of date.
         if step.request.action != .crash { self[node].isBusy = answer.isBusy }
@@ -90,8 +115,9 @@ struct StepChecker {
             checkTerm(transition, new)
         }
         for flight in step.sent { checkSent(flight, transition) }
+        if let new = answer.state, new.role == .leader { checkLeader(transition, new) }
+        checkReplication(transition)
         if let new = answer.state {
-            if new.role == .leader { checkLeader(node, new) }
             forgetGrants(of: node, before: new.term)
             checkLog(transition, new)
             checkCommit(transition, new)
@@ -102,6 +128,10 @@ struct StepChecker {
 
     mutating func report(_ violation: LogViolation, by node: NodeID, isWarning: Bool = false) {
         findings.append(AttachFinding(.violation(violation), node: node, isWarning: isWarning))
+    }
+
+    mutating func report(_ violation: AttachViolation, by node: NodeID, isWarning: Bool = false) {
+        findings.append(AttachFinding(.observed(violation), node: node, isWarning: isWarning))
     }
 }
 

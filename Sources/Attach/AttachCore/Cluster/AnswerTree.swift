@@ -24,6 +24,11 @@ package final class AnswerTree {
     /// How many repeated requests got a different answer than before.
     package private(set) var departures = 0
 
+    /// The work so far, in steps. Unlike time, it is the same on every machine.
+    private(set) var cost = 0
+    /// Cuts the current run short when it returns true, for example because the time is up.
+    let shouldStop: () -> Bool
+
     private let reusesAnswers: Bool
     private var exchanges: [(edge: Edge, answer: NodeAnswer)] = []
     private var children: [Edge: Position] = [:]
@@ -31,14 +36,19 @@ package final class AnswerTree {
     private var hosted: [Position] = []
     private var generation: Int?
     private var requestsBeforeGeneration = 0
+    private var reuses = 0
 
     /// Abandoned nodes may leak, so a run gets a new process after this many requests.
     private static let requestsPerProcess = 20_000
+    /// What these cost in steps: a known answer, a new process, and waiting for the watchdog.
+    private static let (reusesPerStep, launchCost, hangCost) = (16, 300, 40_000)
 
     /// - Parameter reusesAnswers: false if each run has a new seed, so that nothing ever repeats.
-    package init(_ adapter: any Adapter, reusesAnswers: Bool = true) {
-        self.adapter = adapter
-        self.reusesAnswers = reusesAnswers
+    package init(
+        _ adapter: any Adapter, reusesAnswers: Bool = true,
+        shouldStop: @escaping () -> Bool = { false }
+    ) {
+        (self.adapter, self.reusesAnswers, self.shouldStop) = (adapter, reusesAnswers, shouldStop)
     }
 
     /// Call this before each new cluster. Without reuse, earlier clusters become invalid.
@@ -51,11 +61,19 @@ package final class AnswerTree {
         hosted = hosted.map { _ in .unstarted }
     }
 
+    /// Says which requests come next unless the run ends. Most steps are ticks in which nothing
+    /// happens, and a round trip to the adapter costs more than they do.
+    func announce(_ requests: @autoclosure () -> [NodeRequest]) {
+        if !reusesAnswers, generation == adapter.generation { adapter.announce(requests()) }
+    }
+
     /// Answers a request to the node at `position`, and advances the position.
     func answer(_ request: NodeRequest, at position: inout Position) -> NodeAnswer {
         let edge = Edge(parent: position, request: request)
         if reusesAnswers, let known = children[edge] {
             position = known
+            reuses += 1
+            if reuses % AnswerTree.reusesPerStep == 0 { cost += 1 }
             return exchanges[known.index].answer
         }
         let answer = restore(request.node, to: position) ?? ask(request)
@@ -89,6 +107,12 @@ package final class AnswerTree {
 
     private func ask(_ request: NodeRequest) -> NodeAnswer {
         requestCount += 1
-        return adapter.ask(request)
+        let (before, answer) = (adapter.generation, adapter.ask(request))
+        cost += 1
+        if adapter.generation != before {
+            let hasHung = answer.problems.contains { $0.kind != .panic && $0.kind != .exit }
+            cost += hasHung ? AnswerTree.hangCost : AnswerTree.launchCost
+        }
+        return answer
     }
 }

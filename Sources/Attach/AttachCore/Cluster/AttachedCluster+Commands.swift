@@ -42,6 +42,12 @@ extension AttachedCluster {
             }
         case .settle(let group): settle(among: group) { _ in false }
         case .recover(let commits): recover(commits: commits)
+        case .stabilize(let group, let commits):
+            stabilize(group.isEmpty ? allNodes : group, commits: commits)
+        case .pause(let node, let point): pause(node, at: point)
+        case .resume(let node): resumeGoroutines(of: node.map { [$0] } ?? allNodes)
+        case .burst(let node, let count):
+            if let node = node ?? leader { for _ in 0..<count { propose(nil, at: node) } }
         case .propose(let node, let text): if let node = node ?? leader { propose(text, at: node) }
         case .message(let action, let selection): apply(action, to: network.messages(selection))
         case .crash(let node): crash(node)
@@ -62,7 +68,7 @@ extension AttachedCluster {
 
     // MARK: Nodes
 
-    private mutating func propose(_ text: String?, at node: NodeID) {
+    mutating func propose(_ text: String?, at node: NodeID) {
         guard self[node].isUp else { return }
         proposals.append(text)
         ask(node, .propose(command: proposals.count))
@@ -74,10 +80,23 @@ extension AttachedCluster {
         takeDown(node)
     }
 
-    private mutating func restart(_ node: NodeID) {
+    mutating func restart(_ node: NodeID) {
         guard !self[node].isUp, !self[node].hasFailed, isRunning else { return }
         nodes[node.arrayIndex].isUp = true
         ask(node, .restart)
+    }
+
+    private mutating func pause(_ node: NodeID, at name: String) {
+        guard self[node].isUp, let point = greeting.point(name) else { return }
+        nodes[node.arrayIndex].hasPause = true
+        ask(node, .pause(point: point.name))
+    }
+
+    mutating func resumeGoroutines(of group: NodeSet) {
+        for node in group where self[node].hasPause {
+            (nodes[node.arrayIndex].hasPause, nodes[node.arrayIndex].isWaiting) = (false, false)
+            ask(node, .resume)
+        }
     }
 
     // MARK: Time
@@ -87,20 +106,29 @@ extension AttachedCluster {
     /// Delivers the oldest message that is due, or else lets time pass until there is one.
     private mutating func step() {
         if let next = nextMessage(among: allNodes) { return deliver(at: next) }
-        let before = nodes.map(\.state)
+        let before = nodes.map(\.state?.withoutProgress)
         for _ in 0..<AttachedCluster.patience where isRunning {
             tick(only: nil)
-            if nextMessage(among: allNodes) != nil || nodes.map(\.state) != before { return }
+            if nextMessage(among: allNodes) != nil || nodes.map(\.state?.withoutProgress) != before
+            {
+                return
+            }
         }
     }
 
     /// Advances one node's clock, or all clocks.
-    private mutating func tick(only node: NodeID?) {
+    mutating func tick(only node: NodeID?) {
         if node != nil { note(.clockDrift) }
         if greeting.faults == .mit, !setup.usesAllFaults {
             loseMessages { [ticks, tick = greeting.tick] in $0.isOverdue(at: ticks + 1, tick) }
         }
         ticks += 1
+        // A reply that is lost during this round would put a `fail` between the ticks.
+        if node == nil, network.openCalls.isEmpty,
+            !network.failedCalls.contains(where: { $0.dueAtTick <= ticks })
+        {
+            announceTicks()
+        }
         for node in node.map({ NodeSet([$0]) }) ?? allNodes {
             if !network.failedCalls.isEmpty { failCalls(of: node) }
             if self[node].isUp { ask(node, .tick) }
@@ -108,8 +136,11 @@ extension AttachedCluster {
     }
 
     private mutating func failCalls(of node: NodeID) {
-        let calls = network.failedCalls.filter { $0.caller == node }
-        network.failedCalls.removeAll { $0.caller == node }
+        let isDue: (AttachedNetwork.Call) -> Bool = { [ticks] in
+            $0.caller == node && $0.dueAtTick <= ticks
+        }
+        let calls = network.failedCalls.filter(isDue)
+        if !calls.isEmpty { network.failedCalls.removeAll(where: isDue) }
         for call in calls where self[node].isUp { ask(node, .fail(call: call.number)) }
     }
 
@@ -133,40 +164,11 @@ extension AttachedCluster {
         }
     }
 
-    /// Removes all faults, and requires the cluster to elect a leader and apply a new command on
-    /// every node.
-    private mutating func recover(commits: Bool) {
-        setLinks { _, _ in false }
-        apply(.release, to: network.messages)
-        for node in allNodes { restart(node) }
-        // With fixed timeouts, nodes that tie without raising their terms would tie forever.
-        drawsByTime = true
-        defer { drawsByTime = false }
-        let firstCommand = proposals.count + 1
-        var proposed: (term: Int?, tick: Int) = (nil, 0)
-        var behind = allNodes
-        for _ in 0..<AttachedCluster.patience {
-            settle(among: allNodes) { _ in false }
-            if let leader, commits, case let term = self[leader].state?.term,
-                proposed.term != term || ticks - proposed.tick > AttachedCluster.patience / 5
-            {
-                proposed = (term, ticks)
-                propose(nil, at: leader)
-                settle(among: allNodes) { _ in false }
-            }
-            behind = NodeSet(allNodes.filter { checker[$0].newestCommand < firstCommand })
-            let isDone = commits ? behind.isEmpty : leader != nil
-            if isDone || !isRunning || nodes.contains(where: \.hasFailed) { return }
-            tick(only: nil)
-        }
-        report(AttachFinding(proposed.term == nil ? .noLeader : .noCommit(behind: behind)))
-    }
-
     // MARK: Messages
 
     /// Delivers the messages within a group, oldest first, until none is left.
     /// - Parameter group: empty for all nodes.
-    private mutating func settle(among group: NodeSet, until isDone: (AttachedCluster) -> Bool) {
+    mutating func settle(among group: NodeSet, until isDone: (AttachedCluster) -> Bool) {
         var count = 0
         // Each message that is already waiting may start a short exchange.
         let limit = AttachFinding.endlessMessageCount + 20 * network.messages.count
@@ -191,7 +193,7 @@ extension AttachedCluster {
         }
     }
 
-    private mutating func apply(_ action: MessageAction, to flights: [MessageInFlight]) {
+    mutating func apply(_ action: MessageAction, to flights: [MessageInFlight]) {
         for (count, flight) in flights.enumerated() where isRunning {
             guard let offset = network.offset(of: flight.number) else { continue }
             switch action {
@@ -215,7 +217,7 @@ extension AttachedCluster {
 
     private mutating func deliver(at offset: Int, hasMore: Bool = false) {
         let flight = network.messages.remove(at: offset)
-        guard self[flight.to].isUp else { return lose(flight) }
+        guard self[flight.to].isUp else { return lose(flight, isUnreachable: true) }
         if network.messages[..<offset].contains(where: flight.sharesLink) { note(.reordering) }
         if greeting.faults == .mit, flight.isOverdue(at: ticks, greeting.tick) { note(.longDelays) }
         if flight.message.call != nil { network.openCalls.append(flight) }
@@ -224,7 +226,7 @@ extension AttachedCluster {
             delivering: flight)
     }
 
-    private mutating func setLinks(_ isCut: (_ from: NodeID, _ to: NodeID) -> Bool?) {
+    mutating func setLinks(_ isCut: (_ from: NodeID, _ to: NodeID) -> Bool?) {
         network.setLinks(isCut)
         loseMessages { [network] in network.isCut(from: $0.from, to: $0.to) }
     }

@@ -11,6 +11,10 @@ package struct AttachedCluster {
         package internal(set) var hasFailed = false
         /// The last state that it reported.
         package internal(set) var state: ReportedState?
+        /// Whether a pause has been ordered and not ended, and whether a goroutine waits in one.
+        var (hasPause, isWaiting) = (false, false)
+        /// The last command that it accepted.
+        var accepted: (index: Int, term: Int?)?
     }
 
     package let setup: AttachSetup
@@ -25,6 +29,17 @@ package struct AttachedCluster {
     /// The faults so far that the implementation's own tests never inject.
     package private(set) var harshFaults: Set<HarshFault> = []
 
+    /// The first sign that the adapter does not follow the protocol.
+    package private(set) var adapterFault: AdapterFault?
+    /// Whether the run has ended without a verdict, because it used up its steps or was stopped.
+    package private(set) var isCutShort = false
+
+    /// How many more requests the run may make.
+    var budget = Int.max
+    /// The messages since the current check of progress began; nil outside such a check.
+    var traffic: [SentMessage]?
+    /// The last message that arrived and was not a reply.
+    private(set) var lastRequest: MessageInFlight?
     var checker: StepChecker
     var ticks = 0
     /// Whether random timeouts also depend on the time. See `draw(for:)`.
@@ -48,12 +63,14 @@ package struct AttachedCluster {
         greeting = tree.adapter.greeting
         nodes = Array(repeating: Node(), count: setup.nodeCount)
         network = AttachedNetwork(nodeCount: setup.nodeCount)
-        checker = StepChecker(setup, faults: greeting.faults)
+        checker = StepChecker(setup, greeting)
         events = recordsEvents ? [] : nil
         tree.beginRun()
         let start = NodeRequest.Action.start(
-            nodes: setup.nodeCount, base: setup.base, snapshotEvery: setup.snapshotEvery)
+            nodes: setup.nodeCount, base: setup.base, snapshotEvery: setup.snapshotEvery,
+            options: setup.libraryOptions)
         for node in allNodes { ask(node, start) }
+        stagger(allNodes)
     }
 
     package var allNodes: NodeSet { NodeSet(first: setup.nodeCount) }
@@ -61,7 +78,7 @@ package struct AttachedCluster {
     package subscript(node: NodeID) -> Node { nodes[node.arrayIndex] }
 
     /// Whether the current command may continue.
-    var isRunning: Bool { failure == nil && stepsLeft > 0 }
+    var isRunning: Bool { failure == nil && stepsLeft > 0 && !isCutShort }
 
     /// The `ClusterEvent.time` of the next tick.
     package var nextTickTime: Int { (ticks + 1) * greeting.tick * 1_000 }
@@ -108,15 +125,27 @@ package struct AttachedCluster {
         _ node: NodeID, _ action: NodeRequest.Action, delivering incoming: MessageInFlight? = nil
     ) {
         guard isRunning, !self[node].hasFailed else { return }
-        stepsLeft -= 1
+        guard budget > 0, !tree.shouldStop() else { return isCutShort = true }
+        (stepsLeft, budget) = (stepsLeft - 1, budget - 1)
+        if let incoming, incoming.request == nil { lastRequest = incoming }
         let request = NodeRequest(node: node, draw: draw(for: node), action: action)
         let answer = tree.answer(request, at: &nodes[node.arrayIndex].position)
         if let state = answer.state { nodes[node.arrayIndex].state = state }
+        if !answer.paused.isEmpty { nodes[node.arrayIndex].isWaiting = true }
+        if let index = answer.accepted {
+            nodes[node.arrayIndex].accepted = (index, self[node].state?.term)
+        }
         let sent = answer.sent.compactMap {
             flight(for: $0, from: node, after: incoming, isBusy: answer.isBusy)
         }
         let step = NodeStep(request: request, delivered: incoming, answer: answer, sent: sent)
+        adapterFault = adapterFault ?? AdapterFault(in: step, after: checker[node].state, of: self)
         let findings = checker.check(step)
+        if traffic != nil {
+            for flight in sent {
+                traffic?.append(SentMessage(flight: flight, sender: checker[node].state))
+            }
+        }
         if events != nil { record(.step(step, applied: applied(at: node))) }
         for flight in sent { send(flight) }
         if answer.isFatal {
@@ -124,6 +153,23 @@ package struct AttachedCluster {
             takeDown(node)
         }
         for finding in findings { report(finding) }
+    }
+
+    /// Call this before all nodes get a tick and nothing else.
+    func announceTicks() {
+        guard isRunning, ignoredRules.isEmpty else { return }
+        tree.announce(
+            allNodes.filter { self[$0].isUp }.map {
+                NodeRequest(node: $0, draw: draw(for: $0), action: .tick)
+            })
+    }
+
+    /// Gives nodes that have just started a head start of a different number of ticks each.
+    mutating func stagger(_ started: NodeSet) {
+        guard setup.isStaggered else { return }
+        for (rank, node) in started.enumerated() {
+            for _ in 0..<(rank + setup.seed % started.count) % started.count { ask(node, .tick) }
+        }
     }
 
     /// Timeouts depend on the node and its term rather than on the time, so that removing a command
@@ -155,25 +201,32 @@ package struct AttachedCluster {
         }
         network.sentCount += 1
         return MessageInFlight(
-            number: network.sentCount, from: node, message: message,
-            requestTerm: request?.message.term, sentAtTick: ticks)
+            number: network.sentCount, from: node, message: message, request: request?.message,
+            sentAtTick: ticks,
+            dueAtTick: message.reply == nil ? 0 : ticks + setup.replyDelay / greeting.tick)
     }
 
     private mutating func send(_ flight: MessageInFlight) {
-        if network.isCut(from: flight.from, to: flight.to) { return lose(flight) }
+        if network.isCut(from: flight.from, to: flight.to) {
+            return lose(flight, isUnreachable: true)
+        }
         network.messages.append(flight)
     }
 
     /// Handles a message that has been taken off the network without arriving.
-    mutating func lose(_ flight: MessageInFlight) {
+    /// - Parameter isUnreachable: whether its receiver was down or cut off, so that a call blocks.
+    mutating func lose(_ flight: MessageInFlight, isUnreachable: Bool = false) {
         stepsLeft -= 1
-        network.failCall(of: flight)
+        network.failCall(
+            of: flight, at: isUnreachable ? ticks + setup.blockingTime / greeting.tick : 0)
         record(.lost(flight))
     }
 
     /// Marks a node as down. The calls that it was handling fail.
     mutating func takeDown(_ node: NodeID) {
         nodes[node.arrayIndex].isUp = false
+        (nodes[node.arrayIndex].hasPause, nodes[node.arrayIndex].isWaiting) = (false, false)
+        network.failedCalls.removeAll { $0.caller == node && $0.dueAtTick > ticks + 1 }
         for call in network.openCalls where call.to == node { network.failCall(of: call) }
         network.openCalls.removeAll { $0.to == node }
     }

@@ -6,13 +6,14 @@ package struct MessageInFlight: Hashable, Sendable {
     package var number: Int
     package var from: NodeID
     package var message: NodeMessage
-    /// For a reply, the term of the request that it answers, if that is known.
-    var requestTerm: Int?
+    /// For a reply, the request that it answers, if that is known.
+    package var request: NodeMessage?
     var sentAtTick: Int
     /// The tick before which only `deliver` delivers it; `Int.max` while it is held.
     var dueAtTick = 0
 
     package var to: NodeID { message.to }
+    var requestTerm: Int? { request?.term }
     package var isHeld: Bool { dueAtTick == .max }
 
     func sharesLink(with other: MessageInFlight) -> Bool { from == other.from && to == other.to }
@@ -25,17 +26,20 @@ package struct MessageInFlight: Hashable, Sendable {
 
 /// The links between attached nodes, the messages on them, and the RPCs that wait for a reply.
 package struct AttachedNetwork: Sendable {
-    /// A blocking RPC.
+    /// A blocking RPC that can no longer succeed.
     struct Call: Hashable {
         let caller: NodeID
+        let callee: NodeID
         let number: Int
+        /// The tick before which its caller stays blocked.
+        var dueAtTick = 0
     }
 
     /// Oldest first.
     package internal(set) var messages: [MessageInFlight] = []
     /// Requests that have arrived and have no reply yet.
     var openCalls: [MessageInFlight] = []
-    /// Calls that fail at their caller's next tick. If they failed at once, a caller that retries
+    /// Calls that fail at a later tick of their caller. If they failed at once, a caller that retries
     /// without sleeping would never let time pass.
     var failedCalls: [Call] = []
     var sentCount = 0
@@ -83,11 +87,27 @@ package struct AttachedNetwork: Sendable {
     func offset(of number: Int) -> Int? { messages.firstIndex { $0.number == number } }
 
     /// Notes that the RPC of a lost message, if it has one, can no longer succeed.
-    mutating func failCall(of lost: MessageInFlight) {
+    mutating func failCall(of lost: MessageInFlight, at tick: Int = 0) {
         if let call = lost.message.call {
-            failedCalls.append(Call(caller: lost.from, number: call))
+            failedCalls.append(
+                Call(caller: lost.from, callee: lost.to, number: call, dueAtTick: tick))
         }
-        if let call = lost.message.reply { failedCalls.append(Call(caller: lost.to, number: call)) }
+        if let call = lost.message.reply {
+            failedCalls.append(Call(caller: lost.to, callee: lost.from, number: call))
+        }
+    }
+
+    /// Makes the blocked calls within a group fail at their caller's next tick.
+    mutating func unblockCalls(among group: NodeSet) {
+        for (offset, call) in failedCalls.enumerated()
+        where group.contains(call.caller) && group.contains(call.callee) {
+            failedCalls[offset].dueAtTick = 0
+        }
+    }
+
+    /// A node to which the caller has a call that is still blocked after this tick.
+    func blocker(of caller: NodeID, at tick: Int) -> NodeID? {
+        failedCalls.first { $0.caller == caller && $0.dueAtTick > tick + 1 }?.callee
     }
 
     /// Removes and returns the request that a reply answers.

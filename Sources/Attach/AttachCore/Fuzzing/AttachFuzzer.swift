@@ -1,81 +1,109 @@
-/// Runs random schedules on an attached implementation.
-package struct AttachFuzzer {
-    package private(set) var runCount = 0
-    /// A run for the first warning of each kind.
-    package private(set) var warnings: [FailingSchedule] = []
+/// Runs random schedules on an attached implementation, and shrinks those that fail.
+package struct AttachFuzzer: Sendable {
+    /// What came of one seed.
+    package struct Run: Sendable {
+        package var steps = 0
+        /// Whether it ended without a verdict.
+        package var isCutShort = false
+        /// The first failure, and then those that show once the earlier rules are ignored.
+        package var failures: [FailingSchedule] = []
+        var warnings: [FailingSchedule] = []
+        /// For a run that was cut short, a request of the exchange that was going on.
+        var lastRequest: MessageInFlight?
+    }
 
-    private let tree: AnswerTree
     private let stage: Stage
     private let usesAllFaults: Bool
     private let ignoredRules: Set<String>
-    private let firstSeed: Int
 
-    package init(
-        _ adapter: any Adapter, stage: Stage, usesAllFaults: Bool, ignoring rules: Set<String> = [],
-        firstSeed: Int = 1
-    ) {
-        tree = AnswerTree(adapter, reusesAnswers: false)
-        (self.stage, self.usesAllFaults) = (stage, usesAllFaults)
-        (ignoredRules, self.firstSeed) = (rules, firstSeed)
+    /// The most steps in one run, which is about a hundred times what correct code needs.
+    package static let runBudget = 100_000
+    /// How many failures of one run are looked at.
+    private static let failuresPerRun = 3
+
+    package init(stage: Stage, usesAllFaults: Bool, ignoring rules: Set<String> = []) {
+        (self.stage, self.usesAllFaults, ignoredRules) = (stage, usesAllFaults, rules)
     }
 
-    /// How many requests the nodes have answered.
-    package var stepCount: Int { tree.requestCount }
-
-    /// Runs the next seed.
-    /// - Returns: the run, if it failed.
-    package mutating func runNext() -> FailingSchedule? {
-        var generator = ScheduleGenerator(
-            seed: firstSeed &+ runCount, greeting: tree.adapter.greeting, stage: stage,
-            usesAllFaults: usesAllFaults)
-        runCount += 1
-        var schedule = Schedule(generator.setup)
-        var cluster = AttachedCluster(generator.setup, on: tree, ignoring: ignoredRules)
-        while cluster.failure == nil, let command = generator.next(for: cluster) {
-            schedule.commands.append(command)
-            cluster.run(command)
-        }
-        for warning in cluster.warnings
-        where !warnings.contains(where: { $0.finding.isLike(warning) }) {
-            warnings.append(FailingSchedule(schedule, warning, in: cluster))
-        }
-        return cluster.failure.map { FailingSchedule(schedule, $0, in: cluster) }
-    }
-}
-
-/// A schedule, and what went wrong when it ran.
-package struct FailingSchedule: Sendable {
-    package var schedule: Schedule
-    package var finding: AttachFinding
-    package var ignoredRules: Set<String>
-    /// The faults in it that the implementation's own tests never inject.
-    package var harshFaults: Set<HarshFault>
-
-    package init(_ schedule: Schedule, _ finding: AttachFinding, in cluster: AttachedCluster) {
-        (self.schedule, self.finding) = (schedule, finding)
-        (ignoredRules, harshFaults) = (cluster.ignoredRules, cluster.harshFaults)
-    }
-
-    /// Runs another schedule, up to the command that shows the same bug.
-    /// - Returns: nil if it does not show that bug.
-    func trying(_ other: Schedule, on tree: AnswerTree) -> FailingSchedule? {
-        var cluster = AttachedCluster(other.setup, on: tree, ignoring: ignoredRules)
-        for count in 0...other.commands.count {
-            if count > 0 { cluster.run(other.commands[count - 1]) }
-            let found = finding.isWarning ? cluster.warnings : cluster.failure.map { [$0] } ?? []
-            if let same = found.first(where: finding.isLike) {
-                let commands = Array(other.commands.prefix(count))
-                return FailingSchedule(Schedule(other.setup, commands: commands), same, in: cluster)
+    /// - Parameter keepsGoing: whether to look for failures that the first one hides.
+    package func run(seed: Int, on tree: AnswerTree, keepsGoing: Bool = false) -> Run {
+        var (run, rules) = (Run(), ignoredRules)
+        let before = tree.requestCount
+        repeat {
+            var generator = ScheduleGenerator(
+                seed: seed, greeting: tree.adapter.greeting, stage: stage,
+                usesAllFaults: usesAllFaults)
+            var schedule = Schedule(generator.setup)
+            var cluster = AttachedCluster(generator.setup, on: tree, ignoring: rules)
+            cluster.budget = AttachFuzzer.runBudget
+            while cluster.isRunning, let command = generator.next(for: cluster) {
+                schedule.commands.append(command)
+                cluster.run(command)
             }
-            if cluster.failure != nil { break }
-        }
-        return nil
+            if run.failures.isEmpty {
+                run.warnings = cluster.warnings.map { FailingSchedule(schedule, $0, in: cluster) }
+                run.isCutShort = cluster.isCutShort
+                run.lastRequest = cluster.isCutShort ? cluster.lastRequest : nil
+            }
+            guard let failure = cluster.failure else { break }
+            // A process that ends takes the answers to the other announced ticks with it.
+            let exact = failure.problem.flatMap { _ in
+                FailingSchedule(running: schedule, on: tree.adapter, ignoring: rules)
+            }
+            run.failures.append(exact ?? FailingSchedule(schedule, failure, in: cluster))
+            // Nothing comes after a node has failed, or after the final check of progress.
+            guard failure.problem == nil, failure.stall == nil else { break }
+            rules.insert(failure.ruleName)
+        } while keepsGoing && run.failures.count < AttachFuzzer.failuresPerRun
+        run.steps = tree.requestCount - before
+        return run
     }
 
-    /// Runs the schedule again in a new process.
-    /// - Returns: nil if the bug does not show this time.
-    package func repeated(on adapter: any Adapter) -> FailingSchedule? {
+    /// Shrinks a failure. If it stays long, later seeds with the same bug often shrink further.
+    package func shortestRun(
+        like found: FailingSchedule, on adapter: any Adapter, shouldStop: @escaping () -> Bool
+    ) -> ShrunkFailure {
         adapter.stop()
-        return trying(schedule, on: AnswerTree(adapter))
+        var failure = found
+        // A run that stalls is slow to shrink, and often needs nothing but its check of progress.
+        if found.finding.stall != nil, let check = found.schedule.commands.last,
+            let bare = FailingSchedule(
+                running: Schedule(found.schedule.setup, commands: [check]), on: adapter,
+                ignoring: found.ignoredRules),
+            bare.finding.stall != nil
+        {
+            failure = bare
+        }
+        let isMinor = failure.finding.isWarning || failure.ignoredRules != ignoredRules
+        let budget = ScheduleShrinker.budget / (isMinor ? 6 : 1)
+        var best = ScheduleShrinker.shrink(
+            failure, on: AnswerTree(adapter, shouldStop: shouldStop), budget: budget)
+        if best.failing.ignoredRules != ignoredRules, best.isRepeatable,
+            let alone = FailingSchedule(
+                running: best.failing.schedule, on: adapter, ignoring: ignoredRules),
+            alone.finding.isLike(failure.finding)
+        {
+            best = ShrunkFailure(alone, isRepeatable: true)
+        }
+        // A loop or a deadlock takes seconds each time.
+        guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic else { return best }
+        var (seed, spare) = (failure.schedule.setup.seed, budget / 4)
+        while best.failing.schedule.commands.count > 5 || !best.isRepeatable, spare > 0,
+            !shouldStop()
+        {
+            seed &+= 1
+            let search = AnswerTree(adapter, reusesAnswers: false, shouldStop: shouldStop)
+            let other = run(seed: seed, on: search).failures.first
+            spare -= max(search.cost, 100)
+            guard let other, other.finding.isLike(failure.finding) else { continue }
+            let tree = AnswerTree(adapter, shouldStop: shouldStop)
+            let shrunk = ScheduleShrinker.shrink(other, on: tree, budget: spare)
+            spare -= tree.cost
+            let isShorter =
+                shrunk.failing.schedule.commands.count < best.failing.schedule.commands.count
+                && shrunk.failing.harshFaults.isSubset(of: best.failing.harshFaults)
+            if shrunk.isRepeatable, isShorter || !best.isRepeatable { best = shrunk }
+        }
+        return best
     }
 }

@@ -7,7 +7,7 @@ extension FailingSchedule {
         switch command {
         case .step, .tick, .tickUntilSent, .run, .elect: false
         // A lack of progress shows only there.
-        case .recover: finding.ruleName == "progress"
+        case .recover, .stabilize: finding.stall != nil
         default: true
         }
     }
@@ -22,24 +22,29 @@ extension FailingSchedule {
             _ = cluster.takeEvents()
             cluster.run(command)
             commands +=
-                isExplicit(command) ? [command] : cluster.takeEvents().compactMap(\.explicitCommand)
+                isExplicit(command) ? [command] : cluster.takeEvents().flatMap(\.explicitCommands)
         }
         return trying(Schedule(schedule.setup, commands: commands), on: tree)
     }
 }
 
 extension ClusterEvent {
-    /// The command that repeats this part of a longer command.
-    fileprivate var explicitCommand: ClusterCommand? {
-        if case .command(.recover) = kind { return .heal(nil) }
-        guard case .step(let step, _) = kind else { return nil }
-        return switch step.request.action {
-        case .tick where !step.sent.isEmpty || step.answer.isFatal: .timeout(step.node)
-        case .deliver(let from, _, _):
-            .message(.deliver, .one(from: from, to: step.node, position: 0))
-        case .propose: .propose(step.node, text: nil)
-        case .restart: .restart(step.node)
-        default: nil
+    /// The commands that repeat this part of a longer command.
+    fileprivate var explicitCommands: [ClusterCommand] {
+        switch kind {
+        case .command(.recover): return [.heal(nil)]
+        case .command(.stabilize(let group, _)):
+            return [group.isEmpty ? .heal(nil) : .partition([group])]
+        case .command, .lost, .finding: return []
+        case .step(let step, _):
+            return switch step.request.action {
+            case .tick where !step.sent.isEmpty || step.answer.isFatal: [.timeout(step.node)]
+            case .deliver(let from, _, _):
+                [.message(.deliver, .one(from: from, to: step.node, position: 0))]
+            case .propose: [.propose(step.node, text: nil)]
+            case .restart: [.restart(step.node)]
+            default: []
+            }
         }
     }
 }

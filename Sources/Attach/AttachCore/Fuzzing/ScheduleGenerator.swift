@@ -3,17 +3,9 @@ import RaftCore
 /// Invents the commands of one random run. It looks at the cluster, so that most of them apply.
 ///
 /// Uniform faults find most election bugs but rarely build the histories that replication bugs
-/// need, so two of three runs follow a plan and add random commands in between.
+/// need, so most runs follow a `RunPlan` and add random commands in between.
 struct ScheduleGenerator {
-    private enum Style: CaseIterable {
-        case uniform
-        /// Again and again, a bare majority without the last leader elects a new one.
-        case changingLeaders
-        /// Like `changingLeaders`, but the others fall behind a snapshot and then return.
-        case fallingBehind
-    }
-
-    private enum Move {
+    enum Move {
         case deliver, reorder, drop, duplicate, batch, dropAll, hold, settle
         case timeout, heartbeat, run, tickUntilSent, propose, restart, compact, partition
     }
@@ -21,28 +13,44 @@ struct ScheduleGenerator {
     let setup: AttachSetup
     private let greeting: Greeting
     private let stage: Stage
-    private let style: Style
+    private var planner: RunPlanner
     private var random: Random
     private var weights: [(move: Move, weight: Int)] = []
     /// The commands to come, where nil stands for a random one.
     private var plan: ArraySlice<ClusterCommand?> = []
     private var remaining: Int
-    /// The nodes that currently talk to each other.
-    private var connected = NodeSet()
+    /// The checks of progress that end the run.
+    private var ending: ArraySlice<ClusterCommand> = []
+    /// Whether the replies to the last entry are lost, which only a retry of the leader repairs.
+    private var endsWithLostReplies = false
+    /// The points at which this run pauses goroutines at random.
+    private var points: [String] = []
 
     init(seed: Int, greeting: Greeting, stage: Stage, usesAllFaults: Bool) {
         (self.greeting, self.stage) = (greeting, stage)
         random = Random(seed: UInt64(truncatingIfNeeded: seed))
-        style = random.pick(stage == .snapshots ? Style.allCases : [.uniform, .changingLeaders])
-        var setup = AttachSetup(for: greeting, at: stage)
+        let style = RunPlan(seed: seed, greeting, stage, &random)
+        var setup = AttachSetup(for: greeting, at: stage).timed(like: greeting)
         (setup.seed, setup.usesAllFaults) = (seed, usesAllFaults)
-        setup.nodeCount = random.pick([3, 3, 3, 5])
-        if stage == .snapshots {
-            setup.snapshotEvery = random.pick(style == .fallingBehind ? [2, 3] : [0, 0, 2, 10])
+        style.adjust(&setup, greeting, stage, &random)
+        for (name, values) in LibraryOption.choices where greeting.options.contains(name) {
+            let value = random.pick(values)
+            if value > 0 { setup.libraryOptions.append(LibraryOption(name: name, value: value)) }
         }
         self.setup = setup
-        remaining = style != .uniform ? 50 : greeting.faults == .mit ? 80 : 150
+        planner = RunPlanner(style, setup, greeting, stage)
+        remaining = style.length ?? (greeting.faults == .mit ? 80 : 150)
         chooseWeights()
+        planner.moves = Set(weights.filter { $0.weight > 0 }.map(\.move))
+        if style.allowsRandomPauses, random.next(below: 2) == 0 {
+            points = (0..<2).compactMap { _ in random.point(of: greeting) }
+        }
+        let majority = random.subset(
+            of: NodeSet(first: setup.nodeCount), count: setup.nodeCount / 2 + 1)
+        let groups: [NodeSet] = random.pick([[[]], [[]], [[]], [[]], [majority], [majority, []]])
+        ending = groups.map { .stabilize($0, commits: stage >= .replication) }[...]
+        endsWithLostReplies =
+            stage >= .replication && style.allowsRandomPauses && random.next(below: 8) == 0
     }
 
     /// Each run leaves out some moves entirely, so that the others get further.
@@ -55,7 +63,8 @@ struct ScheduleGenerator {
             (.reorder, [8], !forbidden.contains(.reordering)),
             (.duplicate, [0, 4], !forbidden.contains(.duplication)),
             (.batch, [0, 4], !hasCalls), (.dropAll, [0, 2], !hasCalls),
-            (.partition, [0, 2], !hasCalls), (.hold, [2, 8], hasCalls),
+            (.partition, hasCalls ? [0, 0, 2] : [0, 2], !hasCalls || greeting.isMITLab),
+            (.hold, [2, 8], hasCalls),
             (.timeout, [2, 6], drifts), (.heartbeat, [4], drifts),
             (.run, hasCalls ? [8] : [0, 1], true), (.tickUntilSent, [12], hasCalls),
             (.propose, hasCalls ? [14] : [3, 8], stage >= .replication),
@@ -67,15 +76,23 @@ struct ScheduleGenerator {
         }
     }
 
-    /// The next command; nil after the last one, which checks that the cluster recovers.
+    /// The next command; nil after the last one, which checks that the cluster makes progress.
     mutating func next(for cluster: AttachedCluster) -> ClusterCommand? {
-        remaining -= 1
-        guard remaining > 0 else {
-            return remaining == 0 ? .recover(commits: stage >= .replication) : nil
+        guard remaining > 1 || planner.style.mustFinish && planner.isUnderWay(plan) else {
+            if endsWithLostReplies, let leader = cluster.leader {
+                let sending: [ClusterCommand] = [.propose(leader, text: nil), .tickUntilSent]
+                ending =
+                    sending + [.message(.deliver, .from(leader)), .message(.drop, .to(leader))]
+                    + ending
+            }
+            (endsWithLostReplies, remaining) = (false, 0)
+            return ending.popFirst()
         }
-        if style != .uniform, plan.isEmpty { planTerm(of: cluster) }
+        if let command = pauseOrResume(in: cluster) { return command }
+        remaining -= 1
+        if plan.isEmpty { plan = planner.next(for: cluster, &random)[...] }
         if let planned = plan.popFirst(), let planned { return planned }
-        if random.next(below: 7) == 0 { connected = randomGroup() }
+        if random.next(below: 7) == 0 { planner.connected = random.group(of: setup.nodeCount) }
         let total = weights.reduce(0) { $0 + $1.weight }
         while true {
             var drawn = random.next(below: total)
@@ -88,34 +105,13 @@ struct ScheduleGenerator {
         }
     }
 
-    /// Plans one election, and what the winner gets done before the next.
-    private mutating func planTerm(of cluster: AttachedCluster) {
-        let last = cluster.checker.leaders.max { $0.key < $1.key }?.value
-        let others = cluster.allNodes.subtracting(last.map { [$0] } ?? [])
-        connected = random.subset(of: others, count: setup.nodeCount / 2 + 1)
-        var commands: [ClusterCommand?] = []
-        if let last, isUsed(.restart), random.next(below: 3) == 0 {
-            commands.append(.restart(last))
-        }
-        if let last, isUsed(.hold), random.next(below: 2) == 0 {
-            commands.append(.message(.hold, .to(last)))
-        }
-        if let last, isUsed(.dropAll) { commands.append(.message(.drop, .from(last))) }
-        commands.append(.elect(among: connected))
-        let propose: ClusterCommand? = stage >= .replication ? .propose(nil, text: nil) : nil
-        if style == .fallingBehind {
-            commands += Array(repeating: propose, count: random.next(in: 1...5))
-            commands += [wait(ticks: 6, among: connected), propose, .tickUntilSent]
-            commands += Array(repeating: nil, count: random.next(below: 8))
-            commands += [wait(ticks: 6, among: randomGroup()), nil]
-        }
-        for _ in 0..<random.next(below: 4) {
-            let settle = ClusterCommand.settle(among: connected)
-            let run = wait(ticks: 6, among: randomGroup())
-            commands.append(random.pick([propose, propose, propose, settle, settle, run]))
-        }
-        commands += Array(repeating: nil, count: random.next(below: 2) * random.next(below: 8))
-        plan = commands[...]
+    /// Most pauses are short, as on a real machine, and end soon after they have taken effect.
+    private mutating func pauseOrResume(in cluster: AttachedCluster) -> ClusterCommand? {
+        guard !points.isEmpty else { return nil }
+        let node = NodeID(random.next(in: 1...setup.nodeCount))
+        if cluster[node].isWaiting { return .resume(node) }
+        guard !cluster[node].hasPause, random.next(below: 3) == 0 else { return nil }
+        return .pause(node, point: random.pick(points))
     }
 
     /// - Returns: nil if the move does not apply now.
@@ -141,14 +137,19 @@ struct ScheduleGenerator {
             return isQuiet ? nil : .message(.drop, random.pick([.to(node), .from(node)]))
         case .hold: return isQuiet ? nil : .message(.hold, .to(node))
         case .settle:
-            return isQuiet ? nil : .settle(among: isUsed(.hold) ? connected : randomGroup())
+            return isQuiet
+                ? nil
+                : .settle(
+                    among: planner.moves.contains(.hold)
+                        ? planner.connected : random.group(of: setup.nodeCount))
         case .timeout: return .timeout(node)
         case .heartbeat, .propose:
             let leaders = cluster.leaders
             guard !leaders.isEmpty else { return nil }
             let leader = random.pick(leaders)
             return move == .propose ? .propose(leader, text: nil) : .timeout(leader)
-        case .run: return wait(ticks: random.pick([2, 6, 16, 28]), among: connected)
+        case .run:
+            return planner.wait(ticks: random.pick([2, 6, 16, 28]), among: planner.connected)
         case .tickUntilSent: return .tickUntilSent
         case .restart: return .restart(node)
         case .compact: return .compact(node)
@@ -158,32 +159,33 @@ struct ScheduleGenerator {
             return side.isEmpty ? .heal(nil) : .partition([side])
         }
     }
-
-    private func isUsed(_ move: Move) -> Bool {
-        weights.contains { $0.move == move && $0.weight > 0 }
-    }
-
-    private func wait(ticks: Int, among group: NodeSet) -> ClusterCommand {
-        .run(milliseconds: ticks * greeting.tick, among: group)
-    }
-
-    /// Often a bare majority; empty for all nodes.
-    private mutating func randomGroup() -> NodeSet {
-        let size = setup.nodeCount
-        let count = random.pick([size, size / 2 + 1, size / 2 + 1, random.next(in: 2...size)])
-        return count == size ? [] : random.subset(of: NodeSet(first: size), count: count)
-    }
 }
 
 extension Random {
     /// - Precondition: `options` is not empty.
-    fileprivate mutating func pick<Option>(_ options: [Option]) -> Option {
+    mutating func pick<Option>(_ options: [Option]) -> Option {
         options[next(below: options.count)]
     }
 
-    fileprivate mutating func subset(of nodes: NodeSet, count: Int) -> NodeSet {
+    mutating func subset(of nodes: NodeSet, count: Int) -> NodeSet {
         var subset = nodes
         while subset.count > count { subset.remove(pick(Array(subset))) }
         return subset
+    }
+
+    /// Often a bare majority; empty for all nodes.
+    mutating func group(of size: Int) -> NodeSet {
+        let count = pick([size, size / 2 + 1, size / 2 + 1, next(in: 2...size)])
+        return count == size ? [] : subset(of: NodeSet(first: size), count: count)
+    }
+
+    /// The name of a pause point, chosen by weight; nil if there is none.
+    mutating func point(of greeting: Greeting) -> String? {
+        let total = greeting.points.reduce(0) { $0 + $1.weight }
+        var drawn = total > 0 ? next(below: total) : 0
+        return greeting.points.first { point in
+            drawn -= point.weight
+            return drawn < 0
+        }?.name
     }
 }

@@ -4,21 +4,25 @@ import RaftCore
 package struct ScheduleShrinker {
     private var best: FailingSchedule
     private let tree: AnswerTree
-    private let shouldStop: () -> Bool
+    /// The value of the tree's `cost` at which shrinking ends.
+    private let costLimit: Int
     /// Whether commands must name each node that times out.
     private var isExplicit = false
     private var tried: Set<Schedule> = []
 
     private var commands: [ClusterCommand] { best.schedule.commands }
 
-    /// Shrinks a failure until nothing helps or `shouldStop` returns true, and then confirms the
+    /// The steps that shrinking one failure may take. A limit on time would give longer results on
+    /// a busy machine.
+    package static let budget = 120_000
+
+    /// Shrinks a failure until nothing helps or it has taken `budget` steps, and then confirms the
     /// result in a new process.
     /// - Returns: the shortest schedule that failed again; or the original one, unconfirmed.
-    package static func shrink(
-        _ failure: FailingSchedule, on adapter: any Adapter, shouldStop: @escaping () -> Bool
-    ) -> (failure: FailingSchedule, isRepeatable: Bool) {
-        var shrinker = ScheduleShrinker(
-            best: failure, tree: AnswerTree(adapter), shouldStop: shouldStop)
+    static func shrink(_ failure: FailingSchedule, on tree: AnswerTree, budget: Int)
+        -> ShrunkFailure
+    {
+        var shrinker = ScheduleShrinker(best: failure, tree: tree, costLimit: tree.cost + budget)
         shrinker.simplifySetup()
         shrinker.removeCommands()
         var results = [failure, shrinker.best]
@@ -33,18 +37,20 @@ package struct ScheduleShrinker {
         }
         if let explicit, length <= max(6, shrinker.commands.count + 2) { results.append(explicit) }
         for result in results.dropFirst().reversed() {
-            if let confirmed = result.repeated(on: adapter) { return (confirmed, true) }
+            if let confirmed = result.repeated(on: tree.adapter) {
+                return ShrunkFailure(confirmed, isRepeatable: true)
+            }
         }
-        return (failure, false)
+        return ShrunkFailure(failure, isRepeatable: false)
     }
 
     /// The same failure for a driver that cannot seed the nodes' timeouts, such as a Go test.
     /// - Returns: nil if the bug only shows while all clocks run together.
     package static func withExplicitTimeouts(
-        _ failure: FailingSchedule, on adapter: any Adapter, shouldStop: @escaping () -> Bool
+        _ failure: FailingSchedule, on adapter: any Adapter
     ) -> FailingSchedule? {
         if failure.schedule.commands.allSatisfy(failure.isExplicit) { return failure }
-        return ScheduleShrinker(best: failure, tree: AnswerTree(adapter), shouldStop: shouldStop)
+        return ScheduleShrinker(best: failure, tree: AnswerTree(adapter), costLimit: budget)
             .explicitResult()
     }
 
@@ -53,7 +59,7 @@ package struct ScheduleShrinker {
             let start = best.withExplicitTimeouts(on: tree)
         else { return nil }
         var shrinker = ScheduleShrinker(
-            best: start, tree: tree, shouldStop: shouldStop, isExplicit: true)
+            best: start, tree: tree, costLimit: costLimit, isExplicit: true)
         return shrinker.finish().last
     }
 
@@ -78,7 +84,7 @@ package struct ScheduleShrinker {
     {
         let schedule = Schedule(setup ?? best.schedule.setup, commands: commands)
         guard schedule != best.schedule, !isExplicit || commands.allSatisfy(best.isExplicit),
-            !shouldStop(),
+            tree.cost < costLimit, !tree.shouldStop(),
             tried.insert(schedule).inserted,
             let result = best.trying(schedule, on: tree),
             result.harshFaults.isSubset(of: best.harshFaults)
@@ -96,10 +102,17 @@ package struct ScheduleShrinker {
     }
 
     private mutating func simplifySetup() {
+        let removals: [(inout AttachSetup) -> Void] =
+            [{ $0.snapshotEvery = 0 }, { $0.blockingTime = 0 }, { $0.isStaggered = false }]
+            + best.schedule.setup.libraryOptions.map { option in
+                { $0.libraryOptions.removeAll { $0 == option } }
+            }
+        for remove in removals {
+            var setup = best.schedule.setup
+            remove(&setup)
+            attempt(commands, setup)
+        }
         var setup = best.schedule.setup
-        setup.snapshotEvery = 0
-        attempt(commands, setup)
-        setup = best.schedule.setup
         guard setup.nodeCount > 3 else { return }
         let all = NodeSet(first: setup.nodeCount)
         setup.nodeCount = 3
@@ -156,6 +169,17 @@ package struct ScheduleShrinker {
     }
 }
 
+/// A failure after shrinking.
+package struct ShrunkFailure: Sendable {
+    package let failing: FailingSchedule
+    /// Whether it failed again in a new process.
+    package let isRepeatable: Bool
+
+    package init(_ failing: FailingSchedule, isRepeatable: Bool) {
+        (self.failing, self.isRepeatable) = (failing, isRepeatable)
+    }
+}
+
 extension ClusterCommand {
     /// Commands that are easier to follow and may have the same effect.
     fileprivate var simpler: [ClusterCommand] {
@@ -167,6 +191,9 @@ extension ClusterCommand {
             [.settle(among: group)]
                 + (milliseconds >= 100 ? [.run(milliseconds: milliseconds / 2, among: group)] : [])
         case .recover: [.settle(among: []), .elect(among: [])]
+        case .stabilize(let group, let commits):
+            [.resume(nil), .settle(among: group), .elect(among: group)]
+                + (group.isEmpty ? [] : [.stabilize([], commits: commits)])
         default: []
         }
     }

@@ -6,6 +6,13 @@ package protocol Adapter: AnyObject {
 
     /// Starts the program again if it has ended. If it fails, the answer reports a problem.
     func ask(_ request: NodeRequest) -> NodeAnswer
+    /// Says which requests `ask` will get next, so that they can be sent at once. If it gets others
+    /// instead, these nodes must be started again. A crash may be blamed on the wrong one of them.
+    func announce(_ requests: [NodeRequest])
     /// Ends the program, so that the next request goes to a new process.
     func stop()
+}
+
+extension Adapter {
+    package func announce(_ requests: [NodeRequest]) {}
 }

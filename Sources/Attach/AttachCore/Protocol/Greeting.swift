@@ -10,6 +10,13 @@ package struct Greeting: Hashable, Sendable {
     package var notes: [String] = []
     /// Why the adapter cannot run as the user has configured it.
     package var refusal: String?
+    /// Whether several processes of the adapter may run at once.
+    package var isParallel = false
+    /// Whether the code must also satisfy the tester of MIT's lab, with its deadlines.
+    package var isMITLab = false
+    /// The names in `LibraryOption.choices` that the adapter supports.
+    package var options: [String] = []
+    package var points: [PausePoint] = []
 
     /// The version of the protocol in AttachProtocol.md.
     package static let version = 1
@@ -31,11 +38,49 @@ package struct Greeting: Hashable, Sendable {
             case "base": base = max(try reader.integer(), 0)
             case "notes": notes = try reader.strings()
             case "error": refusal = try reader.string()
+            case "parallel": isParallel = try reader.ifUnderstood { try $0.boolean() } ?? false
+            case "tester": isMITLab = try reader.ifUnderstood { try $0.string() } == "mit"
+            case "options": options = try reader.ifUnderstood { try $0.strings() } ?? []
+            case "points": points = try reader.ifUnderstood { try $0.array(PausePoint.init) } ?? []
             default: try reader.skipValue()
             }
         }
         let spoken = try reader.required(version, "protocol")
         guard spoken == Greeting.version else { throw reader.error(.unsupportedVersion(spoken)) }
+    }
+
+    /// The pause point with this name or at this location.
+    package func point(_ name: String) -> PausePoint? {
+        points.first { $0.name == name || $0.location == name }
+    }
+}
+
+/// A place in the user's code, or in the service above it, at which a goroutine can be paused.
+package struct PausePoint: Hashable, Sendable {
+    /// What the goroutine is about to do.
+    package enum Operation: String, CaseIterable, Sendable { case lock, send, read, call }
+
+    /// A function, a slash, and what tells the points in that function apart, as in `applier/2`.
+    package var name = ""
+    /// Such as `raft.go:212`; nil for a point of the service.
+    package var location: String?
+    package var operation = Operation.lock
+    /// How often the fuzzer chooses it, relative to the others.
+    var weight = 1
+
+    init(_ reader: inout JSONReader) throws(ProtocolError) {
+        try reader.object { reader, key throws(ProtocolError) in
+            switch key {
+            case "name": name = try reader.string()
+            case "where": location = try reader.string()
+            case "before": operation = try reader.choice()
+            case "weight": weight = min(max(try reader.integer(), 0), 1_000)
+            default: try reader.skipValue()
+            }
+        }
+        // It has to be one word of a command, and is sent back without escapes.
+        guard !name.isEmpty, name.allSatisfy({ $0.isLetter || $0.isNumber || "_./-".contains($0) })
+        else { throw reader.error(.missing(field: "name")) }
     }
 }
 

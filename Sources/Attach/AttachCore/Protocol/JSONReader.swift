@@ -47,6 +47,20 @@ struct JSONReader {
         return elements
     }
 
+    /// Reads a value, or skips it if it has another form. Before the protocol had a field, an
+    /// adapter was free to use its name for something else.
+    mutating func ifUnderstood<Value>(_ value: (inout JSONReader) throws -> Value)
+        throws(ProtocolError) -> Value?
+    {
+        var attempt = self
+        guard let result = try? value(&attempt) else {
+            try skipValue()
+            return nil
+        }
+        self = attempt
+        return result
+    }
+
     mutating func integers() throws(ProtocolError) -> [Int] {
         try array { reader throws(ProtocolError) in try reader.integer() }
     }
@@ -179,6 +193,8 @@ package struct ProtocolError: Error, Hashable, Sendable {
         case unsupportedVersion(Int)
         /// There is more than one answer to a request.
         case surplus
+        /// The adapter waits for the next request, although its answer has not arrived.
+        case unflushed
     }
 
     package var reason: Reason

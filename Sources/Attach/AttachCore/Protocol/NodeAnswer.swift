@@ -11,6 +11,10 @@ package struct NodeAnswer: Hashable, Sendable {
     package var restored = 0
     package var applied: [AppliedEntry] = []
     package var problems: [NodeProblem] = []
+    /// The names of the points at which goroutines have begun to wait.
+    package var paused: [String] = []
+    /// Why the adapter itself cannot go on.
+    package var abortReason: String?
     /// What the node's code printed meanwhile.
     package var output = ""
 
@@ -27,6 +31,8 @@ package struct NodeAnswer: Hashable, Sendable {
             case "restored": restored = try reader.integer()
             case "applied": applied = try reader.array(AppliedEntry.init)
             case "problems": problems = try reader.array(NodeProblem.init)
+            case "paused": paused = try reader.ifUnderstood { try $0.strings() } ?? []
+            case "abort": abortReason = try reader.ifUnderstood { try $0.string() }
             default: try reader.skipValue()
             }
         }
@@ -73,7 +79,7 @@ package struct AppliedEntry: Hashable, Sendable {
 /// Misbehavior of a node's code, as opposed to a violation of Raft's rules.
 package struct NodeProblem: Hashable, Sendable {
     package enum Kind: String, CaseIterable, Sendable {
-        case panic, exit, loop, deadlock, flood, memory, invalid, polling, sleepWithLock
+        case panic, exit, loop, deadlock, flood, memory, invalid, misreport, polling, sleepWithLock
 
         package var isWarning: Bool { self == .polling || self == .sleepWithLock }
     }

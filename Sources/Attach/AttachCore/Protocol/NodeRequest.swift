@@ -3,7 +3,7 @@ import RaftCore
 /// One request to a node.
 package struct NodeRequest: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
-        case start(nodes: Int, base: Int, snapshotEvery: Int)
+        case start(nodes: Int, base: Int, snapshotEvery: Int, options: [LibraryOption] = [])
         case tick
         /// - Parameter hasMore: whether another message of the same batch follows.
         case deliver(from: NodeID, NodeMessage, hasMore: Bool)
@@ -12,6 +12,8 @@ package struct NodeRequest: Hashable, Sendable {
         case compact
         case crash
         case restart
+        case pause(point: String)
+        case resume
     }
 
     package var node: NodeID
@@ -27,10 +29,13 @@ package struct NodeRequest: Hashable, Sendable {
             line += String(value).utf8
         }
         switch action {
-        case .start(let nodes, let base, let snapshotEvery):
+        case .start(let nodes, let base, let snapshotEvery, let options):
             number(#"{"do":"start","nodes":"#, nodes)
             number(#","base":"#, base)
             number(#","snapshotEvery":"#, snapshotEvery)
+            for option in options { line += #","\#(option.name)":\#(option.value)"#.utf8 }
+        case .pause(let point): line += #"{"do":"pause","point":"\#(point)""#.utf8
+        case .resume: text(#"{"do":"resume""#)
         case .tick: text(#"{"do":"tick""#)
         case .deliver(let from, let message, let hasMore):
             number(#"{"do":"deliver","from":"#, Int(from.rawValue))

@@ -9,6 +9,9 @@ package struct ReportedState: Hashable, Sendable {
     package var vote: NodeID?
     package var commit: Int?
     package var log: ReportedLog?
+    /// A leader's matchIndex and nextIndex for each node, in order. Empty if they are unknown.
+    package var matchIndexes: [Int] = []
+    package var nextIndexes: [Int] = []
 
     package init(role: Role, term: Int) { (self.role, self.term) = (role, term) }
 
@@ -22,11 +25,25 @@ package struct ReportedState: Hashable, Sendable {
             case "vote": vote = NodeID(number: try reader.integer())
             case "commit": commit = try reader.integer()
             case "log": log = try ReportedLog(&reader)
+            case "match": matchIndexes = try reader.ifUnderstood { try $0.integers() } ?? []
+            case "next": nextIndexes = try reader.ifUnderstood { try $0.integers() } ?? []
             default: try reader.skipValue()
             }
         }
         self.role = try reader.required(role, "role")
         self.term = try reader.required(term, "term")
+    }
+
+    package func matchIndex(of node: NodeID) -> Int? {
+        matchIndexes.dropFirst(node.arrayIndex).first
+    }
+    package func nextIndex(of node: NodeID) -> Int? { nextIndexes.dropFirst(node.arrayIndex).first }
+
+    /// The state without the leader's view of its followers, which recordings do not contain.
+    package var withoutProgress: ReportedState {
+        var state = self
+        (state.matchIndexes, state.nextIndexes) = ([], [])
+        return state
     }
 }
 
@@ -66,6 +83,13 @@ package struct ReportedLog: Hashable, Sendable {
 
     package func command(at index: Int) -> Int? {
         indices.contains(index) && !commands.isEmpty ? commands[index - base - 1] : nil
+    }
+
+    /// The last index up to which both logs are the same, or may be.
+    func lastCommonIndex(with other: ReportedLog) -> Int {
+        var index = min(lastIndex, other.lastIndex)
+        while term(at: index).differs(from: other.term(at: index)) { index -= 1 }
+        return index
     }
 
     /// The log in the form that the screen and the log checker use.

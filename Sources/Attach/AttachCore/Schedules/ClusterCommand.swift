@@ -21,6 +21,15 @@ package enum ClusterCommand: Hashable, Sendable {
     /// Removes all faults, and fails unless the cluster elects a leader and, if `commits`, applies
     /// a new command on every node.
     case recover(commits: Bool)
+    /// Removes all faults within a majority, cuts off the other nodes, and fails unless that
+    /// majority makes progress. It demands more than `recover`, which older recordings contain.
+    case stabilize(NodeSet, commits: Bool)
+    /// Makes the next goroutine of a node that reaches a point wait there.
+    case pause(NodeID, point: String)
+    /// Ends the pauses of one node, or of all nodes for nil.
+    case resume(NodeID?)
+    /// Proposes many commands at a node, or at the leader for nil.
+    case burst(NodeID?, count: Int)
     /// Proposes a new command at a node, or at the leader for nil.
     case propose(NodeID?, text: String?)
     case message(MessageAction, MessageSelection)
@@ -60,11 +69,15 @@ extension ClusterCommand {
     package var nodes: NodeSet {
         switch self {
         case .step, .tickUntilSent, .recover: []
-        case .tick(let node, _), .propose(let node, _), .heal(let node): node.map { [$0] } ?? []
+        case .tick(let node, _), .propose(let node, _), .heal(let node), .resume(let node),
+            .burst(let node, _):
+            node.map { [$0] } ?? []
         case .timeout(let node), .crash(let node), .restart(let node), .compact(let node),
-            .isolate(let node), .message(_, .to(let node)), .message(_, .from(let node)):
+            .isolate(let node), .pause(let node, _), .message(_, .to(let node)),
+            .message(_, .from(let node)):
             [node]
-        case .run(_, let group), .elect(let group), .settle(let group): group
+        case .run(_, let group), .elect(let group), .settle(let group), .stabilize(let group, _):
+            group
         case .message(_, .one(let from, let to, _)), .link(let from, let to, _): [from, to]
         case .partition(let groups): groups.reduce([]) { $0.union($1) }
         case .partial(let command, _): command.nodes
@@ -85,6 +98,10 @@ extension ClusterCommand {
         case .elect(let group): .elect(among: new(group))
         case .settle(let group): .settle(among: new(group))
         case .propose(let node, let text): .propose(node.map(new), text: text)
+        case .stabilize(let group, let commits): .stabilize(new(group), commits: commits)
+        case .pause(let node, let point): .pause(new(node), point: point)
+        case .resume(let node): .resume(node.map(new))
+        case .burst(let node, let count): .burst(node.map(new), count: count)
         case .crash(let node): .crash(new(node))
         case .restart(let node): .restart(new(node))
         case .compact(let node): .compact(new(node))
@@ -115,6 +132,11 @@ extension ClusterCommand: CustomStringConvertible {
         case .elect(let group): "elect" + names(group)
         case .settle(let group): "settle" + names(group)
         case .recover(let commits): commits ? "recover" : "recover leader"
+        case .stabilize(let group, let commits):
+            (commits ? "stabilize" : "stabilize leader") + names(group)
+        case .pause(let node, let point): "pause \(node) \(point)"
+        case .resume: "resume" + names(nodes)
+        case .burst(let node, let count): "burst \(node?.description ?? "leader") \(count)"
         case .propose(let node, let text):
             "propose \(node?.description ?? "leader")" + (text.map { " " + $0 } ?? "")
         case .message(.delay(let milliseconds), let selection):

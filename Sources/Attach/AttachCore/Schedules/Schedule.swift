@@ -9,6 +9,13 @@ package struct AttachSetup: Hashable, Sendable {
     package var snapshotEvery = 0
     /// Whether to include faults that the implementation's own tests never inject.
     package var usesAllFaults = true
+    /// How long a call to a node that is down or cut off blocks before it fails, in milliseconds.
+    package var blockingTime = 0
+    /// How long the reply to a call is in flight, in milliseconds.
+    package var replyDelay = 0
+    /// Whether nodes that start together do so one tick after another.
+    package var isStaggered = false
+    package var libraryOptions: [LibraryOption] = []
 
     package static let nodeCounts: ClosedRange<Int> = 1...9
 
@@ -18,13 +25,37 @@ package struct AttachSetup: Hashable, Sendable {
     package init(for greeting: Greeting, at stage: Stage) {
         base = stage == .snapshots ? greeting.base : 0
     }
+
+    /// This setup with the timing of the implementation's own tester.
+    package func timed(like greeting: Greeting) -> AttachSetup {
+        var setup = self
+        if greeting.isMITLab { (setup.blockingTime, setup.isStaggered) = (7_000, true) }
+        return setup
+    }
+}
+
+/// A setting of the Raft library itself, which its adapter receives with `start`.
+package struct LibraryOption: Hashable, Sendable {
+    package let name: String
+    package let value: Int
+
+    /// Each option with the values that the fuzzer tries, where 0 is the adapter's default.
+    package static let choices: [(name: String, values: [Int])] = [
+        ("max-inflight", [0, 1, 2]), ("max-message-bytes", [0, 0, 1, 20]), ("pre-vote", [0, 1]),
+        ("check-quorum", [0, 0, 1]),
+    ]
 }
 
 extension AttachSetup: CustomStringConvertible {
     package var description: String {
-        "cluster nodes=\(nodeCount) seed=\(seed)" + (base > 0 ? " base=\(base)" : "")
-            + (snapshotEvery > 0 ? " snapshot-every=\(snapshotEvery)" : "")
-            + (usesAllFaults ? "" : " faults=lab")
+        var words = ["cluster", "nodes=\(nodeCount)", "seed=\(seed)"]
+        if base > 0 { words.append("base=\(base)") }
+        if snapshotEvery > 0 { words.append("snapshot-every=\(snapshotEvery)") }
+        if !usesAllFaults { words.append("faults=lab") }
+        if blockingTime > 0 { words.append("blocking=\(blockingTime)ms") }
+        if replyDelay > 0 { words.append("reply-delay=\(replyDelay)ms") }
+        if isStaggered { words.append("stagger=1") }
+        return (words + libraryOptions.map { "\($0.name)=\($0.value)" }).joined(separator: " ")
     }
 }
 

@@ -10,32 +10,45 @@ package struct ScheduleParser {
     package static let commandNames: [String] = [
         "step", "tick", "timeout", "run", "elect", "settle", "recover", "propose", "deliver",
         "drop", "duplicate", "hold", "release", "delay", "crash", "restart", "compact",
-        "partition", "isolate", "cut", "heal",
+        "partition", "isolate", "cut", "heal", "stabilize", "pause", "resume", "burst",
     ]
     /// The most ticks or milliseconds in one command, so that each ends soon.
     private static let longestWait = 60_000
 
     /// Parses a whole schedule. Commands end at a line break or a semicolon, and `#` starts a
     /// comment.
-    /// - Parameter setup: applies if the text has no `cluster` line.
-    package static func schedule(_ text: String, defaultSetup setup: AttachSetup)
-        throws(ScheduleError) -> Schedule
-    {
+    /// - Parameters:
+    ///   - setup: applies if the text has no `cluster` line.
+    ///   - correct: returns what a line that does not parse was probably meant to be, or nil.
+    package static func schedule(
+        _ text: String, defaultSetup setup: AttachSetup,
+        correcting correct: (Substring) -> String? = { _ in nil }
+    ) throws(ScheduleError) -> Schedule {
         var schedule = Schedule(setup)
         let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         for (offset, line) in lines.enumerated() {
-            for part in line.prefix(while: { $0 != "#" }).split(separator: ";") {
-                var parser = ScheduleParser(
-                    part, nodeCount: schedule.setup.nodeCount, line: offset + 1)
-                if parser.words.isEmpty { continue }
-                if schedule.commands.isEmpty, parser.take("cluster") {
-                    schedule.setup = try parser.setup()
-                } else {
-                    schedule.commands.append(try parser.command())
-                }
+            let count = schedule.commands.count
+            do { try add(line, number: offset + 1, to: &schedule) } catch {
+                schedule.commands.removeSubrange(count...)
+                guard let corrected = correct(line) else { throw error }
+                try add(corrected[...], number: offset + 1, to: &schedule)
             }
         }
         return schedule
+    }
+
+    private static func add(_ line: Substring, number: Int, to schedule: inout Schedule)
+        throws(ScheduleError)
+    {
+        for part in line.prefix(while: { $0 != "#" }).split(separator: ";") {
+            var parser = ScheduleParser(part, nodeCount: schedule.setup.nodeCount, line: number)
+            if parser.words.isEmpty { continue }
+            if schedule.commands.isEmpty, parser.take("cluster") {
+                schedule.setup = try parser.setup()
+            } else {
+                schedule.commands.append(try parser.command())
+            }
+        }
     }
 
     package init(_ text: Substring, nodeCount: Int, line: Int = 1) {
@@ -76,6 +89,16 @@ package struct ScheduleParser {
         case "elect": return .elect(among: try group())
         case "settle": return .settle(among: try group())
         case "recover": return .recover(commits: !take("leader"))
+        case "stabilize":
+            let commits = !take("leader")
+            return .stabilize(try group(), commits: commits)
+        case "pause":
+            let node = try node()
+            guard let point = words.popFirst() else { throw error(.point) }
+            return .pause(node, point: String(point))
+        case "resume": return .resume(words.isEmpty ? nil : try node())
+        case "burst":
+            return .burst(take("leader") ? nil : try node(), count: try number(in: 1...1_000))
         case "propose":
             let node = take("leader") ? nil : try node()
             defer { words = [] }
@@ -93,7 +116,7 @@ package struct ScheduleParser {
         case "compact": return .compact(try node())
         case "partition":
             var groups: [NodeSet] = []
-            repeat { groups.append(NodeSet([try node()]).union(try group())) } while take("|")
+            repeat { groups.append(try nodeList().union(try group())) } while take("|")
             return .partition(groups)
         case "isolate": return .isolate(try node())
         case "cut": return .link(from: try node(), to: try receiver(), isCut: true)
@@ -107,8 +130,17 @@ package struct ScheduleParser {
     private mutating func setup() throws(ScheduleError) -> AttachSetup {
         var setup = AttachSetup()
         while let word = words.first {
-            let value = Int(word.drop { $0 != "=" }.dropFirst()) ?? -1
-            switch (word.prefix { $0 != "=" }, value) {
+            let (name, text) = (word.prefix { $0 != "=" }, word.drop { $0 != "=" }.dropFirst())
+            let isDuration = name == "blocking" || name == "reply-delay"
+            let value = (isDuration && text != "0" ? milliseconds(text) : Int(text)) ?? -1
+            switch (name, value) {
+            case ("blocking", 0...): setup.blockingTime = value
+            case ("reply-delay", 0...): setup.replyDelay = value
+            case ("stagger", 0...1): setup.isStaggered = value == 1
+            case (_, 0...1_000_000) where LibraryOption.choices.contains { $0.name == name }:
+                setup.libraryOptions.removeAll { $0.name == name }
+                let option = LibraryOption(name: String(name), value: value)
+                if value > 0 { setup.libraryOptions.append(option) }
             case ("nodes", AttachSetup.nodeCounts): setup.nodeCount = value
             case ("seed", 0...): setup.seed = value
             case ("base", 0...1_000_000): setup.base = value
@@ -139,8 +171,18 @@ package struct ScheduleParser {
 
     private mutating func group() throws(ScheduleError) -> NodeSet {
         var group = NodeSet()
-        while let word = words.first, word != "|" { group.insert(try node()) }
+        while let word = words.first, word != "|" { group = group.union(try nodeList()) }
         return group
+    }
+
+    /// Reads one word with one node, or with several as in `n1,n2`.
+    private mutating func nodeList() throws(ScheduleError) -> NodeSet {
+        let names = words.first?.split(separator: ",") ?? []
+        guard !names.isEmpty else { return [try node()] }
+        words.replaceSubrange(words.startIndex...words.startIndex, with: names)
+        var list = NodeSet()
+        for _ in names { list.insert(try node()) }
+        return list
     }
 
     private mutating func selection() throws(ScheduleError) -> MessageSelection {
@@ -160,11 +202,16 @@ package struct ScheduleParser {
     }
 
     private mutating func duration() throws(ScheduleError) -> Int {
-        let digits = words.first?.prefix { $0.isNumber } ?? ""
-        guard let unit = ["ms": 1, "s": 1_000][words.first?.dropFirst(digits.count) ?? ""],
-            let count = Int(digits), (1...ScheduleParser.longestWait / unit).contains(count)
-        else { throw error(.duration) }
+        guard let value = words.first.flatMap(milliseconds) else { throw error(.duration) }
         words.removeFirst()
+        return value
+    }
+
+    private func milliseconds(_ word: Substring) -> Int? {
+        let digits = word.prefix { $0.isNumber }
+        guard let unit = ["ms": 1, "s": 1_000][word.dropFirst(digits.count)],
+            let count = Int(digits), (1...ScheduleParser.longestWait / unit).contains(count)
+        else { return nil }
         return count * unit
     }
 
@@ -181,7 +228,7 @@ package struct ScheduleParser {
 
 package struct ScheduleError: Error, Hashable, Sendable {
     package enum Expected: Hashable, Sendable {
-        case command, option, arrow, duration, endOfLine
+        case command, option, arrow, duration, point, endOfLine
         case node(count: Int)
         case number(ClosedRange<Int>)
     }

@@ -11,6 +11,11 @@ struct HostBinding {
     /// The last stage whose code exists.
     var stage = Stage.snapshots
 
+    /// The real import path for each `raftarium/NAME` that the binding imports.
+    var aliases: [String: String] {
+        ["pb": messages, "tracker": messages.parentFolder + "/tracker"]
+    }
+
     /// The host and the binding, as paths in `Adapters`.
     var paths: [String] { ["host/host.go"] + files.map { "\(folder)/\($0).go" } }
 }
@@ -25,7 +30,7 @@ extension GoKind {
             name: name, recognizes: recognizes,
             addAdapter: { overlay, _ in
                 let binding = binding(overlay.raft.source)
-                overlay.aliases["pb"] = binding.messages
+                overlay.aliases = binding.aliases
                 for path in binding.paths + ["host/serve.go", binding.folder + "/greeting.go"] {
                     overlay.add(path, to: overlay.raft)
                 }

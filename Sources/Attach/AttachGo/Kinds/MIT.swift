@@ -1,25 +1,28 @@
 extension GoKind {
-    /// A solution to the Raft lab of MIT's 6.824 or 6.5840, in any layout since 2020.
+    /// A solution to the Raft lab of MIT's 6.824 or 6.5840, in any layout since 2016.
     static let mit = GoKind(
         name: "mit",
         // For testing/synctest.
         minimumVersion: GoVersion(minor: 25),
-        fieldNames: ["role", "vote", "commit", "log", "base", "baseTerm"]
+        fieldNames: ["role", "vote", "commit", "log", "base", "baseTerm", "match", "next"]
             + ["term", "index", "logTerm", "entries", "commit", "replyTerm", "ok"].map {
                 "\(anyHandler).\($0)"
             },
         recognizes: { $0.contains("func Make(") && $0.contains("labrpc.ClientEnd") },
         addAdapter: { overlay, fields throws(GoError) in try overlay.addLabAdapter(fields) },
+        hasPausePoints: true,
         substitutes: { $0.labSubstitutes })
 }
 
 extension GoOverlay {
     private static let labPackages: [String: [String]] = [
         "host": [
-            "calm", "fields", "guess", "guess_log", "guess_messages", "guess_state", "kinds", "lab",
+            "answers", "calm", "fields", "guess", "guess_log", "guess_messages", "guess_progress",
+            "guess_state", "kinds", "lab",
             "log", "main", "node", "profile", "rpc", "service", "study", "wire",
         ],
-        "monitor": ["deadlock", "lock", "monitor", "stack"], "sync": ["sync"], "time": ["time"],
+        "monitor": ["deadlock", "lock", "monitor", "pause", "stack"], "sync": ["sync"],
+        "time": ["time"],
     ]
 
     fileprivate mutating func addLabAdapter(_ fields: [String: String]) throws(GoError) {
@@ -30,13 +33,16 @@ extension GoOverlay {
         let main = GoOverlay.embeddedFile("mit/main/main.go")
             .replacingText("string{}", with: "string{\(pairs.joined(separator: ", "))}")
         add(text: main, named: "main.go", toPackage: "main")
-        for package in localPackages {
-            if package.name == "labrpc" {
-                try redirectCalls(in: package)
-            } else if package.folder == raft.folder || !["labgob", "tester"].contains(package.name)
-            {
-                monitorLocksAndTime(in: package)
-            }
+        for package in localPackages where package.name == "labrpc" {
+            try redirectCalls(in: package)
+        }
+        for package in solutionPackages { monitorLocksAndTime(in: package) }
+    }
+
+    /// The packages that the student has written, as opposed to those of the lab.
+    var solutionPackages: [GoPackage] {
+        localPackages.filter {
+            $0.folder == raft.folder || !["labrpc", "labgob", "tester"].contains($0.name)
         }
     }
 
@@ -94,7 +100,9 @@ extension GoSource {
         guard tester.files["persister.go"] != nil else { return substitutes }
         let unused =
             tester.files.keys.filter { $0 != "persister.go" }.map { "\(tester.folder)/\($0)" }
-            + ["server.go", "test.go"].filter { files[$0] != nil }.map { "\(folder)/\($0)" }
+            + ["server.go", "test.go", "proxy.go"].filter { files[$0] != nil }.map {
+                "\(folder)/\($0)"
+            }
         for path in unused { substitutes.updateValue(nil, forKey: path) }
         substitutes["\(tester.folder)/\(GoOverlay.marker).go"] =
             GoOverlay.embeddedFile("mit/tester/annotations.go")

@@ -2,9 +2,9 @@
 /// characters of Chinese and Japanese keyboards, the screen's arrow, a shell prompt before a line.
 ///
 /// Only a line that fails to parse is corrected, so a valid script keeps its meaning.
-enum LookalikeCharacters {
+package enum LookalikeCharacters {
     /// The corrected line; nil if there is nothing to correct.
-    static func plain(_ line: some Collection<UInt8>) -> [UInt8]? {
+    package static func plain(_ line: some Collection<UInt8>) -> [UInt8]? {
         guard let text = String(validating: line, as: UTF8.self) else { return nil }
         var words = pieces(of: withoutPrompt(text))
         if let last = words.indices.last(where: { words[$0].isWord }) {
@@ -15,7 +15,7 @@ enum LookalikeCharacters {
     }
 
     /// Whether the line is a Markdown code fence: ``` or ~~~, perhaps with a language's name.
-    static func isFence(_ line: some Collection<UInt8>) -> Bool {
+    package static func isFence(_ line: some Collection<UInt8>) -> Bool {
         let text = line.drop { $0 == UInt8(ascii: " ") }
         guard let marker = text.first, marker == UInt8(ascii: "`") || marker == UInt8(ascii: "~"),
             text.prefix(3).elementsEqual([marker, marker, marker])

@@ -35,6 +35,12 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.attach.runs"))
     var runs: Int?
 
+    @Flag(help: .say("cli.attach.keepGoing"))
+    var keepGoing = false
+
+    @Option(help: .say("cli.attach.jobs"))
+    var jobs: Int?
+
     @Option(help: .say("cli.attach.faults"))
     var faults: Faults?
 
@@ -62,6 +68,11 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         Set(ignore.flatMap { $0.split(separator: ",") }.map(String.init))
     }
 
+    /// The seconds for fuzzing; nil if they are not limited.
+    private var timeLimit: Int? {
+        seconds ?? (fuzz && runs == nil ? AttachRun.defaultSeconds : nil)
+    }
+
     private var fields: [String: String] {
         let pairs = field.map { $0.split(separator: "=").map(String.init) }.filter { $0.count == 2 }
         return Dictionary(pairs.map { ($0[0], $0[1]) }) { $1 }
@@ -75,6 +86,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         let ranges: [(name: String, value: Int?, range: ClosedRange<Int>)] = [
             ("--nodes", nodes, AttachSetup.nodeCounts), ("--seed", seed, 0...1_000_000_000),
             ("--seconds", seconds, 1...1_000_000), ("--runs", runs, 1...1_000_000_000),
+            ("--jobs", jobs, 1...256),
         ]
         for (name, value, range) in ranges where !range.contains(value ?? 1) {
             throw ValidationError(
@@ -98,6 +110,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         if fuzz, replay != nil { throw ValidationError(say("cli.attach.fuzzOrReplay")) }
         let forFuzzing = [
             ("--seconds", seconds != nil), ("--runs", runs != nil), ("--faults", faults != nil),
+            ("--keep-going", keepGoing), ("--jobs", jobs != nil),
         ]
         let forReports = [("--json", json), ("--test", test != nil), ("--save", save != nil)]
         let unused = fuzz ? [] : replay == nil ? forFuzzing + forReports : forFuzzing
@@ -120,10 +133,12 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         }
         if test != nil, target.testWriter == nil { throw reportError(say("cli.attach.noTest")) }
         showProgress(say("cli.attach.building", ["name": target.name]))
-        let attachment = try reportingFailure(target.launch)
+        let attachment = try reportingFailure { () throws(AttachTargetError) in
+            try target.launch(seconds: timeLimit)
+        }
         showProgress(nil)
         guard isReporting else {
-            var setup = attachment.setup
+            var setup = attachment.setup.timed(like: attachment.adapter.greeting)
             (setup.nodeCount, setup.seed) = (nodes ?? setup.nodeCount, seed ?? setup.seed)
             return try AttachScreen(target, attachment, appearance).show(
                 Schedule(setup), ignoring: ignoredRules)
@@ -143,16 +158,18 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
             try printReport(of: run, on: attachment)
         } else {
             try Interruption.catching {
-                run.fuzz(
-                    seconds: seconds ?? (runs == nil ? AttachRun.defaultSeconds : nil), runs: runs,
-                    firstSeed: seed ?? 1, usesAllFaults: faults == .all)
+                let search = AttachRun.Search(
+                    seconds: timeLimit, runs: runs,
+                    firstSeed: seed ?? 1, usesAllFaults: faults == .all, keepsGoing: keepGoing,
+                    jobs: jobs)
+                try reportingFailure { () throws(AttachTargetError) in try run.fuzz(search) }
                 try printReport(of: run, on: attachment)
                 // A search that was cut short must not look like one that found nothing.
-                if run.report.failure == nil { Interruption.exitIfRequested() }
+                if run.report.failures.isEmpty { Interruption.exitIfRequested() }
             }
         }
         if let file = test,
-            let failure = (run.report.failure ?? run.report.warnings.first)?.failing,
+            let failure = (run.report.failures.first ?? run.report.warnings.first)?.failing,
             let writer = target.testWriter
         {
             let narrator = AttachNarrator(l10n)
@@ -173,11 +190,12 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
                 try AttachScreen(target, attachment, appearance).show(schedule, ignoring: rules)
             }
         }
-        if run.report.failure != nil { throw ExitCode(1) }
+        if run.report.verdict != .none { throw ExitCode(run.report.verdict == .broken ? 1 : 2) }
     }
 
     private func printReport(of run: AttachRun, on attachment: Attachment) throws {
         try reportingFailure(attachment.checkAdapter)
+        if let fault = run.adapterFault { throw reportError(AttachNarrator(l10n).message(fault)) }
         json ? printJSON(formatter(run).json) : printOut(formatter(run).text)
     }
 

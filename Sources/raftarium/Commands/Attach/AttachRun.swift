@@ -2,10 +2,20 @@ import ArgumentParser
 import AttachCore
 import AttachReports
 import AttachUI
+import RaftSim
 
 /// Fuzzes an attached implementation or replays a script on it, and fills in the report.
 struct AttachRun {
-    private typealias Shrunk = (failure: FailingSchedule, isRepeatable: Bool)
+    /// How to fuzz.
+    struct Search {
+        var seconds: Int?
+        var runs: Int?
+        var firstSeed: Int
+        var usesAllFaults: Bool
+        var keepsGoing: Bool
+        /// Nil for one per core, if the adapter allows several.
+        var jobs: Int?
+    }
 
     private(set) var report: AttachReport
     /// The run that is worth saving or opening: the failure, the replayed script, or a warning.
@@ -18,75 +28,63 @@ struct AttachRun {
 
     init(_ attachment: Attachment, ignoring rules: Set<String>) {
         (self.attachment, ignoredRules) = (attachment, rules)
-        report = AttachReport(greeting: attachment.adapter.greeting, probe: attachment.probe)
+        report = AttachReport(
+            greeting: attachment.adapter.greeting, probe: attachment.probe, notes: attachment.notes,
+            ignoring: rules, hasOwnAdapter: attachment.hasOwnAdapter)
+    }
+
+    /// How the user's own adapter has violated the protocol in a run that failed.
+    var adapterFault: AdapterFault? {
+        attachment.hasOwnAdapter
+            ? report.failures.lazy.compactMap(\.failing.adapterFault).first : nil
     }
 
     /// Runs random schedules until one fails, a limit is reached, or the user interrupts.
-    mutating func fuzz(seconds: Int?, runs: Int?, firstSeed: Int, usesAllFaults: Bool) {
-        let adapter = attachment.adapter
-        var fuzzer = AttachFuzzer(
-            adapter, stage: attachment.probe.stage, usesAllFaults: usesAllFaults,
-            ignoring: ignoredRules, firstSeed: firstSeed)
-        var failure: FailingSchedule?
-        let start = attachment.cpuSeconds
-        let end = seconds.map { realMicroseconds() + $0 * 1_000_000 } ?? .max
-        let progress = ProgressLine(after: 300_000)
-        repeat {
-            failure = fuzzer.runNext()
-            progress.show(
-                say("cli.attach.progress", ["runs": fuzzer.runCount, "steps": fuzzer.stepCount]))
-        } while failure == nil && fuzzer.runCount != runs && adapter.error == nil
-            && !Interruption.isRequested && realMicroseconds() < end
-        progress.end()
+    mutating func fuzz(_ search: Search) throws(AttachTargetError) {
+        let fuzzer = AttachFuzzer(
+            stage: attachment.probe.stage, usesAllFaults: search.usesAllFaults,
+            ignoring: ignoredRules)
+        let pool = try AdapterPool(attachment.adapter, jobs: search.jobs)
+        let start = pool.cpuSeconds
+        let tally = try pool.fuzz(with: fuzzer, search)
         report.effort = AttachReport.Effort(
-            runs: fuzzer.runCount, steps: fuzzer.stepCount,
-            cpuSeconds: attachment.cpuSeconds - start, usesAllFaults: usesAllFaults)
-        guard adapter.error == nil else { return }
+            tally, cpuSeconds: pool.cpuSeconds - start, usesAllFaults: search.usesAllFaults,
+            keepsGoing: search.keepsGoing, wasInterrupted: Interruption.isRequested)
         showProgress(say("cli.attach.shrinking"))
         defer { showProgress(nil) }
-        report.failure = failure.map { describe(shortestRun(like: $0, &fuzzer)) }
+        var failures = tally.failures
+        if failures.isEmpty || search.keepsGoing, let trial = attachment.probe.obstacle,
+            !ignoredRules.contains(trial.finding.ruleName)
+        {
+            // The trial itself has checked none of Raft's rules.
+            var failure =
+                FailingSchedule(
+                    running: trial.schedule, on: attachment.adapter, ignoring: ignoredRules)
+                ?? trial
+            failure.ignoredRules = ignoredRules
+            if !failures.contains(where: { $0.finding.isLike(failure.finding) }) {
+                failures.append(failure)
+            }
+        }
         // A failure's report should come at once, but a warning may explain a lack of progress.
-        if failure == nil || failure?.finding.ruleName == "progress" {
-            report.warnings = fuzzer.warnings.map {
-                describe(ScheduleShrinker.shrink($0, on: adapter, shouldStop: deadline(in: 1)))
-            }
+        let showsWarnings = search.keepsGoing || failures.allSatisfy { $0.finding.stall != nil }
+        let cases = pool.map(failures + (showsWarnings ? tally.warnings : [])) { failure, adapter in
+            AttachReport.Case(
+                fuzzer.shortestRun(like: failure, on: adapter) { Interruption.isRequested },
+                on: adapter)
         }
-        schedule = (report.failure ?? report.warnings.first)?.failing.schedule
-    }
-
-    /// Shrinks a failure. If it stays long, other runs with the same bug often shrink further.
-    private func shortestRun(like failure: FailingSchedule, _ fuzzer: inout AttachFuzzer) -> Shrunk
-    {
-        let adapter = attachment.adapter
-        var best = ScheduleShrinker.shrink(failure, on: adapter, shouldStop: deadline(in: 5))
-        // A loop or a deadlock takes seconds each time.
-        if case .problem(let problem) = failure.finding.kind, problem.kind != .panic { return best }
-        let isOver = deadline(in: 1.5)
-        while best.failure.schedule.commands.count > 5 || !best.isRepeatable, !isOver() {
-            guard let other = fuzzer.runNext(), other.finding.isLike(failure.finding) else {
-                continue
-            }
-            let shrunk = ScheduleShrinker.shrink(other, on: adapter, shouldStop: isOver)
-            let isShorter =
-                shrunk.failure.schedule.commands.count < best.failure.schedule.commands.count
-                && shrunk.failure.harshFaults.isSubset(of: best.failure.harshFaults)
-            if shrunk.isRepeatable, isShorter || !best.isRepeatable { best = shrunk }
+        try pool.check()
+        // Two stalls may have shrunk to the same one.
+        var found: [AttachReport.Case] = []
+        for item in cases.prefix(failures.count)
+        where !found.contains(where: { $0.failing.finding.isLike(item.failing.finding) }) {
+            found.append(item)
         }
-        return best
-    }
-
-    /// A test for whether this much CPU time has passed, or the user has interrupted.
-    private func deadline(in seconds: Double) -> () -> Bool {
-        let end = attachment.cpuSeconds + seconds
-        // Code that blocks takes seconds for each try without using the CPU.
-        let latest = realMicroseconds() + 10_000_000
-        return { [attachment] in
-            attachment.cpuSeconds > end || realMicroseconds() > latest || Interruption.isRequested
-        }
-    }
-
-    private func describe(_ shrunk: Shrunk) -> AttachReport.Case {
-        AttachReport.Case(shrunk.failure, isRepeatable: shrunk.isRepeatable, on: attachment.adapter)
+        report.failures =
+            found.filter { $0.failing.ignoredRules == ignoredRules }
+            + found.filter { $0.failing.ignoredRules != ignoredRules }
+        report.warnings = Array(cases.dropFirst(failures.count))
+        schedule = (report.failures.first ?? report.warnings.first)?.failing.schedule
     }
 
     /// Runs a script's commands up to the first failure.
@@ -98,10 +96,14 @@ struct AttachRun {
         schedule.commands = Array(schedule.commands.prefix(cluster.run(schedule.commands)))
         report.departure = script.recording?.departure(on: adapter, ignoring: ignoredRules)
         func describe(_ finding: AttachFinding) -> AttachReport.Case {
-            AttachReport.Case(
-                FailingSchedule(schedule, finding, in: cluster), isRepeatable: true, on: adapter)
+            let failing = FailingSchedule(schedule, finding, in: cluster)
+            return AttachReport.Case(ShrunkFailure(failing, isRepeatable: true), on: adapter)
         }
-        report.failure = cluster.failure.map(describe)
+        for case .pause(_, let point) in schedule.commands
+        where adapter.greeting.point(point) == nil && !report.unknownPoints.contains(point) {
+            report.unknownPoints.append(point)
+        }
+        report.failures = cluster.failure.map { [describe($0)] } ?? []
         report.warnings = cluster.warnings.map(describe)
         self.schedule = schedule
     }
@@ -143,7 +145,14 @@ struct AttachScript {
     /// - Throws: `ExitCode(2)` after printing the error.
     func schedule(defaultSetup setup: AttachSetup) throws -> Schedule {
         if let recording { return recording.schedule }
-        do { return try ScheduleParser.schedule(text, defaultSetup: setup) } catch {
+        do {
+            return try ScheduleParser.schedule(text, defaultSetup: setup) { line in
+                if LookalikeCharacters.isFence(line.utf8) { return "" }
+                return LookalikeCharacters.plain(line.utf8).map {
+                    String(decoding: $0, as: UTF8.self)
+                }
+            }
+        } catch {
             throw reportError("\(name):\(error.line): " + AttachNarrator(l10n).message(error))
         }
     }

@@ -39,7 +39,7 @@ struct AttachScreen {
 
     private func build() throws(AttachedCode.BuildFailure) -> AttachedCode {
         do {
-            let code = try target.launch().code
+            let code = try target.launch(seconds: nil).code
             // This one outlives the screen, so it would keep its process until the program ends.
             attachment.adapter.stop()
             return code
@@ -50,8 +50,6 @@ struct AttachScreen {
 }
 
 extension Attachment {
-    fileprivate var notes: [String] { AttachNarrator(l10n).notes(adapter.greeting, probe) }
-
     /// The closure also keeps the built program on disk.
     fileprivate var code: AttachedCode {
         AttachedCode(adapter, notes: notes) {

@@ -32,7 +32,8 @@ struct AttachTarget {
     }
 
     /// Builds the code as it is now, starts it, and finds out how far it has come.
-    func launch() throws(AttachTargetError) -> Attachment {
+    /// - Parameter seconds: how long the user wants to wait for a search; nil for no limit.
+    func launch(seconds: Int?) throws(AttachTargetError) -> Attachment {
         var built: GoAdapter?
         if case .go(let project, let fields) = source {
             do { built = try project.build(fields: fields) } catch {
@@ -41,16 +42,41 @@ struct AttachTarget {
         }
         let adapter: AdapterProcess
         do {
-            // With `exec`, the watchdog measures the adapter rather than the shell.
             adapter = try AdapterProcess(
-                command: built?.command ?? ["/bin/sh", "-c", "exec env " + name],
-                sourceFolder: built?.sourceFolder ?? FileManager.default.currentDirectoryPath)
+                command: built?.command ?? [
+                    "/bin/sh", "-c", AttachTarget.replacingShell(in: name),
+                ],
+                sourceFolder: built?.sourceFolder ?? FileManager.default.currentDirectoryPath,
+                isBuiltIn: built != nil)
         } catch {
             throw AttachTargetError(error)
         }
-        let attachment = Attachment(adapter: adapter, probe: StageProbe(adapter), built: built)
+        // The trial of the stages takes correct code a fraction of a second.
+        let end = seconds.map { realMicroseconds() + max($0, 10) * 1_000_000 } ?? .max
+        let probe = StageProbe(adapter) { realMicroseconds() > end }
+        let attachment = Attachment(adapter: adapter, probe: probe, built: built)
         try attachment.checkAdapter()
         return attachment
+    }
+
+    /// Makes the last command of a list such as `cd sub && ./adapter` replace the shell, so that
+    /// the watchdog measures the adapter.
+    static func replacingShell(in command: String) -> String {
+        var (start, depth, previous): (String.Index, Int, Character) = (command.startIndex, 0, " ")
+        var quote: Character?
+        for (index, character) in zip(command.indices, command) {
+            defer { previous = previous == "\\" ? " " : character }
+            if previous == "\\", quote != "'" { continue }
+            if quote != nil { quote = character == quote ? nil : quote; continue }
+            if "'\"`".contains(character) { quote = character }
+            depth += character == "(" ? 1 : character == ")" ? -1 : 0
+            let endsCommand = character == ";" || character == "&" && previous == "&"
+            let rest = command[index...].dropFirst()
+            if endsCommand, depth == 0, !rest.allSatisfy(\.isWhitespace) { start = rest.startIndex }
+        }
+        let last = command[start...].drop(while: \.isWhitespace)
+        return last.hasPrefix("exec ") || last.hasPrefix("(")
+            ? command : command[..<start] + "exec env " + last
     }
 }
 
@@ -63,8 +89,13 @@ struct Attachment {
 
     var setup: AttachSetup { AttachSetup(for: adapter.greeting, at: probe.stage) }
 
-    /// The CPU time of Raftarium and the adapter together.
-    var cpuSeconds: Double { Double(cpuNanoseconds() + adapter.cpuNanoseconds) / 1e9 }
+    var hasOwnAdapter: Bool { built == nil }
+
+    /// What is tested and what is not.
+    var notes: [String] {
+        AttachNarrator(l10n).notes(adapter.greeting, probe)
+            + (built?.lacksPausePoints == true ? [say("cli.attach.noPauses")] : [])
+    }
 
     /// - Throws: if the adapter itself has broken, so that its answers mean nothing.
     func checkAdapter() throws(AttachTargetError) {
@@ -80,6 +111,12 @@ struct AttachTargetError: Error {
     init(_ error: AdapterError) {
         let narrator = AttachNarrator(l10n)
         switch error {
+        case .launch(let error) where error.code == EACCES && error.path.hasSuffix("/adapter"):
+            message = say("cli.attach.noExec", ["path": error.path])
+        case .limit(let limit, let problem):
+            message =
+                narrator.sentence(problem, say("cli.attach.code")) + "\n"
+                + say(.member(limit.rawValue, of: "cli.attach.limit"))
         case .launch(let error): message = AttachTargetError.message(error)
         case .protocolViolation(let error): message = narrator.message(error)
         case .refused(let reason): message = reason
@@ -88,7 +125,8 @@ struct AttachTargetError: Error {
             let lines = output.split(separator: "\n").suffix(20).map(String.init)
             message =
                 ([say("cli.attach.noGreeting", ["problem": sentence])]
-                + (lines.count > 1 ? lines : []))
+                + (lines.count > 1 ? lines : [])
+                + (problem.kind == .deadlock ? [say("cli.attach.flush")] : []))
                 .joined(separator: "\n")
         }
     }

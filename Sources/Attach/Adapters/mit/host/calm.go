@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"raftarium/monitor"
 	"raftarium/protocol"
 )
 
@@ -46,7 +47,7 @@ type flight struct {
 // perform calls save whenever it knows more.
 func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 	c.terms, c.indexes = map[int64]int64{}, map[int64]int64{}
-	save(&profile{Notes: []string{stoppedEarlyNote}})
+	save(&profile{Notes: []string{stoppedEarlyNote}, Points: monitor.Points()})
 	for id := 1; id <= calmNodes; id++ {
 		c.ask(protocol.Request{Do: "start", Node: id, Nodes: calmNodes})
 	}
@@ -59,6 +60,12 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 		return
 	}
 	c.states, c.messages = newStateGuesses(c.node(1), options), newMessageGuesses(c, options)
+	// Nodes with equal timeouts would tie forever if they all started in the same instant.
+	for id := 1; id <= calmNodes; id++ {
+		for range calmNodes - id {
+			c.ask(protocol.Request{Do: "tick", Node: id})
+		}
+	}
 	// Each phase returns whether the solution has come far enough for the next.
 	stage := ""
 	phases := []func(*string) bool{c.elect, c.replicate, c.overwrite, c.compact, c.catchUp}
@@ -73,13 +80,15 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 }
 
 func (c *calmRun) profile(stage string, isIncomplete bool) *profile {
-	p := &profile{Stage: stage}
+	p := &profile{Stage: stage, Points: monitor.Points()}
 	c.states.conclude(p)
 	c.messages.conclude(p)
 	if isIncomplete {
 		p.Notes = append(p.Notes, stoppedEarlyNote)
 	} else if stage == "persistence" && !c.lab.hasSnapshots() {
 		p.Notes = append(p.Notes, noSnapshotsNote)
+	} else if stage != "" {
+		p.Notes = append(p.Notes, untestedNotes[stage])
 	}
 	return p
 }
@@ -87,9 +96,14 @@ func (c *calmRun) profile(stage string, isIncomplete bool) *profile {
 const (
 	stoppedEarlyNote = "Your code failed in the calm run that verifies where it keeps its state, so " +
 		"some values may be shown as unknown."
-	noSnapshotsNote = "Snapshots aren't tested, because the lab had no fixed interface for them " +
-		"before 2021."
+	noSnapshotsNote = "Snapshots aren't tested, because the code lacks the interface that the lab has " +
+		"had since 2021: a method Snapshot(int, []byte), and SnapshotValid in ApplyMsg."
 )
+
+var untestedNotes = map[string]string{
+	"replication": "Restarts and snapshots aren't tested yet, because no node has saved anything in its Persister.",
+	"persistence": "Snapshots aren't tested yet, because Snapshot neither saved one nor shortened the log.",
+}
 
 // elect changes the leader a few times, so that terms differ from indexes and node numbers.
 func (c *calmRun) elect(*string) bool {
@@ -225,6 +239,12 @@ func (c *calmRun) settle() bool {
 			c.states.checkSettled(n, c.terms)
 		}
 	}
+	// Only an entry of its own term makes every leader learn what its followers have.
+	if leader := c.leader(); !c.hasFailed && c.terms[leader.service.applied()] == leader.term {
+		followers := slices.DeleteFunc(c.connected(), func(n *node) bool { return n == leader })
+		c.states.match.checkLeader(leader, followers)
+		c.states.next.checkLeader(leader, followers)
+	}
 	c.runUntil(settlingTime/2, func() bool { return false }) // for the guesses about heartbeats
 	return c.runUntil(patience/2, agree)
 }
@@ -304,6 +324,7 @@ func (c *calmRun) ask(request protocol.Request) *protocol.Answer {
 	for _, problem := range answer.Problems {
 		c.hasFailed = c.hasFailed || problem.Kind == "deadlock" || problem.Kind == "invalid"
 	}
+	c.hasFailed = c.hasFailed || answer.Error != ""
 	for _, message := range answer.Send {
 		c.inFlight = append(c.inFlight, flight{message, request.Node})
 	}

@@ -131,7 +131,8 @@ func isBytes(t reflect.Type) bool {
 
 // isEntries reports whether a type is a slice of commands, or of structs that hold one.
 func isEntries(t reflect.Type) bool {
-	return t.Kind() == reflect.Slice && (isInterface(t.Elem()) || commandField(t.Elem()) != nil)
+	isList := t.Kind() == reflect.Slice || t.Kind() == reflect.Array
+	return isList && (isInterface(t.Elem()) || commandField(t.Elem()) != nil)
 }
 
 // commandField returns the field in which a log entry keeps its command, or nil.

@@ -16,6 +16,8 @@ type guess[T comparable] struct {
 	confirmed  map[T]bool
 	// Whether the calm run has come to a situation that would have confirmed a correct candidate.
 	wasTested bool
+	describe  func(T) string // says how a candidate fails the next observation; may be nil
+	objection string         // why the last candidate was refuted
 }
 
 func newGuess[T comparable](candidates []T) *guess[T] {
@@ -24,7 +26,26 @@ func newGuess[T comparable](candidates []T) *guess[T] {
 
 // require removes the candidates that contradict an observation.
 func (g *guess[T]) require(holds func(T) bool) {
+	hadCandidates, likeliest := len(g.candidates) > 0, first(g.candidates)
 	g.candidates = slices.DeleteFunc(g.candidates, func(c T) bool { return !holds(c) })
+	if hadCandidates && len(g.candidates) == 0 && g.describe != nil {
+		g.objection = g.describe(likeliest)
+	}
+	g.describe = nil
+}
+
+// explain sets the description for the next observation.
+func (g *guess[T]) explain(describe func(T) string) *guess[T] {
+	g.describe = describe
+	return g
+}
+
+// expect checks that a field of root has a value in a situation, such as "n1 had applied index 5".
+func expect(g *guess[*field], root reflect.Value, value int64, situation string) {
+	g.explain(func(f *field) string {
+		actual, _ := integer(f.value(root))
+		return fmt.Sprintf("%s, but %s was %d", situation, f.Name, actual)
+	}).check(true, equals(root, value))
 }
 
 // confirm marks the candidates that explain an observation which is unlikely to be a coincidence.
@@ -64,7 +85,7 @@ func equals(root reflect.Value, value int64) func(*field) bool {
 type fieldOptions map[string]string
 
 var (
-	stateNames   = []string{"role", "vote", "commit", "log", "base", "baseTerm"}
+	stateNames   = []string{"role", "vote", "commit", "log", "base", "baseTerm", "match", "next"}
 	requestNames = []string{"term", "index", "logTerm", "entries", "commit"}
 	replyNames   = []string{"replyTerm", "ok"}
 )
@@ -121,12 +142,18 @@ func structFor(name string, lab *lab) reflect.Type {
 	return nil
 }
 
-// note tells the user that something stays unknown.
-func (o fieldOptions) note(name, meaning string) string {
-	if chosen, ok := o[name]; ok {
-		return fmt.Sprintf("In a calm run, the field %s didn't behave like %s, so that is shown as "+
-			"unknown.", chosen, meaning)
+// note tells the user that something stays unknown, and why.
+func (o fieldOptions) note(name, meaning, objection string) string {
+	chosen, isChosen := o[name]
+	if objection != "" {
+		objection = " (" + objection + ")"
+	} else if isChosen {
+		objection = " (it has another type, or never had the expected value)"
 	}
-	return fmt.Sprintf("No field behaved like %s in a calm run, so that is shown as unknown. To name "+
-		"the field, use --field %s=FIELD.", meaning, name)
+	if isChosen {
+		return fmt.Sprintf("In a calm run, the field %s didn't behave like %s%s, so that is shown as "+
+			"unknown and isn't checked.", chosen, meaning, objection)
+	}
+	return fmt.Sprintf("No field behaved like %s in a calm run%s, so that is shown as unknown and isn't "+
+		"checked. To name the field, use --field %s=FIELD.", meaning, objection, name)
 }

@@ -3,6 +3,7 @@
 package host
 
 import (
+	"fmt"
 	"slices"
 
 	"raftarium/protocol"
@@ -12,6 +13,8 @@ var (
 	logName      = spelled(`log|entries`)
 	termName     = spelled(`term`)
 	indexName    = spelled(`index|idx`)
+	lastName     = spelled(`last.*(index|idx)|len|size|count|tail|top`)
+	otherCounter = spelled(`appl|commit|match|next|persist|sent|vote`)
 	snapshotSpot = spelled(`includ|snap|base|compact|offset|start|first|index0|ss|trim`)
 )
 
@@ -36,9 +39,20 @@ func newLogGuesses(fields []*field, options fieldOptions) *logGuesses {
 			for _, index := range append(withOffsets(pick(entry, isInteger, indexName), 0, 1), nil) {
 				for placeholders := range 2 {
 					layouts = append(layouts,
-						&logLayout{slice, term, commandField(slice.typ.Elem()), index, placeholders, nil})
+						&logLayout{slice, term, commandField(slice.typ.Elem()), index, placeholders, nil, nil})
 				}
 			}
+		}
+	}
+	// Other counters equal the last index in an idle node too, so their names must not match.
+	ends := slices.DeleteFunc(pick(fields, isInteger, lastName), func(f *field) bool {
+		return otherCounter.matches(f.Name)
+	})
+	for _, whole := range slices.Clone(layouts) {
+		for _, end := range withOffsets(ends, 0, -1) {
+			layout := *whole
+			layout.Last = end
+			layouts = append(layouts, &layout)
 		}
 	}
 	return &logGuesses{options: options, fields: fields, plain: newGuess(layouts)}
@@ -80,19 +94,29 @@ func (g *logGuesses) hasSeenCompaction() bool { return g.hasShrunk }
 
 // check looks at a node that has applied its whole log.
 func (g *logGuesses) check(n *node, terms map[int64]int64) {
-	explains := func(layout *logLayout) bool { return isAppliedLog(layout.read(n), n, terms) }
+	explains := func(layout *logLayout) bool {
+		// Reading all of a large preallocated slice would take too long.
+		slice := layout.Slice.value(n.raft)
+		isTooLong := layout.Last == nil && slice.IsValid() && int64(slice.Len()) > n.service.applied()+1
+		return !isTooLong && isAppliedLog(layout.read(n), n, terms)
+	}
+	describe := func(layout *logLayout) string {
+		return fmt.Sprintf("an idle node had applied %d entries and had a snapshot of %d, but %s didn't "+
+			"hold the rest", n.service.applied(), n.service.snapshotIndex, layout.Slice.Name)
+	}
 	if g.compacted == nil {
 		if n.service.snapshotIndex == 0 {
-			g.plain.check(true, explains)
+			g.plain.explain(describe).check(true, explains)
 		}
 		return
 	}
 	hasShrunk := int64(g.plain.best().Slice.value(n.raft).Len()) < n.service.applied()
 	g.hasShrunk = g.hasShrunk || hasShrunk
-	g.compacted.check(hasShrunk, explains)
+	isPreallocated := g.plain.best().Last != nil && len(n.server.savedSnapshot()) > 0
+	g.compacted.explain(describe).check(hasShrunk || isPreallocated, explains)
 	if layout := g.compacted.best(); layout != nil {
 		if term, ok := terms[layout.read(n).Base]; ok {
-			g.baseTerms.check(true, equals(n.raft, term))
+			expect(g.baseTerms, n.raft, term, fmt.Sprint("that entry was from term ", term))
 			hasTerm := layout.Compaction.Placeholders > 0 &&
 				equals(layout.Slice.value(n.raft).Index(0), term)(layout.Term)
 			g.placeholderLacksTerm = g.placeholderLacksTerm || !hasTerm
@@ -128,10 +152,11 @@ func (g *logGuesses) conclude(p *profile) {
 	p.Log = g.plain.best()
 	switch {
 	case g.plain.hasFailed():
-		p.Notes = append(p.Notes, g.options.note("log", "the log (a slice of entries)"))
+		p.Notes = append(p.Notes, g.options.note("log", "the log (a slice of entries)", g.plain.objection))
 	case g.compacted == nil:
 	case g.compacted.hasFailed():
-		p.Notes = append(p.Notes, g.options.note("base", "the index at which the compacted log starts"))
+		p.Notes = append(p.Notes,
+			g.options.note("base", "the index at which the compacted log starts", g.compacted.objection))
 	case g.compacted.best() != nil:
 		layout, compaction := *g.compacted.best(), *g.compacted.best().Compaction
 		_, isChosen := g.options["baseTerm"]
@@ -139,7 +164,8 @@ func (g *logGuesses) conclude(p *profile) {
 		compaction.PlaceholderHasTerm = g.baseTerms.wasTested && !g.placeholderLacksTerm && !isChosen
 		layout.Compaction, p.Log = &compaction, &layout
 		if g.baseTerms.hasFailed() && !compaction.PlaceholderHasTerm {
-			p.Notes = append(p.Notes, g.options.note("baseTerm", "the term of the last compacted entry"))
+			p.Notes = append(p.Notes,
+				g.options.note("baseTerm", "the term of the last compacted entry", g.baseTerms.objection))
 		}
 	}
 }

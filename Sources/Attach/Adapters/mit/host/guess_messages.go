@@ -55,7 +55,7 @@ func (m *messageGuesses) newRPCGuesses(handler reflect.Method) *rpcGuesses {
 		index:            newGuess(indexes),
 		logTerm:          newGuess(terms),
 		entries:          newGuess(pick("entries", args, isEntries, anyName)),
-		commit:           newGuess(withOffsets(pick("commit", args, isInteger, leaderCommitted), 0, 1)),
+		commit:           newGuess(withOffsets(pick("commit", args, isInteger, leaderCommitted), 0, 1, -1)),
 		heartbeatIndex:   newGuess(slices.Clone(indexes)),
 		heartbeatLogTerm: newGuess(slices.Clone(terms)),
 		replyTerm:        newGuess(pick("replyTerm", reply, isInteger, ownTermName)),
@@ -124,9 +124,13 @@ func (m *messageGuesses) checkRequest(rpc rpc, n *node, args reflect.Value) {
 func (m *messageGuesses) checkEntry(
 	index, logTerm *guess[*field], args reflect.Value, expected int64,
 ) {
-	index.check(expected > 0, equals(args, expected))
+	if expected > 0 {
+		expect(index, args, expected, fmt.Sprint("the index should have been ", expected))
+	} else {
+		index.require(equals(args, 0))
+	}
 	if term, ok := m.run.terms[expected]; ok {
-		logTerm.check(true, equals(args, term))
+		expect(logTerm, args, term, fmt.Sprintf("entry %d was from term %d", expected, term))
 	}
 }
 
@@ -205,7 +209,8 @@ func (m *messageGuesses) notes(rpc rpc, g *rpcGuesses) (notes []string) {
 	}
 	for _, part := range parts {
 		if part.guess.hasFailed() && (rpc.kind != heartbeatKind || part.name == "term") {
-			notes = append(notes, m.options.note(rpc.method+"."+part.name, part.meaning+" of "+rpc.method))
+			name, meaning := rpc.method+"."+part.name, part.meaning+" of "+rpc.method
+			notes = append(notes, m.options.note(name, meaning, part.guess.objection))
 		}
 	}
 	return notes

@@ -3,6 +3,7 @@
 package host
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 
@@ -14,16 +15,17 @@ var (
 	roleName     = spelled(`(role|state|status|identity|type|mode|character)$`)
 	votedForName = spelled(`voted?(for|to)(id)?$|voted?for\.\w*(id|who|server|peer)$`)
 	voteTermName = spelled(`vote.*term$`)
-	commitName   = spelled(`(^|\.)(last|max)?(log)?commit(t?ed)?(log)?(index|idx|id)?$`)
+	commitName   = spelled(`(^|\.)(last|max|highest)?(log)?commit(t?ed)?(log)?(index|idx|id)?$`)
 )
 
 // stateGuesses finds the fields of the Raft struct.
 type stateGuesses struct {
-	options fieldOptions
-	role    *guess[*roleLayout]
-	vote    *guess[*voteLayout]
-	commit  *guess[*field]
-	log     *logGuesses
+	options     fieldOptions
+	role        *guess[*roleLayout]
+	vote        *guess[*voteLayout]
+	commit      *guess[*field]
+	log         *logGuesses
+	match, next progressGuess
 	// The term of each node's latest election, by node number.
 	campaigns map[int]int64
 }
@@ -48,8 +50,10 @@ func newStateGuesses(n *node, options fieldOptions) *stateGuesses {
 		options:   options,
 		role:      newGuess(roles),
 		vote:      newGuess(votes),
-		commit:    newGuess(withOffsets(options.pick("commit", fields, isInteger, commitName), 0, 1)),
+		commit:    newGuess(withOffsets(options.pick("commit", fields, isInteger, commitName), 0, 1, -1)),
 		log:       newLogGuesses(fields, options),
+		match:     newProgressGuess(fields, options, "match", matchName, 0),
+		next:      newProgressGuess(fields, options, "next", nextName, 1),
 		campaigns: map[int]int64{},
 	}
 }
@@ -67,7 +71,10 @@ func (g *stateGuesses) checkSent(n *node, message protocol.Message) {
 		return
 	}
 	g.campaigns[n.server.id] = n.term
-	g.vote.check(true, func(v *voteLayout) bool { return v.read(n) == int64(n.server.id) })
+	g.vote.explain(func(v *voteLayout) string {
+		value, _ := integer(v.Field.value(n.raft))
+		return fmt.Sprintf("server %d had asked for votes, but its %s was %d", n.server.id-1, v.Field.Name, value)
+	}).check(true, func(v *voteLayout) bool { return v.read(n) == int64(n.server.id) })
 	g.role.check(true, func(r *roleLayout) bool { return r.learn(n, protocol.Candidate) })
 }
 
@@ -83,7 +90,10 @@ func (g *stateGuesses) checkSettled(n *node, terms map[int64]int64) {
 		g.vote.confirm(func(v *voteLayout) bool { return v.read(n) == int64(n.server.id) })
 	}
 	if len(terms) > 0 {
-		g.commit.check(true, equals(n.raft, n.service.applied()))
+		// Some solutions leave commitIndex behind when they install a snapshot.
+		if applied := n.service.applied(); applied > n.service.installedIndex {
+			expect(g.commit, n.raft, applied, fmt.Sprint("an idle node had applied its last entry at index ", applied))
+		}
 		g.log.check(n, terms)
 	}
 }
@@ -104,10 +114,18 @@ func (g *stateGuesses) conclude(p *profile) {
 			"that is inferred from GetState and the RPCs.")
 	}
 	if g.vote.hasFailed() {
-		p.Notes = append(p.Notes, g.options.note("vote", "votedFor"))
+		p.Notes = append(p.Notes, g.options.note("vote", "votedFor", g.vote.objection))
 	}
 	if g.commit.hasFailed() {
-		p.Notes = append(p.Notes, g.options.note("commit", "commitIndex"))
+		p.Notes = append(p.Notes, g.options.note("commit", "commitIndex", g.commit.objection))
+	}
+	p.Match, p.Next = g.match.best(), g.next.best()
+	if g.match.hasFailed() {
+		p.Notes = append(p.Notes, g.options.note("match", "matchIndex", g.match.objection))
+	}
+	// No check depends on nextIndex.
+	if _, isChosen := g.options["next"]; isChosen && g.next.hasFailed() {
+		p.Notes = append(p.Notes, g.options.note("next", "nextIndex", g.next.objection))
 	}
 	g.log.conclude(p)
 }

@@ -25,6 +25,7 @@ type server struct {
 	snapshotEvery   int64
 	persister       reflect.Value
 	calls           int64
+	hasSeenSnapshot bool  // whether its service has taken or installed one
 	node            *node // nil while it is down
 }
 

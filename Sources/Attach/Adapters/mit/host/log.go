@@ -15,6 +15,8 @@ type logLayout struct {
 	Term, Command, Index *field
 	// How many placeholders, 0 or 1, precede the entries before the first snapshot.
 	Placeholders int
+	// The last index, if the slice has unused elements at its end.
+	Last *field
 	// Nil if the log can be read only before the first snapshot.
 	Compaction *compactionLayout
 }
@@ -46,6 +48,9 @@ func (l *logLayout) read(n *node) *protocol.Log {
 		return nil
 	}
 	count := max(slice.Len()-placeholders, 0)
+	if l.Last != nil {
+		count = min(count, int(max(l.Last.number(n.raft).Value-log.Base, 0)))
+	}
 	log.Terms, log.Commands = make([]int64, count), make([]int64, count)
 	for i := range count {
 		entry := slice.Index(placeholders + i)

@@ -41,6 +41,8 @@ func serve(lab *lab) {
 			Name:   "MIT 6.5840",
 			Tick:   int(tick.Milliseconds()),
 			Faults: "mit",
+			Tester: "mit",
+			Points: lab.profile.Points,
 			Stage:  lab.profile.Stage,
 			Notes:  lab.profile.Notes,
 			Error:  lab.profile.Error,

@@ -44,6 +44,9 @@ type node struct {
 		term int64
 	}
 
+	roleAgreedAt int    // the last tick at which GetState and the role field agreed
+	afterRequest func() // a check to make if the current request leaves the state consistent
+
 	// Go can preempt goroutines even on one thread, so a node's goroutines need this lock to use
 	// the fields below.
 	lock       sync.Mutex
@@ -51,6 +54,7 @@ type node struct {
 	outbox     []*envelope
 	openCalls  map[int64]*envelope
 	operations []*operation
+	started    map[int64]startResult // by command
 }
 
 // An operation is a call from the adapter into the user's code.
@@ -70,6 +74,7 @@ func newNode(lab *lab, server *server) *node {
 		requests:  make(chan *protocol.Request),
 		done:      make(chan struct{}),
 		openCalls: map[int64]*envelope{},
+		started:   map[int64]startResult{},
 	}
 	go synctest.Test(lab.t, func(*testing.T) {
 		for request := range n.requests {
@@ -108,6 +113,12 @@ func (n *node) run(request *protocol.Request) {
 		n.propose(request.Command)
 	case "compact":
 		n.service.requestSnapshot(request.Command) // Only the calm run chooses an index.
+	case "pause":
+		n.monitor.Arm(request.Point)
+	case "resume":
+		for n.monitor.ResumeLatest() {
+			synctest.Wait()
+		}
 	}
 }
 
@@ -143,7 +154,7 @@ func (n *node) start() {
 }
 
 func (n *node) tick() {
-	if len(n.openCalls) == 0 && !n.monitor.HolderIsWaiting() {
+	if isPaused, _ := n.monitor.HasPause(); !isPaused && len(n.openCalls) == 0 && !n.monitor.HolderIsWaiting() {
 		for _, operation := range n.operations {
 			// To the caller, a handler that never returns is only a lost reply.
 			if operation.blockedTicks++; operation.blockedTicks > deadlockTicks && !operation.isHandler {
@@ -157,11 +168,19 @@ func (n *node) tick() {
 }
 
 func (n *node) propose(command int64) {
-	answer := n.answer
+	answer, wasConsistent, wasLeader, term := n.answer, n.isConsistent(), n.isLeader, n.term
 	n.spawn("Start", func() {
 		results := n.invoke("Start", int(command))
-		if index, ok := integer(results[0]); ok && results[2].Bool() {
-			answer.Accepted = protocol.Known(index)
+		result := startResult{isLeader: results[2].Bool()}
+		result.index, _ = integer(results[0])
+		result.term, _ = integer(results[1])
+		if result.isLeader {
+			answer.Accepted = protocol.Known(result.index)
+		}
+		n.lock.Lock()
+		defer n.lock.Unlock()
+		if n.started[command] = result; wasConsistent && n.answer == answer {
+			n.afterRequest = func() { n.checkStart(result, wasLeader, term) }
 		}
 	})
 }
@@ -179,6 +198,7 @@ func (n *node) invoke(method string, arguments ...any) []reflect.Value {
 func (n *node) spawn(method string, body func()) *operation {
 	operation := n.begin(method)
 	go func() {
+		monitor.Begin()
 		body()
 		n.end(operation)
 	}()
@@ -208,16 +228,34 @@ func (n *node) addProblem(problem protocol.Problem) {
 
 // report completes the answer.
 func (n *node) report() {
-	isReadable := n.raft.IsValid() && n.getState()
+	_, isOpaque := n.monitor.HasPause()
+	isReadable := n.raft.IsValid() && n.getState() && !isOpaque
+	lastCampaign := n.campaign.term
 	n.answer.Send = n.flushOutbox()
+	if n.isConsistent() {
+		n.checkGetState(lastCampaign < n.term && n.campaign.term == n.term)
+		if n.afterRequest != nil {
+			n.afterRequest()
+		}
+	} else {
+		n.roleAgreedAt = n.ticks
+	}
+	n.afterRequest = nil
 	if isReadable {
 		n.answer.State = n.lab.profile.state(n)
 	}
+	n.answer.Paused = n.monitor.TakePaused()
 	// While a handler is blocked, its message may still take effect during any other request.
 	n.answer.Busy = !isReadable || slices.ContainsFunc(n.operations, func(o *operation) bool {
 		return o.isHandler && o.blockedTicks < deadlockTicks
 	})
 	n.answer.Problems = append(n.answer.Problems, n.monitor.TakeWarnings()...)
+}
+
+// isConsistent reports whether the latest results of GetState are current, with no change under way.
+func (n *node) isConsistent() bool {
+	isPaused, _ := n.monitor.HasPause()
+	return n.probe != nil && n.probe.isDone && !isPaused
 }
 
 // getState calls GetState. It returns false if that blocks, which means that a goroutine holds the
@@ -231,7 +269,7 @@ func (n *node) getState() bool {
 				n.term, n.isLeader = int64(max(term, 0)), isLeader
 			})
 			// Some nodes hold the lock at the end of every request, so this may be the only chance.
-			if n.answer != answer {
+			if _, isOpaque := n.monitor.HasPause(); n.answer != answer && !isOpaque {
 				n.answer.State = n.lab.profile.state(n)
 			}
 		})

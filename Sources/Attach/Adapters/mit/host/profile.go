@@ -20,6 +20,9 @@ type profile struct {
 	Vote     *voteLayout
 	Commit   *field
 	Log      *logLayout
+	Match    *progressLayout
+	Next     *progressLayout
+	Points   []protocol.Point
 	Messages map[string]*messageLayout // by rpc.key
 }
 
@@ -30,6 +33,9 @@ func (p *profile) state(n *node) *protocol.State {
 	}
 	if p.Log != nil {
 		state.Log = p.Log.read(n)
+	}
+	if n.isLeader {
+		state.Match, state.Next = p.Match.read(n), p.Next.read(n)
 	}
 	return state
 }

@@ -5,11 +5,12 @@ package host
 import (
 	"bytes"
 	"cmp"
-	"encoding/gob"
+	"encoding/binary"
 	"fmt"
 	"reflect"
 	"slices"
 
+	"raftarium/monitor"
 	"raftarium/protocol"
 )
 
@@ -30,8 +31,13 @@ func newService(n *node, applyMsg reflect.Type) *service {
 		applyCh:          reflect.MakeChan(reflect.ChanOf(reflect.BothDir, applyMsg), 0),
 		snapshotRequests: make(chan int64, 1),
 	}
-	if commands, ok := decodeSnapshot(n.server.savedSnapshot()); ok {
+	saved := n.server.savedSnapshot()
+	if commands, ok := decodeSnapshot(saved); ok {
 		s.restore(commands)
+	} else if len(saved) > 0 && n.server.hasSeenSnapshot {
+		n.answer.Error = fmt.Sprintf("n%d has saved a snapshot of %d bytes, but the bytes that its service "+
+			"passed to Snapshot aren't among them, so the service can't restart from it. Save those bytes "+
+			"unchanged, by themselves or inside a struct that you encode with gob.", n.server.id, len(saved))
 	}
 	return s
 }
@@ -57,6 +63,7 @@ func (s *service) run() {
 		{Dir: reflect.SelectRecv, Chan: reflect.ValueOf(s.snapshotRequests)},
 	}
 	for {
+		monitor.Reach(monitor.BeforeRead)
 		switch chosen, value, ok := reflect.Select(cases); {
 		case !ok:
 			return
@@ -71,9 +78,16 @@ func (s *service) run() {
 }
 
 func (s *service) apply(message reflect.Value) {
-	index, _ := integer(message.FieldByName("CommandIndex"))
+	index, ok := integer(message.FieldByName("CommandIndex"))
+	if !ok { // the name until 2017
+		index, _ = integer(message.FieldByName("Index"))
+	}
+	isValid := !isTrue(message.FieldByName("UseSnapshot"))
+	if flag := message.FieldByName("CommandValid"); flag.IsValid() {
+		isValid = isTrue(flag)
+	}
 	// Some solutions mark their own no-ops as invalid commands.
-	if !isTrue(message.FieldByName("CommandValid")) && index != s.applied()+1 {
+	if !isValid && index != s.applied()+1 {
 		return
 	}
 	// With CondInstallSnapshot, entries can't be recalled once a snapshot has overtaken them.
@@ -83,6 +97,7 @@ func (s *service) apply(message reflect.Value) {
 	command := commandNumber(message.FieldByName("Command"))
 	s.report(protocol.Applied{Index: index, Command: command})
 	if index == s.applied()+1 {
+		s.node.checkApplied(index, command)
 		s.commands = append(s.commands, command)
 		if every := s.node.server.snapshotEvery; every > 0 && index%every == 0 {
 			s.takeSnapshot(index)
@@ -92,8 +107,10 @@ func (s *service) apply(message reflect.Value) {
 
 func (s *service) takeSnapshot(index int64) {
 	if index > s.snapshotIndex && index <= s.applied() && s.node.lab.hasSnapshots() {
-		s.snapshotIndex = index
+		monitor.Reach(monitor.BeforeSnapshot)
+		s.snapshotIndex, s.node.server.hasSeenSnapshot = index, true
 		defer s.node.end(s.node.begin("Snapshot"))
+		monitor.Begin()
 		s.node.invoke("Snapshot", int(index), encodeSnapshot(s.commands[:index]))
 	}
 }
@@ -106,7 +123,8 @@ func (s *service) installSnapshot(message reflect.Value) {
 		return
 	}
 	commands, ok := decodeSnapshot(data)
-	if !ok || int64(len(commands)) != index {
+	// Only the Persister may have the service's bytes inside something else.
+	if ok = ok && bytes.Equal(data, encodeSnapshot(commands)); !ok || int64(len(commands)) != index {
 		actual := fmt.Sprintf("were created for index %d", len(commands))
 		if !ok {
 			actual = "are empty or damaged"
@@ -117,13 +135,16 @@ func (s *service) installSnapshot(message reflect.Value) {
 	}
 	s.report(protocol.Applied{Index: index, Snapshot: true, Commands: slices.Clone(commands)})
 	s.restore(commands)
+	s.node.server.hasSeenSnapshot = true
 }
 
 func (s *service) mayInstall(term, index int64, data []byte) bool {
 	if !s.node.lab.hasCondInstallSnapshot() {
 		return true
 	}
+	monitor.Reach(monitor.BeforeCondInstall)
 	defer s.node.end(s.node.begin("CondInstallSnapshot"))
+	monitor.Begin()
 	return s.node.invoke("CondInstallSnapshot", int(term), int(index), data)[0].Bool()
 }
 
@@ -137,38 +158,34 @@ func (s *service) report(applied protocol.Applied) {
 // prescribed since 2021. Before that, each solution had its own.
 func (l *lab) hasSnapshots() bool {
 	_, hasField := l.makeRaft.Type().In(3).Elem().FieldByName("SnapshotValid")
-	return hasField && l.hasMethod("Snapshot", reflect.TypeFor[func(int, []byte)]())
+	method, ok := l.methods["Snapshot"] // Its results, if it has any, don't matter.
+	return hasField && ok && method.Type.NumIn() == 3 &&
+		method.Type.In(1) == reflect.TypeFor[int]() && method.Type.In(2) == reflect.TypeFor[[]byte]()
 }
 
 // hasCondInstallSnapshot reports whether the solution has this method of 2021 and 2022.
 func (l *lab) hasCondInstallSnapshot() bool {
-	return l.hasMethod("CondInstallSnapshot", reflect.TypeFor[func(int, int, []byte) bool]())
+	method, ok := l.methods["CondInstallSnapshot"]
+	return ok && reflect.Zero(l.raftType).Method(method.Index).Type() == reflect.TypeFor[func(int, int, []byte) bool]()
 }
 
-func (l *lab) hasMethod(name string, signature reflect.Type) bool {
-	method, ok := l.methods[name]
-	return ok && reflect.Zero(l.raftType).Method(method.Index).Type() == signature
-}
+// snapshotMarker lets the service find its snapshot inside a struct in which a solution has saved it.
+const snapshotMarker = "\xffservice"
 
 // encodeSnapshot starts with the index in gob's format, as the lab's tester does, because some
 // solutions read it.
 func encodeSnapshot(commands []int64) []byte {
-	return appendValue(gobEncode(len(commands)), reflect.ValueOf(commands))
+	return appendValue(append(gobEncode(len(commands)), snapshotMarker...), reflect.ValueOf(commands))
 }
 
 func decodeSnapshot(data []byte) (commands []int64, ok bool) {
-	defer func() { ok = recover() == nil && ok }()
-	var index int
-	rest := bytes.NewBuffer(data)
-	if len(data) == 0 || gob.NewDecoder(rest).Decode(&index) != nil {
-		return nil, false
+	_, rest, ok := bytes.Cut(data, []byte(snapshotMarker))
+	count, size := binary.Uvarint(rest)
+	for ; ok && size > 0 && uint64(len(commands)) < count; ok = size > 0 {
+		var command int64
+		rest = rest[size:]
+		command, size = binary.Varint(rest)
+		commands = append(commands, command)
 	}
-	body := decoder(rest.Bytes())
-	if body.unsigned() != uint64(index) || index > len(body) {
-		return nil, false
-	}
-	for range index {
-		commands = append(commands, body.signed())
-	}
-	return commands, true
+	return commands, ok && size > 0
 }

@@ -24,6 +24,7 @@ func (l *Lock) isHeld() bool { return l != nil && (l.hasWriter || l.readers > 0)
 func (l *Lock) admits(writes bool) bool { return !l.hasWriter && (!writes || l.readers == 0) }
 
 func (l *Lock) grant(writes bool, holder stack) {
+	current.heldLocks++
 	if l.hasWriter, l.holder = writes, holder; !writes {
 		l.readers++
 	}
@@ -32,10 +33,13 @@ func (l *Lock) grant(writes bool, holder stack) {
 // Acquire takes the lock. If it isn't free, Acquire waits or returns false.
 func (l *Lock) Acquire(writes, waits bool) bool {
 	Spin()
-	here := callers()
 	guard.Lock()
+	here := current.probeStack
+	if !current.isProbing || here[0] == 0 {
+		here = callers()
+	}
 	if current.isProbing {
-		current.raftLock, current.isProbing = l, false
+		current.raftLock, current.probeStack, current.isProbing = l, here, false
 	}
 	isFree := l.first == nil && l.admits(writes)
 	if isFree {
@@ -69,7 +73,7 @@ func (l *Lock) Release(writes bool) {
 	default:
 		panic("sync: unlock of unlocked mutex")
 	}
-	if !l.isHeld() {
+	if current.heldLocks--; !l.isHeld() {
 		l.wait = nil
 	}
 	for ; l.first != nil && l.admits(l.first.writes); l.first = l.first.next {

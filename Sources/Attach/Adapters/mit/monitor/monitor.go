@@ -16,7 +16,7 @@ const (
 	pollingThreshold = 5000
 	// From then on, it is put to sleep whenever it has done so this often.
 	pollingAllowance = 4
-	pollingPause     = 5 * time.Millisecond
+	pollingSleep     = 5 * time.Millisecond
 
 	// Real timers fire late, and code such as `Sleep(d); if Since(start) > d` depends on it.
 	timerLatency    = 200 * time.Microsecond
@@ -28,14 +28,17 @@ const (
 
 // A Monitor watches one node from its start until it crashes.
 type Monitor struct {
-	raftLock  *Lock // the lock that GetState takes
-	isProbing bool  // whether the next lock to be taken is that one
-	spins     int
-	pollers   map[stack]bool
-	timers    int64
-	lastNow   time.Time
-	warned    map[string]bool
-	warnings  []protocol.Problem
+	raftLock   *Lock // the lock that GetState takes
+	isProbing  bool  // whether the next lock to be taken is that one
+	probeStack stack // where GetState takes it, which is asked too often to look it up each time
+	heldLocks  int
+	pauses
+	spins    int
+	pollers  map[stack]bool
+	timers   int64
+	lastNow  time.Time
+	warned   map[string]bool
+	warnings []protocol.Problem
 }
 
 var (
@@ -51,7 +54,7 @@ func New() *Monitor { return &Monitor{pollers: map[stack]bool{}, warned: map[str
 func (m *Monitor) Activate() {
 	guard.Lock()
 	defer guard.Unlock()
-	current, m.spins = m, 0
+	current, m.spins, m.isFresh = m, 0, false
 }
 
 // Probe calls getState, and notes which lock it takes.
@@ -124,13 +127,12 @@ func Wait(call string, block func()) {
 	}
 	guard.Unlock()
 	block()
-	if own != nil {
-		guard.Lock()
-		defer guard.Unlock()
-		if lock.wait == own { // Otherwise, another goroutine held the lock and has released it.
-			m.warnAbout(lock)
-			lock.wait = nil
-		}
+	guard.Lock()
+	defer guard.Unlock()
+	m.isFresh = true
+	if own != nil && lock.wait == own { // Otherwise, another goroutine held the lock and has released it.
+		m.warnAbout(lock)
+		lock.wait = nil
 	}
 }
 
@@ -138,7 +140,7 @@ func Wait(call string, block func()) {
 // any goroutine runs, so such a loop must be put to sleep.
 func Spin() {
 	guard.Lock()
-	m, pauses := current, false
+	m, sleeps := current, false
 	m.spins++
 	isSuspect := m.spins > pollingThreshold || m.spins > pollingAllowance && len(m.pollers) > 0
 	if isSuspect && !m.isProbing && !m.raftLock.isHeld() {
@@ -147,20 +149,20 @@ func Spin() {
 			m.pollers[here] = true
 			m.warn("polling", "a loop checks a condition without ever sleeping", here.lines())
 		}
-		if pauses = m.pollers[here]; pauses {
+		if sleeps = m.pollers[here]; sleeps {
 			m.spins = 0
 		}
 	}
 	guard.Unlock()
-	if pauses {
-		time.Sleep(Lengthen(pollingPause))
+	if sleeps {
+		time.Sleep(Lengthen(pollingSleep))
 	}
 }
 
 // Lengthen returns how long a timer that is set now for a positive duration really takes.
 func Lengthen(duration time.Duration) time.Duration {
-	if duration > 1<<60 {
-		return duration // It stands for "never", and might overflow.
+	if duration > 1<<60 || isOutsideBubble() {
+		return duration // A huge one stands for "never", and might overflow.
 	}
 	guard.Lock()
 	defer guard.Unlock()
@@ -172,6 +174,9 @@ func Lengthen(duration time.Duration) time.Duration {
 
 // Now returns the virtual time. Like a real clock, it never gives the same reading twice.
 func Now() time.Time {
+	if isOutsideBubble() {
+		return time.Now()
+	}
 	Spin()
 	guard.Lock()
 	defer guard.Unlock()
@@ -182,3 +187,7 @@ func Now() time.Time {
 	current.lastNow = now
 	return now
 }
+
+// isOutsideBubble reports whether this goroutine belongs to no node, like a logger that init has
+// started. The clock of a bubble starts in the year 2000.
+func isOutsideBubble() bool { return time.Now().Unix() > 1_200_000_000 }

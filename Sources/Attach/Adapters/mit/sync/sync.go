@@ -26,6 +26,32 @@ var (
 func OnceValue[T any](f func() T) func() T               { return sync.OnceValue(f) }
 func OnceValues[A, B any](f func() (A, B)) func() (A, B) { return sync.OnceValues(f) }
 
+// SharedOnce replaces a package-level Once, which all nodes share. Its function runs outside every
+// node's bubble, because a channel or a goroutine that it creates must serve all of them.
+type SharedOnce struct{ once sync.Once }
+
+var outside = make(chan func())
+
+func init() {
+	go func() {
+		for f := range outside {
+			go f()
+		}
+	}()
+}
+
+func (o *SharedOnce) Do(f func()) {
+	o.once.Do(func() {
+		var running sync.Mutex // A channel or a WaitGroup would belong to the bubble.
+		running.Lock()
+		outside <- func() {
+			defer running.Unlock()
+			f()
+		}
+		running.Lock()
+	})
+}
+
 type Mutex struct{ lock monitor.Lock }
 
 func (m *Mutex) Lock()         { m.lock.Acquire(true, true) }

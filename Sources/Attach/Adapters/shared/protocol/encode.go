@@ -97,6 +97,12 @@ func (e *encoder) state(state *State) {
 		}
 		e.close('}')
 	}
+	if state.Match != nil {
+		e.integers("match", state.Match)
+	}
+	if state.Next != nil {
+		e.integers("next", state.Next)
+	}
 	e.close('}')
 }
 
@@ -153,5 +159,13 @@ func (e *encoder) effects(answer *Answer) {
 	if len(answer.Problems) > 0 {
 		e.key("problems")
 		e.reflected(answer.Problems)
+	}
+	if len(answer.Paused) > 0 {
+		e.key("paused")
+		e.reflected(answer.Paused)
+	}
+	if answer.Error != "" {
+		e.key("abort")
+		e.reflected(answer.Error)
 	}
 }

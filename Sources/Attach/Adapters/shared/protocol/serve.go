@@ -3,7 +3,6 @@ package protocol
 import (
 	"bufio"
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -16,8 +15,8 @@ import (
 // The build makes each of the user's packages import this one, so this runs before they can print.
 var requests, answers = takeStandardStreams()
 
-// Log files that the user's code creates go into the adapter's temporary folder.
-var _ = os.Chdir(filepath.Dir(os.Args[0]))
+// Log files that the user's code creates go into the copy of its folders that the build has made.
+var _ = os.Chdir(filepath.Join(filepath.Dir(os.Args[0]), "work", "raft"))
 
 // takeStandardStreams moves the protocol to private descriptors. Afterward, the user's code reads
 // from /dev/null and prints to standard error.
@@ -40,13 +39,17 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(400)
 	debug.SetMaxStack(32 << 20) // Endless recursion ends quickly.
-	lines := bufio.NewScanner(requests)
-	lines.Buffer(make([]byte, 64<<10), 256<<20)
+	lines := bufio.NewReaderSize(requests, 64<<10)
 	var out encoder
+	var unsent []byte
 	lastStates := map[int][]byte{}
-	for lines.Scan() {
+	for {
+		line, err := lines.ReadBytes('\n')
+		if err != nil {
+			break
+		}
 		var request Request
-		if err := json.Unmarshal(lines.Bytes(), &request); err != nil {
+		if err := request.decode(line[:len(line)-1]); err != nil {
 			fmt.Fprintln(os.Stderr, "the adapter can't read a request:", err)
 			os.Exit(2)
 		}
@@ -54,7 +57,7 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 		out.bytes = out.bytes[:0]
 		if request.Do == "hello" {
 			greeting := greet()
-			greeting.Protocol = 1
+			greeting.Protocol, greeting.Parallel = 1, true
 			out.reflected(greeting)
 		} else {
 			if request.Do == "start" || request.Do == "restart" || request.Do == "crash" {
@@ -63,9 +66,14 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 			lastStates[request.Node] = out.answer(run(handle, &request), lastStates[request.Node])
 		}
 		out.close('\n')
-		if _, err := answers.Write(out.bytes); err != nil {
+		// The fuzzer sends the ticks of all nodes together, and gets their answers together.
+		if unsent = append(unsent, out.bytes...); lines.Buffered() > 0 {
+			continue
+		}
+		if _, err := answers.Write(unsent); err != nil {
 			break
 		}
+		unsent = unsent[:0]
 	}
 	os.Exit(0)
 }

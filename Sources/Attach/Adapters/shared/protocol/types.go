@@ -14,6 +14,18 @@ type Greeting struct {
 	Base     int      `json:"base,omitempty"`
 	Notes    []string `json:"notes,omitempty"`
 	Error    string   `json:"error,omitempty"`
+	Parallel bool     `json:"parallel"` // Serve sets it.
+	Tester   string   `json:"tester,omitempty"`
+	Options  []string `json:"options,omitempty"`
+	Points   []Point  `json:"points,omitempty"`
+}
+
+// Point is a place in the code at which a goroutine can be paused.
+type Point struct {
+	Name   string `json:"name"`
+	Where  string `json:"where,omitempty"`
+	Before string `json:"before"` // lock, send, read, or call
+	Weight int    `json:"weight"` // how often the fuzzer should choose it
 }
 
 // Request is one line from Raftarium.
@@ -29,6 +41,11 @@ type Request struct {
 	Call, Reply   int64
 	More          bool
 	Command       int64
+	Point         string
+
+	// The cluster's options for the library. Zero stands for the default.
+	MaxInflight, MaxMessageBytes int
+	PreVote, CheckQuorum         bool
 }
 
 // Number is an optional number. Its zero value is unknown.
@@ -59,7 +76,8 @@ type State struct {
 	Role         string
 	Term         int64
 	Vote, Commit Number
-	Log          *Log // nil if unknown
+	Log          *Log    // nil if unknown
+	Match, Next  []int64 // a leader's values for each node; nil if unknown
 }
 
 // Log lists the entries after index Base.
@@ -104,4 +122,6 @@ type Answer struct {
 	Accepted, Restored Number
 	Applied            []Applied
 	Problems           []Problem
+	Paused             []string // the points at which goroutines have begun to wait
+	Error              string   // why the adapter itself can't go on
 }

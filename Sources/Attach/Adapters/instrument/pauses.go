@@ -1,0 +1,136 @@
+package main
+
+import (
+	"fmt"
+	"go/ast"
+	"path/filepath"
+	"strings"
+)
+
+// addPausePoints inserts a call of zzPause before each statement that takes a lock or sends on a
+// channel, and returns the table of those points.
+//
+// A point is named after its function and its position there, as in "applier/2". Unlike a line
+// number, that survives most edits, so a failure can be replayed on the fixed code.
+func addPausePoints(files []*source) string {
+	var table []string
+	lockers, counts := findLockers(files), map[string]int{}
+	forEachFunction(files, func(file *source, function *ast.FuncDecl) {
+		name := function.Name.Name
+		for _, statement := range statementsOf(function) {
+			before := ""
+			if sends(statement) {
+				before = "send"
+			} else if lockers[calledName(statement)] && !lockers[name] {
+				before = "lock"
+			} else {
+				continue
+			}
+			counts[name]++
+			file.insert(statement.Pos(), fmt.Sprintf("zzPause(%d); ", len(table)))
+			line := positions.Position(statement.Pos()).Line
+			table = append(table, fmt.Sprintf("{Name: %q, Where: %q, Before: %q}",
+				fmt.Sprint(name, "/", counts[name]), fmt.Sprint(filepath.Base(file.path), ":", line), before))
+		}
+	})
+	return "{" + strings.Join(table, ", ") + "}"
+}
+
+// findLockers returns the names of the calls that take a lock. Many solutions wrap Lock in a
+// function that logs, and a point inside that function would stand for all of its callers.
+func findLockers(files []*source) map[string]bool {
+	lockers := map[string]bool{"Lock": true, "RLock": true}
+	forEachFunction(files, func(_ *source, function *ast.FuncDecl) {
+		locks, isWrapper := false, true
+		ast.Inspect(function.Body, func(node ast.Node) bool {
+			switch node := node.(type) {
+			case *ast.SelectorExpr:
+				locks = locks || node.Sel.Name == "Lock" || node.Sel.Name == "RLock"
+				isWrapper = isWrapper && !strings.Contains(strings.ToLower(node.Sel.Name), "unlock")
+			case *ast.ForStmt, *ast.RangeStmt:
+				isWrapper = false
+			}
+			return true
+		})
+		if locks && isWrapper {
+			lockers[function.Name.Name] = true
+		}
+	})
+	return lockers
+}
+
+func forEachFunction(files []*source, visit func(*source, *ast.FuncDecl)) {
+	for _, file := range files {
+		for _, declaration := range file.tree.Decls {
+			if function, ok := declaration.(*ast.FuncDecl); ok && function.Body != nil && !isLabs(function) {
+				visit(file, function)
+			}
+		}
+	}
+}
+
+// isLabs reports whether a function belongs to the lab's tester or Persister, which until 2024 were
+// in the Raft package.
+func isLabs(function *ast.FuncDecl) bool {
+	if function.Recv == nil || len(function.Recv.List) == 0 {
+		return false
+	}
+	pointer, ok := function.Recv.List[0].Type.(*ast.StarExpr)
+	if !ok {
+		return false
+	}
+	owner, ok := pointer.X.(*ast.Ident)
+	return ok && (owner.Name == "config" || owner.Name == "Persister")
+}
+
+// statementsOf returns, in source order, the statements before which another one can be inserted.
+func statementsOf(function *ast.FuncDecl) (statements []ast.Stmt) {
+	isInList := map[ast.Node]bool{}
+	ast.Inspect(function.Body, func(node ast.Node) bool {
+		if isInList[node] {
+			statements = append(statements, node.(ast.Stmt))
+		}
+		var list []ast.Stmt
+		switch node := node.(type) {
+		case *ast.BlockStmt:
+			list = node.List
+		case *ast.CaseClause:
+			list = node.Body
+		case *ast.CommClause:
+			list = node.Body
+		}
+		for _, statement := range list {
+			isInList[statement] = true
+		}
+		return true
+	})
+	return statements
+}
+
+// sends reports whether a statement is a send, or a select with a case that sends.
+func sends(statement ast.Stmt) bool {
+	if choice, ok := statement.(*ast.SelectStmt); ok {
+		for _, clause := range choice.Body.List {
+			if sends(clause.(*ast.CommClause).Comm) {
+				return true
+			}
+		}
+	}
+	_, isSend := statement.(*ast.SendStmt)
+	return isSend
+}
+
+// calledName returns the name of the function or method that a statement calls, if it is a call.
+func calledName(statement ast.Stmt) string {
+	if expression, ok := statement.(*ast.ExprStmt); ok {
+		if call, ok := expression.X.(*ast.CallExpr); ok {
+			switch callee := call.Fun.(type) {
+			case *ast.SelectorExpr:
+				return callee.Sel.Name
+			case *ast.Ident:
+				return callee.Name
+			}
+		}
+	}
+	return ""
+}

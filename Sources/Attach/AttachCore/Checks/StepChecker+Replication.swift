@@ -1,0 +1,98 @@
+import RaftCore
+
+/// Checks on who sends AppendEntries, and on what a leader believes about its followers.
+extension StepChecker {
+    /// Call this before the step's commit index is recorded, which a wrong matchIndex may raise.
+    mutating func checkReplication(_ transition: Transition) {
+        var hasCheckedSender = false
+        for flight in transition.step.sent {
+            switch flight.message.kind {
+            case .append where !hasCheckedSender:
+                hasCheckedSender = true
+                checkSender(of: flight, transition)
+            case .appendReply, .heartbeatReply, .snapshotReply, .other: recordReply(flight)
+            default: break
+            }
+        }
+        if let new = transition.new, new.role == .leader, !self[transition.node].isBusy {
+            checkMatchIndexes(of: new, transition)
+        }
+    }
+
+    private mutating func checkSender(of append: MessageInFlight, _ transition: Transition) {
+        let node = transition.node
+        guard let term = append.message.term, term > 0 else { return }
+        self[node].appendTerm = max(self[node].appendTerm, term)
+        if leaders[term] == node {
+            self[node].promisedTerm = max(self[node].promisedTerm, term)
+        } else if !winners.contains(NodeTerm(node: node, term: term)) {
+            guard majority > 1, !self[node].hasUndatedGrant else { return }
+            report(.appendWithoutLeading(term: term, to: append.to), by: node)
+        }
+    }
+
+    // MARK: matchIndex
+
+    /// Notes the most that a reply can have told a leader about its sender's log.
+    private mutating func recordReply(_ reply: MessageInFlight) {
+        let (follower, message) = (reply.from, reply.message)
+        let ownTerm = self[follower].isBusy ? nil : self[follower].state?.term
+        if let ownTerm { acknowledgeCommonEntries(of: follower, with: reply.to, in: ownTerm) }
+        guard message.isSuccess != false, let term = reply.requestTerm ?? ownTerm ?? message.term
+        else { return }
+        let requestEnd = reply.request.flatMap { request in
+            request.index.flatMap { index in
+                request.kind == .snapshot ? index : request.count.map { index + $0 }
+            }
+        }
+        let stated = [message.index, requestEnd].compactMap(\.self).max()
+        let isLogKnown = ownTerm != nil && self[follower].state?.log != nil
+        acknowledge(stated ?? (isLogKnown ? 0 : .max), by: follower, in: term)
+        // Some nodes install a snapshot only after they have replied.
+        let isExact = isLogKnown && ownTerm == term && reply.request?.kind != .snapshot
+        let key = NodeTerm(node: follower, term: term)
+        stored[key] = max(
+            stored[key] ?? 0, isExact ? self[follower].state?.log?.lastIndex ?? 0 : .max)
+    }
+
+    /// Any reply may carry a position that the adapter does not report, such as the last entry in a
+    /// HeartbeatReply. So a leader may count on all that its log shares with the sender's.
+    mutating func acknowledgeCommonEntries(of follower: NodeID, with leader: NodeID, in term: Int) {
+        guard let own = self[follower].state?.log, let theirs = self[leader].state?.log else {
+            return
+        }
+        acknowledge(own.lastCommonIndex(with: theirs), by: follower, in: term)
+    }
+
+    private mutating func acknowledge(_ index: Int, by follower: NodeID, in term: Int) {
+        let key = NodeTerm(node: follower, term: term)
+        acknowledged[key] = max(acknowledged[key] ?? 0, index)
+    }
+
+    private mutating func checkMatchIndexes(of leader: ReportedState, _ transition: Transition) {
+        let node = transition.node
+        let oldCommit = transition.isRestart ? nil : transition.old?.commit
+        // A new leader may initialize them in a later critical section, before it uses them.
+        guard leader.matchIndexes.count == nodes.count,
+            self[node].appendTerm == leader.term || leader.commit ?? 0 > oldCommit ?? .max
+        else { return }
+        for (follower, match) in zip(NodeSet(first: nodes.count), leader.matchIndexes)
+        where follower != node && match > committed.base {
+            let key = NodeTerm(node: follower, term: leader.term)
+            // Counting a copy of an entry that is committed already commits nothing.
+            let isHarmless = match <= max(oldCommit ?? 0, committed.lastIndex)
+            if match > acknowledged[key] ?? 0 {
+                let violation = AttachViolation.matchIndexTooHigh(
+                    follower: follower, match: match, acknowledged: acknowledged[key],
+                    term: leader.term)
+                report(violation, by: node, isWarning: isHarmless)
+            } else if let last = stored[key], match > last,
+                match > self[follower].state?.log?.lastIndex ?? .max
+            {
+                report(
+                    .acceptedWithoutStoring(leader: node, match: match, last: last), by: follower,
+                    isWarning: isHarmless)
+            }
+        }
+    }
+}

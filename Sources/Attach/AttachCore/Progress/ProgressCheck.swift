@@ -1,0 +1,204 @@
+import RaftCore
+
+/// Runs a connected group of nodes without faults, and fails the cluster unless they make progress.
+struct ProgressCheck {
+    private let group: NodeSet
+    private let commits: Bool
+    private var start: Int
+    /// The first command that counts as new.
+    private var firstCommand: Int
+    /// The current leader's term, and since when it has been seen.
+    private var reign: (term: Int?, start: Int)
+    private var proposed: (term: Int?, tick: Int) = (nil, 0)
+
+    private static let patience = AttachedCluster.patience
+    /// Elections are a matter of chance, so they get this long while the nodes keep trying.
+    private static let longestWait = 4 * patience
+    /// How long the lab's tests wait for a command that they do not retry, and between two.
+    private static let (agreementTime, idleTime) = (2_000, 1_000)
+
+    /// Removes the faults within the group, and cuts off all other nodes.
+    init(among group: NodeSet, commits: Bool, in cluster: inout AttachedCluster) {
+        cluster.resumeGoroutines(of: cluster.allNodes)
+        cluster.setLinks { !group.contains($0) || !group.contains($1) }
+        cluster.apply(.release, to: cluster.network.messages)
+        cluster.network.unblockCalls(among: group)
+        let down = NodeSet(group.filter { !cluster[$0].isUp })
+        for node in down { cluster.restart(node) }
+        cluster.stagger(down)
+        (self.group, self.commits) = (group, commits)
+        (start, firstCommand) = (cluster.ticks, cluster.proposals.count + 1)
+        reign = (nil, start)
+    }
+
+    /// The check of `recover`, whose steps recordings depend on.
+    mutating func recover(_ cluster: inout AttachedCluster) {
+        for _ in 0..<ProgressCheck.patience {
+            cluster.settle(among: group) { _ in false }
+            proposeIfDue(&cluster)
+            if isDone(cluster) { return }
+            cluster.tick(only: nil)
+        }
+        fail(proposed.term == nil ? .election : .newCommand, since: start, &cluster)
+    }
+
+    mutating func stabilize(_ cluster: inout AttachedCluster) {
+        while true {
+            cluster.settle(among: group) { _ in false }
+            let term = leader(cluster).flatMap { cluster[$0].state?.term }
+            if term != reign.term { reign = (term, cluster.ticks) }
+            if pendingIndex(cluster) == nil { proposeIfDue(&cluster) }
+            if isDone(cluster) { break }
+            if let goal = missedGoal(cluster) {
+                return fail(goal, since: term == nil ? start : reign.start, &cluster)
+            }
+            cluster.tick(only: nil)
+        }
+        guard cluster.greeting.isMITLab, commits, !isOver(cluster) else { return }
+        checkAgreement(&cluster)
+        if cluster.setup.blockingTime > 0, group != cluster.allNodes { checkHeartbeats(&cluster) }
+    }
+
+    // MARK: Waiting
+
+    private func leader(_ cluster: borrowing AttachedCluster) -> NodeID? {
+        var best: (node: NodeID, term: Int)?
+        for node in group where cluster[node].isUp && cluster[node].state?.role == .leader {
+            let term = cluster[node].state?.term ?? 0
+            if term > best?.term ?? -1 { best = (node, term) }
+        }
+        return best?.node
+    }
+
+    private func behind(_ cluster: AttachedCluster) -> NodeSet {
+        NodeSet(group.lazy.filter { cluster.checker[$0].newestCommand < firstCommand })
+    }
+
+    private func isOver(_ cluster: AttachedCluster) -> Bool {
+        !cluster.isRunning || cluster.nodes.contains(where: \.hasFailed)
+    }
+
+    private func isDone(_ cluster: AttachedCluster) -> Bool {
+        isOver(cluster) || (commits ? behind(cluster).isEmpty : leader(cluster) != nil)
+    }
+
+    private mutating func proposeIfDue(_ cluster: inout AttachedCluster) {
+        guard commits, let leader = leader(cluster), case let term = cluster[leader].state?.term,
+            proposed.term != term || cluster.ticks - proposed.tick > ProgressCheck.patience / 5
+        else { return }
+        proposed = (term, cluster.ticks)
+        cluster.propose(nil, at: leader)
+        cluster.settle(among: group) { _ in false }
+    }
+
+    /// An uncommitted entry of the leader's term from before our first proposal in that term. A
+    /// proposal would hide that the leader has given up on it.
+    private func pendingIndex(_ cluster: AttachedCluster) -> Int? {
+        guard commits, let leader = leader(cluster), let state = cluster[leader].state,
+            proposed.term != state.term
+        else { return nil }
+        var index = cluster[leader].accepted.flatMap { $0.term == state.term ? $0.index : nil }
+        if let log = state.log, state.commit != nil, log.terms.last == state.term {
+            index = log.lastIndex
+        }
+        let known = max(state.commit ?? 0, cluster.applied(at: leader))
+        return index.flatMap { $0 > known ? $0 : nil }
+    }
+
+    /// What the group has now had enough time for.
+    private func missedGoal(_ cluster: AttachedCluster) -> Stall.Goal? {
+        let patience = ProgressCheck.patience
+        let waited = cluster.ticks - start
+        guard waited >= patience, waited % (patience / 10) == 0 else { return nil }
+        let evidence = StallEvidence(cluster, group: group, leader: leader(cluster))
+        let isLate = waited >= ProgressCheck.longestWait
+        guard reign.term != nil, cluster.ticks - reign.start >= patience else {
+            let keepsTrying = reign.term != nil || evidence.hasNewTerms(in: patience / 2)
+            return keepsTrying && !isLate ? nil : proposed.term == nil ? .election : .newCommand
+        }
+        if evidence.isCatchingUp(behind(cluster), in: patience / 5) {
+            return cluster.greeting.isMITLab ? .catchUp : isLate ? .newCommand : nil
+        }
+        return pendingIndex(cluster) == nil ? .newCommand : .pendingEntry
+    }
+
+    // MARK: The lab's demands
+
+    private mutating func checkAgreement(_ cluster: inout AttachedCluster) {
+        guard let leader = leader(cluster) else { return }
+        (start, firstCommand) = (cluster.ticks, cluster.proposals.count + 1)
+        cluster.traffic?.removeAll { $0.flight.message.term != reign.term }
+        cluster.propose(nil, at: leader)
+        while (cluster.ticks - start) * cluster.greeting.tick < ProgressCheck.agreementTime {
+            cluster.settle(among: group) { _ in false }
+            if isDone(cluster) { return }
+            cluster.tick(only: nil)
+        }
+        // The tests try again until a leader accepts the command.
+        guard let accepted = cluster[leader].accepted, accepted.term == reign.term,
+            behind(cluster).contains(where: { cluster.applied(at: $0) < accepted.index })
+        else { return }
+        fail(.promptAgreement, since: start, &cluster)
+    }
+
+    /// Fails if the leader neglects its followers while a call to another node is blocked.
+    private mutating func checkHeartbeats(_ cluster: inout AttachedCluster) {
+        guard !isOver(cluster), let leader = leader(cluster) else { return }
+        let term = cluster[leader].state?.term
+        start = cluster.ticks
+        for _ in 0..<ProgressCheck.idleTime / cluster.greeting.tick {
+            cluster.tick(only: nil)
+            if let rival = group.first(where: { cluster[$0].state?.term != term }) {
+                let evidence = StallEvidence(cluster, group: group, leader: leader)
+                guard let silence = evidence.blockedSilence(toward: rival, since: start) else {
+                    return
+                }
+                var stall = stall(.heartbeats, since: start, cluster)
+                (stall.behind, stall.causes) = ([rival], [silence])
+                return cluster.report(AttachFinding(.stall(stall)))
+            }
+            cluster.settle(among: group) { _ in false }
+        }
+    }
+
+    // MARK: Reporting
+
+    private func stall(_ goal: Stall.Goal, since tick: Int, _ cluster: AttachedCluster) -> Stall {
+        Stall(
+            goal: goal, group: group == cluster.allNodes ? [] : group, behind: behind(cluster),
+            index: goal == .pendingEntry ? pendingIndex(cluster) ?? 0 : 0,
+            milliseconds: (cluster.ticks - tick) * cluster.greeting.tick)
+    }
+
+    private func fail(_ goal: Stall.Goal, since tick: Int, _ cluster: inout AttachedCluster) {
+        guard cluster.isRunning else { return }
+        var stall = stall(goal, since: tick, cluster)
+        stall.causes = StallEvidence(cluster, group: group, leader: leader(cluster))
+            .causes(of: stall, firstCommand: firstCommand)
+        if goal == .catchUp, let leader = leader(cluster) { stall.behind.remove(leader) }
+        cluster.report(AttachFinding(.stall(stall)))
+    }
+}
+
+extension AttachedCluster {
+    mutating func recover(commits: Bool) {
+        checkProgress(among: allNodes, commits: commits) { $0.recover(&$1) }
+    }
+
+    /// Does nothing unless the group is a majority.
+    mutating func stabilize(_ group: NodeSet, commits: Bool) {
+        guard group.count >= checker.majority else { return }
+        checkProgress(among: group, commits: commits) { $0.stabilize(&$1) }
+    }
+
+    private mutating func checkProgress(
+        among group: NodeSet, commits: Bool,
+        _ run: (inout ProgressCheck, inout AttachedCluster) -> Void
+    ) {
+        var check = ProgressCheck(among: group, commits: commits, in: &self)
+        // With fixed timeouts, nodes that tie without raising their terms would tie forever.
+        (drawsByTime, traffic) = (true, [])
+        run(&check, &self)
+        (drawsByTime, traffic) = (false, nil)
+    }
+}

@@ -1,0 +1,105 @@
+import LogEvents
+import RaftCore
+
+/// A lack of progress among nodes that were up and connected, with what they did instead.
+package struct Stall: Hashable, Sendable {
+    /// What did not happen.
+    package enum Goal: Hashable, Sendable {
+        case election
+        /// That every node applies a new command.
+        case newCommand
+        /// That the leader commits an entry of its term without a further proposal.
+        case pendingEntry
+        /// That the leader's heartbeats keep its followers from starting an election.
+        case heartbeats
+        /// That a follower catches up within the lab's deadline, although it is getting there.
+        case catchUp
+        /// That a command is applied within the lab's deadline, without a second try.
+        case promptAgreement
+    }
+
+    /// An observation that helps to explain a stall.
+    package enum Cause: Hashable, Sendable {
+        /// The node's state could not be read, which usually means that its lock is held.
+        case busy(NodeID)
+        case neverCampaigned(NodeSet)
+        /// The node keeps sending a leader's requests, but does not report that role.
+        case leadsUnannounced(NodeID)
+        case votesIgnored(candidate: NodeID, term: Int, voters: NodeSet)
+        /// - Parameter blocker: a node outside the group to which its call was blocked.
+        case neverAsked(candidate: NodeID, voter: NodeID, blocker: NodeID?)
+        case refused(Refusal)
+        /// In this many terms, several nodes campaigned and nobody won.
+        case splitVotes(terms: Int)
+        case leadersChanged(count: Int)
+        case silent(leader: NodeID, follower: NodeID, milliseconds: Int, blocker: NodeID?)
+        /// - Parameter reply: the last reply to it; nil if none is known.
+        case repeated(MessageInFlight, times: Int, reply: NodeMessage?)
+        /// The leader's requests moved through the log from one index to another.
+        case crawled(leader: NodeID, follower: NodeID, from: Int, to: Int, requests: Int)
+        case behind(follower: NodeID, common: Int, last: Int, next: Int?)
+        case notAppended(leader: NodeID)
+        case notCommitted(leader: NodeID, index: Int, holders: NodeSet, commit: Int, match: [Int])
+        case commitNotLearned(follower: NodeID, commit: Int, leaderCommit: Int?, actual: Int)
+        case notApplied(NodeID, commit: Int, applied: Int)
+    }
+
+    /// A vote that was not granted, with the values that the decision depends on.
+    package struct Refusal: Hashable, Sendable {
+        package let candidate: NodeID
+        package let voter: NodeID
+        package let request: NodeMessage
+        /// The voter's state afterward.
+        package let state: ReportedState?
+        package let times: Int
+    }
+
+    package var goal: Goal
+    /// The connected nodes; empty for the whole cluster.
+    package var group: NodeSet
+    /// The nodes that the goal is waiting for.
+    package var behind: NodeSet
+    /// For `pendingEntry`, its index.
+    package var index = 0
+    package var milliseconds: Int
+    /// The most telling first.
+    package var causes: [Cause] = []
+
+    /// The test of MIT's lab whose deadline was missed; nil if Raft itself demands the goal.
+    package var labTest: String? {
+        switch goal {
+        case .catchUp: "TestFigure8Unreliable"
+        case .promptAgreement: group.isEmpty ? "TestBasicAgree" : "TestFailAgree"
+        case .election, .newCommand, .pendingEntry, .heartbeats: nil
+        }
+    }
+
+    /// The rule that the first cause points to, if it points to one.
+    var rule: Rule? {
+        switch causes.first {
+        case .neverCampaigned: .campaignAfterSilence
+        case .votesIgnored: .majorityIsEnough
+        case .splitVotes: .electionTimeoutRandomised
+        case .silent: .leaderHeartbeats
+        case .crawled: .backUpByTerm
+        case .repeated(let request, let times, let reply):
+            times >= 10 && request.message.kind == .append && reply?.isSuccess == false
+                ? .leaderGoesBack : nil
+        case .notCommitted: .heldIsCommitted
+        case .commitNotLearned: .commitIsLearned
+        case .busy, .leadsUnannounced, .neverAsked, .refused, .leadersChanged, .behind,
+            .notAppended, .notApplied, nil:
+            nil
+        }
+    }
+}
+
+/// A message that was sent while progress was being checked.
+struct SentMessage {
+    let flight: MessageInFlight
+    /// Its sender's state afterward.
+    let sender: ReportedState?
+
+    var kind: NodeMessage.Kind { flight.message.kind }
+    var isFromLeader: Bool { kind == .append || kind == .heartbeat || kind == .snapshot }
+}

@@ -1,0 +1,257 @@
+import RaftCore
+
+/// Reads the messages of a stalled group for what its nodes did instead of making progress.
+struct StallEvidence {
+    private let cluster: AttachedCluster
+    private let group: NodeSet
+    private let leader: NodeID?
+    /// The messages that the group's nodes sent, oldest first.
+    private let traffic: [SentMessage]
+
+    /// More causes than this would bury the first.
+    private static let causeLimit = 3
+
+    init(_ cluster: AttachedCluster, group: NodeSet, leader: NodeID?) {
+        (self.cluster, self.group, self.leader) = (cluster, group, leader)
+        traffic = (cluster.traffic ?? []).filter { group.contains($0.flight.from) }
+    }
+
+    func causes(of stall: Stall, firstCommand: Int) -> [Stall.Cause] {
+        var causes = group.filter { cluster.checker[$0].isBusy }.prefix(1).map(Stall.Cause.busy)
+        let terms = Set(traffic.lazy.filter(\.isFromLeader).compactMap(\.flight.message.term))
+        let isDeposed = stall.goal == .promptAgreement && terms.count > 1
+        if leader == nil,
+            let last = recent(AttachedCluster.patience / 20).last(where: \.isFromLeader),
+            cluster.checker.leaders.isEmpty
+        {
+            causes.append(.leadsUnannounced(last.flight.from))
+        } else if isDeposed, let longestSilence {
+            causes.append(longestSilence)
+        } else if terms.count > 2 {
+            causes += [.leadersChanged(count: terms.count)] + [longestSilence].compactMap(\.self)
+        } else if let leader {
+            causes += replicationCauses(of: leader, behind: stall.behind, firstCommand)
+        } else {
+            causes += electionCauses
+        }
+        return Array(causes.prefix(StallEvidence.causeLimit))
+    }
+
+    private func recent(_ ticks: Int) -> ArraySlice<SentMessage> {
+        traffic.drop { $0.flight.sentAtTick < cluster.ticks - ticks }
+    }
+
+    private func blocker(of node: NodeID) -> NodeID? {
+        cluster.network.blocker(of: node, at: cluster.ticks)
+    }
+
+    // MARK: Elections
+
+    /// Whether some node has started an election, or tried to, within the last ticks.
+    func hasNewTerms(in ticks: Int) -> Bool {
+        recent(ticks).contains { $0.kind == .vote || $0.kind == .preVote }
+    }
+
+    private var electionCauses: [Stall.Cause] {
+        let requests = traffic.filter { $0.kind == .vote || $0.kind == .preVote }
+        let replies = traffic.filter {
+            ($0.kind == .voteReply || $0.kind == .preVoteReply) && group.contains($0.flight.to)
+        }
+        if let ignored = ignoredVotes(in: replies) { return [ignored] }
+        // Messages of unknown kinds may have been requests for votes.
+        let unknown = traffic.filter { if case .other = $0.kind { true } else { false } }
+        let idle = group.subtracting(NodeSet((requests + unknown).map(\.flight.from)))
+        var causes: [Stall.Cause] = idle.isEmpty ? [] : [.neverCampaigned(idle)]
+        // The node with the most up-to-date log is one that everybody may vote for.
+        let candidates = group.subtracting(idle).sorted { lastEntry(of: $0) > lastEntry(of: $1) }
+        guard let candidate = candidates.first, unknown.isEmpty else { return causes }
+        let own = requests.filter { $0.flight.from == candidate }
+        for voter in group where voter != candidate {
+            let asked = own.filter { $0.flight.to == voter && $0.isOfSendersTerm }
+            guard asked.isEmpty else { continue }
+            causes.append(
+                .neverAsked(candidate: candidate, voter: voter, blocker: blocker(of: candidate)))
+            break
+        }
+        let refusals = replies.filter {
+            $0.flight.to == candidate && $0.flight.message.isSuccess == false
+        }
+        if let last = refusals.last, let request = last.flight.request {
+            let ties = Set(refusals.filter(\.isFromRival).map(\.flight.requestTerm)).count
+            let elections = Set(own.map(\.flight.message.term)).count
+            if ties > 2, 4 * ties >= 3 * elections { causes.append(.splitVotes(terms: ties)) }
+            let times = refusals.count { $0.flight.from == last.flight.from }
+            let refusal = Stall.Refusal(
+                candidate: candidate, voter: last.flight.from, request: request, state: last.sender,
+                times: times)
+            causes.append(.refused(refusal))
+        }
+        return causes
+    }
+
+    private func lastEntry(of node: NodeID) -> (term: Int, index: Int) {
+        let log = cluster[node].state?.log
+        return (log?.terms.last ?? log?.baseTerm ?? 0, log?.lastIndex ?? 0)
+    }
+
+    /// The last election in which a majority voted for a candidate that did not become leader.
+    private func ignoredVotes(in replies: [SentMessage]) -> Stall.Cause? {
+        var voters: [NodeTerm: NodeSet] = [:]
+        var found: Stall.Cause?
+        for reply in replies
+        where reply.kind == .voteReply && reply.flight.message.isSuccess == true {
+            guard let term = reply.flight.requestTerm ?? reply.flight.message.term else { continue }
+            let (candidate, key) = (reply.flight.to, NodeTerm(node: reply.flight.to, term: term))
+            voters[key, default: [candidate]].insert(reply.flight.from)
+            guard let all = voters[key], all.count >= cluster.checker.majority,
+                cluster.checker.leaders[term] == nil
+            else { continue }
+            found = .votesIgnored(candidate: candidate, term: term, voters: all)
+        }
+        // A candidate may have moved on to the next term now and then, but not every time.
+        return voters.count > 1 ? found : nil
+    }
+
+    // MARK: Heartbeats
+
+    /// The longest time in which a leader sent nothing to a follower that then campaigned.
+    private var longestSilence: Stall.Cause? {
+        var lastHeard: [NodeID: MessageInFlight] = [:]
+        var longest: (ticks: Int, last: MessageInFlight)?
+        for message in traffic {
+            if message.isFromLeader { lastHeard[message.flight.to] = message.flight }
+            guard message.kind == .vote,
+                let last = lastHeard.removeValue(forKey: message.flight.from),
+                case let ticks = message.flight.sentAtTick - last.sentAtTick,
+                ticks > longest?.ticks ?? 0
+            else { continue }
+            longest = (ticks, last)
+        }
+        return longest.map { ticks, last in
+            .silent(
+                leader: last.from, follower: last.to, milliseconds: ticks * cluster.greeting.tick,
+                blocker: blocker(of: last.from))
+        }
+    }
+
+    /// That the leader has sent a follower nothing for as long as any election timeout, and is
+    /// waiting for a node that is cut off; nil if that is not so.
+    func blockedSilence(toward follower: NodeID, since start: Int) -> Stall.Cause? {
+        guard let leader, leader != follower, let blocker = blocker(of: leader) else { return nil }
+        let last = traffic.last { $0.flight.from == leader && $0.flight.to == follower }
+        let milliseconds =
+            (cluster.ticks - (last?.flight.sentAtTick ?? start)) * cluster.greeting.tick
+        // The lab allows ten heartbeats a second.
+        guard milliseconds >= 250 else { return nil }
+        return .silent(
+            leader: leader, follower: follower, milliseconds: milliseconds, blocker: blocker)
+    }
+
+    // MARK: Replication
+
+    private func requests(to follower: NodeID, in messages: some Sequence<SentMessage>)
+        -> [MessageInFlight]
+    {
+        messages.filter { $0.isFromLeader && $0.flight.from == leader && $0.flight.to == follower }
+            .map(\.flight)
+    }
+
+    /// Whether the leader is still working its way through the log of one of these followers.
+    func isCatchingUp(_ followers: NodeSet, in ticks: Int) -> Bool {
+        followers.contains { crawl(toward: $0, in: ticks) != nil }
+    }
+
+    private func crawl(toward follower: NodeID, in ticks: Int) -> Stall.Cause? {
+        let latest = requests(to: follower, in: recent(ticks)).compactMap(\.message.index)
+        let all = requests(to: follower, in: traffic).compactMap(\.message.index)
+        let earlier = Set(all.dropLast(latest.count))
+        // Our own proposals move the index a little, too.
+        guard let leader, let first = all.first, let last = all.last,
+            Set(latest).count >= 5, !Set(latest).isSubset(of: earlier) || Set(all).count > 50
+        else { return nil }
+        return .crawled(
+            leader: leader, follower: follower, from: first, to: last, requests: all.count)
+    }
+
+    private func replicationCauses(of leader: NodeID, behind: NodeSet, _ firstCommand: Int)
+        -> [Stall.Cause]
+    {
+        guard let state = cluster[leader].state else { return [] }
+        let waiting = behind.subtracting([leader])
+        guard let log = state.log else { return waiting.first.flatMap(exchange).map { [$0] } ?? [] }
+        func common(_ node: NodeID) -> Int? { cluster[node].state?.log?.lastCommonIndex(with: log) }
+        let holders = NodeSet(group.filter { common($0) == log.lastIndex })
+        if let commit = state.commit, commit < log.lastIndex, log.terms.last == state.term,
+            holders.count >= cluster.checker.majority
+        {
+            let cause = Stall.Cause.notCommitted(
+                leader: leader, index: log.lastIndex, holders: holders, commit: commit,
+                match: state.matchIndexes)
+            return [cause]
+                + (holders.subtracting([leader]).first.flatMap(exchange).map { [$0] } ?? [])
+        }
+        if let follower = waiting.subtracting(holders).first {
+            let position = common(follower).map {
+                Stall.Cause.behind(
+                    follower: follower, common: $0, last: log.lastIndex,
+                    next: state.nextIndex(of: follower))
+            }
+            return [exchange(with: follower), position].compactMap(\.self)
+        }
+        if cluster.proposals.count >= firstCommand, !log.commands.isEmpty || log.lastIndex == 0,
+            !log.commands.contains(where: { $0 >= firstCommand }), behind.contains(leader)
+        {
+            return [.notAppended(leader: leader)]
+        }
+        return Array(behind.compactMap { applyCause(of: $0, leader: state) }.prefix(1))
+    }
+
+    /// Why a node that has all entries has not applied them.
+    private func applyCause(of node: NodeID, leader: ReportedState) -> Stall.Cause? {
+        guard let commit = cluster[node].state?.commit else { return exchange(with: node) }
+        if cluster.applied(at: node) < commit {
+            return .notApplied(node, commit: commit, applied: cluster.applied(at: node))
+        }
+        guard let actual = leader.commit, commit < actual else { return nil }
+        guard let last = requests(to: node, in: recent(AttachedCluster.patience / 8)).last else {
+            return exchange(with: node)
+        }
+        return .commitNotLearned(
+            follower: node, commit: commit, leaderCommit: last.message.commit, actual: actual)
+    }
+
+    /// What has lately gone on between the leader and a follower.
+    private func exchange(with follower: NodeID) -> Stall.Cause? {
+        guard let leader, leader != follower else { return nil }
+        let window = AttachedCluster.patience / 5
+        if let crawl = crawl(toward: follower, in: window) { return crawl }
+        let (all, latest) = (
+            requests(to: follower, in: traffic), requests(to: follower, in: recent(window * 3 / 4))
+        )
+        guard let request = latest.last(where: { $0.message.kind != .heartbeat }) ?? latest.last
+        else {
+            let since =
+                all.last?.sentAtTick ?? traffic.first?.flight.sentAtTick ?? cluster.ticks - window
+            return .silent(
+                leader: leader, follower: follower,
+                milliseconds: (cluster.ticks - since) * cluster.greeting.tick,
+                blocker: blocker(of: leader))
+        }
+        func isSame(_ other: NodeMessage?) -> Bool {
+            other?.kind == request.message.kind && other?.index == request.message.index
+        }
+        let reply = traffic.last { $0.flight.from == follower && isSame($0.flight.request) }
+        return .repeated(
+            request, times: all.count { isSame($0.message) }, reply: reply?.flight.message)
+    }
+}
+
+extension SentMessage {
+    /// Whether a request for votes is for the election that its sender is still in.
+    fileprivate var isOfSendersTerm: Bool { flight.message.term ?? .max >= sender?.term ?? 0 }
+
+    /// Whether a refusal comes from a candidate of the same term.
+    fileprivate var isFromRival: Bool {
+        sender?.role == .candidate && sender?.term == flight.requestTerm
+    }
+}

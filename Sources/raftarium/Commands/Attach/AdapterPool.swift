@@ -1,0 +1,95 @@
+import AttachCore
+import AttachProcess
+import Platform
+import RaftTrials
+import Synchronization
+
+/// Several processes of one adapter, each of which is used by one thread at a time.
+final class AdapterPool: Sendable {
+    /// A job takes an adapter for itself, so no two threads ever use the same one.
+    nonisolated(unsafe) private let adapters: [AdapterProcess]
+
+    /// - Parameter jobs: nil for one per core, unless the adapter's processes may disturb each other.
+    init(_ first: AdapterProcess, jobs: Int?) throws(AttachTargetError) {
+        let cores = ProcessInfo.processInfo.activeProcessorCount
+        var adapters = [first]
+        while adapters.count < min(jobs ?? (first.greeting.isParallel ? cores : 1), cores) {
+            do { adapters.append(try first.sibling()) } catch { throw AttachTargetError(error) }
+        }
+        self.adapters = adapters
+    }
+
+    /// The CPU time of Raftarium and the adapters together.
+    var cpuSeconds: Double {
+        Double(adapters.reduce(cpuNanoseconds()) { $0 + $1.cpuNanoseconds }) / 1e9
+    }
+
+    /// - Throws: if an adapter itself has broken, so that its answers mean nothing.
+    func check() throws(AttachTargetError) {
+        if let error = adapters.lazy.compactMap(\.error).first { throw AttachTargetError(error) }
+    }
+
+    /// Runs seeds until the tally needs no more, the time is up, or the user interrupts.
+    func fuzz(with fuzzer: AttachFuzzer, _ search: AttachRun.Search) throws(AttachTargetError)
+        -> FuzzTally
+    {
+        let errors = Mutex<[(run: Int, error: AdapterError)]>([])
+        let tally = Mutex(FuzzTally(runs: search.runs, keepsGoing: search.keepsGoing))
+        let end = search.seconds.map { realMicroseconds() + $0 * 1_000_000 } ?? .max
+        forEachAdapter { adapter, isFirst in
+            let progress = isFirst ? ProgressLine(after: 300_000) : nil
+            var (number, checks, isAbandoned) = (0, 0, false)
+            let tree = AnswerTree(adapter, reusesAnswers: false) {
+                checks += 1
+                isAbandoned =
+                    Interruption.isRequested || realMicroseconds() > end
+                    || checks % 64 == 0 && !tally.withLock { $0.needs(run: number) }
+                return isAbandoned
+            }
+            while !isAbandoned, let next = tally.withLock({ $0.claim() }) {
+                number = next
+                let run = fuzzer.run(
+                    seed: search.firstSeed &+ next, on: tree, keepsGoing: search.keepsGoing)
+                if let error = adapter.takeError() {
+                    errors.withLock { $0.append((next, error)) }
+                    tally.withLock { $0.end(after: next) }
+                }
+                let (runs, steps) = tally.withLock { tally in
+                    if !isAbandoned || !run.failures.isEmpty { tally.add(run, number: next) }
+                    return (tally.runCount, tally.stepCount)
+                }
+                progress?.show(say("cli.attach.progress", ["runs": runs, "steps": steps]))
+            }
+            progress?.end()
+        }
+        var result = tally.withLock { $0 }
+        result.finish()
+        // With one job, the search would have ended before a later run broke its adapter.
+        if let first = errors.withLock({ $0.min { $0.run < $1.run } }), result.needs(run: first.run)
+        {
+            throw AttachTargetError(first.error)
+        }
+        return result
+    }
+
+    /// Transforms each item on whichever adapter is free, and keeps the order.
+    func map<Item: Sendable, Result: Sendable>(
+        _ items: [Item], _ transform: @Sendable (Item, AdapterProcess) -> Result
+    ) -> [Result] {
+        let next = Atomic(0)
+        let results = Mutex([Result?](repeating: nil, count: items.count))
+        forEachAdapter { adapter, _ in
+            while case let offset = next.add(1, ordering: .relaxed).oldValue, offset < items.count {
+                let result = transform(items[offset], adapter)
+                results.withLock { $0[offset] = result }
+            }
+        }
+        return results.withLock { $0.compactMap(\.self) }
+    }
+
+    private func forEachAdapter(_ work: @Sendable (AdapterProcess, _ isFirst: Bool) -> Void) {
+        _ = ParallelExecutor.threads(adapters.count).map(jobs: adapters.count) { job in
+            work(adapters[job], job == 0)
+        }
+    }
+}
