@@ -166,6 +166,19 @@ struct StepCheckerTests {
         #expect(nodes.cluster.failure?.rule == .logUpToDate)
     }
 
+    @Test("a voter is not blamed for believing a candidate that overstates its log")
+    mutating func overstatedLog() throws {
+        try commitOneEntry()
+        try nodes.run(
+            "tick n3; deliver n3 -> n2",
+            .state(.candidate, term: 2).sending(.vote, to: 2, term: 2) {
+                ($0.index, $0.logTerm) = (1, 1)
+            },
+            .state(.follower, term: 2, log: [1]).sending(.voteReply, to: 3, term: 2))
+        #expect(nodes.cluster.failure?.rule == .requestTellsLast)
+        #expect(nodes.cluster.failure?.node == NodeID(3))
+    }
+
     @Test("a voter is not blamed for a candidate whose term went back")
     mutating func secondCandidacy() throws {
         try commitOneEntry()

@@ -138,6 +138,15 @@ extension StepChecker {
             // With an entry of this term, the election is already decided.
             ownTerm < term, (theirTerm, theirs.index) < (ownTerm, own.index)
         else { return }
+        // The voter can only go by what the request says.
+        if let request = transition.step.delivered?.message, let logTerm = request.logTerm,
+            case let index = request.index ?? theirs.index,
+            (logTerm, index) != (theirTerm, theirs.index),
+            (logTerm, index) >= (ownTerm, own.index)
+        {
+            let stated = LoggedPosition(index: index, term: logTerm)
+            return report(.misstatedLog(stated: stated, actual: theirs), by: candidate)
+        }
         let violation = VoteViolation.forOlderLog(
             candidate: candidate.arrayIndex, term: term, theirs: theirs, own: own)
         report(.vote(violation), by: node)
