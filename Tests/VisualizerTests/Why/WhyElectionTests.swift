@@ -37,7 +37,7 @@ struct WhyElectionTests {
     func oneLeft() {
         var model = Self.split()
         model.perform("crash n4")
-        #expect(whyLeader(model).contains("n1 is asking for votes in term 1 and can still get"))
+        #expect(whyLeader(model).contains("n1 is asking for votes in term 1. It needs 3 votes"))
         model = Self.split()
         model.perform("run until n2.vote == n1 and n3.vote == n4 within 100ms")
         model.perform("crash n4")
