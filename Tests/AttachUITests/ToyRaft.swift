@@ -42,7 +42,7 @@ final class ToyRaft: Adapter {
         requestCount += 1
         (id, node, answer) = (request.node, nodes[request.node] ?? Node(), NodeAnswer())
         switch request.action {
-        case .start(let count, _, _):
+        case .start(let count, _, _, _):
             (size, node) = (count, Node())
             starts += 1
             if quirks.contains(.dependsOnPast), starts > count { node.elapsed = 5 }
@@ -52,7 +52,7 @@ final class ToyRaft: Adapter {
         case .restart:
             (node.state.role, node.commit, node.elapsed) = (.follower, 0, 0)
             if quirks.contains(.forgetsVote) { node.vote = .none }
-        case .fail, .compact, .crash: break
+        case .fail, .compact, .crash, .pause, .resume: break
         }
         nodes[id] = node
         var state = node.state

@@ -410,7 +410,9 @@ def test_a_raft_folder_that_links_to_a_solution_elsewhere(program, folder, check
 
 
 def test_code_finds_its_subfolders_and_is_told_what_it_cannot_find(program, checkout):
-    opening = 'package raft\n\nimport "os"\n\nfunc init() { if _, e := os.Create("logs/raft.log"); e != nil { panic(e) } }\n'
+    opening = """package raft
+        import "os"
+        func init() { if _, err := os.Create("logs/raft.log"); err != nil { panic(err) } }"""
     write(checkout / "raft/logging.go", opening)
     assert "working folder" in " ".join(attach(program, checkout, "--fuzz", code=2).stderr.split())
     (checkout / "raft/logs").mkdir()

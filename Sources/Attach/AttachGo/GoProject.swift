@@ -107,7 +107,7 @@ package struct GoProject: Sendable {
                         temporaryFolder: scratch,
                         lacksPausePoints: kind.hasPausePoints && !hasPoints)
                 }
-                // Without the overlay, the errors are exactly those that the user's own build shows.
+                // Without the overlay, the errors are exactly those of the user's own build.
                 if firstErrors == nil, let own = try go.build(["."]) {
                     throw GoProject.classify(own)
                 }

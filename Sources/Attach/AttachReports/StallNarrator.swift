@@ -65,19 +65,7 @@ struct StallNarrator: Localizing {
                     "time": StallNarrator.seconds(milliseconds),
                 ])
                 + blocked(leader, by: blocker)
-        case .repeated(let request, let times, let reply):
-            say(
-                "attach.cause.repeated", count: times,
-                [
-                    "node": "\(request.from)", "other": "\(request.to)",
-                    "message": messages.text(request.message),
-                ])
-                + (reply.map {
-                    " "
-                        + say(
-                            "attach.cause.answer",
-                            ["node": "\(request.to)", "message": messages.text($0)])
-                } ?? "")
+        case .repeated(let request, let times, let reply): repetition(of: request, times, reply)
         case .crawled(let leader, let follower, let from, let to, let requests):
             say(
                 "attach.cause.crawled",
@@ -102,12 +90,28 @@ struct StallNarrator: Localizing {
             say(
                 "attach.cause.commitNotLearned",
                 ["node": "\(follower)", "commit": commit, "actual": actual])
-                + (leaderCommit.map { " " + say("attach.cause.leaderCommit", ["commit": $0]) } ?? "")
+                + lastRequest(with: leaderCommit)
         case .notApplied(let node, let commit, let applied):
             say(
                 "attach.cause.notApplied",
                 ["node": "\(node)", "commit": commit, "applied": applied])
         }
+    }
+
+    private func repetition(of request: MessageInFlight, _ times: Int, _ reply: NodeMessage?)
+        -> String
+    {
+        let (from, to) = (request.from.description, request.to.description)
+        let sent = say(
+            "attach.cause.repeated", count: times,
+            ["node": from, "other": to, "message": messages.text(request.message)])
+        guard let reply else { return sent }
+        return sent + " "
+            + say("attach.cause.answer", ["node": to, "message": messages.text(reply)])
+    }
+
+    private func lastRequest(with leaderCommit: Int?) -> String {
+        leaderCommit.map { " " + say("attach.cause.leaderCommit", ["commit": $0]) } ?? ""
     }
 
     private func blocked(_ node: NodeID, by blocker: NodeID?) -> String {

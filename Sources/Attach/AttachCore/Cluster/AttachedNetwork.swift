@@ -39,8 +39,8 @@ package struct AttachedNetwork: Sendable {
     package internal(set) var messages: [MessageInFlight] = []
     /// Requests that have arrived and have no reply yet.
     var openCalls: [MessageInFlight] = []
-    /// Calls that fail at a later tick of their caller. If they failed at once, a caller that retries
-    /// without sleeping would never let time pass.
+    /// Calls that fail at a later tick of their caller. If they failed at once, a caller that
+    /// retries without sleeping would never let time pass.
     var failedCalls: [Call] = []
     var sentCount = 0
     /// For each node, the nodes that it cannot send to.

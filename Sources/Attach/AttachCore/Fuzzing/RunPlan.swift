@@ -29,8 +29,8 @@ enum RunPlan {
             if seed % 2 == 0 { plans.append(.unheardFollower) }
             if !greeting.points.isEmpty, seed % 4 == 1 { plans.append(.lossDuringCompaction) }
         }
-        // It takes as long as dozens of other runs, and varies little. Its test is in the lab's part
-        // on persistence.
+        // It takes as long as dozens of other runs, and varies little. Its test is in the lab's
+        // part on persistence.
         let isLong = greeting.isMITLab && stage >= .persistence && seed % 500 == 90
         self = isLong ? .longDivergence : random.pick(plans)
     }

@@ -9,7 +9,7 @@ final class AdapterPool: Sendable {
     /// A job takes an adapter for itself, so no two threads ever use the same one.
     nonisolated(unsafe) private let adapters: [AdapterProcess]
 
-    /// - Parameter jobs: nil for one per core, unless the adapter's processes may disturb each other.
+    /// - Parameter jobs: nil for one per core, if the adapter allows several processes.
     init(_ first: AdapterProcess, jobs: Int?) throws(AttachTargetError) {
         let cores = ProcessInfo.processInfo.activeProcessorCount
         var adapters = [first]
