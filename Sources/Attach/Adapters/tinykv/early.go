@@ -68,6 +68,8 @@ func (n *zzEarlyNode) status() (string, zzHardState) {
 	return zzRole(n.raft), state
 }
 
-func (n *zzEarlyNode) progress(nodes int) (match, next []int64) { return zzProgress(n.raft, nodes) }
+func (n *zzEarlyNode) progress(nodes int) (match, next []int64) {
+	return zzProgress(n.raft, nodes)
+}
 
 func (n *zzEarlyNode) termInMemory(uint64) uint64 { return 0 }

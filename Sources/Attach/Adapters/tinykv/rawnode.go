@@ -49,7 +49,9 @@ func (n zzRawNode) step(wire []byte) error {
 	return n.node.Step(message)
 }
 
-func (n zzRawNode) progress(nodes int) (match, next []int64) { return zzProgress(n.node.Raft, nodes) }
+func (n zzRawNode) progress(nodes int) (match, next []int64) {
+	return zzProgress(n.node.Raft, nodes)
+}
 
 func (n zzRawNode) ready() (zzReady, func()) {
 	ready := n.node.Ready()
