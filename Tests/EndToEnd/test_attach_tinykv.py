@@ -151,6 +151,12 @@ def test_minikv_is_not_accused_under_any_fault(program):
     assert any("raftstore" in note for note in result["notes"])
 
 
+def test_an_acknowledgment_counts_if_the_same_batch_ends_in_a_later_term(program, folder):
+    commands = "timeout n1; settle; propose n1; timeout n2; deliver to n3; deliver n3 -> n1"
+    script = write(folder / "commands", "cluster nodes=3 seed=589 base=5 faults=lab\n" + commands)
+    assert report(program, MINIKV, "--replay", script)["failure"] is None
+
+
 def test_the_result_does_not_depend_on_the_number_of_jobs(program):
     arguments = [MINIKV, "--fuzz", "--runs", 3000, "--jobs"]
     one, two = (

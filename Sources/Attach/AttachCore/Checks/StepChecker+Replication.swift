@@ -38,21 +38,23 @@ extension StepChecker {
         let (follower, message) = (reply.from, reply.message)
         let ownTerm = self[follower].isBusy ? nil : self[follower].state?.term
         if let ownTerm { acknowledgeCommonEntries(of: follower, with: reply.to, in: ownTerm) }
-        guard message.isSuccess != false, let term = reply.requestTerm ?? ownTerm ?? message.term
-        else { return }
+        guard message.isSuccess != false else { return }
         let requestEnd = reply.request.flatMap { request in
             request.index.flatMap { index in
                 request.kind == .snapshot ? index : request.count.map { index + $0 }
             }
         }
         let stated = [message.index, requestEnd].compactMap(\.self).max()
-        let isLogKnown = ownTerm != nil && self[follower].state?.log != nil
-        acknowledge(stated ?? (isLogKnown ? 0 : .max), by: follower, in: term)
-        // Some nodes install a snapshot only after they have replied.
-        let isExact = isLogKnown && ownTerm == term && reply.request?.kind != .snapshot
-        let key = NodeTerm(node: follower, term: term)
-        stored[key] = max(
-            stored[key] ?? 0, isExact ? self[follower].state?.log?.lastIndex ?? 0 : .max)
+        // A later message of the same batch may have moved the follower to another term.
+        let terms: [Int?] = reply.requestTerm.map { [$0] } ?? [message.term, ownTerm]
+        for case let term? in terms {
+            let log = ownTerm == term ? self[follower].state?.log : nil
+            acknowledge(stated ?? (log == nil ? .max : 0), by: follower, in: term)
+            // Some nodes install a snapshot only after they have replied.
+            let last = reply.request?.kind == .snapshot ? nil : log?.lastIndex
+            let key = NodeTerm(node: follower, term: term)
+            stored[key] = max(stored[key] ?? 0, last ?? .max)
+        }
     }
 
     /// Any reply may carry a position that the adapter does not report, such as the last entry in a
