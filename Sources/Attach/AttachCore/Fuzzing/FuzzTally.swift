@@ -6,7 +6,7 @@ package struct FuzzTally: Sendable {
     /// The runs that have used up their steps instead.
     package private(set) var unfinishedCount = 0
     package private(set) var stepCount = 0
-    /// A request of the exchange that was going on when the first of those was stopped.
+    /// The last request of the first unfinished run.
     package private(set) var endlessRequest: MessageInFlight?
     /// The first run for each distinct failure.
     package private(set) var failures: [FailingSchedule] = []
@@ -17,7 +17,7 @@ package struct FuzzTally: Sendable {
     /// The number of the first run that is not needed.
     private var limit: Int
     private var (claimed, counted) = (0, 0)
-    /// The results that wait for those of earlier runs.
+    /// The results that wait for earlier runs to end.
     private var early: [Int: AttachFuzzer.Run] = [:]
 
     /// - Parameter runs: nil for no limit.

@@ -12,7 +12,7 @@ struct ProgressCheck {
     private var proposed: (term: Int?, tick: Int) = (nil, 0)
 
     private static let patience = AttachedCluster.patience
-    /// Elections are a matter of chance, so they get this long while the nodes keep trying.
+    /// Election timeouts are random, so elections get this long while the nodes keep trying.
     private static let longestWait = 4 * patience
     /// How long the lab's tests wait for a command that they do not retry, and between two.
     private static let (agreementTime, idleTime) = (2_000, 1_000)
