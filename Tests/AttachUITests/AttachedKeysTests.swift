@@ -128,7 +128,11 @@ struct AttachedKeysTests {
             screen.press(keys)
             return screen.model.explainedRow.map(screen.model.headline)
         }
-        #expect(sentences == ["n2 votes for n1 in term 1", "n1 starts an election in term 1"])
+        #expect(
+            sentences == [
+                "n2 votes for n1 in term 1: both logs are empty",
+                "n1 times out and becomes a candidate in term 1",
+            ])
     }
 
     @Test("a message stays in flight while it is held or delayed")
@@ -180,7 +184,7 @@ struct AttachedKeysTests {
         let screen = try AttachedScreen()
         screen.press("sswz")
         for part in [
-            "n2 votes for n1", "RequestVote", "term=1 last=0/0", "n2 prints: granted: true",
+            "n2 votes for n1", "RequestVote", "term 1, lastLogIndex 0", "n2 prints: granted: true",
         ] {
             #expect(screen.text.contains(part))
         }
@@ -206,7 +210,7 @@ struct AttachedKeysTests {
         screen.press("!")
         screen.type("deliver n2 -> n3")
         screen.play(seconds: 20)
-        #expect(screen.model.world.missteps.map(\.rule) == [.voteOncePerTerm, .oneLeader])
+        #expect(screen.model.world.missteps.map(\.violatedRule) == [.voteOncePerTerm, .oneLeader])
         #expect(!screen.model.playback.isPlaying && screen.model.world.stoppingFinding != nil)
     }
 

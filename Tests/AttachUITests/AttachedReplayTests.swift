@@ -75,7 +75,7 @@ struct AttachedReplayTests {
             [.forgetsVote], after: deniedVote + AttachedScreen.doubleVote)
         screen.press("!")
         screen.type("settle")
-        #expect(screen.model.world.missteps.map(\.rule) == [.voteOncePerTerm, .oneLeader])
+        #expect(screen.model.world.missteps.map(\.violatedRule) == [.voteOncePerTerm, .oneLeader])
         screen.nextBuild = [.votesTwice]
         screen.press("U")
         #expect(screen.page.contains("voted twice in term 1"), "\(screen.page)")

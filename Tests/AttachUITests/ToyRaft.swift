@@ -4,7 +4,7 @@ import RaftCore
 /// An adapter in this process, for a Raft that sends one entry at a time. n1 times out first.
 final class ToyRaft: Adapter {
     enum Quirk {
-        case forgetsVote, votesTwice, panicsOnPropose, hidesLog, printsColors
+        case forgetsVote, votesTwice, neverVotes, panicsOnPropose, hidesLog, printsColors
         /// The timeouts change each time a node is started.
         case dependsOnPast
     }
@@ -57,6 +57,10 @@ final class ToyRaft: Adapter {
         nodes[id] = node
         var state = node.state
         (state.vote, state.commit) = (node.vote, node.commit)
+        if state.role == .leader {
+            state.matchIndexes = NodeSet(first: size).map { node.match[$0, default: 0] }
+            state.nextIndexes = NodeSet(first: size).map { node.next[$0, default: 1] }
+        }
         answer.state = state
         if !quirks.contains(.hidesLog) { answer.state?.log = node.log }
         return answer
@@ -117,7 +121,7 @@ final class ToyRaft: Adapter {
         case .vote:
             let own = (term(at: node.log.lastIndex), node.log.lastIndex)
             let isFree = [.none, sender].contains(node.vote) || quirks.contains(.votesTwice)
-            let ok = isFree && (message.logTerm ?? 0, index) >= own
+            let ok = isFree && !quirks.contains(.neverVotes) && (message.logTerm ?? 0, index) >= own
             if ok { (node.vote, node.elapsed) = (sender, 0) }
             answer.output =
                 quirks.contains(.printsColors)

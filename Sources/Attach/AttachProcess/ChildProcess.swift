@@ -61,7 +61,7 @@ package final class ChildProcess {
         for end in [input, inputReader, output, errors] { close(end) }
     }
 
-    /// Runs a program to its end.
+    /// Runs a program to its end, or kills it if the current task is canceled.
     /// - Returns: its exit code, and what it printed to standard output and standard error.
     package static func run(
         _ command: [String], in folder: String? = nil, environment: [String: String] = [:]
@@ -72,7 +72,8 @@ package final class ChildProcess {
         }
         var texts: [[UInt8]] = [[], []]
         while streams.contains(where: { $0.fd >= 0 }) {
-            guard poll(&streams, 2, -1) > 0 else { continue }
+            if Task.isCancelled { throw LaunchError(path: command[0], code: ECANCELED) }
+            guard poll(&streams, 2, 50) > 0 else { continue }
             for index in 0..<2 where streams[index].revents != 0 {
                 if texts[index].appendRead(from: streams[index].fd) == 0 { streams[index].fd = -1 }
             }

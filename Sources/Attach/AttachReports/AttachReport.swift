@@ -62,8 +62,8 @@ package struct AttachReport {
     package var warnings: [Case] = []
     /// For a replay: the number of the first command whose answers differ from the recorded ones.
     package var departure: Int?
-    /// For a replay: the points of `pause` commands that the code does not have.
-    package var unknownPoints: [String] = []
+    /// For a replay: a sentence for each command that did nothing.
+    package var idleCommands: [String] = []
 
     package init(
         greeting: Greeting, probe: StageProbe, notes: [String], ignoring rules: Set<String>,

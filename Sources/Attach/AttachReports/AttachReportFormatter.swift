@@ -134,9 +134,9 @@ package struct AttachReportFormatter: Localizing {
     }
 
     private var replaySummary: [String] {
-        var sentences = report.unknownPoints.map {
-            narrator.message(unknownPoint: $0, report.greeting)
-        }
+        var sentences = Array(report.idleCommands.prefix(10))
+        let rest = report.idleCommands.count - sentences.count
+        if rest > 0 { sentences.append(say("live.moreIdle", count: rest)) }
         if let command = report.departure {
             sentences.append(say("attach.departs", ["command": command]))
         }
@@ -207,10 +207,7 @@ package struct AttachReportFormatter: Localizing {
             json.field("stage", report.probe.stage.rawValue)
             json.array(
                 "notes",
-                of: report.notes
-                    + report.unknownPoints.map {
-                        narrator.message(unknownPoint: $0, report.greeting)
-                    }
+                of: report.notes + report.idleCommands
             ) { $0.value($1) }
             if let effort = report.effort {
                 json.field("runs", effort.tally.runCount)

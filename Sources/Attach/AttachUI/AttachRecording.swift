@@ -17,7 +17,7 @@ package struct AttachRecording {
     private let branch: RecordedBranch
 
     package init(_ history: History?) throws(Failure) {
-        guard let history, history.world.attachedName != nil else { throw .notAttached }
+        guard let history, history.world.source.isAttached else { throw .notAttached }
         branch = RecordedBranch(history.branch, in: history)
         guard branch.invalidStep == nil,
             case .start(let setup, let rules) = branch.entries.first?.command
@@ -66,7 +66,7 @@ package struct AttachRecording {
 }
 
 extension SessionCommand {
-    fileprivate var clusterCommand: ClusterCommand? {
+    var clusterCommand: ClusterCommand? {
         if case .run(let command) = self { command } else { nil }
     }
 }

@@ -26,11 +26,6 @@ extension AttachedSession {
 
     package func perform(_ line: String, in model: inout Model) -> Bool {
         let words = line.split(separator: " ").map(String.init)
-        var parser = ScheduleParser(line[...], nodeCount: driver.setup.nodeCount)
-        let own = Result { () throws(ScheduleError) in try parser.command() }
-        // Both languages have some of the same words. These three can do more in a script.
-        let isOwn = (try? own.get()) != nil && !["step", "run", "propose"].contains(words.first)
-        let parsed = isOwn ? nil : try? SessionParser().parseLine(line)
         do throws(ScheduleError) {
             if words == ["rebuild"] {
                 requestBuild(in: &model)
@@ -40,18 +35,20 @@ extension AttachedSession {
                 restart(
                     with: try ScheduleParser.schedule(text, defaultSetup: driver.setup).setup,
                     in: &model)
-            } else if let parsed {
-                return perform(parsed, in: &model)
-            } else if words.first == "propose", words.dropFirst(2).first.map(isOperation) == true {
-                // The model reports what is wrong with it, as it does in a simulation.
-                return false
-            } else if let word = words.first, takes(word), !line.hasPrefix("run until") {
-                let command = try own.get()
-                act(line, named: word == "first" ? "step" : word, in: &model) { _ in [command] }
             } else {
-                return false
+                let parsed = try AttachedLine(
+                    line[...], nodeCount: driver.setup.nodeCount, prefersScript: true)
+                if case .script(let script) = parsed { return perform(script, in: &model) }
+                // The model says what is wrong with a client command, as in a simulation.
+                if words.first == "propose", words.dropFirst(2).first.map(isOperation) == true {
+                    return false
+                }
+                act(parsed, line, in: &model)
             }
         } catch {
+            guard let word = words.first, takes(word), !line.hasPrefix("run until") else {
+                return false
+            }
             model.showNotice(AttachNarrator(model.l10n).message(error), of: line, isError: true)
         }
         return true
@@ -82,22 +79,15 @@ extension AttachedSession {
             run(until: VirtualTime(microseconds: ticks * tick), in: &model)
         case .run(let span): run(until: model.world.now + span, in: &model)
         case .runUntil(let condition, let limit): run(until: condition, within: limit, in: &model)
-        default:
-            act(text, named: command.name, in: &model) {
-                translator throws(CommandTranslator.Refusal) in
-                try translator.commands(for: command)
-            }
+        default: act(.script(line), text, in: &model)
         }
         return true
     }
 
-    /// Runs commands at the cursor, and reports the result.
-    private func act(
-        _ text: String, named name: String, in model: inout Model,
-        _ translate: (CommandTranslator) throws(CommandTranslator.Refusal) -> [ClusterCommand]
-    ) {
+    /// Runs a line at the cursor, and reports the result.
+    private func act(_ line: AttachedLine, _ text: String, in model: inout Model) {
         let l10n = model.l10n
-        if let reason = refusal(ofCommand: name, l10n) ?? stopReason(in: model) {
+        if let reason = refusal(ofCommand: line.name, l10n) ?? stopReason(in: model) {
             return model.showNotice(reason, of: text, isError: true)
         }
         var runner = model.runner
@@ -105,22 +95,20 @@ extension AttachedSession {
         else { return }
         let translator = CommandTranslator(cluster: cluster, world: world, l10n: l10n)
         let commands: [ClusterCommand]
-        do {
-            commands = try translate(translator)
-            for command in commands { try translator.check(command) }
-        } catch {
+        do { commands = try translator.commands(for: line) } catch {
             return model.showNotice(error.reason, of: text, isError: true)
         }
-        run(commands.map(SessionCommand.run), text, in: &model)
-        guard case .propose = commands.first, model.world.stoppingFinding == nil else { return }
-        let events = model.history.events.drop { $0.step <= world.steps }
-        let isTaken = events.contains { event in
-            switch event.kind {
-            case .observed(.tookCommand), .network(.sent): true
-            default: false
-            }
+        let check = CommandCheck(l10n)
+        if let reason = commands.lazy.compactMap({ check.refusal(of: $0, in: cluster) }).first {
+            return model.showNotice(reason, of: text, isError: true)
         }
-        if !isTaken { model.showNotice(l10n.say("live.notAccepted"), of: text, isError: true) }
+        run(commands.map(SessionCommand.run), text, in: &model)
+        runner = model.runner
+        if let command = commands.first, let after = try? driver.cluster(in: &runner),
+            let reason = check.shortfall(of: command, from: cluster, to: after)
+        {
+            model.showNotice(reason, of: text, isError: true)
+        }
     }
 
     private func resume(in model: inout Model) {

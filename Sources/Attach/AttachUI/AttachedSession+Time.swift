@@ -60,7 +60,10 @@ extension AttachedSession {
     }
 
     func run(until condition: Condition, within limit: Duration, in model: inout Model) {
-        let span = limit < Command.patience ? limit : patience * 2
+        if let refusal = model.world.refusal(toAwait: condition) {
+            return model.showError(ErrorFormatter(model.l10n).message(refusal))
+        }
+        let span = driver.span(ofWait: limit)
         let (end, sent) = (model.world.now + span, model.world.network.sentByKind)
         travel(in: &model) { runner in
             while !runner.holds(condition, since: sent), runner.history?.world.now ?? end < end {

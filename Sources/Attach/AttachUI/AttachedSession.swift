@@ -16,9 +16,9 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
 
     private let name: String
     private let arguments: String
-    private let build: Build
+    private let startBuild: () -> BackgroundBuild
     private var showsIntroduction: Bool
-    private var isBuildDue = false
+    private var runningBuild: BackgroundBuild?
     /// The driver's counts when the user was last told about findings and departures.
     private var announced = (steps: 0, departures: 0, finding: ObservedMisstep?.none)
     /// A session that the last build could not finish. It is retried unless the user has moved on.
@@ -29,11 +29,12 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
     ///   - name: the folder or the command.
     ///   - isCommand: whether `name` is a command.
     ///   - showsNotes: whether a page with the code's notes opens first.
+    ///   - inBackground: starts a build without waiting for it; nil to wait instead.
     ///   - build: builds and starts the code as it is now.
     package static func model(
         of code: AttachedCode, named name: String, isCommand: Bool = false,
         after schedule: Schedule, ignoring rules: Set<String> = [], showsNotes: Bool,
-        _ l10n: Localizer,
+        _ l10n: Localizer, inBackground: ((@escaping Build) -> BackgroundBuild)? = nil,
         build: @escaping Build
     ) throws(AttachedCode.BuildFailure) -> Model {
         let driver = ClusterDriver(code, schedule.setup, ignoring: rules, l10n)
@@ -42,7 +43,8 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
             try driver.run(schedule.commands.map(SessionCommand.run), in: &runner)
             var model = Model(runner: runner, otherwise: ClusterSetup())
             model.live = AttachedSession(
-                driver, name: name, isCommand: isCommand, showsNotes: showsNotes, build: build)
+                driver, name: name, isCommand: isCommand, showsNotes: showsNotes
+            ) { inBackground?(build) ?? BackgroundBuild(build) }
             model.highlightChanges()
             return model
         } catch {
@@ -52,10 +54,10 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
 
     private init(
         _ driver: ClusterDriver, name: String, isCommand: Bool, showsNotes: Bool,
-        build: @escaping Build
+        startBuild: @escaping () -> BackgroundBuild
     ) {
         arguments = (isCommand ? "--command " : "") + ShellWord.quoted(name)
-        (self.driver, self.name, self.build) = (driver, name, build)
+        (self.driver, self.name, self.startBuild) = (driver, name, startBuild)
         showsIntroduction = showsNotes
     }
 
@@ -72,10 +74,17 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
     }
 
     package func catchUp(_ model: inout Model) -> Bool {
-        if isBuildDue {
-            isBuildDue = false
-            rebuild(&model)
-            return true
+        // A new page would interrupt a line that is being typed.
+        if let build = runningBuild, model.input.prompt == nil {
+            if let outcome = build.outcome() {
+                runningBuild = nil
+                replay(on: outcome, in: &model)
+                return true
+            }
+            if model.input.notice == nil, !announce(in: &model) {
+                showBuilding(in: &model)
+                return true
+            }
         }
         guard showsIntroduction else { return announce(in: &model) }
         showsIntroduction = false
@@ -128,18 +137,31 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
 
     // MARK: Starting over
 
-    /// The build begins after the next frame, which says so.
+    package var isBuilding: Bool { runningBuild != nil }
+
+    /// Starts a build. Until it ends, the session goes on with the code that it has.
     func requestBuild(in model: inout Model) {
         model.pause()
-        model.showNotice(model.l10n.say("live.building", ["name": name]))
-        isBuildDue = true
+        runningBuild?.cancel()
+        runningBuild = startBuild()
+        showBuilding(in: &model)
     }
 
-    private func rebuild(_ model: inout Model) {
+    package func cancelBuild(in model: inout Model) {
+        runningBuild.take()?.cancel()
+        model.showNotice(model.l10n.say("live.buildCanceled"))
+    }
+
+    private func showBuilding(in model: inout Model) {
+        model.showNotice(model.l10n.say("live.building", ["name": name]))
+    }
+
+    private func replay(on outcome: BackgroundBuild.Outcome, in model: inout Model) {
         let l10n = model.l10n
+        model.pause()
         model.clearNotice()
         let code: AttachedCode
-        do { code = try build() } catch {
+        do { code = try outcome.get() } catch {
             let lines = error.message.split(separator: "\n", omittingEmptySubsequences: false).map(
                 String.init)
             let advice = l10n.say("live.buildAgain", ["key": l10n.key(.rebuild)])
@@ -151,6 +173,8 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
         do {
             let result = try replay.run(on: new)
             let notes = code.notes == driver.code.notes ? [] : [""] + code.notes
+            // The first build outlives the screen, so it would keep its process until the end.
+            driver.code.adapter.stop()
             show(result.runner, of: new, in: &model)
             unfinished = result.isCutShort ? (replay, new.stepCount) : nil
             let warning = new.departures > 0 ? [l10n.say("live.notRepeatable")] : []

@@ -52,7 +52,7 @@ final class ClusterDriver {
         var plan = ClusterPlan(nodes: setup.nodeCount, seed: 1, pace: .observed)
         plan.names = NodeSet(first: setup.nodeCount).map(\.description)
         plan.options.tick = .milliseconds(min(greeting.tick, 1_000))
-        plan.options.detail = .messages
+        (plan.isStrict, plan.options.detail) = (true, .messages)
         if greeting.faults == .tinykv { plan.options.words = .tinykv }
         var runner = SessionRunner(history: History(setup: plan.setup(defaultSeed: 1)))
         runner.beginRecord()
@@ -124,6 +124,11 @@ final class ClusterDriver {
             }
         try run(.run(command), in: &runner)
         return true
+    }
+
+    /// How long `run until` waits for its condition.
+    func span(ofWait limit: Duration) -> Duration {
+        limit < Command.patience ? limit : .milliseconds(greeting.tick * AttachedCluster.patience)
     }
 
     // MARK: The history

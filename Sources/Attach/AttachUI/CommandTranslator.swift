@@ -34,8 +34,26 @@ struct CommandTranslator: Localizing {
         }
     }
 
-    func commands(for command: Command) throws(Refusal) -> [ClusterCommand] {
+    func commands(for line: AttachedLine) throws(Refusal) -> [ClusterCommand] {
+        switch line {
+        case .script(let script): return try commands(for: script.command)
+        case .own(let text):
+            var parser = ScheduleParser(text, nodeCount: cluster.setup.nodeCount)
+            parser.resolve = { word in
+                AttachedLine.nodeWords[word].map { world.resolve(NodeSetReference([$0])) }
+            }
+            do { return [try parser.command()] } catch {
+                if error.found == "leader", world.leader == nil { throw refusal(.noLeader) }
+                throw Refusal(reason: AttachNarrator(l10n).message(error))
+            }
+        }
+    }
+
+    private func commands(for command: Command) throws(Refusal) -> [ClusterCommand] {
         switch command {
+        case .step(let count, .event): return Array(repeating: .step, count: min(count, 10_000))
+        case .step(let count, .tick): return run(for: min(count, 1_000_000) * cluster.greeting.tick)
+        case .run(let span): return run(for: Int(span.microseconds / 1_000))
         case .propose(let reference, let proposed, _):
             let entry = Entry(index: 1, term: 1, payload: proposed.payload)
             return [
@@ -73,30 +91,11 @@ struct CommandTranslator: Localizing {
         }
     }
 
-    /// - Throws: if the command would do nothing. Only a schedule allows that.
-    func check(_ command: ClusterCommand) throws(Refusal) {
-        guard command.nodes.subtracting(cluster.allNodes).isEmpty else {
-            throw refusal(.noSuchNode)
-        }
-        switch command {
-        case .partition([]): throw refusal(.noSuchNode)
-        case .link(let from, let to, _) where from == to: throw refusal(.wrongState)
-        case .propose(nil, _) where cluster.leader == nil: throw refusal(.noLeader)
-        case .message(_, let selection) where cluster.network.messages(selection).isEmpty:
-            throw refusal(.noSuchMessage)
-        case .burst(nil, _) where cluster.leader == nil: throw refusal(.noLeader)
-        case .pause(_, let point) where cluster.greeting.point(point) == nil:
-            throw Refusal(
-                reason: AttachNarrator(l10n).message(unknownPoint: point, cluster.greeting))
-        case .stabilize(let group, _)
-        where !group.isEmpty && 2 * group.count <= cluster.allNodes.count:
-            throw Refusal(reason: say("attach.noMajority", ["nodes": l10n.series(group)]))
-        case .restart(let node) where cluster[node].hasFailed:
-            throw Refusal(reason: say("live.hasFailed", ["node": node, "key": l10n.key(.rebuild)]))
-        case .propose(let node?, _), .timeout(let node), .tick(let node?, _), .crash(let node),
-            .compact(let node), .pause(let node, _), .burst(let node?, _):
-            if !cluster[node].isUp { throw Refusal(reason: say("screen.isDown", ["node": node])) }
-        default: break
+    /// Commands that let time pass, each for no longer than a schedule allows.
+    private func run(for milliseconds: Int) -> [ClusterCommand] {
+        let (all, most) = (min(max(milliseconds, 1), 3_600_000), ScheduleParser.longestWait)
+        return stride(from: 0, to: all, by: most).map {
+            .run(milliseconds: min(most, all - $0), among: [])
         }
     }
 

@@ -12,9 +12,12 @@ struct RecordedStep {
         lines.filter { $0.hasPrefix(keyword + " ") }.map { $0.dropFirst(keyword.count + 1) }
     }
 
-    /// What the nodes did. Their output doesn't count, because it may contain the time of day.
+    /// What the nodes did. Their output doesn't count, because it may contain the time of day, and
+    /// neither do a leader's indexes, which not every recording has.
     var behavior: [Substring] {
-        let others = ["ATTACH", "DO", "IGNORE", "STOP", "PRINT", "FINDING", "WARNING", "continue"]
+        let others = [
+            "ATTACH", "DO", "IGNORE", "STOP", "PRINT", "PEERS", "FINDING", "WARNING", "continue",
+        ]
         return lines.filter { line in !others.contains { line.hasPrefix($0) } }
     }
 }

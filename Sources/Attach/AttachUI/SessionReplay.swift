@@ -137,7 +137,3 @@ extension SessionReplay.Result {
         }
     }
 }
-
-extension ObservedMisstep {
-    fileprivate var name: String { problem ?? rule.name }
-}

@@ -29,6 +29,8 @@ struct StepWriter {
     private let narrator: AttachNarrator
     /// What the screen shows of each node.
     private var shown: [NodeID: (state: ReportedState?, applied: Int)] = [:]
+    /// The last `PEERS` line of each node that leads, with its term.
+    private var shownIndexes: [NodeID: (term: Int, line: String)] = [:]
     private var progress = 0
     /// Whether the last step has only the command's own lines so far.
     private var isEmpty = true
@@ -43,6 +45,7 @@ struct StepWriter {
         (self.before, self.after, self.narrator) = (before, after, narrator)
         for node in after.allNodes {
             shown[node] = before.map { ($0[node].state?.withoutProgress, $0.applied(at: node)) }
+            if before?[node].isUp == true { _ = noteIndexes(of: node, before?[node].state) }
         }
         steps = [Step(time: events.first?.time ?? 0)]
         for event in events { add(event) }
@@ -63,7 +66,7 @@ struct StepWriter {
             let lines = lines(for: step, applied: applied)
             isCurrent = !lines.isEmpty || !step.sent.isEmpty
             if isCurrent { beginStep(at: event.time) } else if isEmpty { last.time = event.time }
-            last.changes += lines
+            last.changes += lines + indexLines(for: step)
             last.messages += step.sent.map(StepWriter.line)
         case .lost(let flight):
             progress += 1
@@ -172,6 +175,28 @@ struct StepWriter {
         }
         return lines
             + (PrintedOutput.lines(step.answer.output) + pauses).map { "PRINT \(name) \($0)" }
+    }
+
+    /// A leader's matchIndex and nextIndex, if they have changed. They never begin a step, so the
+    /// steps are the same as in recordings that lack them.
+    private mutating func indexLines(for step: NodeStep) -> [String] {
+        guard let state = step.answer.state, step.request.action != .crash else { return [] }
+        let old = shownIndexes[step.node]
+        guard let new = noteIndexes(of: step.node, state), old.map({ $0 != new }) ?? true
+        else { return [] }
+        return [new.line]
+    }
+
+    private mutating func noteIndexes(of node: NodeID, _ state: ReportedState?)
+        -> (term: Int, line: String)?
+    {
+        shownIndexes[node] = state.flatMap { state in
+            let lists = [state.matchIndexes, state.nextIndexes]
+            guard state.role == .leader, !lists.contains([]) else { return nil }
+            let texts = lists.map { $0.map(String.init).joined(separator: ",") }
+            return (state.term, "PEERS \(node.traceName) match=\(texts[0]) next=\(texts[1])")
+        }
+        return shownIndexes[node]
     }
 
     /// The line that says what the node reacted to.

@@ -77,7 +77,7 @@ struct ScriptOutline {
         l10n = Localizer(of: world, catalog: script.catalog)
         nodeCount = world.nodes.count
         quorum = world.quorum.needed
-        firstRoles = world.nodes.map { NodeStatus($0).role }
+        firstRoles = world.nodes.map { $0.isUp ? NodeState($0).role ?? .follower : nil }
         place = span.start
         observe(.start(world), self)
         while let stop = playhead.next(skippingIdle: skippingIdle) {
@@ -108,7 +108,7 @@ struct ScriptOutline {
     ) {
         let item = Item(
             content: content, event: events.endIndex, step: world.steps, time: world.now,
-            roles: world.nodes.map { NodeStatus($0).role })
+            roles: world.nodes.map { $0.isUp ? NodeState($0).role ?? .follower : nil })
         items.append(item)
         observe(.item(item, world), self)
     }

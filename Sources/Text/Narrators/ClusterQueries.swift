@@ -9,7 +9,7 @@ extension Simulation {
         of kind: MessageKind, _ term: Term, to node: NodeID, from index: LogIndex = 0
     ) -> NodeSet {
         NodeSet(
-            network.flights.map(\.message).filter { message in
+            network.flights.compactMap(\.completeMessage).filter { message in
                 message.kind == kind && message.to == node && message.term == term
                     && !message.reject && message.index >= index
             }.map(\.from))
@@ -92,6 +92,7 @@ extension Simulation {
 extension Node {
     /// The messages that wait for the ready loop to send them, in this round or the next.
     var unsentMessages: [Message] {
+        guard let peer = simulatedPeer else { return [] }
         // `Raft` exposes its messages only in a Ready, so take the next one from a copy.
         var (raft, next) = (peer.raft, Ready())
         let count = raft.unsentCount - raft.answers.count

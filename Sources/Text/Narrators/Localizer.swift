@@ -13,8 +13,8 @@ package struct Localizer: Sendable {
     @Shared package var catalog: MessageCatalog
     /// The server names of an observed cluster.
     package var names: [String] = []
-    /// Whether the cluster runs the user's code, and so has no log output.
-    package var isAttached = false
+    /// Decides how to say that something is not known.
+    package var source = ClusterSource.simulated
     /// Which of a message's forms to use: 0 is the longest.
     package var brevity = 0
 
@@ -37,7 +37,7 @@ package struct Localizer: Sendable {
     /// Uses the simulation's wording and server names.
     package init(of world: Simulation, catalog: MessageCatalog) {
         self.init(wording: world.options.words, catalog: catalog)
-        (names, isAttached) = (world.setup.names, world.attachedName != nil)
+        (names, source) = (world.setup.names, world.source)
     }
 
     // MARK: Lookup
@@ -92,7 +92,7 @@ package struct Localizer: Sendable {
     // MARK: Names
 
     /// What stands for a value that an observed cluster does not reveal.
-    package var unknown: String { say(isAttached ? "live.unknown" : "seen.notLogged") }
+    package var unknown: String { say(source.isAttached ? "live.unknown" : "seen.notLogged") }
 
     package func name(_ node: NodeID) -> String {
         node != .none && node.arrayIndex < names.count ? names[node.arrayIndex] : node.description

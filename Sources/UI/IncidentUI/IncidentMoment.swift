@@ -53,7 +53,7 @@ struct IncidentMoment {
         var plan = ClusterPlan(nodes: members.count, seed: 1, pace: .observed)
         let short = RunWindow.shortNames(names) ?? names.indices.map { "m\($0 + 1)" }
         plan.names = short
-        plan.options.engine = .newest
+        (plan.isStrict, plan.options.engine) = (true, .newest)
         let mark = narrator.timeOfDay(event.time)
         var session = Session(
             lines: [.cluster(plan), .step(count: lines.count, .event)].map { SessionLine($0) })

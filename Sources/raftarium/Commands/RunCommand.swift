@@ -59,6 +59,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
         if let (line, failure) = runner.finish() {
             throw reportFailure(failure, in: name, line: line)
         }
+        for note in runner.excusedExpectations(in: name) { printError(note) }
         if !json && !events { printOut(summary(of: runner)) }
         if !json, let world = runner.history?.world, let note = world.earlierEngineNotice(l10n) {
             if events { printError("\(name): \(note)") } else { printOut(note) }
@@ -149,18 +150,36 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
             ])
     }
 
-    /// Says that every invariant held on all branches, or lists the expected violations.
+    /// Says that every invariant held on all branches, or lists what was violated.
     private func safety(of runner: SessionRunner) -> String {
-        var broken: [Violation] = []
-        for branch in runner.history?.branches ?? [] {
-            let tip = Place(branch: branch.id, moves: branch.tip.moves)
-            broken += (runner.history?.world(at: tip)?.violations ?? []).filter {
-                !broken.contains($0)
-            }
+        let tips = (runner.history?.branches ?? []).compactMap {
+            runner.history?.world(at: Place(branch: $0.id, moves: $0.tip.moves))
         }
+        if tips.first?.isObserved == true {
+            // Only the recorded verdicts are read. Nothing is checked again.
+            let findings = tips.flatMap(\.missteps).map { finding in
+                say(
+                    finding.isDoubtful ? "cli.run.suspected" : "cli.run.found",
+                    ["says": finding.says])
+            }
+            return findings.isEmpty
+                ? say("cli.run.nothingFound") : findings.uniqued().joined(separator: " ")
+        }
+        let broken = tips.flatMap(\.violations).uniqued()
         guard !broken.isEmpty else { return say("cli.run.everythingHeld") }
         return broken.map { ViolationNarrator(l10n, violation: $0).failureMessage() }
             .map { say("cli.run.expected", ["broken": $0]) }.joined(separator: "; ")
+    }
+}
+
+extension SessionRunner {
+    /// A note on each expectation that passes only because it did when it was recorded.
+    func excusedExpectations(in file: String) -> [String] {
+        unchecked.compactMap { item in
+            guard case .expect(let condition) = item.narration else { return nil }
+            return say(
+                "cli.run.excused", ["place": "\(file):\(item.line)", "condition": condition])
+        }
     }
 }
 

@@ -65,7 +65,7 @@ struct ObservationTests {
         #expect(line.contains(#""transferee":0,"log":null,"progress":[],"reads":[]}"#))
         let sent = WorldReport.line(
             command: "step", error: nil, world: try Self.world(after: 2), events: Window()[...])
-        #expect(sent.contains(#""type":"MsgVote","from":2,"to":3,"term":null,"logTerm":null,"#))
+        #expect(sent.contains(#""type":"MsgVote","from":2,"to":3,"term":1,"logTerm":0,"#))
         #expect(sent.contains(#""snapshot":null,"logged":"SEND S1>S2 RV id=2 term=1 last=0/0"}"#))
     }
 
@@ -79,7 +79,7 @@ struct ObservationTests {
     func violations() throws {
         let world = try Self.world(after: 10)
         #expect(world.steps == 10)
-        #expect(world.missteps.map(\.rule) == [.leaderAppendOnly])
+        #expect(world.missteps.map(\.violatedRule) == [.leaderAppendOnly])
         #expect(world.missteps.first?.node == NodeID(2))
         #expect(world.violation == nil)
         #expect(NodeStatus(world.nodes[1]).commit == 4)

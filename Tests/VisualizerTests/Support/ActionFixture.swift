@@ -372,6 +372,8 @@ private final class EchoingCluster: LiveCluster {
     func step(to level: Detail, at node: NodeID?, in model: inout Model) {}
     func extend(_ runner: inout SessionRunner, until end: VirtualTime) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
+    let isBuilding = false
+    func cancelBuild(in model: inout Model) {}
 
     func perform(_ line: String, in model: inout Model) -> Bool {
         model.showNotice(line)

@@ -103,6 +103,11 @@ extension AttachedCluster {
 
     package var hasDueMessage: Bool { nextMessage(among: allNodes) != nil }
 
+    /// - Parameter group: empty for all nodes.
+    package func hasDueMessage(among group: NodeSet) -> Bool {
+        nextMessage(among: group.isEmpty ? allNodes : group) != nil
+    }
+
     /// Delivers the oldest message that is due, or else lets time pass until there is one.
     private mutating func step() {
         if let next = nextMessage(among: allNodes) { return deliver(at: next) }

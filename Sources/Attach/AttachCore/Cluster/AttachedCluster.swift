@@ -12,7 +12,7 @@ package struct AttachedCluster {
         /// The last state that it reported.
         package internal(set) var state: ReportedState?
         /// Whether a pause has been ordered and not ended, and whether a goroutine waits in one.
-        var (hasPause, isWaiting) = (false, false)
+        package internal(set) var (hasPause, isWaiting) = (false, false)
         /// The last command that it accepted.
         var accepted: (index: Int, term: Int?)?
     }
@@ -33,6 +33,9 @@ package struct AttachedCluster {
     package private(set) var adapterFault: AdapterFault?
     /// Whether the run has ended without a verdict, because it used up its steps or was stopped.
     package private(set) var isCutShort = false
+
+    /// How many commands the nodes have accepted.
+    package private(set) var acceptedCount = 0
 
     /// How many more requests the run may make.
     var budget = Int.max
@@ -98,6 +101,9 @@ package struct AttachedCluster {
         leaders.max { self[$0].state?.term ?? 0 < self[$1].state?.term ?? 0 }
     }
 
+    /// How many leaders have been elected.
+    package var electedCount: Int { checker.leaders.count }
+
     /// The last index that a node's state machine has reached.
     package func applied(at node: NodeID) -> Int { checker[node].applied }
 
@@ -134,6 +140,7 @@ package struct AttachedCluster {
         if !answer.paused.isEmpty { nodes[node.arrayIndex].isWaiting = true }
         if let index = answer.accepted {
             nodes[node.arrayIndex].accepted = (index, self[node].state?.term)
+            acceptedCount += 1
         }
         let sent = answer.sent.compactMap {
             flight(for: $0, from: node, after: incoming, isBusy: answer.isBusy)

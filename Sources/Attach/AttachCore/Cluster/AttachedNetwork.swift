@@ -42,7 +42,7 @@ package struct AttachedNetwork: Sendable {
     /// Calls that fail at a later tick of their caller. If they failed at once, a caller that
     /// retries without sleeping would never let time pass.
     var failedCalls: [Call] = []
-    var sentCount = 0
+    package internal(set) var sentCount = 0
     /// For each node, the nodes that it cannot send to.
     private var unreachable: [NodeSet]
 

@@ -39,7 +39,7 @@ package struct ReportedState: Hashable, Sendable {
     }
     package func nextIndex(of node: NodeID) -> Int? { nextIndexes.dropFirst(node.arrayIndex).first }
 
-    /// The state without the leader's view of its followers, which recordings do not contain.
+    /// The state without the leader's view of its followers, whose changes are not steps.
     package var withoutProgress: ReportedState {
         var state = self
         (state.matchIndexes, state.nextIndexes) = ([], [])

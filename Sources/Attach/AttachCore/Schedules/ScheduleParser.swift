@@ -5,6 +5,8 @@ package struct ScheduleParser {
     private var words: ArraySlice<Substring>
     private let nodeCount: Int
     private let line: Int
+    /// Gives the nodes that a word such as `leader` or `followers` stands for; nil for other words.
+    package var resolve: (Substring) -> NodeSet? = { _ in nil }
 
     /// The first word of each command.
     package static let commandNames: [String] = [
@@ -13,42 +15,33 @@ package struct ScheduleParser {
         "partition", "isolate", "cut", "heal", "stabilize", "pause", "resume", "burst",
     ]
     /// The most ticks or milliseconds in one command, so that each ends soon.
-    private static let longestWait = 60_000
+    package static let longestWait = 60_000
 
-    /// Parses a whole schedule. Commands end at a line break or a semicolon, and `#` starts a
-    /// comment.
-    /// - Parameters:
-    ///   - setup: applies if the text has no `cluster` line.
-    ///   - correct: returns what a line that does not parse was probably meant to be, or nil.
-    package static func schedule(
-        _ text: String, defaultSetup setup: AttachSetup,
-        correcting correct: (Substring) -> String? = { _ in nil }
-    ) throws(ScheduleError) -> Schedule {
+    /// Parses a whole schedule in its canonical form. Commands end at a line break or a semicolon,
+    /// and `#` starts a comment.
+    /// - Parameter setup: applies if the text has no `cluster` line.
+    package static func schedule(_ text: String, defaultSetup setup: AttachSetup)
+        throws(ScheduleError) -> Schedule
+    {
         var schedule = Schedule(setup)
         let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         for (offset, line) in lines.enumerated() {
-            let count = schedule.commands.count
-            do { try add(line, number: offset + 1, to: &schedule) } catch {
-                schedule.commands.removeSubrange(count...)
-                guard let corrected = correct(line) else { throw error }
-                try add(corrected[...], number: offset + 1, to: &schedule)
+            for part in parts(of: line) {
+                var parser = ScheduleParser(
+                    part, nodeCount: schedule.setup.nodeCount, line: offset + 1)
+                if schedule.commands.isEmpty, let setup = try parser.setup() {
+                    schedule.setup = setup
+                } else {
+                    schedule.commands.append(try parser.command())
+                }
             }
         }
         return schedule
     }
 
-    private static func add(_ line: Substring, number: Int, to schedule: inout Schedule)
-        throws(ScheduleError)
-    {
-        for part in line.prefix(while: { $0 != "#" }).split(separator: ";") {
-            var parser = ScheduleParser(part, nodeCount: schedule.setup.nodeCount, line: number)
-            if parser.words.isEmpty { continue }
-            if schedule.commands.isEmpty, parser.take("cluster") {
-                schedule.setup = try parser.setup()
-            } else {
-                schedule.commands.append(try parser.command())
-            }
-        }
+    /// The commands in one line.
+    package static func parts(of line: Substring) -> [Substring] {
+        line.prefix { $0 != "#" }.split(separator: ";").filter { !$0.allSatisfy(\.isWhitespace) }
     }
 
     package init(_ text: Substring, nodeCount: Int, line: Int = 1) {
@@ -127,7 +120,9 @@ package struct ScheduleParser {
         }
     }
 
-    private mutating func setup() throws(ScheduleError) -> AttachSetup {
+    /// Reads the whole line as a `cluster` line; nil if it is another one.
+    package mutating func setup() throws(ScheduleError) -> AttachSetup? {
+        guard take("cluster") else { return nil }
         var setup = AttachSetup()
         while let word = words.first {
             let (name, text) = (word.prefix { $0 != "=" }, word.drop { $0 != "=" }.dropFirst())
@@ -156,12 +151,33 @@ package struct ScheduleParser {
 
     // MARK: Values
 
+    /// Checks that every word such as `n4` in the rest of the line is a node of the cluster.
+    package mutating func checkNodes() throws(ScheduleError) {
+        while let word = words.first {
+            if word.first == "n", Int(word.dropFirst()) != nil {
+                _ = try node()
+            } else {
+                words.removeFirst()
+            }
+        }
+    }
+
     private mutating func node() throws(ScheduleError) -> NodeID {
-        guard let word = words.first, word.first == "n", let number = Int(word.dropFirst()),
-            (1...nodeCount).contains(number)
+        guard let nodes = words.first.flatMap(nodes), let node = nodes.first, nodes.count == 1
         else { throw error(.node(count: nodeCount)) }
         words.removeFirst()
-        return NodeID(number)
+        return node
+    }
+
+    /// The nodes in `n1`, `n1..n3` or `followers`.
+    private func nodes(in word: Substring) -> NodeSet? {
+        let ends = word.split(separator: "..", omittingEmptySubsequences: false).map { name in
+            name.first == "n" ? Int(name.dropFirst()) ?? 0 : 0
+        }
+        guard ends.count <= 2, let first = ends.first, let last = ends.last, first >= 1,
+            first <= last, last <= nodeCount
+        else { return resolve(word) }
+        return NodeSet((first...last).map { NodeID($0) })
     }
 
     private mutating func receiver() throws(ScheduleError) -> NodeID {
@@ -175,13 +191,19 @@ package struct ScheduleParser {
         return group
     }
 
-    /// Reads one word with one node, or with several as in `n1,n2`.
+    /// Reads one word with one node, or with several as in `n1,n3..n5`.
     private mutating func nodeList() throws(ScheduleError) -> NodeSet {
         let names = words.first?.split(separator: ",") ?? []
         guard !names.isEmpty else { return [try node()] }
         words.replaceSubrange(words.startIndex...words.startIndex, with: names)
         var list = NodeSet()
-        for _ in names { list.insert(try node()) }
+        for name in names {
+            guard let nodes = nodes(in: name), !nodes.isEmpty else {
+                throw error(.node(count: nodeCount))
+            }
+            list = list.union(nodes)
+            words.removeFirst()
+        }
         return list
     }
 
@@ -208,11 +230,12 @@ package struct ScheduleParser {
     }
 
     private func milliseconds(_ word: Substring) -> Int? {
-        let digits = word.prefix { $0.isNumber }
-        guard let unit = ["ms": 1, "s": 1_000][word.dropFirst(digits.count)],
-            let count = Int(digits), (1...ScheduleParser.longestWait / unit).contains(count)
+        let digits = word.prefix { $0.isNumber || $0 == "." }
+        guard let unit = ["ms": 1.0, "s": 1_000][word.dropFirst(digits.count)],
+            let count = Double(digits).flatMap({ Int(exactly: ($0 * unit).rounded()) }),
+            (1...ScheduleParser.longestWait).contains(count)
         else { return nil }
-        return count * unit
+        return count
     }
 
     private mutating func take(_ word: Substring) -> Bool {

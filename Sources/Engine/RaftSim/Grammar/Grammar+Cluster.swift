@@ -16,7 +16,7 @@ extension Grammar {
         CommandRow(
             "cluster",
             "nodes=N [voters=SET] [learners=SET] [seed=S] [pace=auto|manual|observed] "
-                + "[rules=default|paper|tinykv|etcd] [names=LIST] [OPTION=...]",
+                + "[rules=default|paper|tinykv|etcd] [names=LIST] [strict=on] [OPTION=...]",
             example: "cluster nodes=5 voters=n1..n3 seed=42 latency=1ms..3ms",
             offers: planNames.map { "\($0)=" } + optionWords, parse: cluster),
         CommandRow(
@@ -32,7 +32,7 @@ extension Grammar {
 
     /// The settings that only `cluster` takes, in addition to the options.
     private static let planNames = [
-        "nodes", "voters", "learners", "seed", "pace", "rules", "names",
+        "nodes", "voters", "learners", "seed", "pace", "rules", "names", "strict",
     ]
 
     private static func cluster(_ reader: inout TokenReader) throws(ParseError) -> Command {
@@ -69,6 +69,10 @@ extension Grammar {
                 plan.namedDefaults.insert(ClusterPlan.rulesName)
             case "names":
                 plan.names = value.text.split(separator: ",").map(String.init)
+            case "strict" where value.text == "on" || value.text == "off":
+                plan.isStrict = value.text == "on"
+            case "strict":
+                throw value.fail(.isNo(.optionValue), expected: .either(["on", "off"]))
             default:
                 try settings.add(name, value, alsoKnown: planNames)
             }

@@ -13,6 +13,8 @@ public struct ClusterPlan: Hashable, Sendable {
     public var options: Options
     /// The server names of an observed cluster.
     public var names: [String] = []
+    /// See `ClusterSetup.isStrict`.
+    package var isStrict = false
     /// The options that the line sets explicitly to their default value. The author may mean that
     /// value, so it must stay when the default changes.
     public var namedDefaults: Set<String> = []
@@ -21,7 +23,7 @@ public struct ClusterPlan: Hashable, Sendable {
     public static func == (one: ClusterPlan, other: ClusterPlan) -> Bool {
         one.nodes == other.nodes && one.voters == other.voters && one.learners == other.learners
             && one.seed == other.seed && one.pace == other.pace && one.options == other.options
-            && one.names == other.names
+            && one.names == other.names && one.isStrict == other.isStrict
     }
 
     public func hash(into hasher: inout Hasher) {
@@ -77,7 +79,7 @@ public struct ClusterPlan: Hashable, Sendable {
         var setup = ClusterSetup(
             nodeCount: nodes, configuration: configuration, seed: seed ?? defaultSeed,
             pace: pace, options: options)
-        setup.names = names
+        (setup.names, setup.isStrict) = (names, isStrict)
         return setup
     }
 }
@@ -92,7 +94,7 @@ extension ClusterPlan {
             voters: configuration.voters == others ? nil : configuration.voters,
             learners: configuration.learners, seed: setup.seed, pace: setup.pace,
             options: setup.options)
-        names = setup.names
+        (names, isStrict) = (setup.names, setup.isStrict)
     }
 }
 
@@ -115,6 +117,7 @@ extension ClusterPlan: CustomStringConvertible {
             parts.append("\(ClusterPlan.rulesName)=\(options.rules.rawValue)")
         }
         if !names.isEmpty { parts.append("names=" + names.joined(separator: ",")) }
+        if isStrict { parts.append("strict=on") }
         for row in OptionRow.table where !row.isDefault(in: options) || isNamed(row.name) {
             parts.append("\(row.name)=\(row.text(in: options))")
         }

@@ -49,7 +49,7 @@ extension ObservedNews {
             (
                 "ruleBroken",
                 [
-                    .word("rule", finding.problem ?? finding.rule.name),
+                    .word("rule", finding.name),
                     .number("line", finding.line),
                     .word("says", finding.says), .flag("isDoubtful", finding.isDoubtful),
                 ]

@@ -23,7 +23,7 @@ public enum WorldReport {
             if world.options.rules != .default { json.field("rules", world.options.rules.rawValue) }
             let reads = answeredReads(of: world, in: events)
             json.objects("nodes", of: world.nodes) { json, node in
-                write(node, to: &json)
+                write(node, of: world, to: &json)
                 json.objects("reads", of: reads.filter { $0.node == node.id }) { json, answer in
                     json.field("index", answer.index)
                     json.field("ctx", String(decoding: answer.context, as: UTF8.self))
@@ -56,38 +56,36 @@ public enum WorldReport {
         }.joined(separator: " ; ")
     }
 
-    private static func write(_ node: Node, to json: inout JSONText) {
-        let raft = node.peer.raft
-        let status = NodeStatus(node)
-        json.field("id", status.id)
-        json.field("alive", status.isAlive)
-        if status.isAlive, !status.knows(.role) {
-            json.field("role", raw: "null")
+    private static func write(_ node: Node, of world: Simulation, to json: inout JSONText) {
+        let (state, raft) = (NodeState(node), node.simulatedPeer?.raft)
+        json.field("id", state.id)
+        json.field("alive", state.isUp)
+        if let word = state.isUp ? state.role?.word : RoleWord.down.rawValue {
+            json.field("role", word)
         } else {
-            json.field("role", status.roleWord)
+            json.field("role", raw: "null")
         }
-        json.field("term", ifKnown: status.ifKnown(status.term, .term))
-        json.field("vote", ifKnown: status.ifKnown(Int(status.vote.rawValue), .vote))
-        json.field("lead", ifKnown: status.ifKnown(Int(status.leader.rawValue), .inside))
-        json.field("commit", ifKnown: status.ifKnown(status.commit, .commit))
-        json.field("applied", ifKnown: status.ifKnown(status.applied, .applied))
-        json.field("firstIndex", ifKnown: status.ifKnown(status.log.firstIndex, .log))
-        json.field("lastIndex", ifKnown: status.ifKnown(status.log.lastIndex, .last))
-        json.field("snapIndex", ifKnown: status.ifKnown(status.snapshot.index, .inside))
-        json.field("snapTerm", ifKnown: status.ifKnown(status.snapshot.term, .inside))
-        json.object("conf") { write(status.configuration, to: &$0) }
-        json.field("transferee", node.isUp ? Int(node.peer.raft.transferee.rawValue) : 0)
-        guard status.knows(.log) else {
+        json.field("term", ifKnown: state.term)
+        json.field("vote", ifKnown: state.vote.map { Int($0.rawValue) })
+        json.field("lead", ifKnown: state.leader.map { Int($0.rawValue) })
+        json.field("commit", ifKnown: state.commit)
+        json.field("applied", ifKnown: state.applied)
+        json.field("firstIndex", ifKnown: state.log?.firstIndex)
+        json.field("lastIndex", ifKnown: state.last?.index)
+        json.field("snapIndex", ifKnown: state.snapshot?.index)
+        json.field("snapTerm", ifKnown: state.snapshot?.term)
+        json.object("conf") { write(NodeStatus(node).configuration, to: &$0) }
+        json.field("transferee", node.isUp ? Int(raft?.transferee.rawValue ?? 0) : 0)
+        if let log = state.log {
+            json.array("log", of: log.entries(from: log.firstIndex)) { write($1, to: &$0) }
+        } else {
             json.field("log", raw: "null")
-            return json.array("progress") { _ in }
-        }
-        json.array("log", of: status.log.entries(from: status.log.firstIndex)) {
-            write($1, to: &$0)
         }
         json.array("progress") { json in
-            guard node.isUp, raft.role == .leader else { return }
-            for member in raft.configuration.members {
-                write(member, raft.progress(of: member), to: &json)
+            guard state.role == .leader else { return }
+            for member in raft?.configuration.members ?? world.configuration.members {
+                guard let known = world.indexes(of: member, at: node.id) else { continue }
+                write(member, known, raft?.progress(of: member), to: &json)
             }
         }
     }
@@ -122,12 +120,14 @@ public enum WorldReport {
         }
     }
 
-    private static func write(_ id: NodeID, _ progress: Progress?, to json: inout JSONText) {
-        guard let progress else { return }
+    private static func write(
+        _ id: NodeID, _ indexes: FollowerIndexes, _ progress: Progress?, to json: inout JSONText
+    ) {
         json.object { json in
             json.field("id", id)
-            json.field("match", progress.match)
-            json.field("next", progress.next)
+            json.field("match", indexes.match)
+            json.field("next", indexes.next)
+            guard let progress else { return }
             json.field("state", progress.state.word)
             json.field("paused", progress.isFlowPaused)
             json.field("pendingSnapshot", progress.pendingSnapshot)
@@ -137,11 +137,6 @@ public enum WorldReport {
         }
     }
 
-    private static let unloggedFields = [
-        "term", "logTerm", "index", "commit", "reject", "rejectHint", "context", "entries",
-        "snapshot",
-    ]
-
     private static func write(_ flight: Flight, to json: inout JSONText) {
         let message = flight.message
         json.field("m", flight.number)
@@ -150,9 +145,15 @@ public enum WorldReport {
         let from = message.kind == .transferLeader ? message.transferee : message.from
         json.field("from", from)
         json.field("to", message.to)
-        // For a message observed in a real cluster's log, only the log line itself is kept.
-        if let logged = flight.logged {
-            for key in unloggedFields { json.field(key, raw: "null") }
+        if let fields = flight.fields, let logged = flight.logged {
+            json.field("term", ifKnown: fields.term)
+            json.field("logTerm", ifKnown: fields.logTerm)
+            json.field("index", ifKnown: fields.index)
+            json.field("commit", ifKnown: fields.commit)
+            json.field("reject", raw: fields.isSuccess.map { $0 ? "false" : "true" } ?? "null")
+            for key in ["rejectHint", "context", "entries", "snapshot"] {
+                json.field(key, raw: "null")
+            }
             return json.field("logged", logged)
         }
         json.field("term", message.term)

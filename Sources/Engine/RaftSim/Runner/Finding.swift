@@ -14,7 +14,8 @@ public enum Finding: Hashable, Sendable {
     case leader(NodeID?)
     /// How many nodes are leaders.
     case leaders(Int)
-    /// A field as the language spells it, such as `term` or `role`.
+    /// A field as the language spells it, such as `term` or `role`. In an observed cluster, the
+    /// value may be `unknown`, and the field `violation` names a node's finding.
     case field(NodeID, String, value: String)
     case noNode(NodeReference)
     /// A node's lastApplied and the last entry in its log.
@@ -28,11 +29,21 @@ public enum Finding: Hashable, Sendable {
 extension Simulation {
     /// The actual values that a condition tested; empty if there is nothing to add.
     func findings(_ condition: Condition, since before: SentCounts) -> [Finding] {
-        switch condition {
+        if answer(condition, since: before) == nil {
+            return unknowns(in: condition).map { $0.finding }
+        }
+        return switch condition {
         case .not(let inner): findings(inner, since: before)
         case .and(let all):
             all.filter { !holds($0, since: before) }.flatMap { findings($0, since: before) }
         case .or(let any): any.flatMap { findings($0, since: before) }
+        case .violation where isObserved:
+            [
+                missteps.last { !$0.isDoubtful }.map {
+                    .field($0.node, "violation", value: $0.name)
+                }
+                    ?? .field(.none, "violation", value: "none")
+            ]
         case .violation: [.broken(violation?.invariant)]
         case .sent(let kind):
             [.sent(kind, count: network.sentByKind[kind] - before[kind])]
@@ -47,7 +58,7 @@ extension Simulation {
         case .peer(let node, .lead, _, _): [field("lead", of: node, { $0.leader.description })]
         case .alive(let node, _): [field("alive", of: node) { $0.isAlive ? "yes" : "no" }]
         case .committed:
-            nodes.map(NodeStatus.init).map {
+            nodes.map(NodeStatus.init).filter { $0.knows(.commit) }.map {
                 .field($0.id, NumberField.commit.rawValue, value: String($0.commit))
             }
         case .applied(let index, let subset):

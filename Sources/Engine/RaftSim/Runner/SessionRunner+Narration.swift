@@ -157,15 +157,22 @@ extension SessionRunner {
             if let world = world(at: place) { sentAtMark = world.network.sentByKind }
         case .expect(let condition):
             guard let world = world(at: place) else { throw .noCluster }
-            guard world.holds(condition, since: sentAtMark) else {
+            guard world.accepts(condition, since: sentAtMark, isWritten: line.number > 0) else {
                 throw .expectationFailed(
                     condition, found: world.findings(condition, since: sentAtMark))
             }
+            if world.isObserved, !world.holds(condition, since: sentAtMark) {
+                unchecked += narration.suffix(1)
+            }
         case .check(let expected):
             guard let world = world(at: place) else { throw .noCluster }
+            // A later version may read a log differently, so its digests are never compared.
+            guard !world.isObserved || world.source.isAttached && world.setup.isStrict else {
+                unchecked += narration.suffix(1)
+                break
+            }
             let found = world.digest
-            // A later version may read a log differently, so only a simulation's digest must match.
-            guard found == expected || world.isObserved else {
+            guard found == expected else {
                 throw .digestDiffers(
                     expected: expected, found: found, step: world.steps, agreedAt: agreedAt)
             }
@@ -301,7 +308,7 @@ extension SessionRunner {
         let limit = max(0, remaining) / cost
         let found = history.firstMove(
             of: from.branch, from: from.moves, limit: limit,
-            where: { $0.holds(condition, since: $1) })
+            where: { $0.accepts(condition, since: $1, isWritten: true) })
         let examined = min((found ?? tip) - from.moves, limit) + 1
         self.history?.charge(history.distance(to: from) + examined * cost)
         return found

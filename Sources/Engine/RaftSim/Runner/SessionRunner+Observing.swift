@@ -43,8 +43,8 @@ extension SessionRunner {
     private mutating func attach(_ text: String, line: Int) -> Bool {
         let (time, text) = text.splittingFirstWord
         let isFirst = history?.tipStepCount == 0 && text.hasPrefix("ATTACH ")
-        let name =
-            isFirst ? String(text.dropFirst(7).prefix { $0 != "\n" }) : history?.world.attachedName
+        var name = isFirst ? String(text.dropFirst(7).prefix { $0 != "\n" }) : nil
+        if case .attached(let known) = history?.world.source { name = name ?? known }
         guard let name, history?.world.isObserved == true else { return false }
         keepEngine()
         recordCurrentBranch()
@@ -76,9 +76,16 @@ extension SessionRunner {
             guard nodes.count == 2,
                 let kind = MessageKind.allCases.first(where: { $0.word == name })
             else { return nil }
-            var message = Message(kind, from: nodes[0], to: nodes[1])
-            message.reject = rest.hasSuffix("ok=0")
-            return .sent(message, line: line)
+            let fields = MessageFields(LineFields(rest))
+            let outline = Message(
+                kind, from: nodes[0], to: nodes[1], reject: fields.isSuccess == false)
+            return .sent(AttachedMessage(outline, fields, line: line))
+        case "PEERS":
+            let fields = LineFields(text)
+            let indexes = zip(fields.numbers("match"), fields.numbers("next"))
+            return nodes.first.map {
+                .indexes($0, indexes.map { FollowerIndexes(match: $0, next: $1) })
+            }
         case "STAT", "START", "KILL", "BOOT":
             guard case .event(let event, let command) = lineReader?.read(line, number: 0).meaning
             else { return nil }
@@ -90,6 +97,37 @@ extension SessionRunner {
             else { return nil }
             return (try? history?.world.input(of: parsed.command)).map(AttachedPart.input)
         }
+    }
+}
+
+/// The `name=value` words of a line.
+private struct LineFields {
+    private var values: [Substring: Substring] = [:]
+
+    init(_ text: String) {
+        for word in text.split(separator: " ") {
+            values[word.prefix { $0 != "=" }] = word.drop { $0 != "=" }.dropFirst()
+        }
+    }
+
+    subscript(name: Substring) -> Substring? { values[name] }
+
+    /// The numbers in `3`, `3/1` or `3,3,2`; empty unless all are small enough to add up safely.
+    func numbers(_ name: Substring) -> [Int] {
+        let words = values[name]?.split { $0 == "/" || $0 == "," } ?? []
+        let numbers = words.compactMap { Int32($0).map(Int.init) }
+        return numbers.count == words.count ? numbers : []
+    }
+}
+
+extension MessageFields {
+    fileprivate init(_ line: LineFields) {
+        self.init()
+        let position = ["prev", "last", "index"].flatMap(line.numbers)
+        (index, logTerm) = (position.first, position.dropFirst().first)
+        (term, commit) = (line.numbers("term").first, line.numbers("commit").first)
+        (count, isSuccess) = (line.numbers("n").first, line.numbers("ok").first.map { $0 != 0 })
+        name = line["kind"].map(String.init)
     }
 }
 

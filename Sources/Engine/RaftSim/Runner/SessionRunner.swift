@@ -16,6 +16,9 @@ public struct SessionRunner: Sendable {
     /// Commands that an exercise forbids.
     public package(set) var forbidden: [String] = []
 
+    /// The `expect` and `check` lines that an observed cluster let pass without confirming them.
+    package internal(set) var unchecked: [Narrated] = []
+
     /// Lines that name a moment which has not come yet.
     var pending: [Pending] = []
     /// The messages sent up to the last mark; `expect sent` counts from there.
@@ -173,6 +176,12 @@ public struct SessionRunner: Sendable {
     }
 
     private mutating func execute(_ line: SessionLine) throws(Failure) -> InputRefusal? {
+        if let condition = line.awaitedCondition, let world = history?.world,
+            line.number == 0 || world.setup.isStrict,
+            let refusal = world.refusal(toAwait: condition)
+        {
+            throw refusal
+        }
         if case .narration(let narration) = line.command {
             try narrate(narration, line)
             return nil
@@ -199,10 +208,11 @@ public struct SessionRunner: Sendable {
             // Place the narration that waits for this step before the command runs.
             try resolvePassed()
         }
-        return try run(line.command)
+        return try run(line.command, isWritten: line.number > 0)
     }
 
-    private mutating func run(_ command: Command) throws(Failure) -> InputRefusal? {
+    private mutating func run(_ command: Command, isWritten: Bool) throws(Failure) -> InputRefusal?
+    {
         switch command {
         case .format:
             return nil
@@ -219,7 +229,8 @@ public struct SessionRunner: Sendable {
             guard !isStopped else { return .invariantBroken }
             try advance { $0.world.now + span }
             try checkSteps()
-        case .runUntil(let condition, let limit): try run(until: condition, within: limit)
+        case .runUntil(let condition, let limit):
+            try run(until: condition, within: limit, isWritten: isWritten)
         case .observe(let line, let text): return try observe(text, line: line)
         case .stopWhen(let condition): stopCondition = condition
         case .stopOff: stopCondition = nil
@@ -306,10 +317,14 @@ public struct SessionRunner: Sendable {
         history?.world.holds(condition, since: before) ?? false
     }
 
-    private mutating func run(until condition: Condition, within limit: Duration) throws(Failure) {
+    private mutating func run(until condition: Condition, within limit: Duration, isWritten: Bool)
+        throws(Failure)
+    {
         guard let start = history?.world.now else { throw .noCluster }
         let deadline = start + limit
-        let isReached = try withHistory { $0.step(until: condition, by: deadline) }
+        let isReached = try withHistory {
+            $0.step(until: condition, by: deadline, isWritten: isWritten)
+        }
         guard !isReached else { return }
         if let failure = limitFailure { throw failure }
         try checkSteps()
@@ -348,6 +363,19 @@ public struct SessionRunner: Sendable {
             recordCommand(command, input, at: moment, time)
         }
         return refusal
+    }
+}
+
+extension SessionLine {
+    /// The condition that the line waits for, now or later.
+    fileprivate var awaitedCondition: Condition? {
+        if case .first(let condition) = moment { return condition }
+        switch command {
+        case .runUntil(let condition, _), .stopWhen(let condition),
+            .narration(.goal(let condition, _)):
+            return condition
+        default: return nil
+        }
     }
 }
 

@@ -3,13 +3,18 @@ import RaftStore
 
 /// Evaluating script conditions.
 extension Simulation {
-    /// Returns whether `condition` holds now.
+    /// Returns whether `condition` is known to hold now.
     /// - Parameter before: The message counts at the start of the period that `sent` covers.
     public func holds(_ condition: Condition, since before: SentCounts) -> Bool {
+        isObserved ? answer(condition, since: before) == true : evaluate(condition, since: before)
+    }
+
+    /// Evaluates a condition as if everything were known, which is true only of a simulation.
+    func evaluate(_ condition: Condition, since before: SentCounts) -> Bool {
         switch condition {
-        case .not(let inner): !holds(inner, since: before)
-        case .and(let all): all.allSatisfy { holds($0, since: before) }
-        case .or(let any): any.contains { holds($0, since: before) }
+        case .not(let inner): !evaluate(inner, since: before)
+        case .and(let all): all.allSatisfy { evaluate($0, since: before) }
+        case .or(let any): any.contains { evaluate($0, since: before) }
         case .violation: violation != nil
         case .sent(let kind): network.sentByKind[kind] > before[kind]
         case .quiet: network.isEmpty && nodes.allSatisfy { !$0.isUp || $0.peer.isAtRest }
@@ -158,10 +163,12 @@ extension Simulation {
 extension History {
     /// Steps until a condition holds, or until the next step would come after `deadline`.
     /// - Returns: Whether it holds.
-    mutating func step(until condition: Condition, by deadline: VirtualTime) -> Bool {
+    mutating func step(until condition: Condition, by deadline: VirtualTime, isWritten: Bool)
+        -> Bool
+    {
         let cost = testCost(of: condition)
         var before = world.network.sentByKind
-        while !world.holds(condition, since: before) {
+        while !world.accepts(condition, since: before, isWritten: isWritten) {
             if cost > 0 { charge(cost) }
             before = world.network.sentByKind
             guard let due = nextStepTime(), due <= deadline, stepForward() else { return false }

@@ -95,9 +95,21 @@ package enum EntryFate: Hashable, Sendable {
 
 extension Simulation {
     /// The last entry that any leader has committed, even if no node remembers that.
-    package var lastCommitted: Position { checker.ledger.position(at: checker.ledger.lastIndex) }
+    /// In an observed cluster, the last one that any node has reported as committed.
+    package var lastCommitted: Position {
+        guard let seen = observation?.furthestCommit else {
+            return isObserved ? .zero : checker.ledger.position(at: checker.ledger.lastIndex)
+        }
+        return Position(index: seen.commit, term: seen.log.term(at: seen.commit) ?? 0)
+    }
 
     package func fate(of entry: Position) -> EntryFate {
+        if let seen = observation?.furthestCommit, entry.index <= seen.commit {
+            let term = seen.log.term(at: entry.index) ?? entry.term
+            return term == entry.term
+                ? .committed(in: seen.term)
+                : .superseded(by: Position(index: entry.index, term: term))
+        }
         guard entry.index > checker.ledger.start.index else { return .committed(in: entry.term) }
         guard let record = checker.ledger.record(at: entry.index) else {
             // Terms never decrease along a log, so it cannot follow an entry of a later term.

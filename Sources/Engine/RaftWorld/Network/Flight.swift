@@ -11,15 +11,27 @@ public enum Cargo: Sendable {
     case reply(ChunkReply)
 }
 
+/// A message of an observed cluster, as it was reported.
+struct LoggedMessage: Sendable {
+    let line: String
+    let fields: MessageFields
+    /// The part of the message that goes into a digest.
+    let outline: Message
+
+    init(_ line: String, _ fields: MessageFields, _ outline: Message) {
+        (self.line, self.fields, self.outline) = (line, fields, outline)
+    }
+}
+
 /// The fields that only a few flights need.
 private final class FlightExtras: Sendable {
     let cargo: Cargo
-    let logged: String?
+    let logged: LoggedMessage?
     let data: KeyValueMap?
     let stamp: EpochStamp?
 
     init(
-        cargo: Cargo = .message, logged: String? = nil, data: KeyValueMap? = nil,
+        cargo: Cargo = .message, logged: LoggedMessage? = nil, data: KeyValueMap? = nil,
         stamp: EpochStamp? = nil
     ) {
         self.cargo = cargo
@@ -39,13 +51,11 @@ public struct Flight: Sendable {
     public var cargo: Cargo { extras?.cargo ?? .message }
     /// Whether the flight carries nothing but its message.
     var isPlain: Bool { extras == nil }
-    /// In an observed cluster, the message's log line, which is all that is known about it.
-    public var logged: String? { extras?.logged }
-    /// The fields of that line, without its direction, kind and number: `term=5 prev=13/5 n=2`.
-    package var loggedFields: String? {
-        logged?.split(separator: " ").dropFirst(3).filter { !$0.hasPrefix("id=") }.joined(
-            separator: " ")
-    }
+    /// In an observed cluster, the message's log line.
+    public var logged: String? { report?.line }
+    /// In an observed cluster, the known fields. `message` has placeholders for the others.
+    package var fields: MessageFields? { report?.fields }
+    var report: LoggedMessage? { extras?.logged }
     /// The state that a snapshot message brings in one piece.
     var data: KeyValueMap? { extras?.data }
     /// The sender's epoch and the peer numbers; nil unless removed peers are destroyed.
@@ -93,7 +103,7 @@ public struct Flight: Sendable {
 
     /// Creates a message of an observed cluster.
     init(
-        number: Int, message: Message, logged: String?, event: Int, sentAt: VirtualTime,
+        number: Int, message: Message, logged: LoggedMessage?, event: Int, sentAt: VirtualTime,
         copyOf original: Int? = nil
     ) {
         self.event = event

@@ -20,10 +20,22 @@ struct ObservedClusterState: Sendable {
     var commands: [Position: [UInt8]] = [:]
     var violations: [ObservedMisstep] = []
     var stoppingFinding: ObservedMisstep?
+    /// The node that has reported the highest commitIndex so far, as it was then.
+    var furthestCommit: NodeStatus?
+    /// For each attached node: the replies in its last election, and its indexes as a leader.
+    var votes: [ReceivedVotes?]
+    var indexes: [[FollowerIndexes]]
+    /// The messages that arrived or were lost in the last step of an attached cluster.
+    var ended: [Flight] = []
 
     init(_ setup: ClusterSetup) {
         logs = Array(repeating: nil, count: setup.nodeCount)
+        votes = Array(repeating: nil, count: setup.nodeCount)
+        indexes = Array(repeating: [], count: setup.nodeCount)
     }
+
+    /// The attach protocol's name for a message that the simulator draws as an AppendEntries reply.
+    static let snapshotReply = "InstallSnapshotReply"
 
     /// The placeholder for a command that the log output does not show.
     static let unknownCommand = Array("?".utf8)
@@ -74,12 +86,18 @@ extension NodeStatus {
         self.log = log
         (stable, deleted) = (log.lastIndex, log.base.index)
         (leader, snapshot) = (.none, .zero)
+        known = state.knownFields
+    }
+}
+
+extension ServerState {
+    fileprivate var knownFields: KnownFields {
         let fields: [(KnownFields, Bool)] = [
-            (.role, state.role != nil), (.term, state.term != nil), (.vote, state.vote != nil),
-            (.log, state.log != nil), (.last, state.last?.term != nil || state.log != nil),
-            (.commit, state.commit != nil), (.applied, state.applied != nil),
+            (.role, role != nil), (.term, term != nil), (.vote, vote != nil), (.log, log != nil),
+            (.last, last?.term != nil || log != nil), (.commit, commit != nil),
+            (.applied, applied != nil),
         ]
-        known = fields.reduce(into: []) { if $1.1 { $0.insert($1.0) } }
+        return fields.reduce(into: []) { if $1.1 { $0.insert($1.0) } }
     }
 }
 
@@ -96,6 +114,8 @@ struct WatchedLog: Sendable {
     private var items = ChunkedArray<Item>()
     /// The kinds of message whose arrival the log has shown at least once.
     private(set) var arriving: Set<MessageKind> = []
+    /// The fields that some line reports of some server.
+    private(set) var reported: KnownFields = []
     /// The name of the user's code, if the cluster is attached.
     var attachedName: String?
 
@@ -104,12 +124,16 @@ struct WatchedLog: Sendable {
     func item(at offset: Int) -> Item? { (0..<items.count).contains(offset) ? items[offset] : nil }
 
     mutating func append(_ line: ObservedLine, parts: [AttachedPart] = []) {
-        if case .event(let event, _) = line.meaning, case .received(let message) = event.kind {
-            arriving.insert(message.kind.counterpart)
-        }
+        if case .event(let event, _) = line.meaning { note(event) }
+        for case .event(let event, _) in parts { note(event) }
         let time = VirtualTime(
             microseconds: min(Microseconds(line.time), VirtualTime.end.microseconds))
         items.append(Item(time: max(items.last?.time ?? .start, time), line: line, parts: parts))
+    }
+
+    private mutating func note(_ event: ObservedEvent) {
+        if case .received(let message) = event.kind { arriving.insert(message.kind.counterpart) }
+        if case .state(let state) = event.kind { reported.formUnion(state.knownFields) }
     }
 
     /// The log of a branch that forks at this step. An attached cluster's future is its own.

@@ -26,21 +26,40 @@ public enum ObservedNews: Hashable, Sendable {
     case misstep(ObservedMisstep)
 }
 
-/// A rule that a server violated, as found by the log checker.
+/// A finding in an observed cluster: a rule that a server violated, or a failure of attached code.
 public struct ObservedMisstep: Hashable, Sendable {
+    package enum Subject: Hashable, Sendable {
+        case rule(Rule)
+        /// Something that no rule of Raft covers, such as `panic`.
+        case problem(String)
+    }
+
     /// The line of the log that shows it; 0 in an attached cluster.
     public var line: Int
     public var node: NodeID
-    public var rule: Rule
     /// A sentence that says who did what, with the two values that were compared.
     public var says: String
     /// Whether the log allows another explanation.
     public var isDoubtful: Bool
-    /// What an attached node's code did, such as `panic`, if that is no rule of Raft. Then `rule`
-    /// is only a placeholder.
-    package var problem: String?
+    package var subject: Subject
 
-    package var violatedRule: Rule? { problem == nil ? rule : nil }
+    /// nil if the finding is about no rule of Raft, as for a panic.
+    public var violatedRule: Rule? { if case .rule(let rule) = subject { rule } else { nil } }
+
+    /// The name of the rule or of the problem.
+    public var name: String {
+        switch subject {
+        case .rule(let rule): rule.name
+        case .problem(let name): name
+        }
+    }
+
+    /// The violated rule. The value is meaningless where `violatedRule` is nil.
+    @available(*, deprecated, renamed: "violatedRule")
+    public var rule: Rule {
+        get { violatedRule ?? .majority }
+        set { subject = .rule(newValue) }
+    }
 }
 
 /// The changes between two states of a server. The most important comes last and titles the row.

@@ -6,42 +6,138 @@ package enum AttachedPart: Sendable {
     case event(ObservedEvent, command: String?)
     /// A change to the network, a timer that fired, or the end of a stop.
     case input(Input)
-    case sent(Message, line: String)
+    case sent(AttachedMessage)
     case entry(Position, command: String)
+    /// A leader's matchIndex and nextIndex for each node.
+    case indexes(NodeID, [FollowerIndexes])
     case printed(NodeID, String)
     case finding(NodeID, name: String, says: String, isWarning: Bool)
+}
+
+/// A message that an attached node sends.
+package struct AttachedMessage: Sendable {
+    /// Its kind, its sender and receiver, and whether it rejects.
+    let outline: Message
+    let fields: MessageFields
+    let line: String
+
+    package init(_ outline: Message, _ fields: MessageFields, line: String) {
+        (self.outline, self.fields, self.line) = (outline, fields, line)
+    }
+}
+
+extension [AttachedMessage] {
+    /// The reply to a request; nil if there are several, because they may answer earlier requests.
+    func onlyReply(to request: Message) -> AttachedMessage? {
+        let replies = filter {
+            $0.outline.to == request.from && $0.outline.from == request.to
+                && $0.outline.kind.isResponse
+        }
+        return replies.count == 1 && !request.kind.isResponse ? replies[0] : nil
+    }
 }
 
 /// An attached cluster is an observed one whose nodes run the user's code on our network. Its log
 /// is complete, and each branch has its own.
 extension Simulation {
-    /// The name of the user's code; nil unless the cluster is attached.
-    package var attachedName: String? { observation?.log.attachedName }
-
     /// The finding that has stopped an attached cluster, until the user continues.
     package var stoppingFinding: ObservedMisstep? { observation?.stoppingFinding }
 
+    /// The messages of an attached cluster that arrived or were lost in the last step.
+    package var endedFlights: [Flight] { observation?.ended ?? [] }
+
+    /// The message that an attached cluster delivers next; nil if none is on its way.
+    package var nextArrival: Int? {
+        for case .input(.message(let number, .deliver)) in observation?.log.item(at: steps)?.parts
+            ?? []
+        {
+            return number
+        }
+        guard source.isAttached else { return nil }
+        return network.flights.filter { !$0.isHeld && $0.arrivesAt <= now }.map { $0.number }.min()
+    }
+
     mutating func take(_ parts: [AttachedPart], into trace: inout [Event]) {
         cause = 0
+        observation?.ended = []
+        let (before, indexes) = (states, observation?.indexes ?? [])
+        // Findings and messages come last. By then, all that the node did is known.
+        let end = parts.firstIndex { $0.followsChanges } ?? parts.endIndex
+        var sent: [AttachedMessage] = []
+        var (received, timedOut, actor): (Flight?, NodeID?, NodeID?) = (nil, nil, nil)
         for part in parts {
             switch part {
-            case .event(let event, let command): take(event, command, "", into: &trace)
-            case .input(let input): take(input, into: &trace)
-            case .sent(let message, let line): _ = send(message, logged: line, into: &trace)
-            case .entry(let position, let text): observation?.commands[position] = Array(text.utf8)
-            case .printed(let node, let text):
-                record(.observed(.noted(text)), at: node, into: &trace)
-            case .finding(let node, let name, let says, let isWarning):
-                let rule = Rule(named: name)
-                let finding = ObservedMisstep(
-                    line: 0, node: node, rule: rule ?? .majority, says: says, isDoubtful: isWarning,
-                    problem: rule == nil ? name : nil)
-                observation?.violations.append(finding)
-                if !isWarning { observation?.stoppingFinding = finding }
-                record(.observed(.misstep(finding)), at: node, into: &trace)
+            case .sent(let message): sent.append(message)
+            case .input(.message(let number, .deliver)): received = network.flight(number)
+            case .input(.campaign(let id)): timedOut = id
+            case .event(let event, _) where nodes.indices.contains(event.server):
+                actor = NodeID(event.server + 1)
+            default: break
             }
         }
+        for part in parts[..<end] { take(part, answering: nil, into: &trace) }
+        if let id = received?.message.to ?? timedOut ?? actor ?? sent.first?.outline.from {
+            let old = before[id.arrayIndex]
+            if let received { count(received, at: old) }
+            let facts = AttachedFacts(
+                from: old, indexes[id.arrayIndex], in: self, receiving: received,
+                timesOut: timedOut != nil, sending: sent)
+            for fact in facts.facts { record(.fact(fact), at: id, into: &trace) }
+            beginElection(after: old, timesOut: timedOut != nil)
+        }
+        let request = received.flatMap { sent.onlyReply(to: $0.message) == nil ? nil : $0 }
+        for part in parts[end...] { take(part, answering: request, into: &trace) }
     }
+
+    private mutating func take(
+        _ part: AttachedPart, answering request: Flight?, into trace: inout [Event]
+    ) {
+        switch part {
+        case .event(let event, let command): take(event, command, "", into: &trace)
+        case .input(let input): take(input, into: &trace)
+        case .sent(let sent):
+            let isReply = sent.outline.kind.isResponse && sent.outline.to == request?.message.from
+            var fields = sent.fields
+            let message = fields.complete(
+                sent.outline, from: state(of: sent.outline.from).log,
+                answering: isReply ? request?.fields : nil)
+            _ = send(message, LoggedMessage(sent.line, fields, sent.outline), into: &trace)
+        case .entry(let position, let text): observation?.commands[position] = Array(text.utf8)
+        case .indexes(let node, let all): observation?.indexes[node.arrayIndex] = all
+        case .printed(let node, let text): record(.observed(.noted(text)), at: node, into: &trace)
+        case .finding(let node, let name, let says, let isWarning):
+            let finding = ObservedMisstep(
+                line: 0, node: node, says: says, isDoubtful: isWarning,
+                subject: Rule(named: name).map { .rule($0) } ?? .problem(name))
+            observation?.violations.append(finding)
+            if !isWarning { observation?.stoppingFinding = finding }
+            record(.observed(.misstep(finding)), at: node, into: &trace)
+        }
+    }
+
+    // MARK: Votes
+
+    /// Adds a reply to the votes of its receiver, which become unknown if its answer is.
+    private mutating func count(_ reply: Flight, at receiver: NodeState) {
+        guard let fields = reply.fields, receiver.awaits(reply.message, fields) else { return }
+        let (server, voter) = (receiver.id.arrayIndex, reply.message.from)
+        switch fields.isSuccess {
+        case true?: observation?.votes[server]?.granted.insert(voter)
+        case false?: observation?.votes[server]?.denied.insert(voter)
+        case nil: observation?.votes[server] = nil
+        }
+    }
+
+    private mutating func beginElection(after old: NodeState, timesOut: Bool) {
+        let new = state(of: old.id)
+        let isNew = new.role != old.role || new.term != old.term
+        guard new.role == .candidate && isNew || new.role == .preCandidate && (isNew || timesOut)
+        else { return }
+        let hasOwnVote = new.role == .preCandidate || new.vote ?? new.id == new.id
+        observation?.votes[new.id.arrayIndex] = ReceivedVotes(granted: hasOwnVote ? [new.id] : [])
+    }
+
+    // MARK: The network
 
     private mutating func take(_ input: Input, into trace: inout [Event]) {
         switch input {
@@ -60,11 +156,9 @@ extension Simulation {
     private mutating func take(_ order: MessageOrder, on flight: Flight, into trace: inout [Event])
     {
         let (number, from, to) = (flight.number, flight.message.from, flight.message.to)
+        if order == .deliver || order == .drop { observation?.ended.append(flight) }
         switch order {
-        case .deliver:
-            receive(flight.message, number: number, into: &trace)
-            let fields = "m\(number): \(flight.loggedFields ?? "")"
-            record(.observed(.noted(fields)), at: .none, into: &trace)
+        case .deliver: receive(flight.message, number: number, into: &trace)
         case .drop:
             _ = network.slot(of: number).map { network.remove(slot: $0) }
             let reason: LossReason =
@@ -78,9 +172,18 @@ extension Simulation {
                 into: &trace)
             _ = network.insert(
                 Flight(
-                    number: copy, message: flight.message, logged: flight.logged, event: eventCount,
+                    number: copy, message: flight.message, logged: flight.report, event: eventCount,
                     sentAt: now, copyOf: number))
         case .hold, .release, .delay: _ = execute(order, on: number, into: &trace)
+        }
+    }
+}
+
+extension AttachedPart {
+    fileprivate var followsChanges: Bool {
+        switch self {
+        case .sent, .finding: true
+        case .event, .input, .entry, .indexes, .printed: false
         }
     }
 }

@@ -38,12 +38,12 @@ extension Simulation {
         lastStepAt = now
         steps += 1
         switch item.line.meaning {
-        case .note where attachedName != nil: take(item.parts, into: &trace)
+        case .note where source.isAttached: take(item.parts, into: &trace)
         case .note: record(.observed(.noted(item.line.text)), at: .none, into: &trace)
         case .breach(let breach):
             let violation = ObservedMisstep(
                 line: item.line.number, node: breach.server.map { NodeID($0 + 1) } ?? .none,
-                rule: breach.rule, says: breach.message, isDoubtful: breach.isDoubtful)
+                says: breach.message, isDoubtful: breach.isDoubtful, subject: .rule(breach.rule))
             observation?.violations.append(violation)
             record(.observed(.misstep(violation)), at: violation.node, into: &trace)
         case .event(let event, let command):
@@ -75,11 +75,12 @@ extension Simulation {
             record(.observed(.tookSnapshot(through: entry.index)), at: id, into: &trace)
         case .killed:
             nodes[server].isUp = false
+            observation?.indexes[server] = []
             record(.observed(.killed), at: id, into: &trace)
         case .booted:
             nodes[server].isUp = true
             nodes[server].starts += 1
-            if attachedName == nil { forget(server) }
+            if source == .log { forget(server) }
             record(.observed(.started), at: id, into: &trace)
         }
     }
@@ -108,6 +109,10 @@ extension Simulation {
         observation?.logs[server] = reported
         let new = NodeStatus(id, saying: state, log: log, in: setup.configuration)
         nodes[server].observedStatus = Shared(wrappedValue: new)
+        if new.role != .leader || new.term != old.term { observation?.indexes[server] = [] }
+        if new.commit > observation?.furthestCommit?.commit ?? 0 {
+            observation?.furthestCommit = new
+        }
         for news in ObservedChange(from: old, to: new).news {
             record(.observed(news), at: id, into: &trace)
         }
@@ -139,16 +144,23 @@ extension Simulation {
     ) {
         expireFlights(into: &trace)
         guard nodes.indices.contains(message.to) else { return }
-        let drawn = message.counterpart
+        let outline = message.counterpart
+        var fields = MessageFields(message)
+        if message.kind == .snapshotReply { fields.name = ObservedClusterState.snapshotReply }
+        // The sender's last logged state may be older than the message.
+        let drawn = fields.complete(outline, from: nil, answering: nil)
         let isFollowed = observation?.log.arriving.contains(drawn.kind) == true
-        let number = send(drawn, logged: isFollowed ? text : nil, into: &trace)
+        let logged = isFollowed ? LoggedMessage(text, fields, outline) : nil
+        let number = send(drawn, logged, into: &trace)
         guard isFollowed else { return }
         observation?.open.append(
             ObservedClusterState.Open(number: number, message: message, sentAt: now))
     }
 
     /// Numbers a message, and puts it in flight unless `logged` is nil.
-    mutating func send(_ message: Message, logged: String?, into trace: inout [Event]) -> Int {
+    mutating func send(_ message: Message, _ logged: LoggedMessage?, into trace: inout [Event])
+        -> Int
+    {
         let number = network.nextNumber(sending: message.kind)
         record(
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,

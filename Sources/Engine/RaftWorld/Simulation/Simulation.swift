@@ -12,6 +12,9 @@ public struct ClusterSetup: Hashable, Sendable {
     public var options: Options
     /// The servers' names, if the cluster is an observed one.
     public var names: [String] = []
+    /// Whether a script's expectations and digests are held against an observed cluster in full.
+    /// Recordings without this may contain ones that were wrongly accepted, and must still open.
+    package var isStrict = false
 
     /// Chosen so that the first election is easy to follow: one timer fires well before the others.
     public static let defaultSeed: UInt64 = 30

@@ -85,7 +85,7 @@ extension Network {
             digest.add(flight.isHeld)
             digest.add(flight.isWaiting)
             if flight.isBehind { digest.add(true) }
-            digest.add(flight.message)
+            digest.add(flight.report?.outline ?? flight.message)
         }
         for link in links {
             digest.add(link.isCut)

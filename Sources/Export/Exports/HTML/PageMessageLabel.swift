@@ -18,7 +18,7 @@ struct PageMessageLabeler: Localizing {
 
     /// - Returns: nil for heartbeats and other messages that carry no news.
     func label(of flight: Flight) -> PageMessageLabel? {
-        guard flight.logged == nil else { return nil }
+        guard flight.completeMessage != nil else { return nil }
         switch flight.cargo {
         case .message: return label(of: flight.message)
         case .chunk(let chunk):

@@ -101,23 +101,21 @@ extension Transcript {
 
         mutating func nodes(_ world: Simulation) {
             let l10n = l10n
-            for node in world.nodes {
-                let status = NodeStatus(node)
-                let vote = status.vote == .none ? "none" : l10n.name(status.vote)
-                let leader = status.leader == .none ? "none" : l10n.name(status.leader)
-                let known: (KnownFields, String) -> String = { field, text in
-                    status.knows(field) ? text : l10n.unknown
-                }
-                let role = status.isAlive ? known(.role, status.roleWord) : status.roleWord
-                let first = status.knows(.log) ? "\(status.log.firstIndex)" : ""
+            func known(_ value: (some CustomStringConvertible)?) -> String {
+                value?.description ?? l10n.unknown
+            }
+            func name(_ node: NodeID?) -> String {
+                known(node.map { $0 == .none ? "none" : l10n.name($0) })
+            }
+            for state in world.states {
+                let role = known(state.isUp ? state.role?.word : RoleWord.down.rawValue)
+                let first = state.log.map { "\($0.firstIndex)" } ?? ""
                 line(
                     "node",
-                    "\(l10n.name(status.id)): role \(role); "
-                        + "term \(known(.term, "\(status.term)")); "
-                        + "vote \(known(.vote, vote)); leader \(known(.inside, leader)); "
-                        + "commit \(known(.commit, "\(status.commit)")); "
-                        + "applied \(known(.applied, "\(status.applied)")); "
-                        + "log \(known(.last, "\(first)..\(status.log.lastIndex)"))")
+                    "\(l10n.name(state.id)): role \(role); term \(known(state.term)); "
+                        + "vote \(name(state.vote)); leader \(name(state.leader)); "
+                        + "commit \(known(state.commit)); applied \(known(state.applied)); "
+                        + "log \(known(state.last.map { "\(first)..\($0.index)" }))")
             }
         }
     }

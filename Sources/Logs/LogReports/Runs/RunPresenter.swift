@@ -27,7 +27,7 @@ package struct RunPresenter: Localizing {
     ) throws(Walkthrough.Failure) -> Walkthrough {
         var plan = ClusterPlan(nodes: window.servers.count, seed: 1, pace: .observed)
         plan.names = shortNames
-        plan.options.engine = .newest
+        (plan.isStrict, plan.options.engine) = (true, .newest)
         let findings = [report.cause].compactMap(\.self) + report.consequences
         let found = findings.compactMap { finding in
             window.index(of: finding).map { (index: $0, finding: finding) }

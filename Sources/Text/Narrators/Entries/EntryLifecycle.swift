@@ -206,13 +206,15 @@ package struct CurrentTermEntry: Hashable, Sendable {
         guard raft.role == .leader, position.term < raft.term, !raft.bugs.contains(.figure8) else {
             return nil
         }
-        leader = raft.id
-        term = raft.term
-        let log = raft.log.entries
+        self.init(raft.id, raft.term, raft.log.entries, raft.voters(matching:))
+    }
+
+    init(_ leader: NodeID, _ term: Term, _ log: EntryLog, _ acknowledgers: (LogIndex) -> NodeSet) {
+        (self.leader, self.term) = (leader, term)
         var first = log.lastIndex + 1
-        while first > log.firstIndex, log.term(at: first - 1) == raft.term { first -= 1 }
-        self.position = first > log.lastIndex ? nil : Position(index: first, term: raft.term)
-        acknowledged = raft.voters(matching: first)
+        while first > log.firstIndex, log.term(at: first - 1) == term { first -= 1 }
+        position = first > log.lastIndex ? nil : Position(index: first, term: term)
+        acknowledged = acknowledgers(first)
     }
 }
 

@@ -12,6 +12,9 @@ package struct ErrorFormatter: Localizing {
 
     package func message(_ failure: SessionRunner.Failure) -> String {
         switch failure {
+        case .expectationFailed(let condition, let found) where found.first?.unknown != nil,
+            .neverHeld(let condition, _, let found) where found.first?.unknown != nil:
+            say("failure.unknown", ["condition": condition, "found": list(Array(found.prefix(3)))])
         case .expectationFailed(let condition, let found):
             say("failure.expectation", ["condition": condition, "found": list(found)])
         case .neverHeld(let condition, let limit, let found):
@@ -112,8 +115,19 @@ package struct ErrorFormatter: Localizing {
         findings.map(text).joined(separator: ", ")
     }
 
+    private func text(_ unknown: Unknown) -> String {
+        if unknown.name == "violation" { return say("finding.doubtful") }
+        if unknown.name.hasPrefix("sent ") { return say("finding.neverLogged") }
+        return unknown.node == .none
+            ? say("finding.simulatedOnly", ["field": unknown.name])
+            : say("finding.notReported", ["node": unknown.node, "field": unknown.name])
+    }
+
     private func text(_ finding: Finding) -> String {
-        switch finding {
+        if let unknown = finding.unknown { return text(unknown) }
+        return switch finding {
+        case .field(_, "violation", "none"): say("finding.noneFound")
+        case .field(_, "violation", let name): say("finding.wasFound", ["name": name])
         case .broken(let invariant):
             invariant.map { say("finding.isBroken", ["invariant": "\($0)"]) }
                 ?? say("finding.allHold")

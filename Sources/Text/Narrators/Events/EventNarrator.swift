@@ -127,21 +127,6 @@ package struct EventNarrator: Localizing {
         return l10n.wording == .tinykv ? naming(LocalMessage(row, of: events), in: text) : text
     }
 
-    /// The answer in a vote that an attached node receives. The next event has its fields.
-    private func attachedVote(at index: Int, in events: some EventCollection) -> String? {
-        guard case .network(.delivered(_, .voteResponse, let from)) = events[index].kind,
-            index + 1 < events.endIndex, case .observed(.noted(let text)) = events[index + 1].kind
-        else { return nil }
-        let (node, fields) = (events[index].node, text.split(separator: " ").map { String($0) })
-        guard let field = fields.first(where: { $0.hasPrefix("term=") }) else { return nil }
-        let term = String(field.dropFirst(5))
-        if fields.contains("ok=1") {
-            return say("live.voteGranted", ["node": node, "from": from, "term": term])
-        }
-        guard fields.contains("ok=0") else { return nil }
-        return say("live.voteDenied", ["node": node, "from": from, "term": term])
-    }
-
     private func plainSentence(of row: EventRow, in events: some EventCollection) -> String {
         let headline = events[row.headline]
         if row.commandCount > 1, case .order(.proposed) = headline.kind {
@@ -153,7 +138,6 @@ package struct EventNarrator: Localizing {
         {
             return say("event.commandProposed", ["command": put, "node": headline.node])
         }
-        if l10n.isAttached, let vote = attachedVote(at: row.headline, in: events) { return vote }
         let links = LinkRun(row, of: events)
         guard let links, links.directedCount > 1 else {
             return plainSentence(headline.kind, at: headline.node)

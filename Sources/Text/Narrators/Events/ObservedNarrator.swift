@@ -2,7 +2,7 @@ import Localization
 import RaftSim
 import TerminalUI
 
-/// Describes a cluster that is known only from its log files.
+/// Describes a cluster that is known only from its log output or from its adapter's reports.
 package struct ObservedNarrator: Localizing {
     package let l10n: Localizer
 
@@ -25,6 +25,8 @@ package struct ObservedNarrator: Localizing {
             return command.map {
                 say("seen.tookCommandNamed", ["node": node, "index": index, "command": $0])
             } ?? say("seen.tookCommand", ["node": node, "index": index])
+        case .started where l10n.source.isAttached: return say("live.restarts", ["node": node])
+        case .killed where l10n.source.isAttached: return say("event.crashed", ["node": node])
         case .started: return say("seen.started", ["node": node])
         case .killed: return say("seen.killed", ["node": node])
         case .lostSight(let message): return say("seen.lostSight", ["message": message])
@@ -60,25 +62,26 @@ package struct ObservedNarrator: Localizing {
 
     /// Who leads, as far as that is known.
     func leadership(_ world: Simulation) -> String {
-        guard let leader = world.leader.flatMap(world.node).map(NodeStatus.init) else {
-            return say("seen.nobodyLeads")
+        guard let leader = world.leader else {
+            return say(world.source.isAttached ? "live.nobodyLeads" : "seen.nobodyLeads")
         }
-        return leader.knows(.term)
-            ? say("seen.leads", ["node": leader.id, "term": leader.term])
-            : say("seen.becameSomeTerm", ["node": leader.id, "role": l10n.name(Role.leader)])
+        return roleChange(.leader, in: world.state(of: leader).term, at: leader)
     }
 
     /// Who holds what at an index, and who counts it as committed.
     package func entries(_ index: LogIndex, in world: Simulation) -> [String] {
-        let statuses = world.nodes.map(NodeStatus.init).filter { $0.knows(.log) }
-        let holders = statuses.filter { index > $0.log.base.index && index <= $0.log.lastIndex }
+        let holders = world.states.compactMap { state in
+            state.log.flatMap {
+                index > $0.base.index && index <= $0.lastIndex ? (state.id, $0[index]) : nil
+            }
+        }
         guard !holders.isEmpty else { return [] }
-        let texts = holders.map { $0.log[index] }.map { entry in
+        let texts = holders.map { _, entry in
             "\(entry.position) \(CommandFormatter(l10n).full(entry.payload))"
         }
-        let committed = statuses.filter { $0.knows(.commit) && $0.commit >= index }
+        let committed = world.states.filter { $0.commit ?? 0 >= index }
         return texts.uniqued().map { text in
-            let nodes = NodeSet(zip(holders, texts).filter { $0.1 == text }.map { $0.0.id })
+            let nodes = NodeSet(zip(holders, texts).filter { $0.1 == text }.map { $0.0.0 })
             return say("seen.entryAt", ["entry": text, "nodes": l10n.list(nodes)])
         } + [say("seen.committedAt", ["nodes": l10n.list(NodeSet(committed.map(\.id)))])]
     }
@@ -116,6 +119,19 @@ extension EventRowViewModel.Marker {
 }
 
 extension Event.Kind {
+    /// Whether this fact about an attached node says all that a plain change of its state does.
+    package func restates(_ other: Event.Kind) -> Bool {
+        guard case .fact(let fact) = self, case .observed(let news) = other else { return false }
+        switch (fact, news) {
+        case (.election(.roleChanged), .became), (.election(.roleChanged), .termRose),
+            (.election(.voteGranted), .voted), (.follower(.appendAccepted), .logGrew),
+            (.follower(.conflictTruncated), .logReplaced), (.follower(.commitLearned), .committed),
+            (.leader(.commitAdvanced), .committed), (.snapshot(.snapshotRestored), .logCompacted):
+            return true
+        default: return false
+        }
+    }
+
     /// The finding that this event reports, if any.
     package var finding: ObservedMisstep? {
         if case .observed(.misstep(let finding)) = self { finding } else { nil }

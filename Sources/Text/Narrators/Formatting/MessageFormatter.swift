@@ -11,7 +11,7 @@ package struct MessageFormatter: Localizing {
     /// Describes what is in flight: a message, a snapshot chunk, or the reply to a chunk.
     package func contents(_ flight: Flight) -> String {
         let name = l10n.name(flight.message.kind)
-        if flight.logged != nil { return "\(name) \(payload(flight))" }
+        if flight.fields != nil { return "\(self.name(flight)) \(payload(flight))" }
         switch flight.cargo {
         case .message: return "\(name) \(payload(flight.message))"
         case .chunk(let chunk) where chunk.number == 0:
@@ -32,7 +32,7 @@ package struct MessageFormatter: Localizing {
     /// A short form of `contents` for a figure: `AppendEntries prev 3 t1 +2`.
     package func shortContents(_ flight: Flight) -> String {
         let message = flight.message
-        if flight.logged != nil { return "\(l10n.shortName(message.kind)) \(payload(flight))" }
+        if flight.fields != nil { return "\(shortName(flight)) \(payload(flight))" }
         switch flight.cargo {
         case .message:
             let payload = payload(message)
@@ -114,7 +114,7 @@ package struct MessageFormatter: Localizing {
     }
 
     /// The name of a message in flight; a chunk is named like the snapshot that it belongs to.
-    package func name(_ flight: Flight) -> String { name(flight.kind) }
+    package func name(_ flight: Flight) -> String { flight.fields?.name ?? name(flight.kind) }
 
     package func name(_ kind: CargoKind) -> String {
         switch kind {
@@ -124,7 +124,9 @@ package struct MessageFormatter: Localizing {
         }
     }
 
-    package func shortName(_ flight: Flight) -> String { shortName(flight.kind) }
+    package func shortName(_ flight: Flight) -> String {
+        flight.fields?.name ?? shortName(flight.kind)
+    }
 
     package func shortName(_ kind: CargoKind) -> String {
         switch kind {
@@ -136,7 +138,11 @@ package struct MessageFormatter: Localizing {
 
     /// The contents of a message or a chunk, without its name.
     package func payload(_ flight: Flight) -> String {
-        if let fields = flight.loggedFields { return fields }
+        if flight.completeMessage == nil { return MessageFieldFormatter(l10n).list(of: flight) }
+        // No adapter reports the hint in a rejection.
+        if flight.fields != nil, flight.message.kind == .appendResponse, flight.message.reject {
+            return say("message.append.noPlain", ["index": flight.message.index])
+        }
         return switch flight.cargo {
         case .message: payload(flight.message)
         case .chunk(let chunk):
@@ -154,7 +160,10 @@ package struct MessageFormatter: Localizing {
 
     /// Short forms of what a message carries, for six to ten columns, longest first.
     package func shortPayloads(_ flight: Flight) -> [String] {
-        if let fields = flight.loggedFields { return [fields] }
+        if flight.completeMessage == nil {
+            let answer = flight.fields?.isSuccess.map { say($0 ? "rows.yes" : "rows.no") }
+            return [payload(flight)] + (answer.map { [$0] } ?? [])
+        }
         switch flight.cargo {
         case .chunk(let chunk): return ["\(chunk.number + 1)/\(chunk.count)"]
         case .reply(let reply):

@@ -49,16 +49,32 @@ package struct CampaignProgress: Sendable {
     package private(set) var rest = Rest.silence
 
     init(of raft: Raft, in world: Simulation) {
-        (node, isPreVote) = (raft.id, raft.role == .preCandidate)
-        (term, grants, quorum) = (raft.term + (isPreVote ? 1 : 0), raft.grants, raft.quorum)
-        let open = raft.configuration.electors.subtracting(grants.union(raft.denials))
+        let votes = ReceivedVotes(granted: raft.grants, denied: raft.denials)
+        self.init(raft.id, raft.role, raft.term, votes, in: world)
+    }
+
+    /// - Returns: nil unless the node campaigns, and its votes are known.
+    init?(of state: NodeState, in world: Simulation) {
+        guard let role = state.role, role == .candidate || role == .preCandidate,
+            let term = state.term, let votes = world.votes(for: state.id),
+            votes.granted.contains(state.id)
+        else { return nil }
+        self.init(state.id, role, term, votes, in: world)
+    }
+
+    private init(
+        _ id: NodeID, _ role: Role, _ own: Term, _ votes: ReceivedVotes, in world: Simulation
+    ) {
+        (node, isPreVote) = (id, role == .preCandidate)
+        (term, grants, quorum) = (own + (isPreVote ? 1 : 0), votes.granted, world.quorum(of: id))
+        let open = quorum.voters.subtracting(grants.union(votes.denied))
         let coming = world.senders(of: isPreVote ? .preVoteResponse : .voteResponse, term, to: node)
         if open.contains(node) {
             rest = .ownVote
         } else if !coming.intersection(open).isEmpty {
             rest = .inFlight(coming.intersection(open))
-        } else if !raft.denials.isEmpty {
-            rest = .refused(raft.denials)
+        } else if !votes.denied.isEmpty {
+            rest = .refused(votes.denied)
         } else if quorum.voters.subtracting([node]).allSatisfy({ world.network[node, $0].isCut }) {
             rest = .isolated
         }
@@ -96,32 +112,54 @@ package struct UncommittedEntries: Sendable {
     package private(set) var open: (entries: ClosedRange<LogIndex>, first: Entry, wait: Wait)?
 
     init(of raft: Raft, in world: Simulation) {
-        (leader, term, isStale) = (raft.id, raft.term, world.lastCommitted.term > raft.term)
-        let log = raft.log.entries
-        let known = raft.settledCommit
-        var first = known + 1
-        while first <= log.lastIndex, world.fate(of: log[first].position).isCommitted { first += 1 }
-        if first > known + 1 { committed = known + 1...first - 1 }
-        guard first <= log.lastIndex else { return }
-        open = (first...log.lastIndex, log[first], Self.wait(for: log[first].position, raft, world))
+        self.init(
+            raft.id, raft.term, raft.log.entries, commit: raft.settledCommit,
+            stable: raft.log.stable, in: world, raft.voters(matching:))
     }
 
-    private static func wait(for entry: Position, _ raft: Raft, _ world: Simulation) -> Wait {
+    /// - Returns: nil unless the leader's log, commitIndex and matchIndex are known.
+    init?(of leader: NodeState, in world: Simulation) {
+        guard let term = leader.term, let log = leader.log, let commit = leader.commit,
+            world.acknowledgers(of: commit, at: leader.id) != nil
+        else { return nil }
+        self.init(
+            leader.id, term, log, commit: max(commit, log.base.index), stable: log.lastIndex,
+            in: world
+        ) { world.acknowledgers(of: $0, at: leader.id) ?? [] }
+    }
+
+    private init(
+        _ id: NodeID, _ own: Term, _ log: EntryLog, commit: LogIndex, stable: LogIndex,
+        in world: Simulation, _ acknowledgers: (LogIndex) -> NodeSet
+    ) {
+        (leader, term, isStale) = (id, own, world.lastCommitted.term > own)
+        var first = commit + 1
+        while first <= log.lastIndex, world.fate(of: log[first].position).isCommitted { first += 1 }
+        if first > commit + 1 { committed = commit + 1...first - 1 }
+        guard first <= log.lastIndex else { return }
+        let entry = log[first]
+        let wait = wait(for: entry.position, acknowledgers(first), stable: stable, world)
+        open = (first...log.lastIndex, entry, wait)
+    }
+
+    private func wait(
+        for entry: Position, _ known: NodeSet, stable: LogIndex, _ world: Simulation
+    ) -> Wait {
         if case .superseded(let other) = world.fate(of: entry) { return .superseded(by: other) }
-        guard entry.term == raft.term else { return .ownTerm }
-        let known = raft.voters(matching: entry.index)
-        let missing = raft.configuration.electors.subtracting(known)
-        let replies = world.senders(of: .appendResponse, raft.term, to: raft.id, from: entry.index)
+        guard entry.term == term else { return .ownTerm }
+        let quorum = world.quorum(of: leader)
+        let missing = quorum.voters.subtracting(known)
+        let replies = world.senders(of: .appendResponse, term, to: leader, from: entry.index)
             .intersection(missing)
         // A later leader may send the same entry, but the reply to that goes to the later leader.
-        let own = world.network.flights.map(\.message).filter { $0.term == raft.term }
+        let own = world.network.flights.map(\.message).filter { $0.term == term }
         let appends = NodeSet(own.filter { $0.carries(entry) }.map(\.to)).intersection(missing)
         let next: Next =
-            known.isEmpty && raft.log.stable < entry.index
+            known.isEmpty && stable < entry.index
             ? .ownWrite
             : !replies.isEmpty
                 ? .replies(from: replies) : appends.isEmpty ? .nothing : .appends(to: appends)
-        return .acknowledgments(known, raft.quorum, next)
+        return .acknowledgments(known, quorum, next)
     }
 }
 

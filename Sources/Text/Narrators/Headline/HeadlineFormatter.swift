@@ -20,14 +20,21 @@ package struct HeadlineFormatter: Localizing {
     package func headline(of world: Simulation, _ events: Window<Event>, tellsNext: Bool = true)
         -> Headline
     {
-        if let violation = world.violation {
+        switch (world.verdict, world.source) {
+        case (.violated(let violation), _):
             let what = say(.member("\(violation.invariant)", of: "headline.broken"))
             return Headline(
                 text: say("headline.ruleBroken", ["what": what]),
                 more: ViolationNarrator(l10n, violation: violation).details(),
                 isViolation: true)
+        case (.found(let finding, isStopped: true), _):
+            let rule = finding.violatedRule.map { RuleFormatter(l10n).statementWithSource($0) }
+            return Headline(text: finding.says, more: rule ?? "", isViolation: true)
+        case (_, .attached):
+            return AttachedHeadline(world: world, l10n: l10n).headline(after: events)
+        case (_, .log): return loggedHeadline(world, events)
+        case (_, .simulated): break
         }
-        if world.isObserved { return observedHeadline(world, events) }
         let claim = HeadlineClaim(of: world, events)
         if !tellsNext, case .nextTimeout(let nodes) = claim, !nodes.isEmpty {
             return Headline(text: say("headline.whoIsNext"), more: say("headline.whoIsNextMore"))
@@ -35,24 +42,11 @@ package struct HeadlineFormatter: Localizing {
         return headline(claim)
     }
 
-    /// The headline for an observed cluster: its last event. A log has no timers or messages
-    /// pending.
-    private func observedHeadline(_ world: Simulation, _ events: Window<Event>) -> Headline {
-        if let finding = world.stoppingFinding {
-            let rule = finding.violatedRule.map { RuleFormatter(l10n).statementWithSource($0) }
-            return Headline(text: finding.says, more: rule ?? "", isViolation: true)
-        }
+    /// The headline for a log: its last event. A log has no timers or messages pending.
+    private func loggedHeadline(_ world: Simulation, _ events: Window<Event>) -> Headline {
         let state = ObservedNarrator(l10n).leadership(world)
-        // A step of an attached cluster ends with details, such as the messages that it sent.
-        let last = events.last {
-            $0.kind.finding == nil
-                && (world.attachedName == nil || $0.kind.level ?? .phases < .phases)
-        }
-        guard var last else { return Headline(text: state) }
-        // A partition is followed by an event for each link that it changes.
-        if world.attachedName != nil, case .network(.linkChanged) = last.kind {
-            let step = last.step
-            last = events.last { $0.step == step && $0.kind.changesSeveralLinks } ?? last
+        guard let last = events.last(where: { $0.kind.finding == nil }) else {
+            return Headline(text: state)
         }
         return Headline(text: EventNarrator(l10n).sentence(last.kind, at: last.node), more: state)
     }
@@ -420,15 +414,5 @@ package struct HeadlineFormatter: Localizing {
                 "start": start, "last": last, "copies": copies, "id": leader.id, "known": known,
                 "needed": QuorumFormatter(l10n).areNeeded(raft.quorum),
             ])
-    }
-}
-
-extension Event.Kind {
-    fileprivate var changesSeveralLinks: Bool {
-        switch self {
-        case .network(.partitioned), .network(.isolated), .network(.rejoined), .network(.healed):
-            true
-        default: false
-        }
     }
 }

@@ -91,7 +91,7 @@ package struct EventList: Sendable {
         // A story-level fact becomes the headline; on a tie the last one does, since it decides. A
         // leader stepping down is more important than its reply.
         if case .fact(.election(.roleChanged(let change))) = events[rows[row].headline].kind,
-            change.isStepDown
+            change.isStepDown, event.kind.finding == nil
         {
             return
         }

@@ -52,7 +52,17 @@ package struct EventRowViewModel: Sendable {
         style = headline.kind.style
         node = first.node
         let refuses = row.events.contains { events[$0].kind.isDeniedVote }
-        arrow = Arrow(first, l10n).map { refuses ? $0.refusing(l10n) : $0 }
+        let isCounted = row.events.contains { events[$0].kind.isCountedVote }
+        arrow = Arrow(first, l10n).map { arrow in
+            if refuses {
+                return arrow.named(l10n.say("message.short.voteRefused"), .messageReplyNo)
+            }
+            // A reply that no candidate counts may say yes or no.
+            guard case .network(.delivered(_, .voteResponse, _)) = first.kind, !isCounted,
+                l10n.source != .simulated
+            else { return arrow }
+            return arrow.named(l10n.say("wire.reply"), .messageReply)
+        }
         call =
             Call(first, l10n)
             ?? row.events.lazy.compactMap { Call(answering: events[$0], l10n) }.first
@@ -71,6 +81,8 @@ package struct EventRowViewModel: Sendable {
             let event = events[index]
             switch event.kind {
             case .network(.sent), .violated: return nil
+            case .observed where row.events.contains { events[$0].kind.restates(event.kind) }:
+                return nil
             default: return EventNarrator(l10n).sentence(event.kind, at: event.node)
             }
         } + (hints ?? [])
@@ -119,11 +131,8 @@ extension EventRowViewModel.Arrow {
         }
     }
 
-    /// The same arrow, marked as a denied vote.
-    fileprivate func refusing(_ l10n: Localizer) -> Self {
-        Self(
-            message: message, label: l10n.say("message.short.voteRefused"), from: from, to: to,
-            arrives: arrives, kindStyle: .messageReplyNo)
+    fileprivate func named(_ label: String, _ style: StyleRole) -> Self {
+        Self(message: message, label: label, from: from, to: to, arrives: arrives, kindStyle: style)
     }
 }
 
@@ -174,6 +183,10 @@ extension Event.Kind {
     /// Whether a candidate counted a denied vote. The delivery event does not show the answer.
     fileprivate var isDeniedVote: Bool {
         if case .fact(.election(.voteCounted(_, false, _, _, _, _))) = self { true } else { false }
+    }
+
+    fileprivate var isCountedVote: Bool {
+        if case .fact(.election(.voteCounted)) = self { true } else { false }
     }
 
     /// The style of a row that has this event as its headline.

@@ -37,7 +37,8 @@ package struct RuleFormatter: Localizing {
     package func hints(on rule: Rule) -> [String] {
         [
             rule.row.lesson.map { say("explain.lesson", ["name": $0]) },
-            l10n.isAttached ? nil : rule.row.bug.map { say("explain.looksLike", ["bug": $0.name]) },
+            l10n.source.isAttached
+                ? nil : rule.row.bug.map { say("explain.looksLike", ["bug": $0.name]) },
         ].compactMap(\.self)
     }
 

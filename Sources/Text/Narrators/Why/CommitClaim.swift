@@ -96,10 +96,11 @@ extension CommitClaim {
             index, NodeSet(statuses.filter { $0.log.lastIndex >= index }.map(\.id)))
         guard let leader = world.leader.flatMap(world.node) else { return [holders, .noLeader] }
         guard let leading else {
-            let last = leader.peer.raft.log.entries.last
+            let last = statuses[leader.id.arrayIndex].log.last
             return [holders, .notAtLeader(index, leader: leader.id, last: last)]
         }
-        return count(leading, at: leader, world)
+        return AttachedOutlook(world)?.count(leading, at: leader.id)
+            ?? count(leading, at: leader, world)
     }
 
     private static func conflict(
@@ -148,10 +149,10 @@ extension CommitClaim {
             }
     }
 
-    private static func blocker(
+    static func blocker(
         of entry: Position, at node: Node, _ leader: Node, _ world: Simulation
     ) -> Blocker {
-        let term = leader.peer.raft.term
+        let term = NodeStatus(leader).term
         func flight(from: NodeID, to: NodeID, _ matches: (Message) -> Bool) -> Flight? {
             world.network.flights.first {
                 $0.message.from == from && $0.message.to == to && $0.message.term == term
@@ -171,10 +172,15 @@ extension CommitClaim {
         if status.log.matches(entry) { return .writing(isDiskFull: node.lacksRoom) }
         if node.lacksRoom { return .stalled }
         let own = status.log.term(at: entry.index).map { Position(index: entry.index, term: $0) }
-        let progress = leader.peer.raft.progress(of: node.id)
-        let transfer = leader.peer.outgoing.first { $0.to == node.id }
+        let progress = leader.simulatedPeer?.raft.progress(of: node.id)
+        let transfer = leader.simulatedPeer?.outgoing.first { $0.to == node.id }
         var route: Route = progress?.isFlowPaused == true ? .paused : .idle
         if let transfer, progress?.state == .snapshot { route = .snapshot(transfer.position) }
+        if world.isObserved,
+            let whole = flight(from: leader.id, to: node.id, { $0.kind == .snapshot })
+        {
+            route = .snapshot(whole.message.position)
+        }
         if leader.unsentMessages.contains(where: {
             $0.to == node.id && $0.term == term && $0.carries(entry)
         }) {
@@ -191,12 +197,13 @@ extension CommitClaim {
     /// What keeps a node from answering a leader of `term` at all.
     private static func blocker(at node: Node, term: Term) -> Blocker? {
         guard node.isUp else { return .down }
-        if node.peer.raft.term > term { return .laterTerm(node.peer.raft.term, leaderTerm: term) }
+        if let own = NodeState(node).term, own > term { return .laterTerm(own, leaderTerm: term) }
         return node.isFrozen ? .frozen : nil
     }
 
     /// What waits although it is not an uncommitted entry of the current leader.
     package static func waiting(in world: Simulation) -> [Self] {
+        guard world.source == .simulated else { return [] }
         var claims: [Self] = []
         for node in world.nodes where node.isUp && node.peer.raft.role == .leader {
             let raft = node.peer.raft

@@ -39,7 +39,10 @@ package struct ElectionExplainer: Localizing {
     package func whyNoLeader(in world: Simulation, after events: Window<Event> = Window())
         -> TextPage
     {
-        page(say("why.whyNobodyLeads2"), ElectionOutlook(world, after: events).whyNoLeader)
+        page(
+            say("why.whyNobodyLeads2"),
+            AttachedOutlook(world)?.whyNoLeader ?? ElectionOutlook(world, after: events).whyNoLeader
+        )
     }
 
     package func whyNoVictory(
@@ -47,7 +50,8 @@ package struct ElectionExplainer: Localizing {
     ) -> TextPage {
         page(
             say("why.whatNeedsToLead2", ["id": id]),
-            ElectionOutlook(world, after: events).whyNoVictory(of: id))
+            AttachedOutlook(world)?.whyNoVictory(of: id)
+                ?? ElectionOutlook(world, after: events).whyNoVictory(of: id))
     }
 
     private func page(_ title: String, _ claims: [ElectionClaim]) -> TextPage {
@@ -176,7 +180,7 @@ package struct ElectionExplainer: Localizing {
         case .follows(let term, let left):
             let timer = left.map { say("why.itsTimerRunsOut", ["left": l10n.milliseconds($0)]) }
             return say("why.followsInTerm", ["term": term]) + " "
-                + (timer ?? say("why.noTimerRuns"))
+                + (timer ?? say(l10n.source.isAttached ? "live.ownTimer" : "why.noTimerRuns"))
         case .campaigns(let campaign, let obstacles):
             let asks = say(
                 campaign.isPreVote ? "why.asksAboutTerm" : "why.asksInTermOf",

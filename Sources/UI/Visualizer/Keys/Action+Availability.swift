@@ -102,8 +102,9 @@ private struct Availability: ModelLocalizing {
 
     /// After an invariant is violated, the simulation stays stopped until the user overrules that.
     private var reasonToAdvance: String? {
-        let hasFinding = model.live != nil && model.world.stoppingFinding != nil
-        let isStopped = (model.world.violation != nil || hasFinding) && model.history.isAtTip
+        // In a recording of attached code, nobody can continue.
+        let canContinue = model.live != nil || !model.world.isObserved
+        let isStopped = model.world.verdict.isStopped && canContinue && model.history.isAtTip
         if action == .overrule {
             return isStopped ? nil : say("disabled.noInvariantIsBroken")
         }

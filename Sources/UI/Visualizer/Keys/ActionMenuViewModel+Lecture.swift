@@ -50,7 +50,7 @@ extension ActionMenuViewModel {
 
     /// First stops the clock of a leader that holds a lease, and then lets that leader answer.
     private func leaseItem(_ leader: NodeID) -> MenuItem {
-        let frozen = world.nodes.first { $0.isFrozen && $0.peer.raft.role == .leader }?.id
+        let frozen = world.nodes.first { $0.isFrozen && NodeState($0).role == .leader }?.id
         if let frozen, world.options.reads == .lease {
             let title = say("screen.readOnLease", ["node": frozen, "key": newestKey])
             return item("L", title, .commands([.thaw(.node(frozen)), read(at: frozen)]))

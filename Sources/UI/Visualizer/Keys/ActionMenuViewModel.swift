@@ -66,7 +66,7 @@ struct ActionMenuViewModel: ModelLocalizing {
 
     private func items(forNode node: NodeID) -> [MenuItem] {
         let down = world.node(node)?.isUp == true ? nil : say("screen.isDown", ["node": node])
-        let applied = world.node(node).map { NodeStatus($0).applied } ?? 0
+        let applied = world.node(node).flatMap { NodeState($0).applied } ?? 0
         let stopped = model.restartTarget ?? node
         let up = world.node(stopped)?.isUp == false ? nil : say("disabled.isUp", ["node": stopped])
         let proposal = model.input.nextProposal

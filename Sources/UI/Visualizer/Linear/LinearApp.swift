@@ -58,7 +58,7 @@ package struct LinearApp: Sendable {
             lines.append(format.line(.note, l10n.say("linear.ruleSet", ["summary": summary])))
         }
         lines.append(format.line(.now, LinearPresenter(model).statusLine()))
-        if let misstep = model.world.missteps.last {
+        if let misstep = model.world.missteps.last, !model.world.verdict.isStopped {
             let line = misstep.line > 0 ? " " + l10n.say("seen.inLine", ["line": misstep.line]) : ""
             lines.append(format.line(.why, misstep.says + line))
         }

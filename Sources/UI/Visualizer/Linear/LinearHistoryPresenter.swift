@@ -23,7 +23,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
     /// its effects.
     func why() -> [String] {
         var lines: [String] = []
-        if let violation = model.world.violation {
+        if case .violated(let violation) = model.world.verdict {
             let summary = ViolationNarrator(l10n, violation: violation).summary()
             lines = [format.line(.why, summary), format.rule(violation.rule)]
         }
@@ -35,8 +35,8 @@ struct LinearHistoryPresenter: ModelLocalizing {
         if model.world.isObserved {
             let viewModel = ObservedRowViewModel(index, in: model)
             return ["\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)"]
-                + (viewModel.finding?.violatedRule.map { [format.rule($0)] } ?? [])
-                + viewModel.explanations(l10n).map { format.line(.why, $0) }
+                + (viewModel.rule.map { [format.rule($0)] } ?? [])
+                + viewModel.explanations.map { format.line(.why, $0) }
         }
         let viewModel = WhyViewModel(index, in: model)
         lines.append("\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)")
@@ -79,7 +79,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
     }
 
     func forecast() -> [String] {
-        guard model.world.violation == nil else {
+        if case .violated = model.world.verdict {
             return [format.line(.next, say("linear.nothingAnInvariantIs"))]
         }
         let forecast = UpcomingEvents(model.history, detail: model.playback.detail, count: 6)

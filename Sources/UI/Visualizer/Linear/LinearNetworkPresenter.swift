@@ -47,7 +47,7 @@ struct LinearNetworkPresenter: ModelLocalizing {
         if flight.isHeld { return say("linear.held") }
         if flight.isWaiting { return say("linear.waitsAtTheFrozen") }
         if flight.isBehind { return say("linear.waitsForEarlier") }
-        if flight.logged != nil { return "" }
+        if flight.fields != nil { return "" }
         if world.setup.pace == .manual { return say("linear.arrivesWhenItIs") }
         let left = flight.arrivesAt > world.now ? flight.arrivesAt - world.now : .zero
         return say(
@@ -57,6 +57,16 @@ struct LinearNetworkPresenter: ModelLocalizing {
 
     func details(of flight: Flight) -> String {
         let message = flight.message
+        if flight.fields != nil {
+            let ends = [
+                (say("linear.kind"), MessageFormatter(l10n).name(flight)),
+                (say("linear.from"), l10n.name(message.from)),
+                (say("linear.to3"), l10n.name(message.to)),
+            ]
+            let known = MessageFieldFormatter(l10n).known(of: flight).map { ($0.name, $0.value) }
+            return say("linear.message", ["number": flight.number]) + " "
+                + format.fields(ends + known)
+        }
         let entries = message.entries.enumerated().map { number, entry in
             let position = Position(index: message.index + 1 + number, term: entry.term)
             return "\(position) \(CommandFormatter(l10n).full(entry.displayPayload))"

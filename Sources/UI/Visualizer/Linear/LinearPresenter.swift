@@ -13,10 +13,10 @@ struct LinearPresenter: ModelLocalizing {
     /// `Step 231 of 418, 1.043 s. n3 leads term 5. Commit 40. Paused.`
     func statusLine() -> String {
         let world = model.world
-        let statuses = world.nodes.map(NodeStatus.init)
-        let term = statuses.greatest(.term) { $0.term }
+        let states = world.states
+        let term = states.compactMap(\.term).max()
         let leader =
-            world.leader.flatMap(world.node).map { leadership(NodeStatus($0), highest: term) }
+            world.leader.map { leadership(world.state(of: $0), highest: term) }
             ?? term.map { say("linear.nobodyLeadsTheHighest", ["term": $0]) }
             ?? say("seen.nobodyLeads")
         let tip = model.history.tipStepCount
@@ -30,7 +30,7 @@ struct LinearPresenter: ModelLocalizing {
                 ["stepCount": model.history.stepCount, "of": of, "now": format.time(world.now)]),
             leader,
         ]
-        if let commit = statuses.greatest(.commit, { $0.commit }) {
+        if let commit = states.compactMap(\.commit).max() {
             parts.append(say("linear.commit", ["commit": commit]))
         }
         if model.history.branches.count > 1 {
@@ -42,19 +42,22 @@ struct LinearPresenter: ModelLocalizing {
             parts.append(
                 say("linear.presenting", ["progress": presentation.pageLabel(l10n) + chapter]))
         }
-        if let violation = world.violation {
+        switch world.verdict {
+        case .violated(let violation):
             parts.append(ViolationNarrator(l10n, violation: violation).summary())
-        } else if let overruled = world.overruled.last {
+        case .overruled(let overruled):
             let text = say("event.wentOn", ["invariant": l10n.name(overruled.invariant)])
             parts.append(text.capitalizedFirst)
+        case .found(let finding, isStopped: true): parts.append(finding.says)
+        case .found, .suspicious: parts.append(safety())
+        case .clear: break
         }
         parts.append(model.playback.isPlaying ? say("linear.playing") : say("linear.paused"))
         return parts.map(format.punctuated).joined(separator: " ")
     }
 
-    private func leadership(_ leader: NodeStatus, highest: Term?) -> String {
-        let term = leader.term
-        guard leader.knows(.term), let highest else {
+    private func leadership(_ leader: NodeState, highest: Term?) -> String {
+        guard let term = leader.term, let highest else {
             return say("seen.becameSomeTerm", ["node": leader.id, "role": l10n.name(Role.leader)])
         }
         if term == highest { return say("linear.leadsTerm", ["value": leader.id, "term": term]) }
@@ -157,7 +160,7 @@ struct LinearPresenter: ModelLocalizing {
     /// Whether an invariant is violated, in a few words.
     private func safety() -> String {
         if world.isObserved {
-            return InvariantFormatter(l10n).verdict(on: world) ?? say("seen.noRuleBroken")
+            return InvariantFormatter(l10n).label(world.verdict) ?? say("seen.noRuleBroken")
         }
         return world.violations.isEmpty
             ? say("linear.everyInvariantHolds") : say("linear.anInvariantIsBroken")

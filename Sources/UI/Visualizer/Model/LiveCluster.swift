@@ -17,9 +17,12 @@ package protocol LiveCluster: AnyObject, Sendable {
     /// Extends the current branch by what happens next.
     /// - Returns: false if nothing happens by `end`.
     func extend(_ runner: inout SessionRunner, until end: VirtualTime) -> Bool
-    /// Tells the user about new findings, and does slow work that the last frame announced.
+    /// Tells the user about new findings, and about a build that has ended.
     /// - Returns: whether the model has changed.
     func catchUp(_ model: inout Model) -> Bool
+    /// Whether the user's code is being built in the background.
+    var isBuilding: Bool { get }
+    func cancelBuild(in model: inout Model)
 }
 
 extension Model {

@@ -119,7 +119,7 @@ extension Model {
 
     /// Confirms what a line did. Most lines are just echoed.
     private mutating func confirm(_ line: SessionLine, text: String, branchedFrom parent: String?) {
-        switch (line.command, world.leaderOfTimers, world.overruled.last) {
+        switch (line.command, world.leaderOfTimers, world.verdict) {
         case (.narration(.say(let narration)), _, _) where line.moment == nil: showNotice(narration)
         case (.narration(.look(let target)), _, _) where line.moment == nil:
             look(at: target)
@@ -129,7 +129,7 @@ extension Model {
             showNotice(
                 l10n.say(
                     "notice.noSplitVote", ["leader": leader, "crash": keys.0, "align": keys.1]))
-        case (.goOn, _, let violation?):
+        case (.goOn, _, .overruled(let violation)):
             showNotice(l10n.say("notice.wentOn", ["invariant": l10n.name(violation.invariant)]))
         case (.branch, _, _): showNotice(text)
         default:

@@ -13,6 +13,7 @@ extension Model {
         if case .background(let kind) = key { return follow(background: kind) }
         if key == .endOfInput { return hasQuit = true }
         if searches.isRunning { return handleWhileSearching(key) }
+        if key == .control("c"), let live, live.isBuilding { return live.cancelBuild(in: &self) }
         input.hasReceivedKey = true
         let hadNotice = input.notice != nil
         input.notice = nil

@@ -9,7 +9,8 @@ extension Model {
     /// Lets real time pass while playing.
     /// - Parameter microseconds: since the last call.
     package mutating func elapse(microseconds: Int) {
-        guard playback.isPlaying, world.violation == nil else { return }
+        if case .violated = world.verdict { return }
+        guard playback.isPlaying else { return }
         let oldDivisor = divisor
         var budget = playback.budget(after: microseconds)
         // The speed may change with every move, so play them one at a time.
@@ -28,7 +29,8 @@ extension Model {
     /// Plays one move without a clock, for linear mode.
     /// - Returns: false when playback ends: at `end`, or because something stops it.
     mutating func playMove(until end: VirtualTime) -> Bool {
-        guard playback.isPlaying, world.violation == nil else { return false }
+        if case .violated = world.verdict { return false }
+        guard playback.isPlaying else { return false }
         let didMove = player.playMove(until: end) != nil
         synchronize()
         return didMove && playback.isPlaying && !stopsHere()
@@ -37,7 +39,7 @@ extension Model {
     /// Whether playback ends here: the stop condition has come true, or an invariant is violated.
     private mutating func stopsHere() -> Bool {
         guard let condition = runner.stopCondition, player.holds(condition) else {
-            return world.violation != nil
+            return world.verdict.isStopped
         }
         showNotice(player.stop(at: condition, l10n))
         return true
@@ -144,6 +146,9 @@ extension Model {
 
     /// Goes back to where a condition last became true.
     mutating func goBack(to condition: Condition) {
+        if let refusal = world.refusal(toAwait: condition) {
+            return showError(ErrorFormatter(l10n).message(refusal))
+        }
         let found = history.lastMove(of: history.current, before: history.moves, where: condition)
         guard let found else {
             return showError(l10n.say("notice.neverBefore", ["condition": condition]))

@@ -91,15 +91,11 @@ extension Model {
 
     /// Opens the page of a message, or says why there is none.
     mutating func inspect(_ message: Int) {
-        if let flight = world.network.flight(message), flight.logged != nil {
-            pause()
-            return input.overlay = .message(MessageInspection(observed: flight, l10n), offset: 0)
-        }
-        guard !world.isObserved else {
-            return showError(l10n.say("seen.messageIsGone"))
-        }
         do {
             let events = try MessageHistory(of: message, in: history)
+            guard events.flight != nil || world.source != .log else {
+                return showError(l10n.say("seen.messageIsGone"))
+            }
             input.overlay = .message(MessageInspection(events, l10n), offset: 0)
         } catch {
             showError(error.message(message, l10n))

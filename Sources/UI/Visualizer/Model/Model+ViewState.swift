@@ -73,8 +73,8 @@ extension Model {
     }
 
     /// The message in flight that follows the inspected one. With the inspector closed, the
-    /// selected message, or else the oldest, preferring the selected node's and skipping
-    /// heartbeats. If nothing is in flight, the last one sent.
+    /// selected message, the one that attached code gets next, or else the oldest, preferring the
+    /// selected node's and skipping heartbeats. If nothing is in flight, the last one sent.
     var nextMessageToInspect: Int? {
         let flights = world.network.flightsInOrder
         if case .message(let page, _) = input.overlay {
@@ -82,8 +82,8 @@ extension Model {
         }
         let own = flights.filter { $0.ends.peer == selectedNode }
         let flight = (own + flights).first { !$0.isHeartbeat } ?? own.first ?? flights.first
-        let sent = world.isObserved ? 0 : world.network.sentCount
-        return messageInFocus ?? flight?.number ?? (sent > 0 ? sent : nil)
+        let sent = world.network.sentCount
+        return messageInFocus ?? world.nextArrival ?? flight?.number ?? (sent > 0 ? sent : nil)
     }
 
     /// The node that the inspector opens: `target`, if the Nodes pane has the focus.

@@ -42,7 +42,11 @@ extension Model {
     }
 
     /// What a forecast says after the last known step.
-    var endOfObserved: String { l10n.say(live == nil ? "seen.logEnds" : "live.future") }
+    var endOfObserved: String {
+        l10n.say(
+            world.source == .log
+                ? "seen.logEnds" : live == nil ? "live.recordingEnds" : "live.future")
+    }
 
     /// Whether the newest line is on the screen.
     private mutating func isAtEnd() -> Bool {

@@ -41,7 +41,7 @@ package struct Model: Sendable {
         self.init(setup: runner.history?.world.setup ?? setup)
         if runner.history != nil {
             self.runner = runner
-            l10n.isAttached = world.attachedName != nil
+            l10n.source = world.source
             playback.isPlaying = false
             synchronize()
         }
@@ -123,7 +123,7 @@ package struct Model: Sendable {
         if let number = selection.message, !history.lists(message: number) {
             selection.message = nil
         }
-        if world.violation != nil || world.stoppingFinding != nil { playback.isPlaying = false }
+        if world.verdict.isStopped { playback.isPlaying = false }
         showAnswer()
         findAwaited()
         followLesson()

@@ -10,7 +10,7 @@ package struct PartialCompaction {
 
     /// - Parameter world: the simulation after the command.
     package init?(_ command: Command, in world: Simulation) {
-        guard case .compact(let reference, let index) = command,
+        guard case .compact(let reference, let index) = command, world.source == .simulated,
             let found = world.resolve(reference).flatMap(world.node), found.isRunning
         else { return nil }
         (node, requested) = (NodeStatus(found), index)

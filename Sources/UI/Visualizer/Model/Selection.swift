@@ -153,5 +153,5 @@ package struct Selection: Equatable, Sendable {
 
 extension Simulation {
     /// The highest last index among the nodes' logs.
-    var longestLog: Int { nodes.map { NodeStatus($0).log.lastIndex }.max() ?? 0 }
+    var longestLog: Int { states.compactMap(\.last?.index).max() ?? 0 }
 }

@@ -56,15 +56,12 @@ struct AxisHeadings {
     }
 
     private func drawAcknowledgments(after committed: LogIndex, _ y: Int, on canvas: inout Canvas) {
-        guard let leader = cluster.leaders.first.map(cluster.status), leader.knows(.inside) else {
-            return
-        }
-        let raft = cluster.world.nodes[leader.id.arrayIndex].peer.raft
+        guard let leader = cluster.leaders.first.map(cluster.status) else { return }
         for column in axis.columns where column.isCell && column.indices.lowerBound > committed {
             let index = column.indices.lowerBound
-            guard let term = leader.log.term(at: index) else { continue }
-            let nodes = NodeSet(
-                raft.quorum.voters.filter { raft.progress(of: $0)?.match ?? 0 >= index })
+            guard let term = leader.log.term(at: index),
+                let nodes = cluster.world.acknowledgers(of: index, at: leader.id)
+            else { continue }
             let boxes = QuorumFormatter(l10n).boxes(nodes, of: cluster.quorum, canvas.glyphs)
             guard canvas.width(boxes) <= column.end - column.x, column.width > 3 else { continue }
             canvas.center(boxes, column.x, column.end, y, .term(term))

@@ -203,7 +203,7 @@ struct LogGrid {
             else { continue }
             canvas.fill("!", column.x, column.end, y, .logConflict)
         }
-        guard let (leader, progress) = cluster.progress(of: status.id), progress.state != .snapshot
+        guard let (leader, progress) = cluster.progress(of: status.id), !progress.awaitsSnapshot
         else { return }
         let style = StyleRole.term(leader.term)
         if progress.match > 0, progress.match <= axis.last {

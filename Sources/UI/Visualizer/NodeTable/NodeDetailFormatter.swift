@@ -19,7 +19,8 @@ struct NodeDetailFormatter: Localizing {
         guard missing.count < fields.count else { return l10n.unknown }
         let list = missing.joined(separator: ", ")
         return say(
-            l10n.isAttached ? "live.unknownFields" : "seen.fieldsNotLogged", ["fields": list])
+            l10n.source.isAttached ? "live.unknownFields" : "seen.fieldsNotLogged", ["fields": list]
+        )
     }
 
     /// - Parameters:
@@ -82,20 +83,25 @@ struct NodeDetailFormatter: Localizing {
     /// A leader's nextIndex[] and matchIndex[], or the elements that it keeps for another node.
     func leaderState(of node: Node, in cluster: NodeTableViewModel) -> String {
         let status = cluster.status(of: node.id)
-        guard status.knows(.inside) else {
-            return say("nodePage.indexesUnknown", ["unknown": l10n.unknown])
-        }
+        let unknown = say("nodePage.indexesUnknown", ["unknown": l10n.unknown])
         guard status.role == .leader else {
             guard let (leader, known) = cluster.progress(of: node.id) else {
-                return say("nodePage.noIndexes")
+                let isHidden =
+                    cluster.world.source == .log
+                    || cluster.world.isObserved && !cluster.leaders.isEmpty
+                return isHidden ? unknown : say("nodePage.noIndexes")
             }
             return say(
                 "nodePage.indexesAtLeader",
                 ["leader": leader.id, "peer": node.id, "match": known.match, "next": known.next])
         }
-        let peers = peers(of: node)
+        let others = status.configuration.members.filter { $0 != node.id }
+        let peers = others.compactMap { id in
+            cluster.world.indexes(of: id, at: node.id).map { (id: id, progress: $0) }
+        }
+        if peers.isEmpty, cluster.world.isObserved { return unknown }
         // Peers with the same value are listed together, which keeps a large cluster short.
-        func array(_ value: (Progress) -> LogIndex) -> String {
+        func array(_ value: (FollowerIndexes) -> LogIndex) -> String {
             let groups = Set(peers.map { value($0.progress) }).sorted(by: >).map { index in
                 let nodes = peers.filter { value($0.progress) == index }.map { $0.id }
                 let isAll = nodes.count == peers.count && nodes.count > 2

@@ -147,7 +147,7 @@ package struct NodeFacts {
     /// The bugs injected into the node, or the violations found in its log.
     private var bugs: [String] {
         cluster.world.missteps.filter { $0.node == status.id }.map {
-            l10n.say("explain.inLine", ["says": $0.says, "line": $0.line])
+            $0.line == 0 ? $0.says : l10n.say("explain.inLine", ["says": $0.says, "line": $0.line])
         } + node.bugs.members.map { "\($0.name): \(RuleFormatter(l10n).summary($0))" }
     }
 

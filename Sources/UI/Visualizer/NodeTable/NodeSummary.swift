@@ -27,7 +27,7 @@ struct NodeSummary {
         for slot in columns.slots {
             let isText = slot.field == .timer || slot.field == .store
             guard isText || !columns.hasLabels else { continue }
-            if slot.field == .timer, cluster.world.attachedName != nil { continue }
+            if slot.field == .timer, cluster.world.source.isAttached { continue }
             let room = columns.hasLabels && slot.field == .timer ? 20 : slot.width
             let title = canvas.fitting(labels[slot.field] ?? [], room)
             canvas.put(title, isText ? slot.x : slot.end - canvas.width(title), y, .textDim)
@@ -132,7 +132,7 @@ struct NodeSummary {
 
     /// Draws a matchIndex or nextIndex in the color of the leader that tracks it.
     private func draw(
-        _ progress: Progress, at leader: NodeStatus, _ slot: NodeTableColumns.Slot, _ y: Int,
+        _ progress: FollowerIndexes, at leader: NodeStatus, _ slot: NodeTableColumns.Slot, _ y: Int,
         on canvas: inout Canvas
     ) {
         let isNext = slot.field == .nextIndex

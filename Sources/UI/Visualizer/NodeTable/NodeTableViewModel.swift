@@ -73,12 +73,11 @@ package struct NodeTableViewModel {
     func status(of node: NodeID) -> NodeStatus { statuses[node.arrayIndex] }
 
     /// What a leader knows of a node's log: the leader of the node's own term if there is one,
-    /// otherwise the newest. Nil for that leader itself, and for a watched cluster.
-    func progress(of node: NodeID) -> (leader: NodeStatus, progress: Progress)? {
+    /// otherwise the newest. Nil for that leader itself, and if it is unknown.
+    func progress(of node: NodeID) -> (leader: NodeStatus, progress: FollowerIndexes)? {
         let term = status(of: node).term
         guard let id = leaders.first(where: { status(of: $0).term == term }) ?? leaders.first,
-            id != node, !world.isObserved,
-            let progress = world.nodes[id.arrayIndex].peer.raft.progress(of: node)
+            id != node, let progress = world.indexes(of: node, at: id)
         else { return nil }
         return (status(of: id), progress)
     }

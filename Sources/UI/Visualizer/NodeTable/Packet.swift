@@ -35,13 +35,18 @@ struct Packet {
         isOutbound = flight.isOutbound
         progress = FlightProgress(flight, at: now)
         state = flight.isHeld ? .held : .flying
-        let isEmpty = message.kind == .append && message.entries.isEmpty && flight.logged == nil
+        let isEmpty = message.kind == .append && flight.completeMessage?.entries.isEmpty == true
         rank =
             flight.isHeld
             ? .other : flight.isHeartbeat ? .heartbeat : isEmpty ? .emptyAppend : .other
         style = message.reject ? .messageReplyNo : .term(message.entries.last?.term ?? message.term)
         names = Self.wireNames(of: flight.kind, l10n)
-        if flight.logged == nil { describe(flights, l10n, glyphs) }
+        if let name = flight.fields?.name { names = [name] }
+        if flights.allSatisfy({ $0.completeMessage != nil }) {
+            describe(flights, l10n, glyphs)
+        } else if let isYes = flight.fields?.isSuccess, message.kind.isResponse {
+            head = l10n.say(isYes ? "rows.yes" : "rows.no")
+        }
         if namesHub {
             let hub = l10n.name(isOutbound ? message.from : message.to)
             let end = isOutbound ? l10n.say("wire.from", ["node": hub]) : "\(glyphs.arrow) \(hub)"

@@ -36,12 +36,11 @@ struct RoleLabel {
             self.init([l10n.say("rows.leader")], .text, spoken: l10n.say("linear.leader"))
         case .candidate, .preCandidate:
             let name = l10n.say(role == .preCandidate ? "rows.asksFirst" : "rows.candidate")
-            // A watched cluster's log output does not say who voted for the candidate.
-            guard status.knows(.inside) else {
+            guard let votes = cluster.world.votes(for: node.id)?.granted else {
                 self.init([name], .text)
                 return
             }
-            let (votes, format) = (node.peer.raft.grants, QuorumFormatter(l10n))
+            let format = QuorumFormatter(l10n)
             let boxes = format.boxes(votes, of: cluster.quorum, glyphs)
             let share = format.tally(votes, of: cluster.quorum)
             let spoken = l10n.say("rows.hasVotes", ["role": name, "share": share])

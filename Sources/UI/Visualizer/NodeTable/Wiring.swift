@@ -176,13 +176,15 @@ struct Wiring {
         if status.role == .leader {
             let term = status.ifKnown(status.term, .term).map { "\($0)" } ?? "?"
             forms = l10n.forms("wire.leads", ["node": status.id, "term": term])
-        } else if cluster.hubs.contains(status.id), status.knows(.inside) {
-            let raft = cluster.world.nodes[status.id.arrayIndex].peer.raft
-            let (votes, needed) = (raft.grants.map(l10n.name), raft.quorum.needed)
-            let boxes = QuorumFormatter(l10n).boxes(raft.grants, of: raft.quorum, canvas.glyphs)
+        } else if cluster.hubs.contains(status.id),
+            let grants = cluster.world.votes(for: status.id)?.granted
+        {
+            let quorum = cluster.world.quorum(of: status.id)
+            let (votes, needed) = (grants.map(l10n.name), quorum.needed)
+            let boxes = QuorumFormatter(l10n).boxes(grants, of: quorum, canvas.glyphs)
             let counts = l10n.forms("wire.votes", ["votes": votes.count, "needed": needed])
             let ballot = (votes.map(canvas.width).max() ?? 2) + 2
-            if raft.quorum.outgoing != nil {
+            if quorum.outgoing != nil {
                 forms = l10n.forms("wire.jointVotes", ["boxes": boxes]) + [boxes]
             } else if (ballot + 1) * needed + canvas.width(counts[0]) < end - start {
                 for index in 0..<needed {

@@ -85,8 +85,9 @@ extension Simulation {
     /// The divisor at automatic speed: playback is faster while there is nothing to watch.
     package var autoDivisor: Int {
         // The messages of an attached cluster arrive within a tenth of a tick.
-        let (idle, busy) = (25, attachedName == nil ? 100 : 250)
-        return network.isEmpty && nodes.allSatisfy { $0.peer.isAtRest } ? idle : busy
+        let (idle, busy) = (25, source.isAttached ? 250 : 100)
+        return network.isEmpty && nodes.allSatisfy { $0.simulatedPeer?.isAtRest != false }
+            ? idle : busy
     }
 }
 

@@ -189,7 +189,7 @@ struct Player: Sendable {
                     } ?? l10n.say("notice.stopped", ["condition": condition]))
             }
             held = holds
-            if world.violation != nil { break }
+            if world.verdict.isStopped { break }
         }
         findChanges(l10n)
         return .error(
@@ -209,7 +209,7 @@ struct Player: Sendable {
         guard time <= history.branch.tip.time + Command.patience else {
             return l10n.say("notice.tooFar", ["span": Command.patience])
         }
-        let isStopped = time > world.now && history.isAtTip && world.violation != nil
+        let isStopped = time > world.now && history.isAtTip && world.verdict.isStopped
         return isStopped ? ErrorFormatter(l10n).message(.invariantBroken) : nil
     }
 
@@ -318,7 +318,7 @@ struct Player: Sendable {
                 break
             }
             if history.events[history.lastMove].contains(where: isAwaited) { break }
-            if world.violation != nil { break }
+            if world.verdict.isStopped { break }
         }
         return nil
     }
@@ -429,12 +429,12 @@ struct Player: Sendable {
 
     /// Whether there is no earlier step to go back to.
     var isAtStart: Bool {
-        history.moves == 0 || (world.attachedName != nil && history.stepCount <= 1)
+        history.moves == 0 || (world.source.isAttached && history.stepCount <= 1)
     }
 
     /// Moves to an attached cluster's first step. Before it, nothing is known about the nodes.
     mutating func skipUnstartedNodes() {
-        while history.stepCount == 0, world.attachedName != nil, !history.isAtTip {
+        while history.stepCount == 0, world.source.isAttached, !history.isAtTip {
             guard runner.history?.stepForward() == true else { return }
         }
     }

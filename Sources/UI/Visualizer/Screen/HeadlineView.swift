@@ -12,7 +12,7 @@ struct HeadlineView: View {
         buffer.fill(rect, style: .text)
         // Leave room for the badge at the end of the first row.
         let badge = PauseBadge(model: model).width(buffer.glyphs) + 1
-        guard model.world.violation != nil && !explainsViolation || !hasCurrentCaptions else {
+        guard model.world.verdict.isStopped && !explainsViolation || !hasCurrentCaptions else {
             return CaptionView(model: model, badge: badge).render(in: rect, on: &buffer)
         }
         // Leave room for the "why" key at the end of the second line.

@@ -38,14 +38,14 @@ struct LargeHeadline: View {
         let world = model.world
         var l10n = model.l10n
         l10n.brevity = brevity
-        if world.violation != nil { return (l10n.say("rows.ruleBroken"), .noticeError) }
+        if world.verdict.isStopped { return (l10n.say("rows.ruleBroken"), .noticeError) }
         if let presentation = model.lessonState.presentation, let question = presentation.question {
             if presentation.isAnswered { return (question.answer, .invariantOK) }
             // The question itself is the last sentence, after its introduction.
             let asked = question.text.split(separator: ".").last.map(String.init) ?? ""
             return (asked.drop { $0 == " " }.description, .why)
         }
-        if world.nodes.count(where: { NodeStatus($0).role == .leader }) == 2 {
+        if world.states.count(where: { $0.role == .leader }) == 2 {
             return (l10n.say("rows.twoLead"), .roleLeader)
         }
         return (

@@ -39,7 +39,7 @@ struct StatusLine: View, ModelLocalizing {
             parts.append(([say("status.term", ["term": term])], .term(term), .bold))
         }
         parts.append((Self.leadership(leaders, l10n), .text, .bold))
-        if let name = world.attachedName { return parts + [([name], .textDim, [])] }
+        if case .attached(let name) = world.source { return parts + [([name], .textDim, [])] }
         guard !world.isObserved else { return parts }
         let quorum = world.quorum
         let majority =
@@ -58,15 +58,9 @@ struct StatusLine: View, ModelLocalizing {
 
     /// What is wrong with the run or its recording. It is shown before anything else.
     private var warnings: [StyledLine.Span] {
-        let world = model.world
-        var texts = model.recording.problem == nil ? [] : [say("status.notRecorded")]
-        if world.isObserved {
-            texts += InvariantFormatter(l10n).verdict(on: world).map { [$0] } ?? []
-        } else if let violation = world.violation {
-            texts.append(say("status.violated", ["invariant": l10n.name(violation.invariant)]))
-        } else if let broken = world.overruled.last {
-            texts.append(say("status.overruled", ["invariant": l10n.name(broken.invariant)]))
-        }
+        let problem = model.recording.problem.map { _ in say("status.notRecorded") }
+        let texts = [problem, InvariantFormatter(l10n).label(model.world.verdict)].compactMap(
+            \.self)
         return texts.map { StyledLine.Span($0, .invariantBroken, .bold) }
     }
 

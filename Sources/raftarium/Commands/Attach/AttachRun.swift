@@ -90,18 +90,18 @@ struct AttachRun {
     /// Runs a script's commands up to the first failure.
     mutating func replay(_ script: AttachScript) throws {
         let adapter = attachment.adapter
-        var schedule = try script.schedule(defaultSetup: attachment.setup)
+        var result = try script.schedule(
+            on: adapter, defaultSetup: attachment.setup, ignoring: ignoredRules)
         var cluster = AttachedCluster(
-            schedule.setup, on: AnswerTree(adapter), ignoring: ignoredRules)
-        schedule.commands = Array(schedule.commands.prefix(cluster.run(schedule.commands)))
+            result.schedule.setup, on: AnswerTree(adapter), ignoring: ignoredRules)
+        result.schedule.commands = Array(
+            result.schedule.commands.prefix(cluster.run(result.schedule.commands)))
+        let schedule = result.schedule
+        report.idleCommands = result.notes
         report.departure = script.recording?.departure(on: adapter, ignoring: ignoredRules)
         func describe(_ finding: AttachFinding) -> AttachReport.Case {
             let failing = FailingSchedule(schedule, finding, in: cluster)
             return AttachReport.Case(ShrunkFailure(failing, isRepeatable: true), on: adapter)
-        }
-        for case .pause(_, let point) in schedule.commands
-        where adapter.greeting.point(point) == nil && !report.unknownPoints.contains(point) {
-            report.unknownPoints.append(point)
         }
         report.failures = cluster.failure.map { [describe($0)] } ?? []
         report.warnings = cluster.warnings.map(describe)
@@ -125,7 +125,7 @@ struct AttachScript {
         let first = text.split(whereSeparator: \.isNewline).first { !$0.hasPrefix("#") }
         if first?.hasPrefix("raftarium ") == true { recording = try read(bytes) }
         // Report mistakes before the build, which takes a while.
-        _ = try schedule(defaultSetup: AttachSetup())
+        if recording == nil { _ = try commands(defaultSetup: AttachSetup()) }
     }
 
     private func read(_ bytes: [UInt8]) throws -> AttachRecording {
@@ -143,15 +143,18 @@ struct AttachScript {
     }
 
     /// - Throws: `ExitCode(2)` after printing the error.
-    func schedule(defaultSetup setup: AttachSetup) throws -> Schedule {
-        if let recording { return recording.schedule }
+    func schedule(
+        on adapter: any Adapter, defaultSetup setup: AttachSetup, ignoring rules: Set<String>
+    )
+        throws -> CommandFile.Result
+    {
+        try (recording.map { CommandFile($0.schedule) } ?? commands(defaultSetup: setup))
+            .resolve(on: adapter, ignoring: rules, l10n)
+    }
+
+    private func commands(defaultSetup setup: AttachSetup) throws -> CommandFile {
         do {
-            return try ScheduleParser.schedule(text, defaultSetup: setup) { line in
-                if LookalikeCharacters.isFence(line.utf8) { return "" }
-                return LookalikeCharacters.plain(line.utf8).map {
-                    String(decoding: $0, as: UTF8.self)
-                }
-            }
+            return try CommandFile(text, defaultSetup: setup)
         } catch {
             throw reportError("\(name):\(error.line): " + AttachNarrator(l10n).message(error))
         }

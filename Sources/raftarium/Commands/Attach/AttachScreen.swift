@@ -2,6 +2,7 @@ import AttachCore
 import AttachReports
 import AttachUI
 import Platform
+import Synchronization
 import Visualizer
 
 /// Opens the screen with the user's code as the nodes, and records the session.
@@ -24,12 +25,14 @@ struct AttachScreen {
             ControllingTerminal()?.replaceInput()
         }
         let isFolder = (try? FileManager.default.contentsOfDirectory(atPath: target.name)) != nil
+        let start: ((@escaping AttachedSession.Build) -> BackgroundBuild)? =
+            appearance.linear.isOn ? nil : { BuildTask.start($0) }
         var model: Model
-        do {
+        do throws(AttachedCode.BuildFailure) {
             model = try AttachedSession.model(
                 of: attachment.code, named: target.name, isCommand: !isFolder, after: schedule,
                 ignoring: rules, showsNotes: showsNotes && !appearance.linear.isOn, l10n,
-                build: build)
+                inBackground: start, build: build)
         } catch {
             throw reportError(error.message)
         }
@@ -39,13 +42,31 @@ struct AttachScreen {
 
     private func build() throws(AttachedCode.BuildFailure) -> AttachedCode {
         do {
-            let code = try target.launch(seconds: nil).code
-            // This one outlives the screen, so it would keep its process until the program ends.
-            attachment.adapter.stop()
-            return code
+            return try target.launch(seconds: nil).code
         } catch {
             throw AttachedCode.BuildFailure(error.message)
         }
+    }
+}
+
+/// Builds the user's code on another thread. Nothing else touches the new adapter until it is done.
+private final class BuildTask: @unchecked Sendable {
+    private let build: AttachedSession.Build
+    private var outcome: BackgroundBuild.Outcome?
+    /// Set after `outcome`.
+    private let isDone = Atomic(false)
+
+    private init(_ build: @escaping AttachedSession.Build) { self.build = build }
+
+    static func start(_ build: @escaping AttachedSession.Build) -> BackgroundBuild {
+        let state = BuildTask(build)
+        let task = Task.detached {
+            state.outcome = BackgroundBuild.Outcome(catching: state.build)
+            state.isDone.store(true, ordering: .releasing)
+        }
+        return BackgroundBuild(
+            outcome: { state.isDone.load(ordering: .acquiring) ? state.outcome : nil },
+            cancel: task.cancel)
     }
 }
 

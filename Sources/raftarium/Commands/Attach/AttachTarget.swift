@@ -53,7 +53,7 @@ struct AttachTarget {
         }
         // The trial of the stages takes correct code a fraction of a second.
         let end = seconds.map { realMicroseconds() + max($0, 10) * 1_000_000 } ?? .max
-        let probe = StageProbe(adapter) { realMicroseconds() > end }
+        let probe = StageProbe(adapter) { realMicroseconds() > end || Task.isCancelled }
         let attachment = Attachment(adapter: adapter, probe: probe, built: built)
         try attachment.checkAdapter()
         return attachment

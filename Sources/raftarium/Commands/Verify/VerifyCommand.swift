@@ -78,6 +78,7 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
         let (name, summary) = (source.name, summary(of: walkthrough))
         printOut(say("cli.verify.ok", ["name": name, "summary": summary]))
         printRefusals(of: walkthrough, in: name)
+        for note in walkthrough.runner.excusedExpectations(in: name) { printOut("       " + note) }
         return true
     }
 
@@ -108,10 +109,14 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
         var parts = [say("cli.verify.events", count: steps)]
         if branches.count > 1 { parts.append(say("cli.verify.branches", count: branches.count)) }
         let names = walkthrough.items.map(\.narration.name)
-        let expectations = names.count { $0 == "expect" }
-        let digests = names.count { $0 == "check" }
-        if expectations > 0 { parts.append(say("cli.verify.expectations", count: expectations)) }
-        if digests > 0 { parts.append(say("cli.verify.digests", count: digests)) }
+        let unchecked = walkthrough.runner.unchecked.map(\.narration.name)
+        func count(_ name: String, _ text: (Int) -> String) {
+            let (all, skipped) = (names.count { $0 == name }, unchecked.count { $0 == name })
+            if all > skipped { parts.append(text(all - skipped)) }
+            if skipped > 0 { parts.append(say("cli.verify.notChecked", ["what": text(skipped)])) }
+        }
+        count("expect") { say("cli.verify.expectations", count: $0) }
+        count("check") { say("cli.verify.digests", count: $0) }
         if let engine = walkthrough.runner.history?.world.setup.engine, engine != .newest {
             parts.append(say("cli.verify.engine", ["engine": engine.rawValue]))
         }

@@ -55,6 +55,7 @@ struct MessageHistory {
         sentAt = past.world.now
         flight =
             past.world.network.flight(number)
+            ?? past.world.endedFlights.first { $0.number == number }
             ?? MessageHistory.lostAtOnce(number, sentWith: sent, in: past)
         let last =
             history.firstMove(of: history.current, from: sent, limit: history.moves - sent) {
@@ -138,7 +139,7 @@ private struct DeliveryEffects {
         } else {
             for event in move where event.node == node && isOpen { take(event) }
         }
-        let isIdle = world.node(node)?.peer.phase == .idle
+        let isIdle = world.node(node)?.simulatedPeer?.phase ?? .idle == .idle
         if moves >= DeliveryEffects.limit || (isIdle && !isQueued) { isOpen = false }
     }
 
@@ -162,7 +163,8 @@ extension Event.Kind {
     /// Whether this event is the delivery or loss of the given message.
     fileprivate func endsFlight(of message: Int) -> Bool {
         switch self {
-        case .network(.delivered(message, _, _)), .network(.lost(message, _, _, _, _)),
+        case .observed(.lostSight(message)), .network(.delivered(message, _, _)),
+            .network(.lost(message, _, _, _, _)),
             .transfer(.chunkDelivered(message, _, _, _)),
             .transfer(.replyDelivered(message, _, _, _)):
             true

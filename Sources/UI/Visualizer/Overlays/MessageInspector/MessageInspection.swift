@@ -52,25 +52,9 @@ package struct MessageInspection: Hashable, Sendable {
             ])
         rows = builder.rows(of: flight)
     }
-
-    /// A message of an observed cluster, with the little that its log line shows.
-    init(observed flight: Flight, _ l10n: Localizer) {
-        let message = flight.message
-        number = flight.number
-        title = l10n.say(
-            "event.sent",
-            [
-                "node": message.from, "message": flight.number, "kind": l10n.name(message.kind),
-                "to": message.to,
-            ])
-        rows = [
-            .note(MessageFormatter(l10n).payload(flight)),
-            .note(l10n.say("seen.leftAt", ["time": l10n.time(flight.sentAt)])),
-        ]
-    }
 }
 
-/// Builds the rows of the page about a simulated message.
+/// Builds the rows of the page about a message.
 private struct InspectionBuilder: Localizing {
     typealias Row = MessageInspection.Row
 
@@ -78,6 +62,7 @@ private struct InspectionBuilder: Localizing {
     let l10n: Localizer
 
     func rows(of flight: Flight) -> [Row] {
+        if flight.fields != nil { return reported(flight) + fate() }
         let cargo: [Row] =
             switch flight.cargo {
             case .message: contents(flight.message)
@@ -122,6 +107,28 @@ private struct InspectionBuilder: Localizing {
                 text: interpreter.meaning(of: entry))
         }
         return rows
+    }
+
+    /// A message of an observed cluster. Its fields are explained only if all of them are known.
+    private func reported(_ flight: Flight) -> [Row] {
+        let message = flight.message
+        let interpreter = MessageInterpreter(history, message, l10n)
+        let fields = MessageFieldFormatter(l10n).known(of: flight).map { field, name, value in
+            // In a rejection, each implementation has its own use for the index.
+            let isClear = flight.completeMessage != nil && !(field == .index && message.reject)
+            let meaning = withSource(interpreter.meaning(of: field), interpreter.rule(of: field))
+            return Row.field(name, value, isClear ? meaning : "")
+        }
+        let entries = message.entries.map { entry in
+            Row.field("\(entry.position)", CommandFormatter(l10n).full(entry.payload), "")
+        }
+        let sent = say("inspect.atStep", ["number": history.sentStep])
+        return [.heading(say("seen.fields"))] + fields
+            + (entries.isEmpty ? [] : [.heading(say("live.entries"))] + entries)
+            + [
+                .heading(say("inspect.onTheWay")),
+                .field(say("inspect.sent"), l10n.time(history.sentAt), sent),
+            ]
     }
 
     private func chunk(_ chunk: SnapshotChunk) -> [Row] {
@@ -202,6 +209,8 @@ private struct InspectionBuilder: Localizing {
 
     func fate() -> [Row] {
         var rows = [Row.heading(say("inspect.whatBecameOfIt"))]
+        // In a log, the effects of a message are on later lines.
+        let isLog = history.world.source == .log
         rows += history.inputs.map { entry in
             Row(
                 name: say("inspect.step", ["number": entry.step]),
@@ -209,7 +218,7 @@ private struct InspectionBuilder: Localizing {
                 text: intervention(entry.input), style: .messageDelayed)
         }
         guard let end = history.end else {
-            rows.append(.note(say("inspect.itIsOnIts")))
+            rows.append(.note(say(isLog ? "seen.notArrived" : "inspect.itIsOnIts")))
             return rows
         }
         let isLost = end.event.node == .none
@@ -219,9 +228,10 @@ private struct InspectionBuilder: Localizing {
                 text: EventNarrator(l10n).sentence(end.event.kind, at: end.event.node),
                 style: isLost ? .messageLost : .messageReplyOK))
         let isNews = end.consequences.contains { consequence($0) != nil }
-        if !isLost, !isNews { rows.append(.note(say("inspect.nothingCameOfIt"))) }
+        if !isLost, !isNews, !isLog { rows.append(.note(say("inspect.nothingCameOfIt"))) }
         var shown = end.step
-        for event in end.consequences {
+        for event in end.consequences
+        where !end.consequences.contains(where: { $0.kind.restates(event.kind) }) {
             guard let text = consequence(event) else { continue }
             let isSame = event.step == shown
             shown = event.step
@@ -268,7 +278,8 @@ private struct InspectionBuilder: Localizing {
     /// Describes an event that a delivery caused; nil for events not worth mentioning.
     private func consequence(_ event: Event) -> String? {
         switch event.kind {
-        case .fact, .network(.sent), .loop(.persisted), .loop(.applied), .loop(.installed), .store,
+        case .fact, .observed, .network(.sent), .loop(.persisted), .loop(.applied),
+            .loop(.installed), .store,
             .transfer:
             EventNarrator(l10n).sentence(event.kind, at: event.node)
         default: nil

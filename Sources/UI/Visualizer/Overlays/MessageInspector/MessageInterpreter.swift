@@ -2,17 +2,11 @@ import Narrators
 import RaftCore
 import RaftSim
 
-/// The fields of a message, in the order in which a page lists them.
-enum MessageField: CaseIterable, Hashable {
-    case term, from, to, index, logTerm, entries, commit, reject, rejectHint
-    case snapshot, snapshotTerm, members, digest
-}
-
 /// Interprets a message from its receiver's point of view.
 struct MessageInterpreter: Localizing {
     let message: Message
     let l10n: Localizer
-    /// The receiver's state; nil while it is down.
+    /// The receiver's state; nil while it is down, or if it is not simulated.
     let raft: Raft?
     let id: NodeID
     let handling: MessageHandling
@@ -30,7 +24,7 @@ struct MessageInterpreter: Localizing {
         self.wasLost = wasLost
         self.l10n = l10n
         id = message.to
-        raft = world.node(message.to).flatMap { $0.isUp ? $0.peer.raft : nil }
+        raft = world.node(message.to).flatMap { $0.isUp ? $0.simulatedPeer?.raft : nil }
         handling = raft.map { MessageHandling(of: message, at: $0) } ?? .accepted
     }
 

@@ -138,7 +138,7 @@ struct HistoryView: View {
         if rect.height > 1 {
             buffer.horizontalRule(at: rect.origin, width: rect.width)
             let below = model.l10n.say(
-                model.world.isObserved && model.live == nil
+                model.world.source == .log
                     ? "seen.nowBelowIsWhat" : "screen.nowBelowIsWhat")
             let text = forecast == nil ? model.l10n.say("screen.now") : below
             buffer.put(

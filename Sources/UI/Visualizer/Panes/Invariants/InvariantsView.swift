@@ -127,11 +127,16 @@ struct InvariantFormatter: Localizing {
         return found.isEmpty ? [say("seen.noRuleBroken")] : found
     }
 
-    /// A two-word verdict on those violations; nil if there are none.
-    func verdict(on world: Simulation) -> String? {
-        guard let last = world.missteps.last else { return nil }
-        if last.problem != nil, !last.isDoubtful { return say("live.failed") }
-        return say(
-            world.missteps.allSatisfy(\.isDoubtful) ? "seen.suspicious" : "seen.ruleBroken")
+    /// The verdict in a few words; nil if nothing has been found.
+    func label(_ verdict: ClusterVerdict) -> String? {
+        switch verdict {
+        case .clear: nil
+        case .violated(let found): say("status.violated", ["invariant": l10n.name(found.invariant)])
+        case .overruled(let found):
+            say("status.overruled", ["invariant": l10n.name(found.invariant)])
+        case .suspicious: say("seen.suspicious")
+        case .found(let finding, _):
+            say(finding.violatedRule == nil ? "live.failed" : "seen.ruleBroken")
+        }
     }
 }

@@ -1,75 +1,115 @@
-import RaftSim
 import Narrators
+import RaftSim
 
-/// Everything known about a row of a watched cluster: its log line, the message received just
-/// before, and the violation, if any.
+/// Everything known about a row of an observed cluster, for the Why pane and for linear mode.
 struct ObservedRowViewModel: Sendable {
     let sentence: String
-    let finding: ObservedMisstep?
-    /// The line of the log output that the row comes from.
-    let line: (number: Int, text: String)?
-    /// The message that the node received just before, unless it did something else in between.
-    let cause: String?
-    /// In an attached cluster, everything else about the step instead of `line` and `cause`.
-    private var reasons: [String]?
+    /// The violated rule, or else the rule of the row's decision.
+    let rule: Rule?
+    /// The other sentences, most important first.
+    private(set) var explanations: [String] = []
+    /// Whether an earlier row has caused this one.
+    private(set) var hasCause = false
 
     init(_ index: Int, in model: Model) {
         let around = model.why.context(ofRow: index, in: model.player)
-        let (row, events) = (around.row, around.events)
-        let headline = events[row.headline]
-        sentence = EventRowViewModel(row, of: events, model.l10n).sentence
-        finding = headline.kind.finding
-        if model.world.attachedName != nil {
-            (line, cause) = (nil, nil)
-            reasons = EventRowViewModel.reasons(of: row, in: events, model.l10n)
-            return
+        let viewModel = EventRowViewModel(around.row, of: around.events, model.l10n)
+        (sentence, rule) = (viewModel.sentence, viewModel.rule)
+        if model.world.source.isAttached {
+            explainStep(around, after: model.player.world(ofRow: index), in: model)
+        } else {
+            quoteLog(around, in: model)
         }
-        line =
-            if let finding {
-                model.world.logText(ofLine: finding.line, before: row.step)
-                    .map { (finding.line, $0) }
-            } else {
-                model.world.logLine(ofStep: row.step)
-            }
-        // A violation follows the log line that reveals it. Skip that line: it is already quoted.
-        let quoted = finding?.line
-        let before = events[..<row.events.lowerBound].last {
-            $0.node == headline.node && headline.node != .none
-                && (quoted == nil || model.world.logLine(ofStep: $0.step)?.number != quoted)
-        }
-        guard let before, case .network(.delivered) = before.kind else {
-            cause = nil
-            return
-        }
-        cause = EventNarrator(model.l10n).sentence(before.kind, at: before.node)
     }
 
-    /// A row's explanations other than its sentence and the violated rule, most important first.
-    func explanations(_ l10n: Localizer) -> [String] {
-        if let reasons { return reasons }
-        let evidence = [
-            cause.map { l10n.say("seen.after", ["event": $0]) },
-            line.map { l10n.say("seen.logSays", ["line": $0.number, "text": $0.text]) },
-        ].compactMap(\.self)
-        guard let misstep = finding else { return evidence }
-        return evidence + RuleFormatter(l10n).hints(on: misstep, isQuoted: line != nil)
+    /// For attached code: the message that arrived, the decisions, the output, and the reply.
+    private mutating func explainStep(
+        _ around: EventRowContext, after world: Simulation, in model: Model
+    ) {
+        let (row, events, l10n) = (around.row, around.events, model.l10n)
+        let cause = model.history.causeFinder(around: around).cause(of: row, in: events)
+        hasCause = cause.event != nil
+        if case .message = cause.kind { explanations.append(WhyExplainer(l10n).cause(cause)) }
+        func describe(_ number: Int, isReply: Bool) {
+            let flight =
+                world.network.flight(number) ?? world.endedFlights.first { $0.number == number }
+            guard let flight, !isReply || flight.message.kind.isResponse else { return }
+            let (node, fields) = (flight.message.from, MessageFieldFormatter(l10n).list(of: flight))
+            explanations.append(
+                isReply
+                    ? l10n.say("live.replies", ["node": node, "number": number, "fields": fields])
+                    : l10n.say("live.carries", ["number": number, "fields": fields]))
+        }
+        for index in row.events {
+            let event = events[index]
+            switch event.kind {
+            case .network(.delivered(let number, _, _)): describe(number, isReply: false)
+            case .network(.sent(let number, _, _)): describe(number, isReply: true)
+            case .fact(let fact):
+                let step = DecisionExplainer(l10n, node: event.node, quorum: world.quorum).step(
+                    fact)
+                guard !step.operands.isEmpty || step.outcome != sentence else { continue }
+                explanations.append(
+                    step.operands.isEmpty ? step.outcome : "\(step.operands): \(step.outcome)")
+            case .timer: break
+            case _ where index == row.headline: break
+            case _ where row.events.contains { events[$0].kind.restates(event.kind) }: break
+            default: explanations.append(EventNarrator(l10n).sentence(event.kind, at: event.node))
+            }
+        }
+        explanations +=
+            events[row.headline].kind.finding.map { RuleFormatter(l10n).hints(on: $0) } ?? []
+    }
+
+    /// For a log: the message that the node received just before, and the row's line.
+    private mutating func quoteLog(_ around: EventRowContext, in model: Model) {
+        let (row, events, world, l10n) = (around.row, around.events, model.world, model.l10n)
+        let headline = events[row.headline]
+        let finding = headline.kind.finding
+        let line: (number: Int, text: String)? =
+            if let finding {
+                world.logText(ofLine: finding.line, before: row.step).map { (finding.line, $0) }
+            } else {
+                world.logLine(ofStep: row.step)
+            }
+        // A violation follows the log line that reveals it. Skip that line: it is already quoted.
+        let before = events[..<row.events.lowerBound].last {
+            $0.node == headline.node && headline.node != .none
+                && (finding == nil || world.logLine(ofStep: $0.step)?.number != finding?.line)
+        }
+        if let before, case .network(.delivered) = before.kind {
+            let event = EventNarrator(l10n).sentence(before.kind, at: before.node)
+            explanations.append(l10n.say("seen.after", ["event": event]))
+        }
+        if let line {
+            explanations.append(l10n.say("seen.logSays", ["line": line.number, "text": line.text]))
+        }
+        if let finding {
+            explanations += RuleFormatter(l10n).hints(on: finding, isQuoted: line != nil)
+        }
     }
 }
 
 extension WhyView {
-    /// The paragraphs about a row of a watched cluster.
+    /// The paragraphs about a row of an observed cluster.
     func observedParagraphs(_ index: Int) -> [WhyParagraph] {
         let viewModel = ObservedRowViewModel(index, in: model)
-        let style = model.story.events[model.story.rows[index].headline].kind.style
-        var paragraphs = [WhyParagraph(row: viewModel.sentence, style, rank: 0)]
-        if let rule = viewModel.finding?.violatedRule {
-            let text = RuleFormatter(model.l10n).statementWithSource(rule, toAuthors: true)
-            paragraphs.append(WhyParagraph(text, .whyRule, rank: 1, startsGroup: true))
+        let headline = model.story.events[model.story.rows[index].headline].kind
+        var paragraphs = [WhyParagraph(row: viewModel.sentence, headline.style, rank: 0)]
+        let rules = [viewModel.rule].compactMap(\.self).map { rule in
+            let text = RuleFormatter(l10n).statementWithSource(
+                rule, toAuthors: headline.finding != nil)
+            return WhyParagraph(
+                text, .whyRule, rank: headline.finding == nil ? 4 : 1, startsGroup: true)
         }
-        for text in viewModel.explanations(model.l10n) {
-            let rank = paragraphs.count
-            paragraphs.append(WhyParagraph(text, .text, rank: rank, startsGroup: rank == 1))
+        let explanations = viewModel.explanations.enumerated().map { offset, text in
+            WhyParagraph(
+                text, .text, rank: offset + 1,
+                startsGroup: offset == 0 && (headline.finding == nil || rules.isEmpty))
         }
-        return paragraphs
+        paragraphs += headline.finding == nil ? explanations + rules : rules + explanations
+        guard viewModel.hasCause else { return paragraphs }
+        let hint = WhyExplainer(l10n).keyHint([(l10n.key(.why), say("why.itsCause"))])
+        return paragraphs + [WhyParagraph(hint, .hint, rank: 8, startsGroup: true)]
     }
 }

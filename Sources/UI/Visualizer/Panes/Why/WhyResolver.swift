@@ -17,8 +17,9 @@ extension WhyQuestion {
             return pending.map { .entry($0, node) } ?? .win(node)
         }
         guard let leader = world.leader else { return .leader }
-        let last = world.node(leader).map(NodeStatus.init)?.log.lastIndex ?? 0
-        return last > commit ? .entry(commit + 1, leader) : nil
+        // If the end of its log is unknown, an entry may be waiting.
+        return world.state(of: leader).last?.index ?? .max > commit
+            ? .entry(commit + 1, leader) : nil
     }
 }
 
@@ -59,6 +60,7 @@ struct WhyResolver: Localizing {
             let lines = waiting.map(commits.line)
             return .page(TextPage(title: say("why.whatIsWaiting"), lines: lines))
         }
+        if world.isObserved { return .notice(Notice(say("why.nothingIsMissingThere"))) }
         if let leader = world.leader.flatMap(world.node),
             !NodeStatus(leader).configuration.electors.contains(leader.id)
         {
@@ -67,8 +69,7 @@ struct WhyResolver: Localizing {
         // A request that was just sent may not have reached a log yet.
         guard let record = request, record.isOpen else {
             let outlook = ElectionOutlook(world, after: history.events)
-            let leader =
-                world.isObserved ? nil : outlook.whyNoVictory(of: world.leader ?? .none).first
+            let leader = outlook.whyNoVictory(of: world.leader ?? .none).first
             // The leader may be frozen or stale.
             let allIsWell = say("why.nothingIsMissingThere")
             if case .leads(_, _, []) = leader { return .notice(Notice(allIsWell)) }
@@ -79,7 +80,7 @@ struct WhyResolver: Localizing {
     }
 
     func answer(_ question: WhyQuestion) -> Answer? {
-        if world.isObserved { return answerFromLogs(question) }
+        if world.isObserved, let answer = answerFromReports(question) { return answer }
         return switch question {
         case .vote(let node, let step): answerVote(node, step: step)
         case .commit(let index): answerCommit(index)
@@ -201,20 +202,28 @@ struct WhyResolver: Localizing {
         return .event(found, WhyExplainer(l10n).subject(of: .node(node)))
     }
 
-    // MARK: Watched clusters
+    // MARK: Observed clusters
 
-    /// A question about a watched cluster can be answered only from its log output.
-    private func answerFromLogs(_ question: WhyQuestion) -> Answer {
-        loggedEvent(answering: question).map {
-            .event($0, WhyExplainer(l10n).subject(of: question))
-        } ?? .notice(.error(say("seen.noAnswer")))
+    /// - Returns: nil if no event answers the question, and enough is known to explain why not.
+    private func answerFromReports(_ question: WhyQuestion) -> Answer? {
+        if let found = loggedEvent(answering: question) {
+            return .event(found, WhyExplainer(l10n).subject(of: question))
+        }
+        switch question {
+        case .steppedDown, .message: break
+        case .commit(let index) where index <= world.committedAnywhere: break
+        case .leader where world.leader != nil: break
+        default: if AttachedOutlook(world) != nil { return nil }
+        }
+        return .notice(.error(say(world.source.isAttached ? "live.noAnswer" : "seen.noAnswer")))
     }
 
     private func loggedEvent(answering question: WhyQuestion) -> History.FoundEvent? {
         switch question {
         case .vote(let node, let step):
-            return last(at: node, upTo: step.map { history.branch.moves(atStep: $0) }) {
-                if case .voted = $0 { true } else { false }
+            return history.lastEvent(upTo: step.map { history.branch.moves(atStep: $0) }) { event in
+                if case .observed(.voted) = event.kind { return event.node == node }
+                return event.node == node && event.kind.isVote
             }
         case .commit(let index):
             return history.lastEvent(upTo: history.move(of: .committed(index))) { event in
@@ -236,10 +245,10 @@ struct WhyResolver: Localizing {
         }
     }
 
-    private func last(
-        at node: NodeID, upTo end: Int? = nil, where matches: (ObservedNews) -> Bool
-    ) -> History.FoundEvent? {
-        history.lastEvent(upTo: end) { event in
+    private func last(at node: NodeID, where matches: (ObservedNews) -> Bool)
+        -> History.FoundEvent?
+    {
+        history.lastEvent { event in
             guard event.node == node, case .observed(let news) = event.kind else { return false }
             return matches(news)
         }
@@ -272,21 +281,20 @@ extension Event.Kind {
 }
 
 extension Simulation {
-    /// The highest committed index. In a watched cluster, only the nodes' reports show it.
     fileprivate var committedAnywhere: LogIndex {
-        nodes.reduce(lastCommitted.index) { max($0, NodeStatus($1).commit) }
+        max(lastCommitted.index, states.compactMap(\.commit).max() ?? 0)
     }
 
     /// Whether a node's entry at `index` is committed. If it has none there, whether any node has
     /// committed that index.
     fileprivate func isCommitted(_ index: LogIndex, on id: NodeID) -> Bool {
-        let own = node(id).map(NodeStatus.init)?.log.term(at: index)
+        let own = node(id).flatMap { NodeState($0).log?.term(at: index) }
         if index <= lastCommitted.index {
             return own.map { fate(of: Position(index: index, term: $0)).isCommitted } ?? true
         }
-        return nodes.map(NodeStatus.init).contains { status in
-            guard status.commit >= index else { return false }
-            guard let own, let term = status.log.term(at: index) else { return true }
+        return states.contains { state in
+            guard let commit = state.commit, commit >= index else { return false }
+            guard let own, let term = state.log?.term(at: index) else { return true }
             return own == term
         }
     }
@@ -294,15 +302,15 @@ extension Simulation {
     /// The first entry in a node's log that no node has committed. Nil if there is none, and for a
     /// candidate, which is waiting for votes instead.
     fileprivate func firstPending(on id: NodeID) -> LogIndex? {
-        guard let status = node(id).map(NodeStatus.init), status.knows(.log),
-            status.role == .follower || status.role == .leader
+        guard let state = node(id).map(NodeState.init), let log = state.log,
+            state.role == .follower || state.role == .leader
         else { return nil }
-        return stride(from: status.log.lastIndex, to: status.commit, by: -1)
+        return stride(from: log.lastIndex, to: state.commit ?? log.base.index, by: -1)
             .prefix { !isCommitted($0, on: id) }.last
     }
 
     /// Whether a node is up and counts itself the leader.
     fileprivate func leads(_ id: NodeID) -> Bool {
-        node(id).map(NodeStatus.init)?.role == .leader
+        node(id).map(NodeState.init)?.role == .leader
     }
 }

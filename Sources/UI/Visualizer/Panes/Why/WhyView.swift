@@ -47,7 +47,7 @@ struct WhyView: View, ModelLocalizing {
         }
         let formatter = RuleFormatter(l10n)
         var result: [WhyParagraph] = []
-        if let violation = model.world.violation {
+        if case .violated(let violation) = model.world.verdict {
             let summary = ViolationNarrator(l10n, violation: violation).summary()
             result = [
                 WhyParagraph(summary, .invariantBroken, rank: 0, isBold: true),

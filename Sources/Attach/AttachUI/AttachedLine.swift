@@ -1,0 +1,62 @@
+import AttachCore
+import RaftSim
+
+/// One command for attached nodes, as the prompt and `attach --replay` both read it.
+enum AttachedLine {
+    /// A command that `ScheduleParser` reads. It is kept as text, because a word such as `leader`
+    /// is resolved when the command runs.
+    case own(Substring)
+    /// A line of the script language.
+    case script(SessionLine)
+
+    /// - Parameter prefersScript: whether `step`, `run` and `propose`, which both languages have,
+    ///   are read as in a script, where they can do more. Files have always read them as their own.
+    init(_ text: Substring, nodeCount: Int, line: Int = 1, prefersScript: Bool)
+        throws(ScheduleError)
+    {
+        func check(_ text: Substring) throws(ScheduleError) {
+            var parser = ScheduleParser(text, nodeCount: nodeCount, line: line)
+            parser.resolve = { word in AttachedLine.nodeWords[word].map { _ in [NodeID(1)] } }
+            _ = try parser.command()
+        }
+        let script = try? SessionParser().parseLine(String(text))
+        if let script, prefersScript, ["step", "run", "propose"].contains(script.command.name) {
+            self = .script(script)
+            return
+        }
+        do {
+            try check(text)
+            self = .own(text)
+        } catch {
+            if let plain = AttachedLine.corrected(text), (try? check(plain)) != nil {
+                self = .own(plain)
+            } else if let script {
+                self = .script(script)
+            } else {
+                throw error
+            }
+        }
+    }
+
+    /// The words that stand for nodes.
+    static let nodeWords: [Substring: NodeSetReference.Item] = [
+        "leader": .leader, "followers": .followers, "majority": .majority, "minority": .minority,
+        "all": .all,
+    ]
+
+    /// The text without a shell prompt and lookalike characters; nil if it has none.
+    static func corrected(_ text: Substring) -> Substring? {
+        LookalikeCharacters.plain(text.utf8).map { String(decoding: $0, as: UTF8.self)[...] }
+    }
+
+    /// The command's first word.
+    var name: String {
+        switch self {
+        case .own(let text):
+            text.split(whereSeparator: \.isWhitespace).first.map {
+                $0 == "first" ? "step" : String($0)
+            } ?? ""
+        case .script(let line): line.command.name
+        }
+    }
+}

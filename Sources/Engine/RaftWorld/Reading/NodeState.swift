@@ -1,0 +1,110 @@
+import RaftCore
+import RaftStore
+
+/// What is known about a node of any kind of cluster. A nil field is unknown.
+///
+/// `NodeStatus` has the same fields for the library's clients, with placeholders for unknown ones.
+package struct NodeState: Sendable {
+    package let id: NodeID
+    package let isUp: Bool
+    /// Also nil while the node is down.
+    package let role: Role?
+    package let term: Term?
+    /// `NodeID.none` if it has not voted.
+    package let vote: NodeID?
+    /// The leader that it follows; `NodeID.none` if it knows of none.
+    package let leader: NodeID?
+    package let commit: LogIndex?
+    package let applied: LogIndex?
+    /// The last entry, which is all that some log output mentions.
+    package let last: Position?
+    package let log: EntryLog?
+    /// The last index that is on disk, and the last one that has been deleted from it.
+    package let stable: LogIndex?
+    package let deleted: LogIndex?
+    /// The newest stored snapshot.
+    package let snapshot: Position?
+
+    package init(_ node: borrowing Node) { self.init(NodeStatus(node)) }
+
+    init(_ status: NodeStatus) {
+        func known<Value>(_ field: KnownFields, _ value: Value) -> Value? {
+            status.knows(field) ? value : nil
+        }
+        (id, isUp, role) = (status.id, status.isAlive, status.knows(.role) ? status.role : nil)
+        (term, vote) = (known(.term, status.term), known(.vote, status.vote))
+        (commit, applied) = (known(.commit, status.commit), known(.applied, status.applied))
+        (last, log) = (known(.last, status.log.last), known(.log, status.log))
+        (leader, snapshot) = (known(.inside, status.leader), known(.inside, status.snapshot))
+        (stable, deleted) = (known(.inside, status.stable), known(.inside, status.deleted))
+    }
+}
+
+/// The replies that a candidate or pre-candidate has received. Its own vote is among `granted`.
+package struct ReceivedVotes: Hashable, Sendable {
+    package var granted: NodeSet
+    package var denied: NodeSet
+
+    package init(granted: NodeSet, denied: NodeSet = []) {
+        (self.granted, self.denied) = (granted, denied)
+    }
+}
+
+/// A leader's matchIndex and nextIndex for one node.
+package struct FollowerIndexes: Hashable, Sendable {
+    package let match: LogIndex
+    package let next: LogIndex
+    /// Whether the leader sends it no entries until a snapshot has arrived.
+    package fileprivate(set) var awaitsSnapshot = false
+
+    package init(match: LogIndex, next: LogIndex) { (self.match, self.next) = (match, next) }
+}
+
+extension Node {
+    /// Everything inside a simulated node: its Raft module, ready loop and disk. Nil for a node
+    /// that is attached or read from a log, whose `peer` is blank.
+    package var simulatedPeer: Peer? { observedStatus == nil ? peer : nil }
+}
+
+extension Simulation {
+    package var states: [NodeState] { nodes.map(NodeState.init) }
+
+    /// - Precondition: The node exists.
+    package func state(of id: NodeID) -> NodeState { NodeState(nodes[id.arrayIndex]) }
+
+    /// The quorum as this node sees it.
+    package func quorum(of id: NodeID) -> Quorum { nodes[id.arrayIndex].peer.raft.quorum }
+
+    /// The replies in a node's current or victorious election; nil if they are unknown.
+    package func votes(for id: NodeID) -> ReceivedVotes? {
+        let server = id.arrayIndex
+        if isObserved { return observation?.votes[server] }
+        return ReceivedVotes(
+            granted: nodes[server].peer.raft.grants, denied: nodes[server].peer.raft.denials)
+    }
+
+    /// What a leader has recorded about a node's log; nil if that is unknown.
+    package func indexes(of id: NodeID, at leader: NodeID) -> FollowerIndexes? {
+        guard !isObserved else {
+            // An adapter reports no meaningful numbers for the leader itself.
+            let all = id == leader ? nil : observation?.indexes[leader.arrayIndex]
+            return all?.dropFirst(id.arrayIndex).first
+        }
+        return nodes[leader.arrayIndex].peer.raft.progress(of: id).map { progress in
+            var indexes = FollowerIndexes(match: progress.match, next: progress.next)
+            indexes.awaitsSnapshot = progress.state == .snapshot
+            return indexes
+        }
+    }
+
+    /// The voters whose matchIndex at a leader has reached an entry of its log; nil if unknown.
+    package func acknowledgers(of index: LogIndex, at leader: NodeID) -> NodeSet? {
+        guard observation?.indexes[leader.arrayIndex].isEmpty != true else { return nil }
+        let voters = quorum(of: leader).voters
+        return NodeSet(voters.filter { indexes(of: $0, at: leader)?.match ?? 0 >= index })
+            .union(isObserved ? [leader] : [])
+    }
+
+    /// The fields that some node of an observed cluster reports at some step of this branch.
+    package var reportedFields: KnownFields { observation?.log.reported ?? .all }
+}

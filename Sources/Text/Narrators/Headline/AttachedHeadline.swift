@@ -1,0 +1,93 @@
+import RaftSim
+
+/// The headline for attached code. It makes the same claims as for a simulation, but only those
+/// that the nodes' reports support.
+struct AttachedHeadline: Localizing {
+    let world: Simulation
+    let l10n: Localizer
+
+    func headline(after events: Window<Event>) -> Headline {
+        let format = HeadlineFormatter(l10n)
+        // Earlier news may no longer be true.
+        let step = events.reversed().prefix { $0.step == events.last?.step }.reversed()
+        let news = step.compactMap { event in
+            HeadlineTopic(event).map { HeadlineEvent(topic: $0, event: event) }
+        }
+        let ranked = news.sorted { $0.topic.rawValue < $1.topic.rawValue }
+        if let claim = ranked.lazy.compactMap(claim).first {
+            var headline = format.headline(claim)
+            // Nothing is known about the nodes' disks.
+            if case .commit(_, let entries, let holders) = claim {
+                headline.more = say(
+                    "live.storedOn", count: entries.count, ["holders": l10n.names(holders)])
+            }
+            return headline
+        }
+        let state =
+            stateClaim.map(format.headline)
+            ?? Headline(text: ObservedNarrator(l10n).leadership(world))
+        guard let change = step.last(where: { $0.kind.isPlainNews }) else { return state }
+        return Headline(
+            text: EventNarrator(l10n).sentence(change.kind, at: change.node), more: state.text)
+    }
+
+    private func claim(_ news: HeadlineEvent) -> HeadlineClaim? {
+        let node = news.event.node
+        switch news.topic {
+        case .leads: return world.votes(for: node).map { .victory(news, voters: $0.granted) }
+        case .partitioned: return .partition(news, world.quorum)
+        case .rejoined, .healed, .linkMended:
+            guard let leader = world.leader else { return .reconnection(news, nil) }
+            return lag(behind: leader).map { .reconnection(news, $0) }
+        case .commits:
+            guard
+                case .fact(.leader(.commitAdvanced(let from, let to, _, let by))) = news.event.kind
+            else { return nil }
+            return .commit(node, from + 1...to.index, holders: by)
+        case .isolated, .linkCut, .stepsDown, .followsAnother, .givesUp, .logBehind, .votedAlready,
+            .oldTerm, .hasSnapshot, .deletes, .rejects:
+            return .event(news)
+        case .needsSnapshot: return .snapshot(news, chunks: nil)
+        default: return nil
+        }
+    }
+
+    private var stateClaim: HeadlineClaim? {
+        let states = world.states
+        let leaders = states.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }
+        let campaigns = states.compactMap { CampaignProgress(of: $0, in: world) }
+        if let term = campaigns.map({ $0.term }).max(), term > leaders.first?.term ?? 0 {
+            let rivals = campaigns.filter { $0.term == term }
+            let candidates = rivals.filter { !$0.isPreVote }
+            return candidates.count > 1
+                ? .contest(candidates) : .campaign(candidates.first ?? rivals[0])
+        }
+        guard let leader = leaders.first, let term = leader.term else { return nil }
+        if leaders.count > 1, let earlier = leaders[1].term {
+            return earlier < term
+                ? .twoLeaders(leader.id, stale: leaders[1].id, staleTerm: earlier) : nil
+        }
+        let later = NodeSet(states.filter { $0.isUp && $0.term ?? 0 > term }.map { $0.id })
+        if !later.isEmpty { return .staleLeader(leader.id, term, later: later) }
+        if let backlog = UncommittedEntries(of: leader, in: world), backlog.open != nil {
+            return .backlog(backlog)
+        }
+        return lag(behind: leader.id).map { .leader(leader.id, $0, reachesAll: false) }
+    }
+
+    private func lag(behind leader: NodeID) -> FollowerLag? {
+        world.states.allSatisfy { $0.log != nil } ? FollowerLag(behind: leader, in: world) : nil
+    }
+}
+
+extension Event.Kind {
+    /// Whether this is news for which no headline topic applies.
+    fileprivate var isPlainNews: Bool {
+        switch self {
+        case .observed(.killed), .observed(.started), .observed(.logCut), .observed(.logReplaced),
+            .observed(.logCompacted), .observed(.misstep):
+            true
+        default: false
+        }
+    }
+}

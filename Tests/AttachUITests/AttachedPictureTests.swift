@@ -1,0 +1,91 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("What the screen shows of attached code")
+struct AttachedPictureTests {
+    /// n2 has voted for n1, and has just denied n3 its vote.
+    private static let denial = "timeout n1; deliver n1 -> n2; timeout n3; deliver n3 -> n2"
+
+    private func facts(_ screen: AttachedScreen) -> [Fact] {
+        screen.model.history.events.compactMap {
+            if case .fact(let fact) = $0.kind { fact } else { nil }
+        }
+    }
+
+    @Test("a denied vote has its reason, and says no on its wire and in History")
+    func deniedVote() throws {
+        let screen = try AttachedScreen(after: Self.denial)
+        #expect(screen.text.contains("n2 denies n3 its vote"))
+        #expect(screen.text.contains("it has already voted for n1"))
+        #expect(screen.text.contains(/\bno ►/) && screen.text.contains(/yes ►/))
+        screen.press("w")
+        #expect(screen.text.contains("term 1, lastLogIndex 0, lastLogTerm 0"))
+        #expect(screen.text.contains("n2 replies with term 1, voteGranted false"))
+        screen.press("⎋")
+        screen.type("deliver n2 -> n3")
+        let row = try #require(screen.model.explainedRow)
+        #expect(screen.model.viewModel(of: row).arrow?.label == "vote denied")
+        #expect(
+            screen.model.world.votes(for: NodeID(3))
+                == ReceivedVotes(granted: [NodeID(3)], denied: [NodeID(2)]))
+    }
+
+    @Test("no reason is given for a denial that the paper has none for")
+    func groundlessDenial() throws {
+        let screen = try AttachedScreen([.neverVotes], after: "timeout n1; deliver n1 -> n2")
+        #expect(
+            !facts(screen).contains { if case .election(.voteRefused) = $0 { true } else { false } }
+        )
+        screen.press("w")
+        #expect(screen.text.contains("voteGranted false"))
+    }
+
+    @Test("a reply from an earlier election is not counted")
+    func staleVote() throws {
+        let screen = try AttachedScreen(
+            after: "timeout n1; deliver n1 -> n2; timeout n1; deliver n2 -> n1")
+        #expect(screen.model.world.votes(for: NodeID(1))?.granted == [NodeID(1)])
+        #expect(screen.text.contains("1 of 2"))
+    }
+
+    @Test("entries are on their wires, and a leader has matchIndex and nextIndex")
+    func replication() throws {
+        let screen = try AttachedScreen(after: "elect; settle; propose n1 x=1")
+        #expect(screen.text.contains(/◄ ?x=1/) && screen.text.contains("not committed yet"))
+        screen.type("deliver n1 -> n2;deliver n2 -> n1")
+        #expect(
+            screen.text.contains("n1 commits entry 1")
+                && screen.text.contains("stored on n1 and n2"))
+        let recorded = try #require(try open(screen.recording()).runner.history).world
+        for world in [screen.model.world, recorded] {
+            #expect(
+                world.indexes(of: NodeID(2), at: NodeID(1)) == FollowerIndexes(match: 1, next: 2))
+            #expect(world.indexes(of: NodeID(3), at: NodeID(1))?.match == 0)
+        }
+        screen.type("crash n1;restart n1")
+        #expect(screen.model.world.indexes(of: NodeID(2), at: NodeID(1)) == nil)
+    }
+
+    @Test("W says what an entry or a candidate is missing")
+    func whyNot() throws {
+        let screen = try AttachedScreen(after: "elect; settle; crash n2; isolate n3; propose n1")
+        screen.press("W")
+        #expect(screen.page.contains("is on 1 of 3 voters") && screen.page.contains("n2 is down"))
+        let election = try AttachedScreen(after: Self.denial)
+        election.press("3W")
+        #expect(election.page.contains("n2 has already voted for n1"))
+    }
+
+    @Test("the inspector opens the message that arrives next, and those that are gone")
+    func inspector() throws {
+        let screen = try AttachedScreen(after: "timeout n1; hold n1 -> n2")
+        screen.press("I")
+        #expect(screen.text.contains("m2") && screen.text.contains("lastLogIndex"))
+        screen.press("⎋")
+        screen.type("deliver n1 -> n3;inspect m2")
+        #expect(screen.text.contains("candidateId") && screen.text.contains("n3 votes for n1"))
+    }
+}
