@@ -36,6 +36,7 @@ BUGS = {
     "quorum-is-everyone": "progress",
     "lost-acknowledgment-stalls": "progress",
     "full-window-blocks-snapshot": "progress",
+    "match-index-kept": "matchIndex",
     "match-index-starts-at-end": "matchIndex",
     "stale-acknowledgment-counted": "matchIndex",
     "snapshot-not-in-ready": "invalid",

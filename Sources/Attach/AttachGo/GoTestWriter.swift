@@ -24,11 +24,13 @@ package struct GoTestWriter {
     ) -> String {
         let exact = ScheduleShrinker.withExplicitTimeouts(failure, on: adapter)
         let schedule = (exact ?? failure).schedule
-        let check = GoTestWriter.check(for: (exact ?? failure).finding)
+        let finding = (exact ?? failure).finding
+        let check = GoTestWriter.check(for: finding)
         let setup: String =
             "nodes: \(schedule.setup.nodeCount), base: \(schedule.setup.base), "
             + "snapshotEvery: \(schedule.setup.snapshotEvery), attempts: \(exact == nil ? 500 : 10)"
             + GoTestWriter.options(of: schedule.setup) + (check.map { ", check: " + $0 } ?? "")
+            + (finding.isWarning || finding.rule == .applyBehindSnapshot ? ", isStrict: true" : "")
         let support = (["runner", "cluster", "commands"].map { "gotest/\($0).go" } + binding.paths)
             .map { GoFile(GoOverlay.embeddedFile($0)) }
         let name = GoTestWriter.name(ofFile: path)
@@ -94,7 +96,7 @@ package struct GoTestWriter {
 
     /// Replaces the prefix `zz` of the top-level names, which a capital letter follows.
     private static func renaming(_ code: String, prefix: String) -> String {
-        [" ", "\t", "\n", "*", "(", "]", "&", "{", "!", "+", "-", "."].reduce(code) {
+        [" ", "\t", "\n", "*", "(", "[", "]", "&", "{", "!", "+", "-", "."].reduce(code) {
             $0.replacingText($1 + "zz", with: $1 + prefix)
         }
     }
@@ -112,31 +114,23 @@ package struct GoTestWriter {
     /// The function of `checks.go` that corresponds to a check of `StepChecker`.
     private static func check(for finding: AttachFinding) -> String? {
         switch finding.kind {
-        case .observed(.matchIndexTooHigh): return "zzCheckMatchIndex"
-        case .observed(.appendWithoutLeading): return "zzCheckSender"
-        case .observed(.acceptedWithoutStoring): return "zzCheckAcknowledgment"
-        case .observed(.keptLeading): return "zzCheckElection"
-        case .observed(.appliedAfterSnapshot): return "zzCheckApplying"
-        case .observed(.misstatedLog): return "zzCheckRequestVote"
-        case .observed(.campaignNotSaved): return "zzCheckCampaignSaved"
-        default: break
-        }
-        guard case .violation(let violation) = finding.kind else { return nil }
-        return switch violation {
-        case .term: "zzCheckTerm"
-        case .vote(.twice): "zzCheckOneVote"
-        case .vote(.inOldTerm): "zzCheckVoteTerm"
-        case .vote(.forOlderLog): "zzCheckCandidateLog"
-        case .vote: "zzCheckElection"
-        case .log(.leadsWithoutCommitted): "zzCheckLeaderCompleteness"
-        case .log(.acceptedStaleAppend), .log(.acceptedMismatch): "zzCheckAppend"
-        case .log(.differs): "zzCheckLogMatching"
-        case .log: "zzCheckDeletion"
-        case .commit(.decreased): "zzCheckCommitOrder"
-        case .commit(.olderTerm): "zzCheckCommitTerm"
-        case .commit: "zzCheckCommit"
-        case .service: "zzCheckApplying"
-        case .store, .sending, .omission, .tester: nil
+        case .observed(.matchIndexTooHigh), .observed(.acceptedWithoutStoring): "zzCheckMatchIndex"
+        case .observed(.appendWithoutLeading): "zzCheckSender"
+        case .violation(.term), .observed(.campaignNotSaved): "zzCheckTerm"
+        case .violation(.vote(.twice)): "zzCheckOneVote"
+        case .violation(.vote(.inOldTerm)), .violation(.vote(.forOlderLog)),
+            .observed(.misstatedLog):
+            "zzCheckGrant"
+        case .violation(.vote), .violation(.log(.leadsWithoutCommitted)), .observed(.keptLeading):
+            "zzCheckElection"
+        case .violation(.log(.acceptedStaleAppend)), .violation(.log(.acceptedMismatch)):
+            "zzCheckAppend"
+        case .violation(.log(.differs)): "zzCheckLogMatching"
+        case .violation(.log): "zzCheckDeletion"
+        case .violation(.commit(.olderTerm)): "zzCheckCommitTerm"
+        case .violation(.commit): "zzCheckCommit"
+        case .violation(.service), .observed(.appliedAfterSnapshot): "zzCheckApplying"
+        case .violation, .observed(.timerNeverExpired), .problem, .stall, .endlessMessages: nil
         }
     }
 }
@@ -173,7 +167,7 @@ extension ClusterCommand {
         case .run(let milliseconds, _): call("run", "\(max(1, milliseconds / tick))")
         case .elect: call("elect")
         case .settle: call("settle")
-        case .recover(let commits): "stabilize(\(commits))"
+        case .recover(let commits): "recover(\(commits))"
         case .stabilize(_, let commits): call("stabilize", "\(commits)")
         case .burst(let node, let count): "burst(\(node?.goNumber ?? "c.leader()"), \(count))"
         // These libraries have no goroutines to pause.

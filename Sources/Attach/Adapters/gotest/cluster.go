@@ -2,6 +2,8 @@ package raft
 
 import (
 	"fmt"
+	"reflect"
+	"strings"
 	"sync/atomic"
 	"testing"
 )
@@ -22,16 +24,33 @@ func (s *zzState) termAt(index uint64) uint64 {
 }
 
 func (s *zzState) holds(entry zzEntry) bool {
-	return entry.index <= s.base.index || s.termAt(entry.index) == entry.term
+	return entry.index <= s.base.index || entry.index <= s.lastIndex() && s.entry(entry.index) == entry
 }
 
-// zzStep is what one tick, proposal, restart, or batch of messages did to a node.
+// zzStep is what one tick, proposal, restart, or batch of messages did to a node. Its campaign is a
+// RequestVote that the node has sent for its current term.
 type zzStep struct {
 	zzReady
-	node          uint64
-	before, after zzState
-	received      []zzFlight
-	isRestart     bool
+	node                               uint64
+	tick                               int
+	before, after                      zzState
+	received, sent                     []zzFlight
+	campaign                           *zzFlight
+	votes                              []zzVote
+	isRestart, hasChanged, staysLeader bool
+}
+
+// zzVote is a vote, and the candidate that has already got the node's vote in that term, or 0.
+type zzVote struct{ term, candidate, earlier uint64 }
+
+// firstLost returns the first index whose entry the step has deleted or replaced, or 0.
+func (s *zzStep) firstLost() uint64 {
+	for _, entry := range s.before.log {
+		if entry.index > s.after.base.index && s.after.termAt(entry.index) != entry.term {
+			return entry.index
+		}
+	}
+	return 0
 }
 
 // answers returns the request of this kind if it alone caused the step, and whether it was accepted.
@@ -39,16 +58,26 @@ func (s *zzStep) answers(kind string) (request *zzMessage, ok bool) {
 	if len(s.received) != 1 || s.received[0].kind != kind {
 		return nil, false
 	}
-	for _, m := range s.messages {
+	for _, m := range s.sent {
 		ok = ok || m.kind == kind+"Reply" && m.to == s.received[0].from && m.ok
 	}
 	return &s.received[0].zzMessage, ok
 }
 
+// zzFlight is a message. The request that it answers is empty if that arrived in a batch, and
+// requestTerm is then its own term. One of an unknown kind may be a vote or an acknowledgment.
 type zzFlight struct {
 	zzMessage
 	dueAt       int
-	requestTerm uint64 // For a reply: the term of the request, or else its own.
+	request     zzMessage
+	requestTerm uint64
+	isUnknown   bool
+}
+
+// zzNote names a number that a check remembers about a node, for one term or for all (0).
+type zzNote struct {
+	name       string
+	node, term uint64
 }
 
 type zzCommitted struct {
@@ -57,7 +86,7 @@ type zzCommitted struct {
 }
 
 type zzCluster struct {
-	t         *testing.T
+	t         testing.TB
 	setup     zzSetup
 	ids       []uint64
 	nodes     map[uint64]*zzNode
@@ -66,22 +95,23 @@ type zzCluster struct {
 	steps     []*zzStep
 	lines     []string
 	stepCount *int64
-
-	network []*zzFlight // oldest first
+	notes     map[zzNote]uint64
+	network   []*zzFlight
 
 	// The leader of each term and the entry at each committed index, before the current step.
 	leaders   map[uint64]uint64
 	committed map[uint64]zzCommitted
 
-	ticks, sent int
-	proposals   int64
+	majority, ticks, sent            int
+	proposals                        int64
+	hasChanged, hasUnlabeledPreVotes bool
 }
 
-func zzNewCluster(t *testing.T, setup zzSetup, stepCount *int64) *zzCluster {
+func zzNewCluster(t testing.TB, setup zzSetup, stepCount *int64) *zzCluster {
 	c := &zzCluster{
-		t: t, setup: setup, stepCount: stepCount, ids: zzNewDisk(setup.nodes, 0).members,
+		t: t, setup: setup, stepCount: stepCount, ids: zzNewDisk(setup.nodes, 0).members, majority: setup.nodes/2 + 1,
 		nodes: map[uint64]*zzNode{}, states: map[uint64]*zzState{}, isCut: map[[2]uint64]bool{},
-		leaders: map[uint64]uint64{}, committed: map[uint64]zzCommitted{},
+		leaders: map[uint64]uint64{}, committed: map[uint64]zzCommitted{}, notes: map[zzNote]uint64{},
 	}
 	for _, id := range c.ids {
 		disk := zzNewDisk(setup.nodes, setup.base)
@@ -115,24 +145,71 @@ func (c *zzCluster) perform(step *zzStep, label string, action func()) {
 	if after.role == "leader" {
 		after.match, _ = node.raft.progress(len(c.ids))
 	}
-	c.states[step.node] = after
+	step.staysLeader = step.before.role == "leader" && after.role == "leader" && step.before.term == after.term
+	step.tick, step.hasChanged = c.ticks, !reflect.DeepEqual(&step.before, after)
+	c.hasChanged = c.hasChanged || step.hasChanged
+	c.states[step.node], c.steps = after, append(c.steps, step)
 	if label != "ticks" || len(step.messages) > 0 {
 		c.describe(step, label)
 	}
 	for _, message := range step.messages {
-		flight := &zzFlight{zzMessage: message, requestTerm: message.term}
-		if len(step.received) == 1 && step.received[0].from == message.to {
-			flight.requestTerm = step.received[0].term
-		}
-		if c.sent++; !c.isCut[[2]uint64{message.from, message.to}] {
-			c.network = append(c.network, flight)
-		}
+		c.send(step, &zzFlight{zzMessage: message, requestTerm: message.term})
 	}
-	c.steps = append(c.steps, step)
+	if after.role == "leader" && c.leaders[after.term] != step.node && c.voteCount(step.node, after.term) == c.majority {
+		c.addVote(step, after.term, step.node) // Its own vote binds it only once it wins with it.
+	}
 	if c.setup.check != nil {
 		c.setup.check(c, step)
 	}
 	c.remember(step)
+}
+
+func (c *zzCluster) send(s *zzStep, m *zzFlight) {
+	if len(s.received) == 1 && s.received[0].from == m.to {
+		m.request, m.requestTerm = s.received[0].zzMessage, s.received[0].term
+	}
+	m.isUnknown = !strings.Contains("RequestVoteReply PreVoteReply AppendEntriesReply HeartbeatReply InstallSnapshot", m.kind)
+	// Some implementations send a pre-vote as a RequestVote for a term that they haven't reached.
+	if m.kind == "RequestVote" && m.term > s.after.term {
+		m.kind, c.hasUnlabeledPreVotes = "PreVote", true
+	} else if m.kind == "RequestVote" && m.term == s.after.term {
+		s.campaign = m
+	} else if m.kind == "RequestVoteReply" && c.hasUnlabeledPreVotes && m.request.kind != "RequestVote" {
+		m.kind, m.isUnknown = "PreVoteReply", m.request.kind == ""
+	} else if m.kind == "RequestVoteReply" && m.ok && m.requestTerm > 0 {
+		c.addVote(s, m.requestTerm, m.to)
+	}
+	if s.sent, c.sent = append(s.sent, *m), c.sent+1; !c.isCut[[2]uint64{m.from, m.to}] {
+		c.network = append(c.network, m)
+	}
+}
+
+func (c *zzCluster) addVote(s *zzStep, term, candidate uint64) {
+	vote := zzNote{"vote", s.node, term}
+	if s.votes = append(s.votes, zzVote{term, candidate, c.notes[vote]}); c.notes[vote] == 0 {
+		c.notes[vote] = candidate
+	}
+}
+
+// voteCount counts a candidate and the nodes whose replies may have granted it their vote.
+func (c *zzCluster) voteCount(candidate, term uint64) int {
+	voters := map[uint64]bool{candidate: true}
+	for _, step := range c.steps {
+		for _, m := range step.received {
+			isGrant := m.kind == "RequestVoteReply" && m.ok
+			mayCount := (m.isUnknown || isGrant && m.requestTerm == 0) && (step.before.term >= term || len(step.received) > 1)
+			if m.to == candidate && (isGrant && m.requestTerm == term || mayCount) {
+				voters[m.from] = true
+			}
+		}
+	}
+	return len(voters)
+}
+
+func (c *zzCluster) raise(note zzNote, value uint64) {
+	if value >= c.notes[note] {
+		c.notes[note] = value
+	}
 }
 
 func (c *zzCluster) describe(step *zzStep, label string) {
@@ -153,27 +230,29 @@ func (c *zzCluster) remember(step *zzStep) {
 			c.committed[entry.index] = zzCommitted{entry, step.after.term}
 		}
 	}
+	for index := step.before.applied + 1; index <= step.after.applied; index++ {
+		c.raise(zzNote{"command", step.node, 0}, uint64(c.committed[index].command()))
+	}
 }
 
 // newlyCommitted includes the entries that the node has applied and compacted at once.
 func (s *zzStep) newlyCommitted() []zzEntry {
 	entries := append([]zzEntry(nil), s.committed...)
 	for _, entry := range s.after.log {
-		if entry.index > s.before.commit && entry.index <= s.after.commit {
+		if (entry.index > s.before.commit || s.isRestart) && entry.index <= s.after.commit {
 			entries = append(entries, entry)
 		}
 	}
 	return entries
 }
 
-func (c *zzCluster) majorityHolds(entry zzEntry) bool {
-	count := 0
+func (c *zzCluster) holderCount(entry zzEntry) (count int) {
 	for _, state := range c.states {
 		if state.holds(entry) {
 			count++
 		}
 	}
-	return 2*count > len(c.ids)
+	return count
 }
 
 // leader returns the live leader with the highest term in a group, or 0.

@@ -33,7 +33,7 @@ func (c *zzCluster) tick(count int, group ...uint64) {
 // timeout advances a node's clock until it starts an election or, as leader, sends heartbeats.
 func (c *zzCluster) timeout(id uint64) {
 	sent, term := c.sent, c.states[id].term
-	for i := 0; i < zzPatience && c.sent == sent && c.states[id].term == term; i++ {
+	for i := 0; i < zzPatience && c.isUp(id) && c.sent == sent && c.states[id].term == term; i++ {
 		c.tick(1, id)
 	}
 }
@@ -44,21 +44,22 @@ func (c *zzCluster) tickUntilSent() {
 	}
 }
 
-// step delivers the next message, or lets time pass until there is one.
+// step delivers the next message, or lets time pass until there is one or a node changes.
 func (c *zzCluster) step() {
-	if next := c.next(nil); next != nil {
-		c.deliver(next)
-	} else {
-		c.tickUntilSent()
+	next := c.next(nil)
+	c.hasChanged = false
+	for i := 0; i < zzPatience && c.next(nil) == nil && !c.hasChanged; i++ {
+		c.tick(1)
 	}
+	c.deliver(next)
 }
 
 // settle delivers the messages within a group until none is left. No time passes.
 func (c *zzCluster) settle(group ...uint64) { c.settleUntil(func() bool { return false }, group) }
 
 func (c *zzCluster) settleUntil(isDone func() bool, group []uint64) {
-	for count := 0; !isDone() && c.next(group) != nil; count++ {
-		if count == 5000 {
+	for left := 5000 + 20*len(c.network); !isDone() && c.next(group) != nil; left-- {
+		if left == 0 {
 			c.failf("the nodes keep answering each other although no time passes")
 		}
 		c.deliver(c.next(group))
@@ -83,9 +84,18 @@ func (c *zzCluster) elect(group ...uint64) {
 	}
 }
 
-// stabilize removes all faults within a group, and cuts off the other nodes. The group must then
+// stabilize removes all faults within a majority, and cuts off the other nodes. That group must then
 // elect a leader and, if commits is true, apply a new command on every node.
 func (c *zzCluster) stabilize(commits bool, group ...uint64) {
+	if len(group) == 0 || len(group) >= c.majority {
+		c.checkProgress(false, commits, group)
+	}
+}
+
+// recover is like stabilize, but it proposes a command at once, and has a fixed deadline.
+func (c *zzCluster) recover(commits bool) { c.checkProgress(true, commits, nil) }
+
+func (c *zzCluster) checkProgress(isEager, commits bool, group []uint64) {
 	c.heal()
 	c.delay(0, c.network)
 	for _, id := range c.ids {
@@ -95,50 +105,58 @@ func (c *zzCluster) stabilize(commits bool, group ...uint64) {
 			c.restart(id)
 		}
 	}
-	var wanted, term uint64
-	for i, proposedAt := 0, 0; i < 4*zzPatience; i++ {
+	var term, proposedIn uint64
+	for i, electedAt, proposedAt, old := 0, 0, 0, c.proposals; !isEager || i < zzPatience; i++ {
 		c.settle()
-		leader := c.leader(group...)
-		if leader != 0 && !commits {
-			return
+		leader, state, failure := c.leader(group...), &zzState{}, "elect no leader"
+		if leader != 0 {
+			state, failure = c.states[leader], "don't all apply a new command"
+		}
+		if state.term != term {
+			term, electedAt = state.term, i
 		}
 		// A proposal would hide that a leader has given up on an entry of its term.
-		state := c.states[leader]
-		isDue := leader != 0 && state.term == term && i-proposedAt > zzPatience/5 || leader != 0 &&
-			state.term != term && (state.commit == state.lastIndex() || state.termAt(state.lastIndex()) != state.term)
-		if isDue {
-			term, proposedAt = state.term, i
+		isPending := !isEager && state.commit < state.lastIndex() && state.termAt(state.lastIndex()) == term
+		if commits && leader != 0 && (proposedIn != term && !isPending || proposedIn == term && i-proposedAt > zzPatience/5) {
+			proposedIn, proposedAt = term, i
 			c.propose(leader)
 			c.settle()
-			if last := c.states[leader].lastIndex(); wanted == 0 || last < wanted {
-				wanted = last
-			}
 		}
-		isDone := wanted > 0
-		for id, state := range c.states {
-			isDone = isDone && (state.applied >= wanted || !zzIncludes(group, id))
+		isDone := commits || leader != 0
+		for _, id := range c.ids {
+			isDone = isDone && (!commits || !zzIncludes(group, id) || c.notes[zzNote{"command", id, 0}] > uint64(old))
 		}
+		isDue := i >= zzPatience && i%(zzPatience/10) == 0 && (term == 0 || i-electedAt >= zzPatience)
 		if isDone {
 			return
+		} else if i == 4*zzPatience || isDue && !c.keepsTrying(leader, group) {
+			c.failf("the connected nodes %s in %d ticks without faults", failure, i)
 		}
 		c.tick(1)
 	}
-	if leader := c.leader(group...); leader == 0 {
-		c.failf("the connected nodes elect no leader in %d ticks without faults", 4*zzPatience)
-	} else if wanted == 0 {
-		c.failf("n%d doesn't commit its last entry in %d ticks without faults", leader, 4*zzPatience)
-	}
-	c.failf("some connected nodes don't apply index %d in %d ticks without faults", wanted, 4*zzPatience)
+	c.failf("the nodes don't recover in %d ticks without faults", zzPatience)
 }
+
+// keepsTrying reports whether a group still campaigns, or its leader still works through a log.
+func (c *zzCluster) keepsTrying(leader uint64, group []uint64) bool {
+	indexes := map[uint64]bool{}
+	for _, step := range c.steps {
+		for _, m := range step.sent {
+			age, isLagging := c.ticks-step.tick, c.states[m.to].applied < step.after.lastIndex()
+			if leader == 0 && age <= zzPatience/2 && zzIncludes(group, m.from) && strings.HasSuffix(m.kind, "Vote") {
+				return true
+			} else if m.from == leader && age <= zzPatience/5 && zzIncludes(group, m.to) && isLagging {
+				indexes[m.index] = true
+			}
+		}
+	}
+	return len(indexes) >= 5
+}
+
+func (c *zzCluster) propose(id uint64) { c.burst(id, 1) }
 
 func (c *zzCluster) burst(id uint64, count int) {
-	for ; count > 0; count-- {
-		c.propose(id)
-	}
-}
-
-func (c *zzCluster) propose(id uint64) {
-	if c.isUp(id) {
+	for ; count > 0 && c.isUp(id); count-- {
 		c.proposals++
 		c.perform(&zzStep{node: id}, "gets a command", func() { _ = c.nodes[id].propose(c.proposals) })
 	}
@@ -176,13 +194,10 @@ func (c *zzCluster) next(group []uint64) []*zzFlight {
 
 // nth selects a message on a link, if there is one. The oldest is number 1.
 func (c *zzCluster) nth(number int, from, to uint64) []*zzFlight {
-	return c.inFlight(func(f *zzFlight) bool {
-		if f.from != from || f.to != to {
-			return false
-		}
-		number--
-		return number == 0
-	})
+	if all := c.inFlight(func(f *zzFlight) bool { return f.from == from && f.to == to }); number <= len(all) {
+		return all[number-1 : number]
+	}
+	return nil
 }
 
 func (c *zzCluster) oldest(from, to uint64) []*zzFlight { return c.nth(1, from, to) }
@@ -222,16 +237,12 @@ func (c *zzCluster) drop(flights []*zzFlight) {
 }
 
 func (c *zzCluster) duplicate(flights []*zzFlight) {
-	for _, original := range flights {
-		var network []*zzFlight
-		for _, flight := range c.network {
-			if network = append(network, flight); flight == original {
-				twin := *flight
-				network = append(network, &twin)
+	for i := len(c.network) - 1; i >= 0; i-- {
+		for _, original := range flights {
+			if twin := *original; c.network[i] == original {
+				c.network = append(c.network[:i+1], append([]*zzFlight{&twin}, c.network[i+1:]...)...)
 			}
 		}
-		c.network = network
-		c.sent++
 	}
 }
 

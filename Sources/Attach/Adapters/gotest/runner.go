@@ -13,7 +13,8 @@ type zzSetup struct {
 	nodes         int
 	base          uint64 // Each node starts from a snapshot with this index and term.
 	snapshotEvery uint64
-	attempts      int // The election timeouts are random, so the test runs this many times.
+	attempts      int  // The election timeouts are random, so the test runs this many times.
+	isStrict      bool // whether a harmless violation fails the test too
 	options       zzOptions
 	check         func(*zzCluster, *zzStep)
 }
@@ -53,14 +54,15 @@ func zzStacks(ofAllGoroutines bool) string {
 
 // failf shows the steps so far, and ends the test.
 func (c *zzCluster) failf(format string, values ...interface{}) {
-	c.t.Errorf("%s\n%s", c.history(), fmt.Sprintf(format, values...))
+	if len(c.lines) > 60 {
+		c.lines = append([]string{"..."}, c.lines[len(c.lines)-60:]...)
+	}
+	c.t.Errorf("\n%s\n%s", strings.Join(c.lines, "\n"), fmt.Sprintf(format, values...))
 	runtime.Goexit()
 }
 
-func (c *zzCluster) history() string {
-	lines := c.lines
-	if len(lines) > 60 {
-		lines = append([]string{"..."}, lines[len(lines)-60:]...)
+func (c *zzCluster) reportf(isHarmless bool, format string, values ...interface{}) {
+	if !isHarmless || c.setup.isStrict {
+		c.failf(format, values...)
 	}
-	return "\n" + strings.Join(lines, "\n")
 }
