@@ -79,6 +79,16 @@ struct AttachedPictureTests {
         #expect(election.page.contains("n2 has already voted for n1"))
     }
 
+    @Test("a candidate that gives up has not stepped down, and a leader that crashes has")
+    func steppedDown() throws {
+        let screen = try AttachedScreen(
+            after: "timeout n1; timeout n3; drop from n3; settle; crash n1")
+        screen.type("why stepped down n3")
+        #expect(screen.model.input.notice?.isError == true)
+        screen.type("why stepped down n1")
+        #expect(screen.notice.contains("n1 crashed while it was leader"))
+    }
+
     @Test("the inspector opens the message that arrives next, and those that are gone")
     func inspector() throws {
         let screen = try AttachedScreen(after: "timeout n1; hold n1 -> n2")

@@ -48,6 +48,30 @@ struct AttachedVerdictTests {
         }
     }
 
+    @Test("a finding cannot be removed from a recording unnoticed")
+    func removedFinding() throws {
+        let recording = try AttachedScreen([.forgetsVote], after: AttachedScreen.doubleVote)
+            .recording()
+        #expect(failure(of: recording.replacing("FINDING", with: "COMMENT")) != nil)
+    }
+
+    @Test("logs are equal however they were compacted, and whether or not that term is known")
+    func snapshots() throws {
+        var model = try KnownCluster.model(
+            of: """
+                raftarium 1
+                cluster nodes=2 pace=observed names=n1,n2 strict=on
+                observe 1 "0 ATTACH x\\nSTAT S1 role=L term=1 vote=S1 log=1:1..3 commit=2 applied=2"
+                observe 2 "1 STAT S2 role=F term=1 vote=S1 log=3:1..3 commit=2 applied=2"
+                observe 3 "2 SEND S1>S2 MsgApp term=1 prev=2/1 n=1 commit=2"
+                observe 4 "3 deliver m1\\nSEND S2>S1 MsgAppResp term=1 ok=1"
+
+                """)
+        model.perform("expect agree and log n1 == log n2")
+        #expect(model.input.notice?.isError == false)
+        #expect(!model.screenText.contains("does not match") && !model.screenText.contains("skips"))
+    }
+
     @Test("a recording that is not strict opens as it always did, and lists what is not checked")
     func earlierRecording() throws {
         let strict = try AttachedScreen([.forgetsVote], after: AttachedScreen.doubleVote)

@@ -60,6 +60,7 @@ struct CommandFileTests {
             ("crash leader", "no leader"), ("propose n2", "did not accept"),
             ("heal", "no link is cut"),
             ("deliver n1 -> n2", "not in flight"), ("crash n1; crash n1", "n1 is down"),
+            ("isolate n1; isolate n1", "changes nothing"), ("compact n1", "not ready"),
             ("elect n1", "no new leader"), ("run until value x == 1", "only for a simulated"),
             ("run until n1.term == 9 within 50ms", "50ms"),
         ])
@@ -72,7 +73,7 @@ struct CommandFileTests {
 
     @Test(
         "a command that attached nodes cannot take is an error",
-        arguments: ["freeze n1", "@3 crash n1", "crash n4", "expect leader"])
+        arguments: ["freeze n1", "@3 crash n1", "crash n4", "crash followers", "expect leader"])
     func refused(line: String) {
         let error = #expect(throws: ScheduleError.self) {
             try CommandFile("tick\n" + line, defaultSetup: AttachSetup())

@@ -27,7 +27,7 @@ package final class ChildProcess {
     private var status: Int32?
 
     /// A child that starts while another thread opens its pipes would keep those open.
-    private static let spawning = Lock()
+    fileprivate static let spawning = Lock()
 
     /// - Parameters:
     ///   - command: the program, which is looked up in `PATH`, and its arguments.
@@ -162,6 +162,8 @@ package final class TemporaryFolder {
             })
         else { throw LaunchError(path: parent ?? "/tmp", code: errno) }
         path = created
+        ChildProcess.spawning.lock()
+        defer { ChildProcess.spawning.unlock() }
         // A compiler that is being killed at the same moment may still create a file.
         janitor = try Janitor(running: #"rm -rf "$0" || { sleep 1; rm -rf "$0"; }"#, created)
     }

@@ -16,7 +16,10 @@ enum AttachedLine {
     {
         func check(_ text: Substring) throws(ScheduleError) {
             var parser = ScheduleParser(text, nodeCount: nodeCount, line: line)
-            parser.resolve = { word in AttachedLine.nodeWords[word].map { _ in [NodeID(1)] } }
+            parser.resolve = { word in
+                // Only `leader` is always a single node.
+                AttachedLine.nodeWords[word].map { NodeSet(first: $0 == .leader ? 1 : 2) }
+            }
             _ = try parser.command()
         }
         let script = try? SessionParser().parseLine(String(text))

@@ -26,6 +26,8 @@ package struct CommandCheck: Localizing {
         guard after.failure == nil else { return nil }
         let hasSent = after.network.sentCount > before.network.sentCount
         switch command {
+        case .partition, .isolate, .link, .message(.hold, _), .message(.release, _):
+            return after.network.isLike(before.network) ? say("live.alreadySo") : nil
         case .propose, .burst:
             return hasSent || after.acceptedCount > before.acceptedCount
                 ? nil : say("live.notAccepted")
@@ -49,10 +51,10 @@ package struct CommandCheck: Localizing {
         case .propose(nil, _) where cluster.leader == nil,
             .burst(nil, _) where cluster.leader == nil:
             return message(.noLeader)
-        case .message(let action, let selection):
-            let flights = cluster.network.messages(selection)
-            if flights.isEmpty { return message(.noSuchMessage) }
-            return action == .hold && flights.allSatisfy(\.isHeld) ? say("live.alreadyHeld") : nil
+        case .message(_, let selection) where cluster.network.messages(selection).isEmpty:
+            return message(.noSuchMessage)
+        case .compact where cluster.greeting.stage < .snapshots:
+            return say("live.notYet", ["command": "compact"])
         case .settle(let group) where !cluster.hasDueMessage(among: group):
             return say("live.nothingDue")
         case .heal(let node):

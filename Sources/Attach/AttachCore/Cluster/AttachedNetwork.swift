@@ -52,6 +52,11 @@ package struct AttachedNetwork: Sendable {
         unreachable[from.arrayIndex].contains(to)
     }
 
+    /// Whether both have the same cut links, and the same messages with the same delays.
+    package func isLike(_ other: AttachedNetwork) -> Bool {
+        unreachable == other.unreachable && messages == other.messages
+    }
+
     /// Sets each link to what `isCut` returns for it, or leaves it as it is for nil.
     mutating func setLinks(_ isCut: (_ from: NodeID, _ to: NodeID) -> Bool?) {
         let nodes = NodeSet(first: unreachable.count)

@@ -71,7 +71,7 @@ public enum WorldReport {
         json.field("commit", ifKnown: state.commit)
         json.field("applied", ifKnown: state.applied)
         json.field("firstIndex", ifKnown: state.log?.firstIndex)
-        json.field("lastIndex", ifKnown: state.last?.index)
+        json.field("lastIndex", ifKnown: state.lastIndex)
         json.field("snapIndex", ifKnown: state.snapshot?.index)
         json.field("snapTerm", ifKnown: state.snapshot?.term)
         json.object("conf") { write(NodeStatus(node).configuration, to: &$0) }

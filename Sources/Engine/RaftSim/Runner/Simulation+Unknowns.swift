@@ -38,7 +38,24 @@ extension Simulation {
         case .violation: return missteps.contains { !$0.isDoubtful }
         case .quiet: return network.isEmpty
         case .committed(let index): return lastCommitted.index >= index
+        case .logsEqual(let one, let other):
+            return haveSameLog([one, other].map { status(of: $0) })
+        case .agree:
+            let live = nodes.filter { $0.isUp }.map(NodeStatus.init)
+            return haveSameLog(live) && live.allSatisfy { $0.applied == live[0].applied }
         default: return evaluate(condition, since: before)
+        }
+    }
+
+    /// Compares the entries that are not compacted. An observed log's digest begins at its base.
+    private func haveSameLog(_ statuses: [NodeStatus?]) -> Bool {
+        let logs = statuses.compactMap { $0?.log }
+        guard let first = logs.first, logs.count == statuses.count else { return false }
+        return logs.allSatisfy { log in
+            let start = max(log.firstIndex, first.firstIndex)
+            return log.lastIndex == first.lastIndex
+                && log.entries(from: start).map { $0.term }
+                    == first.entries(from: start).map { $0.term }
         }
     }
 

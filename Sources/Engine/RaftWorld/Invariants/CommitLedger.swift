@@ -105,8 +105,8 @@ extension Simulation {
 
     package func fate(of entry: Position) -> EntryFate {
         if let seen = observation?.furthestCommit, entry.index <= seen.commit {
-            let term = seen.log.term(at: entry.index) ?? entry.term
-            return term == entry.term
+            let term = seen.log.term(at: entry.index) ?? 0
+            return term == entry.term || term == 0 || entry.term == 0
                 ? .committed(in: seen.term)
                 : .superseded(by: Position(index: entry.index, term: term))
         }

@@ -69,9 +69,10 @@ struct AttachedFacts {
         case .append:
             append(message, fields)
             learnCommit(message, fields, lastNew: fields.count.map { message.index + $0 })
-        case .heartbeat: learnCommit(message, fields, lastNew: new.last?.index)
+        case .heartbeat: learnCommit(message, fields, lastNew: new.lastIndex)
         case .snapshot:
             guard let snapshot = fields.position, let log = old.log, !log.matches(snapshot),
+                old.last != nil,
                 new.last == snapshot
             else { return }
             facts.append(
@@ -122,6 +123,7 @@ struct AttachedFacts {
     private mutating func append(_ message: Message, _ fields: MessageFields) {
         guard let previous = fields.position, let count = fields.count, let before = old.log,
             let after = new.log, previous.index >= max(before.base.index, after.base.index),
+            previous.index == 0 || before.term(at: previous.index) != 0,
             let isAccepted = reply?.isSuccess
         else { return }
         let (leader, isMatch) = (message.from, before.matches(previous))
@@ -178,7 +180,7 @@ struct AttachedFacts {
 
     private mutating func advanceCommit(_ world: Simulation) {
         guard let from = old.commit, let to = new.commit, to > from, let term = new.term,
-            let entry = new.log?.term(at: to).map({ Position(index: to, term: $0) })
+            let entry = new.log?.term(at: to).map({ Position(index: to, term: $0) }), entry.term > 0
         else { return }
         let stored = NodeSet(world.states.filter { $0.log?.matches(entry) == true }.map { $0.id })
         let holders = stored.intersection(world.acknowledgers(of: to, at: new.id) ?? stored)

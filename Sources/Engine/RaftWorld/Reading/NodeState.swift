@@ -18,6 +18,8 @@ package struct NodeState: Sendable {
     package let applied: LogIndex?
     /// The last entry, which is all that some log output mentions.
     package let last: Position?
+    package let lastIndex: LogIndex?
+    /// The term of its base is 0 if the term of the last compacted entry is unknown.
     package let log: EntryLog?
     /// The last index that is on disk, and the last one that has been deleted from it.
     package let stable: LogIndex?
@@ -34,7 +36,9 @@ package struct NodeState: Sendable {
         (id, isUp, role) = (status.id, status.isAlive, status.knows(.role) ? status.role : nil)
         (term, vote) = (known(.term, status.term), known(.vote, status.vote))
         (commit, applied) = (known(.commit, status.commit), known(.applied, status.applied))
-        (last, log) = (known(.last, status.log.last), known(.log, status.log))
+        (lastIndex, log) = (known(.last, status.log.lastIndex), known(.log, status.log))
+        let end = status.log.last
+        last = end.index > 0 && end.term == 0 ? nil : known(.last, end)
         (leader, snapshot) = (known(.inside, status.leader), known(.inside, status.snapshot))
         (stable, deleted) = (known(.inside, status.stable), known(.inside, status.deleted))
     }

@@ -44,6 +44,7 @@ extension Simulation {
         }
         digest.add(transferCount)
         digest.add(workload?.clients ?? 0)
+        if setup.isStrict { observation?.addReports(to: &digest) }
         return WorldDigest(digest.bits)
     }
 
@@ -69,6 +70,20 @@ extension Simulation {
         digest.add(UInt64(seen.role?.rawValue ?? 0))
         digest.add(seen.vote)
         digest.add(seen.log)
+    }
+}
+
+extension ObservedClusterState {
+    /// Adds what is read from a recording, and is not part of any node's status.
+    fileprivate func addReports(to digest: inout Digest) {
+        for finding in violations {
+            digest.add(finding.node)
+            digest.add(finding.isDoubtful)
+        }
+        for known in indexes.joined() {
+            digest.add(known.match)
+            digest.add(known.next)
+        }
     }
 }
 

@@ -115,7 +115,7 @@ extension Transcript {
                     "\(l10n.name(state.id)): role \(role); term \(known(state.term)); "
                         + "vote \(name(state.vote)); leader \(name(state.leader)); "
                         + "commit \(known(state.commit)); applied \(known(state.applied)); "
-                        + "log \(known(state.last.map { "\(first)..\($0.index)" }))")
+                        + "log \(known(state.lastIndex.map { "\(first)..\($0)" }))")
             }
         }
     }

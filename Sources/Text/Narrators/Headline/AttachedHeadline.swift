@@ -76,7 +76,8 @@ struct AttachedHeadline: Localizing {
     }
 
     private func lag(behind leader: NodeID) -> FollowerLag? {
-        world.states.allSatisfy { $0.log != nil } ? FollowerLag(behind: leader, in: world) : nil
+        world.states.allSatisfy { $0.log != nil && $0.last != nil }
+            ? FollowerLag(behind: leader, in: world) : nil
     }
 }
 

@@ -224,7 +224,8 @@ extension Simulation {
 
     /// Whether a node has an entry neither in its log nor in the part that it has compacted.
     func lacks(_ entry: Position, at id: NodeID) -> Bool {
-        let log = NodeStatus(nodes[id.arrayIndex]).log
-        return !log.matches(entry) && log.base.index <= entry.index
+        guard let log = state(of: id).log, log.base.index <= entry.index else { return false }
+        // An adapter need not report the term of the last compacted entry.
+        return !log.matches(entry) && log.term(at: entry.index) != 0
     }
 }

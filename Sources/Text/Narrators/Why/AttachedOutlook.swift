@@ -11,7 +11,9 @@ package struct AttachedOutlook {
         (self.world, states) = (world, world.states)
         let appends = world.network.flights.filter { $0.message.kind == .append }
         guard world.source.isAttached, appends.allSatisfy({ $0.completeMessage != nil }),
-            states.allSatisfy({ $0.log != nil && $0.vote != nil && $0.commit != nil })
+            states.allSatisfy({
+                $0.log != nil && $0.last != nil && $0.vote != nil && $0.commit != nil
+            })
         else { return nil }
     }
 
@@ -79,7 +81,14 @@ package struct AttachedOutlook {
     /// Counts the copies of an entry in the leader's log.
     func count(_ entry: Position, at leader: NodeID) -> [CommitClaim] {
         let state = states[leader.arrayIndex]
-        guard let log = state.log, let term = state.term else { return [] }
+        // Wrong code may have compacted an entry that is not committed.
+        guard let log = state.log, let term = state.term, entry.index > log.base.index else {
+            return [
+                .holders(
+                    entry.index,
+                    NodeSet(states.filter { $0.lastIndex ?? 0 >= entry.index }.map { $0.id }))
+            ]
+        }
         func holders(_ entry: Position) -> NodeSet {
             NodeSet(states.map { $0.id }.filter { !world.lacks(entry, at: $0) })
         }

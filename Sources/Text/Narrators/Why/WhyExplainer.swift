@@ -21,10 +21,10 @@ package struct WhyExplainer: Localizing {
 
     /// How a node lost its leadership.
     package func subject(ofEnd event: Event) -> String {
-        if case .order(.crashed) = event.kind {
-            return say("why.crashedAsLeader", ["node": event.node])
+        switch event.kind {
+        case .order(.crashed), .observed(.killed): say("why.crashedAsLeader", ["node": event.node])
+        default: subject(of: .steppedDown(event.node))
         }
-        return subject(of: .steppedDown(event.node))
     }
 
     /// Says that this node has not stepped down or, if `node` is nil, that no leader has.

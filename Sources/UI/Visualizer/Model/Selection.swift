@@ -153,5 +153,5 @@ package struct Selection: Equatable, Sendable {
 
 extension Simulation {
     /// The highest last index among the nodes' logs.
-    var longestLog: Int { states.compactMap(\.last?.index).max() ?? 0 }
+    var longestLog: Int { states.compactMap(\.lastIndex).max() ?? 0 }
 }

@@ -40,7 +40,12 @@ struct ObservedRowViewModel: Sendable {
                     ? l10n.say("live.replies", ["node": node, "number": number, "fields": fields])
                     : l10n.say("live.carries", ["number": number, "fields": fields]))
         }
-        for index in row.events {
+        // The state is reported before the decisions behind it are inferred.
+        let (state, decisions) = (
+            row.events.filter { events[$0].kind.isStateOrOutput },
+            row.events.filter { !events[$0].kind.isStateOrOutput }
+        )
+        for index in decisions + state {
             let event = events[index]
             switch event.kind {
             case .network(.delivered(let number, _, _)): describe(number, isReply: false)
@@ -86,6 +91,15 @@ struct ObservedRowViewModel: Sendable {
         }
         if let finding {
             explanations += RuleFormatter(l10n).hints(on: finding, isQuoted: line != nil)
+        }
+    }
+}
+
+extension Event.Kind {
+    fileprivate var isStateOrOutput: Bool {
+        switch self {
+        case .observed, .network(.sent): true
+        default: false
         }
     }
 }

@@ -18,7 +18,7 @@ extension WhyQuestion {
         }
         guard let leader = world.leader else { return .leader }
         // If the end of its log is unknown, an entry may be waiting.
-        return world.state(of: leader).last?.index ?? .max > commit
+        return world.state(of: leader).lastIndex ?? .max > commit
             ? .entry(commit + 1, leader) : nil
     }
 }
@@ -146,10 +146,8 @@ struct WhyResolver: Localizing {
                 node, leads: node.map(world.leads) ?? false, gaveUp: nodes.filter(gaveUp))
             return .notice(.error(text))
         }
-        let found = history.lastEvent(upTo: last.moves) { event in
-            guard event.node == last.node else { return false }
-            if case .order(.crashed) = event.kind { return true }
-            return event.kind.roleChange?.isStepDown == true
+        let found = history.lastEvent(upTo: last.moves) {
+            $0.node == last.node && $0.kind.endsLeadership
         }
         guard let found else { return nil }
         return .event(found, WhyExplainer(l10n).subject(ofEnd: found.event))
@@ -207,10 +205,14 @@ struct WhyResolver: Localizing {
     /// - Returns: nil if no event answers the question, and enough is known to explain why not.
     private func answerFromReports(_ question: WhyQuestion) -> Answer? {
         if let found = loggedEvent(answering: question) {
+            if case .steppedDown = question {
+                return .event(found, WhyExplainer(l10n).subject(ofEnd: found.event))
+            }
             return .event(found, WhyExplainer(l10n).subject(of: question))
         }
         switch question {
-        case .steppedDown, .message: break
+        case .steppedDown: if world.source.isAttached { return nil }
+        case .message: break
         case .commit(let index) where index <= world.committedAnywhere: break
         case .leader where world.leader != nil: break
         default: if AttachedOutlook(world) != nil { return nil }
@@ -233,15 +235,23 @@ struct WhyResolver: Localizing {
         case .leader:
             guard let leader = world.leader else { return nil }
             return last(at: leader) { if case .became(.leader, _) = $0 { true } else { false } }
-        case .steppedDown(let node?):
-            return last(at: node) { if case .became(.follower, _) = $0 { true } else { false } }
+        case .steppedDown(let node?) where world.source == .log:
+            // A candidate that gives up becomes a follower too.
+            let led = last(at: node) { if case .became(.leader, _) = $0 { true } else { false } }
+            let next = led.flatMap {
+                history.firstMove(of: history.current, from: $0.moves) { world, _ in
+                    !world.leads(node)
+                }
+            }
+            guard let next, next <= history.moves else { return nil }
+            return history.lastEvent(upTo: next) { $0.node == node && $0.kind.endsLeadership }
         case .message(let number):
             return history.lastEvent {
                 if case .network(.sent(number, _, _)) = $0.kind { true } else { false }
             }
         case .node(let node):
             return last(at: node) { $0.level == .story }
-        case .entry, .win, .steppedDown(nil): return nil
+        case .entry, .win, .steppedDown: return nil
         }
     }
 
@@ -258,6 +268,15 @@ struct WhyResolver: Localizing {
 extension Event.Kind {
     fileprivate var roleChange: RoleChange? {
         if case .fact(.election(.roleChanged(let change))) = self { change } else { nil }
+    }
+
+    /// Whether a leader would no longer lead after this event.
+    fileprivate var endsLeadership: Bool {
+        switch self {
+        case .order(.crashed), .observed(.killed): true
+        case .observed(.became(let role, _)): role != .leader
+        default: roleChange?.isStepDown == true
+        }
     }
 
     /// Whether a node granted, denied or ignored a request for its vote, or voted for itself.
