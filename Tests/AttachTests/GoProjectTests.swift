@@ -1,6 +1,7 @@
 import AttachCore
 import AttachGo
 import AttachProcess
+import Foundation
 import Testing
 
 private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
@@ -29,8 +30,50 @@ private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
         }
     }
 
+    @Test(.enabled(if: hasGo, "Go is not installed"), arguments: ["minikv", "mit_lab"])
+    func tracedAndUntracedCodeGiveTheSameAnswers(lab: String) throws {
+        let built: GoAdapter
+        do { built = try GoProject(folder: tests + "/EndToEnd/" + lab).build() } catch .oldGo {
+            return
+        }
+        defer { withExtendedLifetime(built) {} }
+        let (plain, traced) = (built.command, try #require(built.buildTraced()))
+        let pair = try AdapterPair(
+            [plain, traced].map {
+                try AdapterProcess(command: $0, sourceFolder: built.sourceFolder, isBuiltIn: true)
+            })
+        let fuzzer = AttachFuzzer(stage: .snapshots, usesAllFaults: true)
+        let isExtended = ProcessInfo.processInfo.environment["RAFTARIUM_TESTS"] == "extended"
+        for seed in 1...(isExtended ? 200 : 3) {
+            #expect(fuzzer.run(seed: seed, on: AnswerTree(pair)).failures.isEmpty)
+        }
+        #expect(pair.differences == 0 && pair.lineCount > 1_000)
+    }
+
     @Test func aFolderWithoutRaftIsRejected() {
         let folder = tests + "/AttachTests"
         #expect(throws: GoError.noPackage(folder: folder)) { try GoProject(folder: folder) }
+    }
+}
+
+/// Sends each request to two adapters, to the second one with tracing.
+private final class AdapterPair: Adapter {
+    private let adapters: [AdapterProcess]
+    private(set) var (differences, lineCount) = (0, 0)
+
+    init(_ adapters: [AdapterProcess]) { self.adapters = adapters }
+
+    var greeting: Greeting { adapters[0].greeting }
+    var generation: Int { adapters[0].generation }
+
+    func stop() { for adapter in adapters { adapter.stop() } }
+
+    func ask(_ request: NodeRequest) -> NodeAnswer {
+        var traced = request
+        traced.isTraced = true
+        let (one, other) = (adapters[0].ask(request), adapters[1].ask(traced))
+        differences += one.agrees(with: other) ? 0 : 1
+        if lineCount <= 1_000 { lineCount += Trace(json: other.trace).lines.count }
+        return one
     }
 }

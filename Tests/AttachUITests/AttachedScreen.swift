@@ -17,12 +17,17 @@ final class AttachedScreen {
     /// n2 votes for n1, restarts, and is asked by n3 in the same term.
     static let doubleVote = "timeout n1; deliver n1 -> n2; restart n2; timeout n3; deliver n3 -> n2"
 
-    init(_ quirks: Set<ToyRaft.Quirk> = [], after commands: String = "", notes: [String] = [])
+    init(
+        _ quirks: Set<ToyRaft.Quirk> = [], after commands: String = "", notes: [String] = [],
+        tracer: ToyRaft? = nil
+    )
         throws
     {
         adapter = ToyRaft(quirks)
+        var code = AttachedCode(adapter, notes: notes)
+        code.tracer.adapter = tracer
         model = try AttachedSession.model(
-            of: AttachedCode(adapter, notes: notes), named: "toy",
+            of: code, named: "toy",
             after: ScheduleParser.schedule(commands, defaultSetup: AttachSetup()),
             showsNotes: !notes.isEmpty, Localizer()
         ) { [unowned self] () throws(AttachedCode.BuildFailure) in

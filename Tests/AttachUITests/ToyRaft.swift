@@ -41,6 +41,7 @@ final class ToyRaft: Adapter {
     func ask(_ request: NodeRequest) -> NodeAnswer {
         requestCount += 1
         (id, node, answer) = (request.node, nodes[request.node] ?? Node(), NodeAnswer())
+        let oldVote = node.vote
         switch request.action {
         case .start(let count, _, _, _):
             (size, node) = (count, Node())
@@ -63,7 +64,32 @@ final class ToyRaft: Adapter {
         }
         answer.state = state
         if !quirks.contains(.hidesLog) { answer.state?.log = node.log }
+        if request.isTraced { answer.trace = Array(trace(of: request, oldVote).utf8) }
         return answer
+    }
+
+    /// Each request checks the vote, calls an accessor, and then may change the vote.
+    private func trace(of request: NodeRequest, _ oldVote: NodeID) -> String {
+        func line(_ number: Int, _ text: String, depth: Int = 1, _ rest: String) -> String {
+            #"{"file":"toy.go","line":\#(number),"function":"f\#(depth)","text":"\#(text)","#
+                + #""depth":\#(depth),\#(rest)}"#
+        }
+        let (old, new) = (oldVote.rawValue, node.vote.rawValue)
+        let vote = #""name":"r.vote","field":"r.vote","value":"#
+        var lines = [
+            line(10, "if free(r.vote)", #""kind":"condition","reads":[{\#(vote)"\#(old)"}]"#),
+            line(50, "return <b>secret", depth: 2, #""kind":"return","result":"true""#),
+        ]
+        if old != new {
+            let number = request.action == .restart ? 30 : 20
+            lines.append(
+                line(number, "r.vote = x", #""writes":[{\#(vote)"\#(new)","old":"\#(old)"}]"#))
+        }
+        if request.action != .restart { lines.append(line(40, "save()", #""kind":"save""#)) }
+        let sent = answer.sent.map { #"[{"name":"Hint","value":"to\#($0.to)"}]"# }
+        return #"{"lines":[\#(lines.joined(separator: ","))],"#
+            + #""fields":[{"name":"r.vote","value":"\#(new)"}],"#
+            + #""sent":[\#(sent.joined(separator: ","))]}"#
     }
 
     private var peers: [NodeID] { NodeSet(first: size).filter { $0 != id } }

@@ -9,6 +9,8 @@ package struct GoAdapter {
     package let temporaryFolder: TemporaryFolder
     /// Whether its goroutines cannot be paused, although those of its kind can.
     package let lacksPausePoints: Bool
+    /// Builds the same text of the code with tracing, and returns its command; nil if that fails.
+    package let buildTraced: () -> [String]?
 }
 
 /// A Raft package in Go, for which an adapter can be built without writing to its checkout.
@@ -91,8 +93,14 @@ package struct GoProject: Sendable {
             throw GoProject.classify(try go.build(["."]) ?? "")
         }
         let plain = GoOverlay(raft: raft, among: packages, version: go.version)
+        // The user may edit the files before the traced adapter is built.
+        var texts: [String: String] = [:]
+        for package in plain.solutionPackages {
+            for (name, text) in package.source.files { texts[package.folder + "/" + name] = text }
+        }
         let instrumented =
-            kind.hasPausePoints ? try plain.withPausePoints(using: go, in: path) : nil
+            kind.hasPausePoints
+            ? try plain.instrumented(texts, pauses: true, traces: false, using: go, in: path) : nil
         var firstErrors: String?
         for (start, hasPoints) in (instrumented.map { [($0, true)] } ?? []) + [(plain, false)] {
             var overlay = start
@@ -105,7 +113,20 @@ package struct GoProject: Sendable {
                     return GoAdapter(
                         command: [path + "/adapter"], sourceFolder: raft.folder,
                         temporaryFolder: scratch,
-                        lacksPausePoints: kind.hasPausePoints && !hasPoints)
+                        lacksPausePoints: kind.hasPausePoints && !hasPoints
+                    ) { [go] in
+                        guard
+                            var traced = try? plain.instrumented(
+                                texts, pauses: hasPoints, traces: true, using: go, in: path),
+                            (try? kind.addAdapter(&traced, fields)) != nil,
+                            case .success(nil) = Result(catching: {
+                                try compile(
+                                    traced, as: "traced", trapsExits: trapsExits, with: go, in: path
+                                )
+                            })
+                        else { return nil }
+                        return [path + "/traced"]
+                    }
                 }
                 // Without the overlay, the errors are exactly those of the user's own build.
                 if firstErrors == nil, let own = try go.build(["."]) {
@@ -119,7 +140,8 @@ package struct GoProject: Sendable {
 
     /// - Returns: Go's messages if the build fails.
     private func compile(
-        _ adapter: GoOverlay, trapsExits: Bool, with go: GoToolchain, in scratch: String
+        _ adapter: GoOverlay, as name: String = "adapter", trapsExits: Bool, with go: GoToolchain,
+        in scratch: String
     ) throws(GoError) -> String? {
         var overlay = adapter
         overlay.instrument(trapsExits: trapsExits)
@@ -131,7 +153,7 @@ package struct GoProject: Sendable {
         let json = (try? JSONEncoder().encode(["Replace": copies])) ?? Data()
         try String(decoding: json, as: UTF8.self).write(toScratchFile: scratch + "/overlay.json")
         let errors = try go.build([
-            "-overlay", scratch + "/overlay.json", "-ldflags=-w", "-o", scratch + "/adapter",
+            "-overlay", scratch + "/overlay.json", "-ldflags=-w", "-o", scratch + "/" + name,
             overlay.importPath(of: "main", from: overlay.raft.folder),
         ])
         return errors.map { errors in

@@ -66,11 +66,11 @@ struct GoToolchain {
             $1
         }
         let program = (files.first ?? "") + ".program"
-        let built = try GoToolchain.run(
-            ["build", "-ldflags=-w", "-o", program] + files, in: folder, settings)
-        guard built.code == 0, let result = try? ChildProcess.run([program] + arguments) else {
-            return nil
+        if program.resolvedPath == nil {
+            _ = try GoToolchain.run(
+                ["build", "-ldflags=-w", "-o", program] + files, in: folder, settings)
         }
+        guard let result = try? ChildProcess.run([program] + arguments) else { return nil }
         return result.code == 0 ? result.output : nil
     }
 

@@ -1,30 +1,60 @@
 import Platform
 
 extension GoOverlay {
-    /// What `Adapters/instrument` prints.
-    private struct Instrumented: Decodable {
+    /// What `Adapters/instrument` reads.
+    private struct Job: Encodable {
+        let folder: String
         let files: [String: String]
-        let points: String
+        let pauses, traces: Bool
     }
 
-    /// This overlay with a pause point before each lock and each channel send of the solution.
+    /// What it prints.
+    private struct Instrumented: Decodable {
+        let files: [String: String]
+        let points, sites: String?
+        let hooks: [String: String]?
+    }
+
+    /// This overlay with other texts for the solution's files.
+    /// - Parameters:
+    ///   - pauses: whether to add a pause point before each lock and each channel send.
+    ///   - traces: whether each line is to report that it runs.
     /// - Returns: nil if the files cannot be instrumented, for example because they do not parse.
-    func withPausePoints(using go: GoToolchain, in scratch: String) throws(GoError) -> GoOverlay? {
+    func instrumented(
+        _ texts: [String: String], pauses: Bool, traces: Bool, using go: GoToolchain,
+        in scratch: String
+    ) throws(GoError) -> GoOverlay? {
         var program: [String] = []
-        for name in ["main", "pauses"] {
+        for name in ["main", "pauses", "lines", "operands"] {
             program.append("\(scratch)/instrument_\(name).go")
             try GoOverlay.embeddedFile("instrument/\(name).go")
                 .write(toScratchFile: "\(scratch)/instrument_\(name).go")
         }
-        let arguments = [raft.folder] + solutionPackages.flatMap(\.paths)
-        guard let output = try go.run(program: program, arguments: arguments),
+        let job = Job(folder: raft.folder, files: texts, pauses: pauses, traces: traces)
+        try String(decoding: (try? JSONEncoder().encode(job)) ?? Data(), as: UTF8.self)
+            .write(toScratchFile: scratch + "/job.json")
+        guard let output = try go.run(program: program, arguments: [scratch + "/job.json"]),
             let result = try? JSONDecoder().decode(Instrumented.self, from: Data(output.utf8))
         else { return nil }
         var overlay = self
-        overlay.replace(result.files)
-        let table = GoOverlay.embeddedFile("mit/points/points.go")
-            .replacingText("Point{}", with: "Point" + result.points)
-        overlay.add(text: table, named: "points.go", to: raft)
+        overlay.replace(texts.merging(result.files) { $1 })
+        if let points = result.points {
+            let table = GoOverlay.embeddedFile("mit/points/points.go")
+                .replacingText("Point{}", with: "Point" + points)
+            overlay.add(text: table, named: "points.go", to: raft)
+        }
+        guard let sites = result.sites else { return overlay }
+        for name in ["trace", "values"] {
+            overlay.add("shared/trace/\(name).go", toPackage: "trace")
+        }
+        overlay.add(
+            text: "package trace\n\nconst table = \(sites)\n", named: "table.go", toPackage: "trace"
+        )
+        for package in localPackages {
+            if let hook = result.hooks?[package.folder] {
+                overlay.add(text: hook, named: "trace.go", to: package)
+            }
+        }
         return overlay
     }
 }

@@ -61,6 +61,15 @@ package final class ChildProcess {
         for end in [input, inputReader, output, errors] { close(end) }
     }
 
+    /// Runs a program on our terminal to its end. Meanwhile, ctrl-c is meant for that program.
+    package static func runInForeground(_ command: [String]) {
+        var before = sigaction()
+        sigaction(SIGINT, nil, &before)
+        signal(SIGINT, SIG_IGN)
+        _ = (try? spawn(command, streams: [], group: getpgrp())).map(waitForExit)
+        sigaction(SIGINT, &before, nil)
+    }
+
     /// Runs a program to its end, or kills it if the current task is canceled.
     /// - Returns: its exit code, and what it printed to standard output and standard error.
     package static func run(

@@ -9,6 +9,9 @@ package struct AttachReport {
         let isRepeatable: Bool
         /// What happened when it ran for the last time.
         let events: [ClusterEvent]
+        /// The evidence in the user's code, or why there is none.
+        var source: [SourceLine] = []
+        var sourceProblem: String?
 
         /// Runs the schedule once more to learn what each command did.
         package init(_ shrunk: ShrunkFailure, on adapter: any Adapter) {

@@ -172,7 +172,10 @@ package struct AttachReportFormatter: Localizing {
         if report.effort?.keepsGoing == false {
             advice.append(say("attach.ignore", ["rule": finding.ruleName]))
         }
-        return [schedule.map { "  " + $0 }, sentences, advice.map(indented)]
+        advice += failure.sourceProblem.map { [$0] } ?? []
+        let source = SourceFormatter(l10n).listing(failure.source, columns: columns)
+        let evidence = failure.source.isEmpty ? [] : [source]
+        return [schedule.map { "  " + $0 }, sentences, advice.map(indented), evidence]
             .filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
     }
 
@@ -247,5 +250,16 @@ package struct AttachReportFormatter: Localizing {
         json.array("harshFaults", of: failing.harshFaults.map(\.rawValue).sorted()) { $0.value($1) }
         json.field("repeatable", item.isRepeatable)
         json.array("output", of: printedLines(of: item)) { $0.value($1) }
+        json.text("sourceProblem", item.sourceProblem)
+        json.array("source", of: item.source) { json, line in
+            json.object { json in
+                json.field("file", line.path)
+                json.field("line", line.number)
+                let texts = [line.function, line.code, line.values, line.node, line.during]
+                for (name, text) in zip(["function", "code", "values", "node", "during"], texts) {
+                    json.field(name, text)
+                }
+            }
+        }
     }
 }

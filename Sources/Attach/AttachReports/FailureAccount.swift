@@ -17,14 +17,14 @@ struct FailureAccount: Localizing {
     init(_ finding: AttachFinding, events: [ClusterEvent], _ greeting: Greeting, _ l10n: Localizer)
     {
         (self.finding, self.greeting, self.l10n) = (finding, greeting, l10n)
+        steps = FailureAccount.steps(before: finding, in: events)
+    }
+
+    static func steps(before finding: AttachFinding, in events: [ClusterEvent]) -> [NodeStep] {
         let before = events.prefix { if case .finding(finding) = $0.kind { false } else { true } }
         // Code that is not repeatable may not have shown the finding this time.
-        steps =
-            before.count == events.count
-            ? []
-            : before.compactMap {
-                if case .step(let step, _) = $0.kind { step } else { nil }
-            }
+        guard before.count < events.count else { return [] }
+        return before.compactMap { if case .step(let step, _) = $0.kind { step } else { nil } }
     }
 
     private var messages: MessageDescription { MessageDescription(l10n: l10n) }

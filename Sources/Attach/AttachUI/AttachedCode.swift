@@ -1,4 +1,5 @@
 import AttachCore
+import AttachReports
 
 /// One build of the user's code.
 package struct AttachedCode {
@@ -12,6 +13,7 @@ package struct AttachedCode {
     let adapter: any Adapter
     let notes: [String]
     let problem: () -> String?
+    package var tracer = Tracer()
 
     /// - Parameters:
     ///   - notes: what is tested and what is not, in sentences.

@@ -30,6 +30,10 @@ final class ClusterDriver {
     private let narrator: AttachNarrator
     /// By the number of the step's `observe` line minus one, which is unique across branches.
     private var points: [Point] = []
+    /// For each of those, the step's requests and its finding.
+    private(set) var details: [(requests: [NodeStep], finding: AttachFinding?)] = []
+    /// If set, each recorded step includes its source. That works only without branches.
+    var recordedRun: TracedRun?
 
     /// After this many deliveries without a tick, `settle` finds out whether they ever end.
     private static let longestBurst = 200
@@ -102,7 +106,7 @@ final class ClusterDriver {
             if let whole, offset < steps.count - 1 {
                 point = .withinCommand(whole, from: before, progress: step.progress)
             }
-            try add((offset == 0 ? header : []) + step.lines, at: step.time, point, to: &runner)
+            try add(offset == 0 ? header : [], [step], at: step.time, point, to: &runner)
         }
     }
 
@@ -134,7 +138,10 @@ final class ClusterDriver {
     // MARK: The history
 
     /// Forgets the steps that were added to a copy of the session that is not kept.
-    func discardSteps(after count: Int) { points.removeSubrange(count...) }
+    func discardSteps(after count: Int) {
+        points.removeSubrange(count...)
+        details.removeSubrange(count...)
+    }
 
     private func start(in runner: inout SessionRunner) throws(Failure) {
         var cluster = AttachedCluster(setup, on: tree, ignoring: ignoredRules, recordsEvents: true)
@@ -143,7 +150,7 @@ final class ClusterDriver {
         let name = PrintedOutput.line(greeting.name, limit: 40)
         let header = ["ATTACH \(name)"] + SessionCommand.start(setup, ignoring: ignoredRules).lines
         try add(
-            header + steps.flatMap(\.lines), at: 0, .afterCommand(cluster, burst: 0), to: &runner)
+            header, steps, at: 0, .afterCommand(cluster, burst: 0), to: &runner)
     }
 
     private func point(in runner: inout SessionRunner) throws(Failure) -> Point {
@@ -164,14 +171,19 @@ final class ClusterDriver {
     }
 
     private func add(
-        _ lines: [String], at microseconds: Int, _ point: Point, to runner: inout SessionRunner
+        _ header: [String], _ steps: [StepWriter.Step], at microseconds: Int, _ point: Point,
+        to runner: inout SessionRunner
     ) throws(Failure) {
+        let (requests, finding) = (steps.flatMap(\.requests), steps.last?.finding)
+        details.append((requests, finding))
+        let source = recordedRun.map { RecordedSource.parts(adding: requests, finding, to: $0) }
+        let lines = header + steps.flatMap(\.lines) + (source ?? [])
         let time = max(
             VirtualTime(microseconds: microseconds), runner.history?.branch.tip.time ?? .start)
         // A line of a script is limited, and quoting may make it several times longer.
         var room = SessionLimits.lineBytes / 4
         let text = lines.filter { line in
-            let isOptional = line.hasPrefix("ENTRY ") || line.hasPrefix("PRINT ")
+            let isOptional = ["ENTRY ", "PRINT ", "SOURCE "].contains(where: line.hasPrefix)
             room -= isOptional ? line.utf8.count : 0
             return !isOptional || room > 0
         }.joined(separator: "\n")

@@ -17,6 +17,7 @@ struct RecordedStep {
     var behavior: [Substring] {
         let others = [
             "ATTACH", "DO", "IGNORE", "STOP", "PRINT", "PEERS", "FINDING", "WARNING", "continue",
+            "SOURCE", "FOCUS",
         ]
         return lines.filter { line in !others.contains { line.hasPrefix($0) } }
     }

@@ -17,6 +17,9 @@ struct StepWriter {
         var messages: [String] = []
         /// How far the command has come by now, as `ClusterCommand.partial` counts.
         var progress = 0
+        /// The requests up to the next step, including those that changed nothing.
+        var requests: [NodeStep] = []
+        var finding: AttachFinding?
 
         var lines: [String] { changes + messages }
     }
@@ -66,6 +69,7 @@ struct StepWriter {
             let lines = lines(for: step, applied: applied)
             isCurrent = !lines.isEmpty || !step.sent.isEmpty
             if isCurrent { beginStep(at: event.time) } else if isEmpty { last.time = event.time }
+            last.requests.append(step)
             last.changes += lines + indexLines(for: step)
             last.messages += step.sent.map(StepWriter.line)
         case .lost(let flight):
@@ -75,6 +79,7 @@ struct StepWriter {
             last.messages.append("drop m\(flight.number)")
         case .finding(let finding):
             if !isCurrent { beginStep(at: event.time) }
+            last.finding = finding
             let (keyword, node) = (
                 finding.isWarning ? "WARNING" : "FINDING", finding.node?.traceName
             )

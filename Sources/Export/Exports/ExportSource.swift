@@ -1,5 +1,6 @@
 import Localization
 import RaftSim
+import Visualizer
 
 /// A script that has been run and is ready to export: its history with every branch, and the route
 /// that the script takes through it.
@@ -11,6 +12,8 @@ package struct ExportSource: Sendable {
     package var takeaway: String?
     /// Called now and then with the percentage of the span that an export has covered.
     package var progress: @Sendable (Int) -> Void = { _ in }
+    /// Returns the lines of the user's code that a recorded step contains.
+    package var sourceRows: @Sendable (_ step: String) -> [SourceListing.Row] = { _ in [] }
     /// The history may be at any position; each export first moves to its own starting point.
     let history: History
     let legs: [Leg]

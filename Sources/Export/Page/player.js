@@ -89,6 +89,7 @@ function show() {
   const events = player.shown.filter((row) => row.kind === 'event' && row.stop <= player.stop);
   const last = events.length ? events[events.length - 1].stop : -1;
   showWhy(events.filter((row) => row.stop === last));
+  showSource(data.source && data.source[player.stop]);
   showCaption();
   showStatus(state, time);
   const place = here();

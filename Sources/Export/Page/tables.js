@@ -112,6 +112,17 @@ function showLog(state) {
   scroll.scrollLeft = scroll.scrollWidth;
 }
 
+// The lines of the user's code that ran in a step. A row without a number is a heading.
+function showSource(lines = []) {
+  const section = document.getElementById('source');
+  section.hidden = lines.length === 0;
+  section.querySelector('table').replaceChildren(...lines.map(([number, code, values, isChange]) =>
+    number === 0
+      ? element('tr', {}, element('th', { colspan: 3 }, code))
+      : element('tr', { class: isChange ? 'change' : '' },
+        ...[`${number}`, code, values].map((text) => element('td', {}, text)))));
+}
+
 function showWhy(shown) {
   const parts = [];
   for (const row of shown) {

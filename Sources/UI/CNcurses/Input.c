@@ -61,17 +61,20 @@ void cc_input_stop(void) {
     for (int i = 0; i < SIGNAL_COUNT; i++) sigaction(handled_signals[i], &old_actions[i], NULL);
 }
 
-void cc_suspend(void) {
+static struct sigaction our_stop_action;
+
+void cc_leave(void) {
     struct sigaction standard;
-    struct sigaction ours;
     memset(&standard, 0, sizeof standard);
     standard.sa_handler = SIG_DFL;
     endwin();
     cc_restore_disarm(0);
-    sigaction(SIGTSTP, &standard, &ours);
-    raise(SIGTSTP);
-    // Resumed. The window may have been resized in the meantime.
-    sigaction(SIGTSTP, &ours, NULL);
+    sigaction(SIGTSTP, &standard, &our_stop_action);
+}
+
+void cc_return(void) {
+    // The window may have been resized in the meantime.
+    sigaction(SIGTSTP, &our_stop_action, NULL);
     cc_restore_arm();
     cc_adopt_size();
     cc_invalidate();
@@ -86,7 +89,9 @@ static int handle_signals(void) {
     char drained[64];
     while (read(wake_reader, drained, sizeof drained) > 0) continue;
     if (should_suspend) {
-        cc_suspend();
+        cc_leave();
+        raise(SIGTSTP);
+        cc_return();
         return 1;
     }
     if (!cc_was_resized && !cc_was_continued) return 0;

@@ -263,8 +263,12 @@ extension CursesTerminal {
         cc_write("\u{1B}]52;c;\(Data(fitting.utf8).base64EncodedString())\u{07}")
     }
 
-    package mutating func suspend() {
-        cc_suspend()
+    package mutating func suspend() { lend { raise(SIGTSTP) } }
+
+    package mutating func lend(to program: () -> Void) {
+        cc_leave()
+        program()
+        cc_return()
         size = CursesTerminal.currentSize
         shown = nil
     }

@@ -27,6 +27,9 @@ package protocol Terminal {
     /// Restores the terminal and suspends the program until it is resumed (ctrl-z).
     mutating func suspend()
 
+    /// Restores the terminal while another program, such as an editor, uses it.
+    mutating func lend(to program: () -> Void)
+
     /// Whether the terminal may have a clipboard. One without would print the copied text instead.
     var hasClipboard: Bool { get }
 
@@ -39,6 +42,7 @@ extension Terminal {
     package var depth: ColorDepth { .mono }
     package mutating func show(_ theme: Theme) {}
     package mutating func useMouse(_ isOn: Bool) {}
+    package mutating func lend(to program: () -> Void) { program() }
     package var lastFrameBytes: Int { 0 }
     package mutating func pendingKey() -> Key? { nil }
     package var hasClipboard: Bool { true }

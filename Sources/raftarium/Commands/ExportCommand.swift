@@ -1,4 +1,5 @@
 import ArgumentParser
+import AttachUI
 import ContentLibrary
 import Exports
 import Platform
@@ -163,6 +164,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         do {
             var script = try ExportSource(walkthrough, branch: branch)
             script.catalog = l10n.catalog
+            script.sourceRows = { [l10n] in RecordedSource.rows(in: $0, l10n) }
             script.takeaway = Scenario.point(of: String(decoding: source.text, as: UTF8.self))
             script.progress = { progress.report(percent: $0) }
             let span = try script.span(from: from, to: to)

@@ -1,4 +1,5 @@
 import ArgumentParser
+import AttachUI
 import ContentLibrary
 import CursesTerminal
 import Narrators
@@ -74,6 +75,7 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     ) throws {
         var model = model
         model.setCatalog(l10n.catalog)
+        if case .attached = model.world.source { model.source = SourceDebugger.withEditor() }
         model.searches.executor = .threads()
         model.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
         for problem in ProgramLanguage.current.problems { printError(problem) }

@@ -35,7 +35,7 @@ struct ActionFixture: Sendable {
     func model() throws -> Model {
         if isPresented { return try PresentationTests.model(session) }
         var model = ActionFixture.model(session, nodes: nodes)
-        if isAttached { model.live = EchoingCluster() }
+        if isAttached { (model.live, model.source) = (EchoingCluster(), EchoingSource()) }
         return model
     }
 
@@ -280,6 +280,10 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 isAttached: true, holds: { $1.input.notice?.text == "rebuild" },
                 disabled: Disabled(reason: "no code is attached"))
+        case .source, .breakpoint, .edit:
+            ActionFixture(
+                isAttached: true, holds: { $1.input.notice?.text == "\(action)" },
+                disabled: Disabled(reason: "no code is attached"))
         case .mouse:
             ActionFixture(holds: {
                 $0.preferences.usesMouse == true && $1.preferences.usesMouse == false
@@ -377,6 +381,22 @@ private final class EchoingCluster: LiveCluster {
 
     func perform(_ line: String, in model: inout Model) -> Bool {
         model.showNotice(line)
+        return true
+    }
+}
+
+/// Shows the name of each of its own actions as a notice.
+private final class EchoingSource: SourcePane {
+    let isOpen = false
+    func toggleBreakpoint(_ name: String?, in model: inout Model) {}
+    func stopsPlayback(in model: inout Model) -> Bool { false }
+    func listing(in model: Model) -> SourceListing { SourceListing(note: "") }
+    func fields(of node: NodeID, in model: Model) -> [(text: String, isChanged: Bool)] { [] }
+    func fields(ofMessage number: Int, in model: Model) -> [(name: String, value: String)] { [] }
+
+    func perform(_ action: Action, in model: inout Model) -> Bool {
+        guard [.source, .breakpoint, .edit].contains(action) else { return false }
+        model.showNotice("\(action)")
         return true
     }
 }

@@ -36,12 +36,14 @@ func (s zzStorage) Snapshot() (*pb.Snapshot, error) {
 	return &pb.Snapshot{Metadata: metadata}, nil
 }
 
-func (n zzRawNode) step(wire []byte) error {
+func (n zzRawNode) step(wire []byte) error { return n.node.Step(zzDecode(wire)) }
+
+func zzDecode(wire []byte) *pb.Message {
 	message := new(pb.Message)
 	if err := proto.Unmarshal(wire, message); err != nil {
-		return err
+		panic(err)
 	}
-	return n.node.Step(message)
+	return message
 }
 
 func zzConvertHardState(state *pb.HardState) zzHardState {

@@ -26,12 +26,13 @@ func (s zzStorage) Snapshot() (pb.Snapshot, error) {
 	return pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: last.index, Term: last.term, ConfState: members}}, nil
 }
 
-func (n zzRawNode) step(wire []byte) error {
-	var message pb.Message
+func (n zzRawNode) step(wire []byte) error { return n.node.Step(zzDecode(wire)) }
+
+func zzDecode(wire []byte) (message pb.Message) {
 	if err := message.Unmarshal(wire); err != nil {
-		return err
+		panic(err)
 	}
-	return n.node.Step(message)
+	return message
 }
 
 func zzConvertHardState(state pb.HardState) zzHardState {

@@ -63,6 +63,9 @@ func (n *zzNode) handle(request *zzprotocol.Request, answer *zzprotocol.Answer) 
 	}
 	answer.State = n.describe()
 	ready.describe(answer)
+	for i := 0; request.Trace && i < len(answer.Send); i++ {
+		answer.Send[i].Body = zzDecode(answer.Send[i].Data)
+	}
 	if last := n.disk.entry(n.disk.lastIndex()); request.Do == "propose" && last.command() == request.Command {
 		answer.Accepted = zzKnown(last.index)
 	}

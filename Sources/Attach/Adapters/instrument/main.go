@@ -1,9 +1,9 @@
 // The instrumenter rewrites copies of the user's Go files. It only inserts text within lines, so
 // every line keeps its number.
 //
-// Its arguments are the folder of the Raft package, and the files of that package and of the user's
-// other packages. It prints a JSON object: "files" has the new text of each file that changed, by
-// its path, and "points" has the table of pause points as a Go expression.
+// Its argument is a JSON file with a job. It prints a JSON object: "files" has the new text of each
+// file that changed, by its path, and "points" has the table of pause points as a Go expression.
+// For tracing, "sites" has the table of lines, and "hooks" has a file to add to each folder.
 package main
 
 import (
@@ -34,35 +34,47 @@ type insertion struct {
 var positions = token.NewFileSet()
 
 func main() {
-	var all, raft []*source
-	for _, path := range os.Args[2:] {
-		file, err := parse(path)
-		if err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			os.Exit(1)
-		}
-		shareOnces(file)
-		if all = append(all, file); filepath.Dir(path) == os.Args[1] {
-			raft = append(raft, file)
-		}
+	var job struct {
+		Folder         string            // of the Raft package
+		Files          map[string]string // of that package and the user's others, by their paths
+		Pauses, Traces bool
 	}
-	points := addPausePoints(raft)
+	input, err := ioutil.ReadFile(os.Args[1])
+	check(err)
+	check(json.Unmarshal(input, &job))
+	var all, raft []*source
+	for path, text := range job.Files {
+		tree, err := parser.ParseFile(positions, path, text, 0)
+		check(err)
+		all = append(all, &source{path: path, text: []byte(text), tree: tree})
+	}
+	sort.Slice(all, func(i, j int) bool { return all[i].path < all[j].path })
 	changed := map[string]string{}
+	result := map[string]interface{}{"files": changed}
+	if job.Pauses {
+		for _, file := range all {
+			if shareOnces(file); filepath.Dir(file.path) == job.Folder {
+				raft = append(raft, file)
+			}
+		}
+		result["points"] = addPausePoints(raft)
+	}
+	if job.Traces {
+		result["sites"], result["hooks"] = addTracing(all, job.Folder)
+	}
 	for _, file := range all {
 		if len(file.insertions) > 0 {
 			changed[file.path] = file.rewritten()
 		}
 	}
-	json.NewEncoder(os.Stdout).Encode(map[string]interface{}{"files": changed, "points": points})
+	json.NewEncoder(os.Stdout).Encode(result)
 }
 
-func parse(path string) (*source, error) {
-	text, err := ioutil.ReadFile(path)
+func check(err error) {
 	if err != nil {
-		return nil, err
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
 	}
-	tree, err := parser.ParseFile(positions, path, text, 0)
-	return &source{path: path, text: text, tree: tree}, err
 }
 
 // insert plans an insertion. The text must not contain a line break.

@@ -17,6 +17,8 @@ package struct Greeting: Hashable, Sendable {
     /// The names in `LibraryOption.choices` that the adapter supports.
     package var options: [String] = []
     package var points: [PausePoint] = []
+    /// Whether it reports the lines that run, when a request asks for them.
+    package var canTrace = false
 
     /// The version of the protocol in AttachProtocol.md.
     package static let version = 1
@@ -39,6 +41,7 @@ package struct Greeting: Hashable, Sendable {
             case "notes": notes = try reader.strings()
             case "error": refusal = try reader.string()
             case "parallel": isParallel = try reader.ifUnderstood { try $0.boolean() } ?? false
+            case "trace": canTrace = try reader.ifUnderstood { try $0.boolean() } ?? false
             case "tester": isMITLab = try reader.ifUnderstood { try $0.string() } == "mit"
             case "options": options = try reader.ifUnderstood { try $0.strings() } ?? []
             case "points": points = try reader.ifUnderstood { try $0.array(PausePoint.init) } ?? []

@@ -17,6 +17,8 @@ package struct NodeAnswer: Hashable, Sendable {
     package var abortReason: String?
     /// What the node's code printed meanwhile.
     package var output = ""
+    /// The JSON of a `Trace`, if the request asked for one.
+    package var trace: [UInt8] = []
 
     package init(problems: [NodeProblem] = []) { self.problems = problems }
 
@@ -32,6 +34,7 @@ package struct NodeAnswer: Hashable, Sendable {
             case "applied": applied = try reader.array(AppliedEntry.init)
             case "problems": problems = try reader.array(NodeProblem.init)
             case "paused": paused = try reader.ifUnderstood { try $0.strings() } ?? []
+            case "trace": trace = try reader.rawValue()
             case "abort": abortReason = try reader.ifUnderstood { try $0.string() }
             default: try reader.skipValue()
             }
@@ -44,7 +47,7 @@ package struct NodeAnswer: Hashable, Sendable {
 
     /// Whether the node did the same in both. Output and warnings don't count: they may contain the
     /// time of day, or be given only once.
-    func agrees(with other: NodeAnswer) -> Bool {
+    package func agrees(with other: NodeAnswer) -> Bool {
         state == other.state && sent == other.sent && applied == other.applied
             && isFatal == other.isFatal
     }

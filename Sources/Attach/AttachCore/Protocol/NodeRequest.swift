@@ -20,6 +20,9 @@ package struct NodeRequest: Hashable, Sendable {
     /// The seed for the node's random numbers during this request.
     package var draw: Int
     package var action: Action
+    package var isTraced = false
+    /// Whether the node is known not to survive it.
+    package var isLast = false
 
     /// Appends the request as one line of JSON.
     package func encode(into line: inout [UInt8]) {
@@ -50,6 +53,7 @@ package struct NodeRequest: Hashable, Sendable {
         case .crash: text(#"{"do":"crash""#)
         case .restart: text(#"{"do":"restart""#)
         }
+        if isTraced { text(isLast ? #","trace":true,"last":true"# : #","trace":true"#) }
         number(#","node":"#, Int(node.rawValue))
         number(#","draw":"#, draw)
         text("}\n")

@@ -21,6 +21,8 @@ struct PageData {
     /// read. Each has its step, its time, an index into `branches`, and what changed.
     private var stops: [String] = []
     private var rows: [Row] = []
+    /// The lines of the user's code, for the stops that have any.
+    private var source: [(stop: Int, rows: [SourceListing.Row])] = []
     private var texts: PageStringTable
     /// The same run as an article, in its author's words.
     private var article: PageArticle
@@ -146,6 +148,10 @@ struct PageData {
     private mutating func addStop(step: Int, _ world: Simulation, isRead: Bool) {
         let change = state.difference(to: world, changedAt: isRead ? nil : changed, &texts)
         changed = []
+        if let code = world.logLine(ofStep: step).map({ script.sourceRows($0.text) }), !code.isEmpty
+        {
+            source.append((stops.count, code))
+        }
         stops.append(
             "[\(step),\(world.now.microseconds),\(branch)\(change.map { "," + $0 } ?? "")]")
         live?.addStop(at: place, world, isChecked: isRead)
@@ -196,9 +202,22 @@ struct PageData {
                 }
             }
             texts.write(to: &json)
+            if !source.isEmpty { json.object("source", writeSource) }
             if let live { json.object("live") { live.write(script, to: &$0) } }
         }
         return json.text
+    }
+
+    private func writeSource(to json: inout JSONText) {
+        for (stop, rows) in source {
+            json.array("\(stop)", of: rows) { json, row in
+                json.array { json in
+                    json.value(row.number ?? 0)
+                    for text in [row.heading ?? row.code, row.values] { json.value(text) }
+                    json.value(row.isChange ? 1 : 0)
+                }
+            }
+        }
     }
 
     /// Writes the messages for the page's JavaScript, which fills in names and numbers itself.

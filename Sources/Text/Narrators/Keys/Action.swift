@@ -16,6 +16,7 @@ package enum Action: String, Hashable, Sendable, CaseIterable {
     case menu, filter, copy, halfPageUp, halfPageDown, logStart, selectLeader
     case command, search, searchNext, searchPrevious, help, why, whyNot, back, suspend, quit, theme
     case mouse, lessons, rebuild
+    case source, breakpoint, edit
 }
 
 /// One row of the table behind the keys, hints, help screen and README. The action's texts are in
@@ -162,6 +163,9 @@ extension Action {
         row(.help, [.character("?")], .program),
         row(.lessons, [.character("L")], .program),
         row(.rebuild, [.character("U")], .program),
+        row(.source, [.character("#")], .program),
+        row(.breakpoint, [.character("@")], .program),
+        row(.edit, [.control("e")], .program),
         row(.theme, [.character("t")], .program),
         row(.mouse, [.character("M")], .program),
         row(.back, [.escape], .program),

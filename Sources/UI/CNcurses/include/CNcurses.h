@@ -58,8 +58,9 @@ void cc_go_as_asked(void);
 // Sets the message to print to standard error after a crash, once the terminal is restored. At most
 // 2047 bytes.
 void cc_tell_after_crash(const char *text);
-// Restores the terminal and suspends the process until it is resumed.
-void cc_suspend(void);
+// Restores the terminal, for the shell or for another program, and takes it over again.
+void cc_leave(void);
+void cc_return(void);
 void cc_size(int *width, int *height);
 // The number of colors: 0 for none, above 256 for RGB.
 int cc_colors(void);

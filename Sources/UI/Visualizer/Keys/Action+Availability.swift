@@ -64,6 +64,7 @@ private struct Availability: ModelLocalizing {
         case .stepForward, .storyForward, .nodeForward, .tick, .playOrPause, .overrule:
             return reasonToAdvance
         case .rebuild: return model.live == nil ? say("live.notAttached") : nil
+        case .source, .breakpoint, .edit: return model.source == nil ? say("live.notAttached") : nil
         case .lessons:
             return model.lessonState.catalog.groups.isEmpty ? say("disabled.noLessons") : nil
         case .selectLeader: return world.leader == nil ? say("disabled.nobodyLeads") : nil

@@ -22,6 +22,13 @@ extension PromptQuery {
             "back [N] [event|tick] | until CONDITION", example: "back until leader == n2",
             offers: ["until", "event", "tick"]
         ) { $0.goBack($1.words, $1.line) },
+        PromptQuery("break [FILE:LINE | FIELD | off]", example: "break raft.go:61", offers: ["off"])
+        { model, arguments in
+            if model.source == nil { model.showError(model.l10n.say("live.notAttached")) }
+            guard arguments.words.count <= 1 else { return false }
+            model.source?.toggleBreakpoint(arguments.words.first, in: &model)
+            return true
+        },
         PromptQuery("retake", example: "retake") { $0.retake($1.words) },
         PromptQuery("branches", example: "branches") { $0.openBranches($1.words) },
         PromptQuery("marks", example: "marks") { $0.openMarks($1.words) },
@@ -83,6 +90,12 @@ extension PromptQuery {
         PromptQuery("request [rN]", 0...1) { app, arguments in app.request(arguments) },
         PromptQuery("invariants", 0...0) { app, _ in
             LinearPresenter(app.model).invariants()
+        },
+        PromptQuery("source", 0...0) { app, _ in
+            let listing = app.model.source?.listing(in: app.model)
+            return (listing?.spoken ?? [app.l10n.say("live.notAttached")]).map {
+                app.format.line(.done, $0)
+            }
         },
         PromptQuery("clients", 0...0) { app, _ in
             LinearPresenter(app.model).sideView(.clients)

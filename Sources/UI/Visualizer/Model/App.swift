@@ -64,6 +64,10 @@ package struct App<Screen: Terminal> {
             model.scanBranch()
             noticeTimer.follow(&model, now: now)
             if model.wantsSuspend { suspend() }
+            if let guest = model.guest.take() {
+                terminal.lend(to: guest.run)
+                if terminal.size != model.size { model.handle(.resize(terminal.size)) }
+            }
             switchMouse()
             record()
             if key != nil { pending = animate(from: start) }
@@ -85,6 +89,7 @@ package struct App<Screen: Terminal> {
             model.handle(key)
             if let text = model.input.clipboard.take() { terminal.copy(text) }
             guard count < App.maxKeysPerFrame, !model.hasQuit, !model.wantsSuspend,
+                model.guest == nil,
                 let pending = terminal.pendingKey()
             else { return }
             key = pending
@@ -130,7 +135,7 @@ package struct App<Screen: Terminal> {
     /// Animates messages moving to their new positions.
     /// - Returns: the key that interrupted the animation, if any.
     private mutating func animate(from start: TableAnimation.Start) -> Key? {
-        guard let shown = panes.shown, shown.size == model.size,
+        guard let shown = panes.shown, shown.size == model.size, model.source?.isOpen != true,
             let animation = TableAnimation(from: start, to: model)
         else { return nil }
         for frame in animation.frames(on: shown) {

@@ -8,6 +8,7 @@ extension Model {
     package mutating func trigger(_ action: Action) {
         defer { input.chosenNode = action.selectedNode }
         leaveFirstMinute(for: action)
+        if source?.perform(action, in: &self) == true { return }
         if let reason = action.disabledReason(in: self) {
             return refuse(action, reason)
         }

@@ -140,6 +140,10 @@ extension Model {
     private mutating func handleMouse(_ event: MouseEvent) {
         if let prompt = input.prompt { return answer(event, to: prompt) }
         if input.overlay != nil { return handleOverlayMouse(event) }
+        if source?.isOpen == true, event.point.y < size.height - 1 {
+            if event.kind != .click { trigger(event.kind == .wheelUp ? .up : .down) }
+            return
+        }
         let target = RootView(self).target(at: event.point)
         switch event.kind {
         case .click:

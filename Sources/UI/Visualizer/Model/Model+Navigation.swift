@@ -38,6 +38,7 @@ extension Model {
 
     /// Whether playback ends here: the stop condition has come true, or an invariant is violated.
     private mutating func stopsHere() -> Bool {
+        if source?.stopsPlayback(in: &self) == true { return true }
         guard let condition = runner.stopCondition, player.holds(condition) else {
             return world.verdict.isStopped
         }

@@ -86,7 +86,9 @@ extension Model {
     mutating func inspect(_ node: NodeID) {
         if commandTarget != node { selectedNode = node }
         if isAmongMessages { selection.focus = .nodes }
-        open(NodeDetailFormatter(l10n).page(of: facts(of: node)))
+        var page = NodeDetailFormatter(l10n).page(of: facts(of: node))
+        for field in ownFields(of: node) { page.add(field, under: l10n.say("source.ownFields")) }
+        open(page)
     }
 
     /// Opens the page of a message, or says why there is none.
@@ -96,7 +98,7 @@ extension Model {
             guard events.flight != nil || world.source != .log else {
                 return showError(l10n.say("seen.messageIsGone"))
             }
-            input.overlay = .message(MessageInspection(events, l10n), offset: 0)
+            input.overlay = .message(withOwnFields(MessageInspection(events, l10n)), offset: 0)
         } catch {
             showError(error.message(message, l10n))
         }

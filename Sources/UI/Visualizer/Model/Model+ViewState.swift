@@ -15,7 +15,7 @@ extension Model {
     /// The positions of everything on the screen; nil if the screen is too small.
     package var layout: ScreenLayout? {
         ScreenLayout(
-            Rect(size), wish: preferences.layout,
+            Rect(size).dropLast(columns: SourceView.columns(in: self)), wish: preferences.layout,
             needs: ScreenLayout.Needs(
                 nodes: world.nodes.count, groups: world.partitionGroups.count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,

@@ -28,6 +28,9 @@ package struct Model: Sendable {
     var isASCII = false
     package internal(set) var hasQuit = false
     package internal(set) var wantsSuspend = false
+    /// Nil unless the cluster is attached.
+    package var source: (any SourcePane)?
+    var guest: Guest?
 
     package init(setup: ClusterSetup = ClusterSetup(), size: Size = Size(width: 80, height: 24)) {
         self.size = size

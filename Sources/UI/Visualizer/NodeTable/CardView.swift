@@ -11,8 +11,13 @@ struct CardView: View {
         let l10n = model.l10n
         if model.selection.focus == .nodes, let node = model.selectedNode {
             let facts = NodeFacts(node, in: cluster, l10n, model.glyphs)
-            page = NodeDetailFormatter(l10n).page(
+            var card = NodeDetailFormatter(l10n).page(
                 of: facts, telling: NodeField.cardFields, isCompact: true)
+            // Not all fit, so the changed ones come first.
+            let own = model.ownFields(of: node)
+            let changed = own.filter { $0.first == model.glyphs.now }
+            if !own.isEmpty { card.lines = changed + own.filter { !changed.contains($0) } }
+            page = card
             return
         }
         // An entry's lifecycle could reveal the answer to a lesson's question.

@@ -98,18 +98,23 @@ struct BottomLine: View, ModelLocalizing {
         // Most keys mean something else in a window, which names its own keys.
         if case .message = model.input.overlay { return [.back, .inspectMessage] }
         if model.input.overlay != nil { return [.back] }
+        if model.source?.isOpen == true { return BottomLine.inSource }
         if let step = model.lessonState.tour?.step {
             let first = step.action ?? .playOrPause
             return (first == .back ? [] : [first]) + [.back, .help, .quit]
         }
         return (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
-            + (model.world.stoppingFinding == nil ? [] : [.rebuild])
+            + (model.world.stoppingFinding == nil ? [] : [.source, .rebuild])
             + (model.isAtLessonEnd ? [.nextStop, .lessons] : [])
             + (model.lessonState.presentation == nil
                 ? BottomLine.everyday
                 : BottomLine.presenting.filter { !model.isAtLessonEnd || $0 != .nextStop }
                     + BottomLine.everyday.dropLast(4))
     }
+
+    private static let inSource: [Action] = [
+        .down, .right, .why, .inspect, .nextPane, .breakpoint, .edit, .source, .rebuild, .help,
+    ]
 
     private static let presenting: [Action] = [
         .nextStop, .previousStop, .resetScene, .reveal, .present,
@@ -123,6 +128,12 @@ struct BottomLine: View, ModelLocalizing {
 
     /// What an action would do now, in a word or two.
     private func hint(for action: Action) -> String {
+        switch action {
+        case .down, .right, .why, .inspect, .nextPane, .source:
+            guard model.source?.isOpen == true, model.input.overlay == nil else { break }
+            return say(.member(action.rawValue, of: "source.hint"))
+        default: break
+        }
         switch action {
         case .playOrPause:
             return model.playback.isPlaying ? say("status.pause") : say("status.play")

@@ -28,8 +28,9 @@ package struct RootView: View {
             LargeHeadline(model: model).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)
         }
+        SourceView(model: model).render(layout, on: &buffer)
         renderOverlay(in: rect, on: &buffer)
-        BottomLine(model: model).render(in: layout.bottom, on: &buffer)
+        BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
     }
 
     private func renderOverlay(in rect: Rect, on buffer: inout ScreenBuffer) {

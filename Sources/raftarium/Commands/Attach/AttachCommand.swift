@@ -59,6 +59,9 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     @Option(help: ArgumentHelp(say("cli.attach.save"), valueName: "file"), completion: .file())
     var save: String?
 
+    @Flag(help: .say("cli.attach.source"))
+    var source = false
+
     @Flag(help: .say("cli.attach.json"))
     var json = false
 
@@ -120,6 +123,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         if nodes != nil, fuzz || replay != nil { throw ValidationError(say("cli.attach.ownNodes")) }
         if seed != nil, replay != nil { throw ValidationError(say("cli.attach.ownSeed")) }
         if command != nil, !field.isEmpty { throw ValidationError(say("cli.attach.noFields")) }
+        if source, save == nil { throw ValidationError(say("cli.attach.needsSave")) }
         if test != nil, test == save { throw ValidationError(say("cli.attach.sameFile")) }
     }
 
@@ -155,6 +159,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         flushOutput()
         if let script {
             try run.replay(script)
+            run.addEvidence()
             try printReport(of: run, on: attachment)
         } else {
             try Interruption.catching {
@@ -163,6 +168,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
                     firstSeed: seed ?? 1, usesAllFaults: faults == .all, keepsGoing: keepGoing,
                     jobs: jobs)
                 try reportingFailure { () throws(AttachTargetError) in try run.fuzz(search) }
+                run.addEvidence()
                 try printReport(of: run, on: attachment)
                 // A search that was cut short must not look like one that found nothing.
                 if run.report.failures.isEmpty { Interruption.exitIfRequested() }
@@ -181,8 +187,10 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         }
         if let schedule = run.schedule {
             if let file = save {
+                let traced = source ? TracedRun(on: attachment.tracer.adapter) : nil
                 let text = AttachRecording.text(
-                    of: schedule, on: attachment.adapter, ignoring: rules, l10n)
+                    of: schedule, on: attachment.adapter, ignoring: rules, source: traced, l10n)
+                if let traced, traced.trace(0) == nil { printError(say("source.notSaved")) }
                 guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
                 try saveFile(text, to: file, note: say("cli.attach.saved", ["file": file]))
             }

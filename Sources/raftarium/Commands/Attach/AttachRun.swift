@@ -87,6 +87,16 @@ struct AttachRun {
         schedule = (report.failures.first ?? report.warnings.first)?.failing.schedule
     }
 
+    /// Adds the lines of the user's code to each failure that needs no other before it.
+    mutating func addEvidence() {
+        for (index, item) in report.failures.enumerated()
+        where item.failing.ignoredRules == ignoredRules && !Interruption.isRequested {
+            showProgress(say("source.tracing"))
+            report.failures[index].addEvidence(from: attachment.tracer, l10n)
+        }
+        showProgress(nil)
+    }
+
     /// Runs a script's commands up to the first failure.
     mutating func replay(_ script: AttachScript) throws {
         let adapter = attachment.adapter

@@ -1,4 +1,5 @@
 import AttachCore
+import AttachProcess
 import AttachReports
 import AttachUI
 import Platform
@@ -73,8 +74,31 @@ private final class BuildTask: @unchecked Sendable {
 extension Attachment {
     /// The closure also keeps the built program on disk.
     fileprivate var code: AttachedCode {
-        AttachedCode(adapter, notes: notes) {
+        var code = AttachedCode(adapter, notes: notes) {
             self.adapter.error.map { AttachTargetError($0).message }
+        }
+        code.tracer = tracer
+        return code
+    }
+}
+
+extension SourceDebugger {
+    /// A Source pane that opens the editor which `VISUAL` or `EDITOR` names.
+    static func withEditor() -> SourceDebugger {
+        SourceDebugger { path, line in
+            let names = ["VISUAL", "EDITOR"].map { ProcessInfo.processInfo.environment[$0] ?? "" }
+            guard let editor = names.first(where: { !$0.isEmpty }) else { return nil }
+            let program = editor.split(separator: " ").first?.split(separator: "/").last ?? ""
+            let file = path.hasPrefix("/") ? path : "./" + path
+            let place =
+                switch program {
+                case "code", "codium", "cursor": ["--goto", "\(file):\(line)"]
+                case "subl", "zed", "hx": ["\(file):\(line)"]
+                default: ["+\(line)", file]
+                }
+            return {
+                ChildProcess.runInForeground(["/bin/sh", "-c", editor + #" "$@""#, "sh"] + place)
+            }
         }
     }
 }

@@ -81,15 +81,35 @@ struct AttachTarget {
 }
 
 /// A running adapter, and the stage that its Raft has reached.
-struct Attachment {
+final class Attachment {
     let adapter: AdapterProcess
     let probe: StageProbe
     /// Keeps the adapter's program on disk, so that it can be started again.
     fileprivate let built: GoAdapter?
 
+    fileprivate init(adapter: AdapterProcess, probe: StageProbe, built: GoAdapter?) {
+        (self.adapter, self.probe, self.built) = (adapter, probe, built)
+    }
+
     var setup: AttachSetup { AttachSetup(for: adapter.greeting, at: probe.stage) }
 
     var hasOwnAdapter: Bool { built == nil }
+
+    /// A process that reports the lines that run. For Go, that takes another build.
+    lazy var tracer: Tracer = {
+        var tracer = Tracer()
+        guard let built else {
+            tracer.adapter = adapter.greeting.canTrace ? try? adapter.sibling() : nil
+            return tracer
+        }
+        tracer.adapter = built.buildTraced().flatMap {
+            try? AdapterProcess(command: $0, sourceFolder: built.sourceFolder, isBuiltIn: true)
+        }
+        tracer.problem = tracer.adapter == nil ? say("source.notInstrumented") : nil
+        let here = FileManager.default.currentDirectoryPath + "/"
+        tracer.folder = String((built.sourceFolder + "/").trimmingPrefix(here))
+        return tracer
+    }()
 
     /// What is tested and what is not.
     var notes: [String] {

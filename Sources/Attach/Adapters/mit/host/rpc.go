@@ -50,7 +50,7 @@ func (n *node) call(to int, serviceMethod string, args, reply any) bool {
 	rpc := rpc{method, classify(method, body)}
 	request := &envelope{Message: n.lab.profile.request(rpc, body), result: make(chan []byte, 1)}
 	request.To, request.Data = to, rpc.pack(body)
-	n.post(request)
+	n.post(request, body)
 	var data []byte
 	monitor.Wait("Call", func() { data = <-request.result })
 	if data == nil {
@@ -107,11 +107,15 @@ func (n *node) receive(request *protocol.Request) {
 		handler.Func.Call([]reflect.Value{n.raft, args, body})
 		reply := &envelope{Message: n.lab.profile.reply(rpc, args, body.Elem())}
 		reply.To, reply.Reply, reply.Data = request.From, request.Call, rpc.pack(body.Elem())
-		n.post(reply)
+		n.post(reply, body.Elem())
 	}).isHandler = true
 }
 
-func (n *node) post(message *envelope) {
+func (n *node) post(message *envelope, body reflect.Value) {
+	if protocol.Tracer != nil { // The sender may change its struct afterward.
+		_, encoded := unpack(message.Data)
+		message.Body = encoded.new(body.Type()).Interface()
+	}
 	n.lock.Lock()
 	defer n.lock.Unlock()
 	message.sentAt = time.Now()

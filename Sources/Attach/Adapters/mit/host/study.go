@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -20,7 +21,7 @@ const studyVariable = "RAFTARIUM_STUDY"
 // loadProfile does the calm run, unless an earlier process of this build has done it.
 func loadProfile() *profile {
 	program, _ := os.Executable()
-	path := program + ".profile"
+	path := filepath.Join(filepath.Dir(program), "profile") // The traced adapter shares it.
 	data, err := os.ReadFile(path)
 	if err != nil {
 		command := exec.Command(program)

@@ -63,6 +63,10 @@ func (r *Request) setNumber(name []byte, number int64) {
 		r.Reply = number
 	case "more":
 		r.More = true
+	case "trace":
+		r.Trace = true
+	case "last":
+		r.Last = true
 	case "command":
 		r.Command = number
 	case "nodes":

@@ -3,6 +3,7 @@ package protocol
 import (
 	"bufio"
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -33,6 +34,16 @@ func takeStandardStreams() (*os.File, *os.File) {
 	return os.NewFile(uintptr(input), "requests"), os.NewFile(uintptr(output), "answers")
 }
 
+// Tracer is nil unless the user's code is instrumented. It is called before each request, and its
+// result afterward, which returns the trace.
+var Tracer func(*Request) func(*Answer) interface{}
+
+// Abandon answers the current request with a trace, and exits. It is for a node that can't go on.
+func Abandon(trace interface{}) {
+	json.NewEncoder(answers).Encode(map[string]interface{}{"trace": trace, "problems": []Problem{{Kind: "panic"}}})
+	os.Exit(0)
+}
+
 // Serve answers requests until its input ends, and then exits. It seeds the random numbers before
 // each request, reports a panic in handle as a problem, and sorts the messages by receiver.
 func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
@@ -57,7 +68,7 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 		out.bytes = out.bytes[:0]
 		if request.Do == "hello" {
 			greeting := greet()
-			greeting.Protocol, greeting.Parallel = 1, true
+			greeting.Protocol, greeting.Parallel, greeting.Trace = 1, true, Tracer != nil
 			out.reflected(greeting)
 		} else {
 			if request.Do == "start" || request.Do == "restart" || request.Do == "crash" {
@@ -80,6 +91,10 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 
 func run(handle func(*Request, *Answer), request *Request) *Answer {
 	answer := new(Answer)
+	if Tracer != nil {
+		finish := Tracer(request)
+		defer func() { answer.trace = finish(answer) }()
+	}
 	if problem := Try(func() { handle(request, answer) }); problem != nil {
 		answer.Problems = append(answer.Problems, *problem)
 	}

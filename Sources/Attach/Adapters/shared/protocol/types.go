@@ -18,6 +18,7 @@ type Greeting struct {
 	Tester   string   `json:"tester,omitempty"`
 	Options  []string `json:"options,omitempty"`
 	Points   []Point  `json:"points,omitempty"`
+	Trace    bool     `json:"trace,omitempty"` // Serve sets it.
 }
 
 // Point is a place in the code at which a goroutine can be paused.
@@ -42,6 +43,7 @@ type Request struct {
 	More          bool
 	Command       int64
 	Point         string
+	Trace, Last   bool
 
 	// The cluster's options for the library. Zero stands for the default.
 	MaxInflight, MaxMessageBytes int
@@ -96,6 +98,7 @@ type Message struct {
 	OK                                  Flag
 	Call, Reply                         int64 // 0 for none
 	Data                                []byte
+	Body                                interface{} // the user's own struct, for the trace
 }
 
 // Applied is an entry or a snapshot that a node handed to its state machine.
@@ -124,4 +127,5 @@ type Answer struct {
 	Problems           []Problem
 	Paused             []string // the points at which goroutines have begun to wait
 	Error              string   // why the adapter itself can't go on
+	trace              interface{}
 }

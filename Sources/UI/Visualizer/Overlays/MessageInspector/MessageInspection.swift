@@ -32,7 +32,7 @@ package struct MessageInspection: Hashable, Sendable {
 
     let number: Int
     let title: String
-    let rows: [Row]
+    var rows: [Row]
 
     init(_ history: MessageHistory, _ l10n: Localizer) {
         number = history.number

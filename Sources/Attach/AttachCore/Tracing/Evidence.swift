@@ -1,0 +1,217 @@
+import LogChecker
+import RaftCore
+
+/// The few lines that have most to do with a finding: where it showed, what decided to go there,
+/// and what wrote the values that were used. It does not say which of them is wrong.
+package struct Evidence {
+    package typealias Place = TracedRun.Place
+
+    /// The line at which the finding showed; nil if no line ran.
+    package private(set) var focus: Place?
+    private let run: TracedRun
+    /// The lines that may be shown, each with its distance from the finding.
+    private var candidates: [(place: Place, distance: Int)] = []
+
+    private static let lineLimit = 15
+
+    /// - Parameter end: the last request before the finding.
+    package init(of finding: AttachFinding, in run: TracedRun, through end: Int) {
+        self.run = run
+        let (node, peer) =
+            finding.stall?.causes.lazy.compactMap(\.nodes).first ?? (finding.node, nil)
+        let own =
+            run.requests[...end].lastIndex { $0.node == node ?? $0.node && !$0.isQuiet } ?? end
+        let after = Place(run.requests[...end].lastIndex { $0.node == node } ?? own, .max)
+        for location in finding.locations {
+            add(run.last(before: after) { line, _ in line.location == location }, at: 0)
+        }
+        if finding.isAboutLock { addLockHolder(before: after) }
+        // The latest changes of the variable that the rule is about.
+        var (before, distance) = (after, finding.stall == nil ? 0 : 2)
+        while distance < 9, !finding.subjects.isEmpty,
+            let change = run.last(
+                before: before,
+                where: { line, _ in
+                    line.writes.contains { $0.changes(finding.subjects) && $0.old != nil }
+                })
+        {
+            add(change, at: distance + (change.request == own ? 0 : 2))
+            if finding.stall != nil { add(lastDecision(in: change.request), at: distance - 2) }
+            (before, distance) = (change, distance + 4)
+        }
+        for (from, to) in [(peer, node), (node, peer)] where peer != nil {
+            let request = run.requests[...end].lastIndex {
+                $0.node == to && $0.exchange?.delivered?.from == from
+            }
+            add(request.flatMap(lastDecision), at: to == node ? 1 : 3)
+        }
+        let isExplained = candidates.contains { $0.distance == 0 }
+        if !isExplained { add(lastDecision(in: own), at: 1) }
+        focus = candidates.min { $0.distance < $1.distance }?.place
+        guard let focus, let lines = run.trace(focus.request)?.lines else { return }
+        // What else the node changed on its way there, except its timers.
+        for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated()
+        where line.writes.contains(where: {
+            $0.isChange && !$0.changes(["time", "elapsed", "beat", "elect"])
+        }) {
+            add(Place(focus.request, index), at: 7)
+        }
+    }
+
+    /// The nearest lines, in the order in which they ran.
+    package var places: [Place] {
+        var (search, seen): (Evidence, Set<Place>) = (self, [])
+        var shown: [Place] = []
+        while shown.count < Evidence.lineLimit, seen.count < 200,
+            let next = search.candidates.indices.min(by: {
+                search.candidates[$0].distance < search.candidates[$1].distance
+            })
+        {
+            let (place, distance) = search.candidates.remove(at: next)
+            guard seen.insert(place).inserted, let line = run[place] else { continue }
+            // A loop, or a function that ran in many steps, must not take all the room.
+            let same = shown.filter { run[$0]?.location == line.location }
+            let isRepeated =
+                same.count > 1
+                || same.contains { $0.request == place.request || line.writes.isEmpty }
+            // A line that only passes a message on says nothing.
+            let isPlain =
+                line.reads.allSatisfy { $0.text.hasPrefix("{") || $0.returnedAt != nil }
+                && line.kind == "return" && line.result == "nil"
+            if line.kind != "call", !isRepeated, !isPlain { shown.append(place) }
+            search.addCauses(of: line, at: place, distance + (isRepeated ? 2 : 0))
+        }
+        return shown.sorted()
+    }
+
+    private mutating func add(_ place: Place?, at distance: Int) {
+        if let place { candidates.append((place, distance)) }
+    }
+
+    private mutating func addCauses(of line: Trace.Line, at place: Place, _ distance: Int) {
+        guard let trace = run.trace(place.request) else { return }
+        // The way to the finding itself matters more than the way to an earlier write.
+        let stride = place.request == focus?.request ? 1 : 2
+        let started = trace.lines[..<line.start].lastIndex {
+            $0.text.hasPrefix("go ") && line.thread > 1
+        }
+        add((line.caller ?? started).map { Place(place.request, $0) }, at: distance + stride)
+        let decision = trace.lines[..<place.line].lastIndex {
+            $0.start == line.start && $0.isCondition
+        }
+        add(decision.map { Place(place.request, $0) }, at: distance + 2)
+        for value in line.reads {
+            guard let origin = run.origin(of: value, at: place) else { continue }
+            let isNear = origin.request == place.request
+            if !isNear, case .start = run.requests[origin.request].exchange?.request.action {
+                continue
+            }
+            add(
+                origin,
+                at: distance
+                    + (value.returnedAt != nil ? 5 : isNear ? 3 : value.field == nil ? 8 : 5))
+        }
+        for loss in line.writes.compactMap({ run.loss(of: $0, in: place.request) }).prefix(2) {
+            add(loss.change, at: distance + 1)
+            add(loss.save, at: distance + 2)
+        }
+    }
+
+    /// Adds the last line that took a lock, and how far its goroutine has come since.
+    private mutating func addLockHolder(before end: Place) {
+        var last: Int?
+        let taken = run.last(before: end) { [run] line, place in
+            last = run.trace(place.request)?.lines.lastIndex { $0.thread == line.thread }
+            return line.text.hasSuffix("Lock()") && last != place.line
+        }
+        guard let taken, let last else { return }
+        add(Place(taken.request, last), at: 0)
+        add(taken, at: 1)
+    }
+
+    /// The last condition of the function that handled a request.
+    private func lastDecision(in request: Int) -> Place? {
+        guard let trace = run.trace(request) else { return nil }
+        let minor = trace.minorCalls(isTick: run.requests[request].isTick)
+        let end = trace.lines.indices.dropFirst().first {
+            trace.lines[$0].kind == "call" && trace.lines[$0].depth == 1
+        }
+        let line = trace.lines.indices.prefix(end ?? .max).last { index in
+            trace.lines[index].isCondition && trace.lines[index].thread == 1
+                && !([index] + trace.callers(of: index)).contains {
+                    minor.contains(trace.lines[$0].start)
+                }
+        }
+        return (line ?? trace.lines.indices.last).map { Place(request, $0) }
+    }
+}
+
+extension TracedRun {
+    /// For a term, a vote or a log that is not the same after a restart: its last change before
+    /// that restart, and the last save.
+    package func loss(of value: Trace.Value, in request: Int) -> (change: Place, save: Place?)? {
+        guard requests[request].isRestart, let field = value.field,
+            value.changes(["term", "vote", "log", "entries", "snapshot"]),
+            let change = last(
+                before: Place(request, 0),
+                where: { line, _ in line.writes.contains { $0.field == field && $0.isChange } }),
+            self[change]?.writes.last(where: { $0.field == field })?.text
+                != trace(request)?.fields.first(where: { $0.name == field })?.text
+        else { return nil }
+        return (change, last(before: Place(request, 0)) { line, _ in line.kind == "save" })
+    }
+}
+
+extension Trace.Value {
+    /// Whether it is the change of a field whose own name contains one of these words.
+    fileprivate func changes(_ words: [String]) -> Bool {
+        let name = field?.split(separator: ".").last?.lowercased() ?? ""
+        return isChange && words.contains { name.contains($0) } && !name.contains("votes")
+    }
+}
+
+extension AttachFinding {
+    fileprivate var isAboutLock: Bool {
+        if case .busy = stall?.causes.first { true } else { problem?.kind == .deadlock }
+    }
+
+    /// What solutions usually call the variable that the finding is about.
+    fileprivate var subjects: [String] {
+        switch kind {
+        case .violation(.vote(.withoutMajority)), .violation(.vote(.countedStaleVote)),
+            .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
+            .observed(.appendWithoutLeading):
+            ["state", "role", "status"]
+        case .violation(.vote): ["vote"]
+        case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved): ["term"]
+        case .violation(.log), .observed(.acceptedWithoutStoring): ["log", "entries"]
+        case .violation(.commit): ["commit"]
+        case .violation(.service), .observed(.appliedAfterSnapshot): ["appl"]
+        case .observed(.matchIndexTooHigh): ["match"]
+        case .problem(let problem) where problem.kind == .invalid: ["stable", "snapshot"]
+        case .stall where rule == .heldIsCommitted: ["match"]
+        default: []
+        }
+    }
+}
+
+extension Stall.Cause {
+    /// The node that did not get on, and the one that it was talking to.
+    fileprivate var nodes: (NodeID?, NodeID?)? {
+        switch self {
+        case .busy(let node), .leadsUnannounced(let node), .notAppended(let node),
+            .notApplied(let node, _, _),
+            .commitNotLearned(let node, _, _, _), .behind(let node, _, _, _):
+            (node, nil)
+        case .neverCampaigned(let nodes): (nodes.first { _ in true }, nil)
+        case .votesIgnored(let node, _, let peers), .notCommitted(let node, _, let peers, _, _):
+            (node, peers.first { $0 != node })
+        case .neverAsked(let node, let peer, _), .silent(let node, let peer, _, _),
+            .crawled(let node, let peer, _, _, _):
+            (node, peer)
+        case .refused(let refusal): (refusal.voter, refusal.candidate)
+        case .repeated(let request, _, _): (request.from, request.to)
+        case .splitVotes, .leadersChanged: nil
+        }
+    }
+}

@@ -1,0 +1,129 @@
+import AttachCore
+import Narrators
+
+/// Writes lines of the user's code with their values.
+package struct SourceFormatter: Localizing {
+    package let l10n: Localizer
+
+    package init(_ l10n: Localizer) { self.l10n = l10n }
+
+    /// Such as `rf.commitIndex 0 → 2`.
+    package func text(_ value: Trace.Value, arrow: Character = "→") -> String {
+        let old = value.old.flatMap { $0 == value.text ? nil : "\($0) \(arrow) " }
+        return PrintedOutput.line("\(value.name) \(old ?? "")\(value.text)", limit: 400)
+    }
+
+    /// The outcome of a condition, or what a function returned.
+    package func outcome(of line: Trace.Line) -> String? {
+        line.result.map { line.isCondition ? $0 : say("source.returns", ["value": $0]) }
+            .map { PrintedOutput.line($0, limit: 400) }
+    }
+
+    /// What a line decided, wrote and read. A constructor's many fields are cut short.
+    /// - Parameter shown: the structs that earlier lines have shown, which are left out.
+    func values(of line: Trace.Line, shown: inout Set<String>) -> String {
+        shown.formUnion([line.result ?? ""] + line.writes.map(\.text))
+        let reads = line.reads.filter { !$0.text.hasPrefix("{") || shown.insert($0.text).inserted }
+        let all = (line.writes.prefix(4) + reads.prefix(8)).map { text($0) }
+        return [outcome(of: line) ?? "", all.joined(separator: ", ")].filter { !$0.isEmpty }
+            .joined(separator: "; ")
+    }
+
+    /// What a node was doing.
+    package func heading(_ request: TracedRun.Request) -> String {
+        let node = "\(request.node)"
+        if let flight = request.exchange?.delivered {
+            let message = MessageDescription(l10n: l10n).text(flight.message)
+            return say(
+                "source.receives", ["node": node, "sender": "\(flight.from)", "message": message])
+        }
+        return switch request.exchange?.request.action {
+        case .start: say("source.starts", ["node": node])
+        case _ where request.isRestart: say("source.restarts", ["node": node])
+        case .propose: say("source.proposal", ["node": node])
+        case _ where request.isTick: say("source.tick", ["node": node])
+        default: say("source.runs", ["node": node])
+        }
+    }
+
+    /// Lines under `file:line` headings, with their values beside them or else below them.
+    func listing(_ lines: [AttachReport.SourceLine], columns: Int) -> String {
+        var rows = [say("source.evidence").wrapped(columns: columns, indent: "  ", first: "  ")]
+        for (before, item) in zip([nil] + lines.map(Optional.init), lines) {
+            if item.request != before?.request {
+                rows += [
+                    "", (item.during + ":").wrapped(columns: columns, indent: "  ", first: "  "),
+                ]
+            }
+            if item.request != before?.request || item.function != before?.function
+                || item.path != before?.path
+            {
+                rows.append(
+                    "    "
+                        + say(
+                            "source.place",
+                            ["place": "\(item.path):\(item.number)", "function": item.function]))
+            }
+            let code =
+                String(repeating: " ", count: max(1, 9 - "\(item.number)".count))
+                + "\(item.number)  \(item.code)"
+            let (gap, indent) = (
+                max(2, columns / 2 + 8 - code.count), String(repeating: " ", count: 15)
+            )
+            let fits = code.count + gap + 3 + item.values.count <= columns
+            let note =
+                fits
+                ? String(repeating: " ", count: gap) + "// " + item.values
+                : "\n"
+                    + item.values.wrapped(
+                        columns: columns, indent: indent + "// ", first: indent + "// ")
+            rows.append(code + (item.values.isEmpty ? "" : note))
+        }
+        return rows.joined(separator: "\n")
+    }
+}
+
+extension AttachReport {
+    /// A line of a failure's evidence.
+    struct SourceLine {
+        let request, number: Int
+        let node, during, path, function, code, values: String
+    }
+}
+
+extension AttachReport.Case {
+    /// Repeats the run with tracing on, and keeps the lines that concern the failure.
+    package mutating func addEvidence(from tracer: Tracer, _ l10n: Localizer) {
+        let (run, format) = (TracedRun(on: tracer.adapter), SourceFormatter(l10n))
+        run.requests = FailureAccount.steps(before: failing.finding, in: events).map {
+            TracedRun.Request($0)
+        }
+        let places =
+            run.requests.isEmpty
+            ? [] : Evidence(of: failing.finding, in: run, through: run.requests.count - 1).places
+        sourceProblem = tracer.problem ?? (run.hasDeparted ? l10n.say("source.departs") : nil)
+        var shown: Set<String> = []
+        source = places.compactMap { place in
+            let request = run.requests[place.request]
+            return run[place].map { line in
+                AttachReport.SourceLine(
+                    request: place.request, number: line.number, node: "\(request.node)",
+                    during: format.heading(request),
+                    path: PrintedOutput.line(tracer.folder + line.file, limit: 400),
+                    function: PrintedOutput.word(line.function),
+                    code: PrintedOutput.line(line.text, limit: 250),
+                    values: format.values(of: line, shown: &shown))
+            }
+        }
+    }
+}
+
+/// A process of the user's code that reports its lines, or the reason why there is none.
+package struct Tracer {
+    package var adapter: (any Adapter)?
+    package var problem: String?
+    /// What leads from the current folder to the files: nothing, or a path with a final slash.
+    package var folder = ""
+
+    package init() {}
+}

@@ -1,0 +1,191 @@
+import AttachCore
+import AttachReports
+import Narrators
+import RaftSim
+import TerminalUI
+import Visualizer
+
+/// What the Source pane, the node's card and the message inspector show.
+extension SourceDebugger {
+    package func listing(in model: Model) -> SourceListing {
+        follow(model)
+        let (l10n, format, arrow) = (model.l10n, SourceFormatter(model.l10n), model.glyphs.arrow)
+        guard let trace, !trace.lines.isEmpty, problem(in: model) == nil else {
+            return SourceListing(note: problem(in: model) ?? l10n.say("source.noLines"))
+        }
+        var listing = SourceListing(note: trace.isCut ? l10n.say("source.cut") : "")
+        listing.title = format.heading(run.requests[cursor.request])
+        (listing.values, listing.selectedValue) = (
+            values.map { format.text($0, arrow: arrow) }, operand
+        )
+        if showsFields {
+            listing.rows = zip(fields(after: cursor.request, model), 0...).map {
+                SourceListing.Row(code: $0.text, isChange: $0.isChanged, isSelected: $1 == operand)
+            }
+            listing.values = []
+        } else {
+            listing.rows = trace.rows(folding: folded, at: cursor.line, breakpoints, format, arrow)
+            listing.code =
+                run[cursor].map { PrintedOutput.line("\($0.location)  \($0.text)", limit: 300) }
+                ?? ""
+        }
+        return listing
+    }
+
+    /// The node's fields, with the old values of those that a request of the current step changed.
+    private func fields(after request: Int, _ model: Model) -> [(text: String, isChanged: Bool)] {
+        let trace = run.trace(request)
+        let writes =
+            run.requests[request].step == model.history.stepCount
+            ? trace?.lines.flatMap(\.writes) ?? [] : []
+        return (trace?.fields ?? []).map { field in
+            var field = field
+            field.old = writes.first { $0.field == field.name }?.old ?? field.text
+            return (
+                SourceFormatter(model.l10n).text(field, arrow: model.glyphs.arrow),
+                field.old != field.text
+            )
+        }
+    }
+
+    package func fields(of node: NodeID, in model: Model) -> [(text: String, isChanged: Bool)] {
+        update(model)
+        let own = run.requests.indices.filter {
+            run.requests[$0].node == node && run.requests[$0].step <= model.history.stepCount
+        }
+        let current = own.last {
+            run.requests[$0].step == model.history.stepCount && !run.requests[$0].isQuiet
+        }
+        guard let request = current ?? own.last,
+            run.requests[request].exchange?.request.action != .crash
+        else { return [] }
+        return fields(after: request, model)
+    }
+
+    package func fields(ofMessage number: Int, in model: Model) -> [(name: String, value: String)] {
+        update(model)
+        guard let request = run.requests.lastIndex(where: { $0.sent.contains(number) }),
+            let offset = run.requests[request].sent.firstIndex(of: number),
+            let sent = run.trace(request)?.sent, sent.count == run.requests[request].sent.count
+        else { return [] }
+        return sent[offset].map {
+            (PrintedOutput.word($0.name), PrintedOutput.line($0.text, limit: 400))
+        }
+    }
+}
+
+extension Trace {
+    /// The lines outside the folded calls. A folded goroutine keeps its first line.
+    func visibleLines(folding folded: Set<Int>) -> [Int] {
+        lines.indices.filter { index in
+            lines[index].caller == nil && lines[index].start == index
+                || !([index] + callers(of: index)).contains { folded.contains(lines[$0].start) }
+        }
+    }
+
+    func rows(
+        folding folded: Set<Int>, at cursor: Int?, _ breakpoints: [String],
+        _ format: SourceFormatter, _ arrow: Character
+    ) -> [SourceListing.Row] {
+        let visible = visibleLines(folding: folded)
+        // What a folded call has changed is shown on the line that stands for it.
+        var (hidden, shown): ([Int: [Value]], Set<Int>) = ([:], Set(visible))
+        for index in lines.indices where !shown.contains(index) {
+            let owner =
+                callers(of: index).first(where: shown.contains)
+                ?? lines[callers(of: index).last ?? index].start
+            hidden[owner, default: []] += lines[index].writes.filter(\.isChange)
+        }
+        return zip([nil] + visible.map(Optional.init), visible).flatMap { before, index in
+            let line = lines[index]
+            let writes = hidden[index, default: []] + line.writes
+            var row = SourceListing.Row(
+                code: String(repeating: " ", count: min(callers(of: index).count, 8))
+                    + PrintedOutput.line(line.text, limit: 250),
+                isChange: writes.contains(where: \.isChange), isSelected: index == cursor)
+            (row.number, row.isFolded, row.hasBreakpoint) = (
+                line.number, hidden[index] != nil, breakpoints.contains(line.location)
+            )
+            row.values =
+                ([format.outcome(of: line)].compactMap(\.self)
+                + (writes + line.reads).map { format.text($0, arrow: arrow) }).joined(
+                    separator: ", ")
+            guard
+                before.map({
+                    lines[$0].thread != line.thread || lines[$0].file != line.file
+                        || line.kind != "call" && line.start == index
+                }) ?? true
+            else { return [row] }
+            var heading = SourceListing.Row(code: "", isChange: false, isSelected: false)
+            heading.heading = PrintedOutput.line(
+                format.l10n.say(
+                    "source.goroutine",
+                    ["number": line.thread, "function": line.function, "file": line.file]),
+                limit: 200)
+            return [heading, row]
+        }
+    }
+}
+
+/// The parts of a recorded step that hold its source. AttachedSessions.md describes them.
+package enum RecordedSource {
+    static func parts(adding requests: [NodeStep], _ finding: AttachFinding?, to run: TracedRun)
+        -> [String]
+    {
+        let first = run.requests.count
+        run.requests += requests.map { TracedRun.Request($0) }
+        let kept = run.requests.indices.filter { !run.requests[$0].isQuiet }
+        let focus = finding.flatMap {
+            Evidence(of: $0, in: run, through: run.requests.count - 1).focus
+        }
+        return kept.filter { $0 >= first }.compactMap { index in
+            let request = run.requests[index]
+            let numbers =
+                [Int(request.node.rawValue), request.isRestart ? -2 : request.isTick ? -1 : request.delivered ?? 0]
+                + request.sent
+            return run.trace(index).map {
+                "SOURCE \(numbers.map(String.init).joined(separator: ",")) "
+                    + String(decoding: $0.json, as: UTF8.self)
+            }
+        }
+            + (focus.flatMap { place in
+                kept.firstIndex(of: place.request).map { ["FOCUS \($0),\(place.line)"] }
+            } ?? [])
+    }
+
+    private static func values(of keyword: String, in text: String) -> [(
+        numbers: [Int], rest: Substring
+    )] {
+        text.split(separator: "\n").filter { $0.hasPrefix(keyword + " ") }.map { part in
+            let words = part.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
+            return (words[1].split(separator: ",").compactMap { Int($0) }, words[words.count - 1])
+        }.filter { $0.0.count >= 2 }
+    }
+
+    static func requests(in text: String, step: Int) -> [TracedRun.Request] {
+        values(of: "SOURCE", in: text).filter {
+            AttachSetup.nodeCounts.upperBound >= $0.numbers[0] && $0.numbers[0] > 0
+        }.map { numbers, json in
+            var request = TracedRun.Request(
+                node: NodeID(numbers[0]), trace: Trace(json: Array(json.utf8)))
+            (request.step, request.isTick, request.isRestart) = (step, numbers[1] == -1, numbers[1] == -2)
+            (request.delivered, request.sent) = (numbers[1], Array(numbers[2...]))
+            return request
+        }
+    }
+
+    static func focus(in text: String) -> TracedRun.Place? {
+        values(of: "FOCUS", in: text).first.map {
+            TracedRun.Place(max(0, $0.numbers[0]), max(0, $0.numbers[1]))
+        }
+    }
+
+    /// The lines of a recorded step for an export; empty if it was saved without them.
+    package static func rows(in text: String, _ l10n: Localizer) -> [SourceListing.Row] {
+        let run = TracedRun(on: nil)
+        run.requests = requests(in: text, step: 0).suffix(1)
+        guard let trace = run.trace(0) else { return [] }
+        let folded = trace.minorCalls(isTick: run.requests[0].isTick)
+        return trace.rows(folding: folded, at: nil, [], SourceFormatter(l10n), "→")
+    }
+}
