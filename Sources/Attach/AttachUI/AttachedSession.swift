@@ -175,6 +175,7 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
             let notes = code.notes == driver.code.notes ? [] : [""] + code.notes
             // The first build outlives the screen, so it would keep its process until the end.
             driver.code.adapter.stop()
+            driver.code.tracer.adapter?.stop()
             show(result.runner, of: new, in: &model)
             unfinished = result.isCutShort ? (replay, new.stepCount) : nil
             let warning = new.departures > 0 ? [l10n.say("live.notRepeatable")] : []

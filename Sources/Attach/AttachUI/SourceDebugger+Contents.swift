@@ -141,7 +141,10 @@ package enum RecordedSource {
         return kept.filter { $0 >= first }.compactMap { index in
             let request = run.requests[index]
             let numbers =
-                [Int(request.node.rawValue), request.isRestart ? -2 : request.isTick ? -1 : request.delivered ?? 0]
+                [
+                    Int(request.node.rawValue),
+                    request.isRestart ? -2 : request.isTick ? -1 : request.delivered ?? 0,
+                ]
                 + request.sent
             return run.trace(index).map {
                 "SOURCE \(numbers.map(String.init).joined(separator: ",")) "
@@ -168,7 +171,9 @@ package enum RecordedSource {
         }.map { numbers, json in
             var request = TracedRun.Request(
                 node: NodeID(numbers[0]), trace: Trace(json: Array(json.utf8)))
-            (request.step, request.isTick, request.isRestart) = (step, numbers[1] == -1, numbers[1] == -2)
+            (request.step, request.isTick, request.isRestart) = (
+                step, numbers[1] == -1, numbers[1] == -2
+            )
             (request.delivered, request.sent) = (numbers[1], Array(numbers[2...]))
             return request
         }
