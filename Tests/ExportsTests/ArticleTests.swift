@@ -102,6 +102,18 @@ struct ArticleTests {
         #expect(html.ranges(of: "data-sides").count == 1)
     }
 
+    @Test("a compared branch adds the outcome and steps through both branches")
+    func compared() throws {
+        var script = try ExportSourceTests.script(
+            "cluster nodes=3\nrun 1s\nbranch \"other\" from \"main\" at 0\ncrash n1\ncrash n2\nrun 1s"
+        )
+        #expect(throws: ExportError.self) { try script.compare(with: "mian") }
+        try script.compare(with: "main")
+        let html = try #require(PageData.make(script, span: script.whole, name: "").article)
+        #expect(html.contains("other ends with no leader, but main ends with n"))
+        #expect(html.ranges(of: "data-sides").count > 3)
+    }
+
     @Test("a live page includes only the shown branch, and nothing that the author removed")
     func live() throws {
         let script = try ExportSourceTests.script(

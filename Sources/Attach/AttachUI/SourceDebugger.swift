@@ -108,7 +108,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     package func perform(_ action: Action, in model: inout Model) -> Bool {
         let continues = !breakpoints.isEmpty && [.storyForward, .storyBack].contains(action)
         if action == .playOrPause, !breakpoints.isEmpty { follow(model) }
-        guard isOpen || continues || [.source, .breakpoint, .edit].contains(action) else {
+        guard isOpen || continues || [.source, .breakpoint, .editor].contains(action) else {
             return false
         }
         follow(model)
@@ -134,7 +134,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             toggleBreakpoint(
                 showsFields ? values.dropFirst(operand).first?.name : run[cursor]?.location,
                 in: &model)
-        case .edit: openEditor(in: &model)
+        case .editor: openEditor(in: &model)
         case _ where continues: continueToBreakpoint(isForward: action == .storyForward, in: &model)
         default: return false
         }

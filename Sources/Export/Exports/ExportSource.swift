@@ -17,6 +17,8 @@ package struct ExportSource: Sendable {
     /// The history may be at any position; each export first moves to its own starting point.
     let history: History
     let legs: [Leg]
+    /// The branch that a page compares with the one on which the route ends.
+    private(set) var compared: BranchID?
 
     /// A piece of the route.
     enum Leg: Sendable {
@@ -51,6 +53,14 @@ package struct ExportSource: Sendable {
             + history.itemsOnPath(walkthrough.items, on: branch)
             .flatMap { [.moves($0.place.moves), .item($0)] }
             + [.moves(branch.tip.moves)]
+    }
+}
+
+extension ExportSource {
+    package mutating func compare(with name: String) throws(ExportError) {
+        compared = history.branch(named: name)?.id
+        guard compared == nil else { return }
+        throw .notFound(name, .noBranch(among: history.branches.map(\.name)))
     }
 }
 

@@ -59,6 +59,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.export.branch"))
     var branch: String?
 
+    @Option(help: .say("cli.export.compare"))
+    var compare: String?
+
     @Option(help: .say("cli.run.rules"))
     var rules: RuleSet?
 
@@ -112,6 +115,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
         if ladder && svg == nil { throw ValidationError(say("cli.export.ladderAlone")) }
+        if compare != nil, html == nil, live == nil {
+            throw ValidationError(say("cli.export.compareAlone"))
+        }
         guard (1...60).contains(fps ?? 1) else { throw ValidationError(say("cli.export.badFPS")) }
         guard ColorDepth(name: color) != nil else {
             throw ValidationError(say("cli.export.badColor"))
@@ -163,6 +169,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             live == nil ? nil : LivePage(engine: try EngineFile.load(), isPlayground: file == nil)
         do {
             var script = try ExportSource(walkthrough, branch: branch)
+            if let compare { try script.compare(with: compare) }
             script.catalog = l10n.catalog
             script.sourceRows = { [l10n] in RecordedSource.rows(in: $0, l10n) }
             script.takeaway = Scenario.point(of: String(decoding: source.text, as: UTF8.self))

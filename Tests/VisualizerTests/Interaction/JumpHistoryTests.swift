@@ -230,7 +230,7 @@ struct JumpHistoryTests {
         #expect(screen(of: model).text.contains("main is given twice"))
     }
 
-    @Test("branches of different lengths are compared at the end of the shorter one")
+    @Test("branches of different lengths are stepped to the end of the longer one")
     func comparison() throws {
         var model = lived()
         let end = model.world.now
@@ -241,14 +241,13 @@ struct JumpHistoryTests {
         guard case .comparison(let sides, _) = model.input.overlay else {
             return #expect(Bool(false))
         }
-        #expect(sides.time == short && sides.one.end == nil && sides.other.end == nil)
-        #expect(screen(of: model).text.contains("Differences at this point"))
+        #expect(sides.time == short && !screen(of: model).text.contains("ended at"))
         model.handle(.end)
         guard case .comparison(let last, _) = model.input.overlay else {
             return #expect(Bool(false))
         }
-        #expect(last.time == end && last.one.end == short)
-        #expect(screen(of: model).text.contains("has ended. Differences from its final state"))
+        #expect(last.time == end && last.one.world.now == short)
+        #expect(screen(of: model).text.contains("ended at"))
     }
 
     @Test("the possible winners are computed from the votes already granted")

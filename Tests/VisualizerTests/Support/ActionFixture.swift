@@ -234,6 +234,26 @@ struct ActionFixture: Sendable {
             ActionFixture(holds: { $0.playback.isForecastShown != $1.playback.isForecastShown })
         case .branchTree:
             ActionFixture(holds: { $1.input.overlay == .branches(selected: $0.history.current) })
+        case .whatIf:
+            ActionFixture(
+                session: proposed, holds: { $0.selectedEntry == nil && $1.selectedEntry != nil },
+                disabled: Disabled(reason: "there is no action or caption yet"))
+        case .remove:
+            ActionFixture(
+                session: proposed, before: keys("="),
+                holds: { $1.history.journal.isEmpty && $1.world.now == $0.world.now },
+                disabled: Disabled(reason: "no action or caption is selected"))
+        case .edit:
+            ActionFixture(
+                session: "say \"a\"", typed: "b", holds: { $0.captions != $1.captions },
+                disabled: Disabled(reason: "no action or caption is selected"))
+        case .insert:
+            ActionFixture(
+                session: proposed, before: keys("S"), typed: "crash n4",
+                holds: {
+                    $1.history.journal.count == 2 && $1.world.now == $0.history.branch.tip.time
+                },
+                disabled: Disabled(reason: "nothing follows this step"))
         case .nameBranch:
             ActionFixture(
                 session: leader, before: keys("S1x"), typed: "-b",
@@ -280,7 +300,7 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 isAttached: true, holds: { $1.input.notice?.text == "rebuild" },
                 disabled: Disabled(reason: "no code is attached"))
-        case .source, .breakpoint, .edit:
+        case .source, .breakpoint, .editor:
             ActionFixture(
                 isAttached: true, holds: { $1.input.notice?.text == "\(action)" },
                 disabled: Disabled(reason: "no code is attached"))
@@ -395,7 +415,7 @@ private final class EchoingSource: SourcePane {
     func fields(ofMessage number: Int, in model: Model) -> [(name: String, value: String)] { [] }
 
     func perform(_ action: Action, in model: inout Model) -> Bool {
-        guard [.source, .breakpoint, .edit].contains(action) else { return false }
+        guard [.source, .breakpoint, .editor].contains(action) else { return false }
         model.showNotice("\(action)")
         return true
     }

@@ -46,6 +46,7 @@ struct ComparisonViewTests {
     func sameMoment() throws {
         var model = Self.model()
         type("compare off", &model)
+        model.handle(.end)
         var steps = 0
         while let here = sides(model) {
             // Occasionally cross-check against the last move up to that time.
@@ -58,7 +59,7 @@ struct ComparisonViewTests {
                 let world = try #require(
                     model.history.world(at: Place(branch: branch.id, moves: moves)))
                 #expect(side.name == name)
-                #expect(side.nodes == world.nodes.map(ComparisonViewModel.NodeLine.init))
+                #expect(ComparisonViewModel.differences(side.world, world).isEmpty)
             }
             steps += 1
             model.handle(.character("S"))
@@ -67,12 +68,12 @@ struct ComparisonViewTests {
         #expect(steps > 10)
         #expect(model.input.notice?.text == model.l10n.say("comparison.theyAreTheSame"))
         let start = try #require(sides(model))
-        #expect(start.one.nodes == start.other.nodes)
+        #expect(start.differences.isEmpty)
         model.handle(.character("s"))
         #expect(sides(model).map { $0.time > start.time } == true)
         model.handle(.end)
         let end = try #require(sides(model))
-        #expect(end.one.nodes[2].term == 1 && end.other.nodes[2].term > 1)
+        #expect(end.differences.contains { $0.node == NodeID(3) && $0.subject == .term })
         model.handle(.character("s"))
         #expect(model.input.notice?.text == model.l10n.say("comparison.bothBranchesEndHere"))
     }
@@ -84,12 +85,20 @@ struct ComparisonViewTests {
         var model = Self.model(Size(width: width, height: height))
         type("compare off", &model)
         let text = screen(of: model).text
-        #expect(text.contains("on vs. off") && text.contains("LEADER"))
-        #expect(width < 80 || text.contains("vote n1"))
-        for node in ["n1", "n2", "n3"] { #expect(text.contains(node)) }
+        #expect(text.contains("on ends with n1 as leader of term 1") && text.contains("LEADER"))
+        for node in ["n1", "n2", "n3"] { #expect(text.ranges(of: node).count >= 2) }
         for line in text.split(separator: "\n") {
             #expect(TextMetrics.width(String(line)) <= width)
         }
+    }
+
+    @Test("it opens at the first difference that lasts")
+    func opening() throws {
+        var model = Self.model()
+        type("compare off", &model)
+        #expect(sides(model)?.differences.contains { $0.subject == .term } == true)
+        model.handle(.character("S"))
+        #expect(sides(model)?.differences.contains { $0.subject == .term } == false)
     }
 
     @Test("a wrong branch name is reported with the closest match")

@@ -104,7 +104,7 @@ struct WhyTests {
         var model = modelAfter("run until leader\ncrash n1")
         model.handle(.character("w"))
         model.handle(.character("w"))
-        #expect(model.input.notice?.text == WhyExplainer(model.l10n).noCause)
+        #expect(model.input.notice?.text.hasPrefix("the chain ends at this action") == true)
     }
 
     @Test("on a small screen, w zooms the pane and esc restores the layout")

@@ -150,6 +150,16 @@ extension Command {
             }
     }
 
+    /// Whether this command could stand for another input in another world. A word such as `leader`
+    /// does that, and so does `set`, which keeps the options that it does not name.
+    func saysMore(than input: Input) -> Bool {
+        switch self {
+        case .set, .propose(.leader, _, _): true
+        case .propose, .client: false
+        default: self != Command(input)
+        }
+    }
+
     private init(_ input: LinkInput) {
         self =
             switch input {

@@ -12,7 +12,7 @@ public struct Narrated: Hashable, Sendable {
     public let narration: Narration
 
     /// A copy at another place within the same step.
-    func moved(to place: Place) -> Narrated {
+    package func moved(to place: Place) -> Narrated {
         Narrated(line: line, order: order, place: place, step: step, narration: narration)
     }
 }

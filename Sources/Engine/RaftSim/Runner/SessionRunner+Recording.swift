@@ -100,15 +100,11 @@ extension SessionRunner {
     }
 
     /// Records an input that was applied.
-    mutating func recordCommand(
-        _ command: Command, _ input: Input, at moment: Moment, _ time: VirtualTime
-    ) {
+    mutating func recordCommand(_ command: Command, at moment: Moment, _ time: VirtualTime) {
         guard record != nil else { return }
         // If this input caused a violation, that is recorded later, after the input.
         recordCurrentBranch()
-        // `set` is recorded as it was typed, all other commands with their words resolved.
-        let done: Command = if case .setOptions = input { command } else { Command(input) }
-        record?.append(SessionLine(moment: moment, done), at: time)
+        record?.append(SessionLine(moment: moment, command), at: time)
     }
 
     /// Records narration as it was given.
@@ -162,6 +158,25 @@ extension SessionRunner {
         // Recorded at once, before any line that uses the new name.
         case .renameBranch: record?.append(SessionLine(.branch(command)))
         }
+    }
+
+    /// Starts a branch after a move of the current one. Unlike the `branch` command, this never
+    /// moves narration of the parent.
+    package mutating func fork(afterMove move: Int) throws(Failure) {
+        guard let parent = history?.branch, let name = history?.freeName() else { throw .noCluster }
+        guard !forbidden.contains("branch") else { throw .forbidden("branch") }
+        let step = parent.steps(atMove: move)
+        let inputs = move - parent.moves(atStep: step, inputs: 0)
+        recordViolation()
+        recordCurrentBranch()
+        do {
+            try history?.branch(named: name, from: parent.name, atStep: step, inputs: inputs)
+        } catch {
+            throw .branch(error)
+        }
+        // Force a digest, which keeps a replay from moving that narration.
+        record?.checkedAt = Place(branch: parent.id, moves: 0)
+        recordCurrentBranch()
     }
 
     /// Whether the user added narration at a fork's step, after inputs that the fork leaves out.

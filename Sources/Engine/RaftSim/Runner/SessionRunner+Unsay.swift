@@ -53,6 +53,22 @@ extension SessionRunner {
         if case .mark(let name) = removed { forgetMark(name) }
     }
 
+    /// Replaces a line where it is, on whichever branch; nil removes it. The cursor stays.
+    package mutating func replace(_ item: Narrated, with new: Narration?) throws(Failure) {
+        guard let index = narration.firstIndex(of: item) else { throw .neverSaid(nil) }
+        try checkRecordingLimits(for: SessionLine(.narration(new ?? item.narration)))
+        narration.remove(at: index)
+        recordNarration(.unsay(item.narration.removableText), at: item.place)
+        if let new {
+            let line = Narrated(
+                line: item.line, order: item.order, place: item.place, step: item.step,
+                narration: new)
+            narration.insert(line, at: index)
+            recordNarration(new, at: item.place)
+        }
+        for case .mark(let name)? in [item.narration, new] { forgetMark(name) }
+    }
+
     /// The order number for a new line. A line that replaces the one just removed gets its number,
     /// so that a corrected mark stays above its captions.
     mutating func takeOrder(for command: Narration, at moment: Moment?) -> Int {

@@ -352,15 +352,16 @@ public struct SessionRunner: Sendable {
             case .noMechanism(let bug): throw .forbidden(bug.name)
             }
         }
+        let intent = command.saysMore(than: input) ? "\(command)" : nil
         guard record != nil, let moment = history?.moment, let time = history?.world.now else {
-            return try withHistory { $0.perform(input) }
+            return try withHistory { $0.perform(input, intent: intent) }
         }
         let before = history?.moves ?? 0
         try checkMoveLimits()
         recordViolation()
-        let refusal = try withHistory { $0.perform(input) }
+        let refusal = try withHistory { $0.perform(input, intent: intent) }
         if let moves = history?.moves, moves > before {
-            recordCommand(command, input, at: moment, time)
+            recordCommand(intent == nil ? Command(input) : command, at: moment, time)
         }
         return refusal
     }

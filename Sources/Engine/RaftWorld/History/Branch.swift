@@ -56,6 +56,8 @@ public struct JournalEntry: Hashable, Sendable {
     /// The virtual time at which it was applied.
     public let time: VirtualTime
     public let input: Input
+    /// The command as it was given, if the input alone does not tell, as with `crash leader`.
+    package internal(set) var intent: String?
 
     package init(step: Int, time: VirtualTime, input: Input) {
         (self.step, self.time, self.input) = (step, time, input)

@@ -103,7 +103,7 @@ public struct BranchComparison: Hashable, Sendable {
         }
     }
 
-    private static func differences(_ one: Node, _ other: Node) -> [Difference] {
+    package static func differences(_ one: Node, _ other: Node) -> [Difference] {
         let left = NodeStatus(one)
         let right = NodeStatus(other)
         var found: [Difference] = []

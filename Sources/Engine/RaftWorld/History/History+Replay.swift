@@ -125,6 +125,22 @@ extension Branch {
     }
 }
 
+/// Reads the worlds of a branch in order. Together, all reads replay it once at most.
+package struct BranchReader: Sendable {
+    package let branch: Branch
+    private var replay: BranchReplay
+
+    package init(_ branch: Branch) { (self.branch, replay) = (branch, branch.replay(from: 0)) }
+
+    /// - Precondition: `moves` is not less than in the previous call.
+    package mutating func world(after moves: Int) -> Simulation {
+        let nearest = branch.replay(from: moves)
+        if nearest.moves > replay.moves { replay = nearest }
+        replay.fastForward(to: moves)
+        return replay.world
+    }
+}
+
 /// Replays the moves of a branch one by one, without moving the cursor.
 struct BranchReplay: Sendable {
     private(set) var world: Simulation

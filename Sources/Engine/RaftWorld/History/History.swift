@@ -109,7 +109,9 @@ public struct History: Sendable {
     /// rejected without effect.
     /// - Returns: why the cluster rejected the input; nil if it was applied.
     @discardableResult
-    public mutating func perform(_ input: Input) -> InputRefusal? {
+    public mutating func perform(_ input: Input) -> InputRefusal? { perform(input, intent: nil) }
+
+    package mutating func perform(_ input: Input, intent: String?) -> InputRefusal? {
         // The cursor is also in the past if only its clock is earlier than the tip's.
         let isInThePast = !isAtTip || world.now < branch.tip.time
         let here = (moves: moves, step: world.steps)
@@ -127,8 +129,9 @@ public struct History: Sendable {
         if isInThePast {
             fork(named: freeName(), from: branch, moves: here.moves, step: here.step, time: time)
         }
-        branches[branchIndex].journal.append(
-            JournalEntry(step: world.steps, time: world.now, input: input))
+        var entry = JournalEntry(step: world.steps, time: world.now, input: input)
+        entry.intent = intent
+        branches[branchIndex].journal.append(entry)
         writtenBytes += input.size * world.nodes.count
         inputs += 1
         recordNewMove()

@@ -74,7 +74,11 @@ public struct Simulation: Sendable {
     /// The virtual time of the last step, or later if the clock was advanced since.
     public internal(set) var now = VirtualTime.start
     /// When the last step happened.
-    public internal(set) var lastStepAt = VirtualTime.start
+    public internal(set) var lastStepAt = VirtualTime.start {
+        didSet { simultaneousSteps = lastStepAt == oldValue ? simultaneousSteps + 1 : 1 }
+    }
+    /// How many steps were taken at `lastStepAt`.
+    package private(set) var simultaneousSteps = 0
     /// How many steps were taken.
     public internal(set) var steps = 0
     public internal(set) var nodes: [Node] = []

@@ -157,8 +157,7 @@ struct PageArticle {
     }
 }
 
-/// What `look branches` shows on a page: a branch beside its parent. As on the screen, both are
-/// shown at the latest time that both have reached.
+/// Two branches side by side on a page.
 struct PageComparison {
     struct Side {
         let name: String
@@ -167,6 +166,11 @@ struct PageComparison {
 
     let sides: [Side]
 
+    init(_ compared: ComparisonViewModel) {
+        sides = [compared.other, compared.one].map { Side(name: $0.name, world: $0.world) }
+    }
+
+    /// What `look branches` shows: a branch and its parent, at the latest time that both reach.
     /// - Returns: nil for the first branch, which has no parent.
     init?(_ id: BranchID, in history: History) {
         guard let branch = history.branch(id), let parent = branch.parent.flatMap(history.branch)

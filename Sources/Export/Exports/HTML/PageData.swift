@@ -51,10 +51,12 @@ struct PageData {
         let timeline = ScriptOutline(script, span) { update, timeline in
             data.note(update, timeline)
         }
+        data.addComparison()
         data.addInvitation()
         if let point = script.takeaway { data.article.add(point: point) }
         // A real cluster's log gets no article: it is for looking things up, not for reading.
-        let isArticle = data.article.hasNarration && !script.history.world.isObserved
+        let isArticle =
+            script.compared != nil || data.article.hasNarration && !script.history.world.isObserved
         return (
             data.text(timeline, title: script.title, name: name),
             isArticle ? data.article.html : nil
@@ -155,6 +157,33 @@ struct PageData {
         stops.append(
             "[\(step),\(world.now.microseconds),\(branch)\(change.map { "," + $0 } ?? "")]")
         live?.addStop(at: place, world, isChecked: isRead)
+    }
+
+    /// Steps through the last branch and another one together, from their first lasting difference.
+    private mutating func addComparison() {
+        guard let other = script.compared, let world = script.history.world(at: place),
+            var sides = ComparisonViewModel(script.history, place.branch, other)
+        else { return }
+        let formatter = ComparisonFormatter(l10n)
+        addStop(step: world.steps, world, isRead: true)
+        article.add(
+            heading: l10n.say(
+                "comparison.beside", ["one": sides.one.name, "other": sides.other.name]))
+        var (sentences, count) = ([formatter.outcome(sides)], 0)
+        repeat {
+            // A page stays readable: after many steps, only the end follows.
+            count += 1
+            if count == 40 { sides.go(to: .end) }
+            let comparison = PageComparison(sides)
+            article.comparison = (comparison.sides, comparison.json(&texts))
+            sentences +=
+                [formatter.summary(sides)]
+                + [sides.other, sides.one].map {
+                    "\($0.name): \(formatter.latest($0, at: sides.time))."
+                }
+            article.add(sentence: sentences.joined(separator: " "), stop: stops.count - 1, world)
+            sentences = []
+        } while sides.stepForward()
     }
 
     /// Ends a live page that has no narration with an invitation to take control.

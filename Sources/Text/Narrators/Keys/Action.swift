@@ -16,7 +16,8 @@ package enum Action: String, Hashable, Sendable, CaseIterable {
     case menu, filter, copy, halfPageUp, halfPageDown, logStart, selectLeader
     case command, search, searchNext, searchPrevious, help, why, whyNot, back, suspend, quit, theme
     case mouse, lessons, rebuild
-    case source, breakpoint, edit
+    case source, breakpoint, editor
+    case whatIf, remove, edit, insert
 }
 
 /// One row of the table behind the keys, hints, help screen and README. The action's texts are in
@@ -107,6 +108,10 @@ extension Action {
         row(.reveal, [.character("v")], .travel),
         row(.branchTree, [.character("B")], .travel),
         row(.nameBranch, [.character("b")], .travel),
+        row(.whatIf, [.character("=")], .travel),
+        row(.remove, [.character("-"), .delete], .travel),
+        row(.edit, [.character(";")], .travel),
+        row(.insert, [.character("*"), .insert], .travel),
     ]
 
     private static let clusterRows = [
@@ -165,7 +170,7 @@ extension Action {
         row(.rebuild, [.character("U")], .program),
         row(.source, [.character("#")], .program),
         row(.breakpoint, [.character("@")], .program),
-        row(.edit, [.control("e")], .program),
+        row(.editor, [.control("e")], .program),
         row(.theme, [.character("t")], .program),
         row(.mouse, [.character("M")], .program),
         row(.back, [.escape], .program),

@@ -251,7 +251,7 @@ extension CommitClaim {
 
 extension Message {
     /// Whether it carries an entry, by itself or within a snapshot.
-    fileprivate func covers(_ entry: Position) -> Bool {
+    func covers(_ entry: Position) -> Bool {
         snapshot.map { $0.position.index >= entry.index } ?? carries(entry)
     }
 }

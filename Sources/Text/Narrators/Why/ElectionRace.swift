@@ -35,7 +35,10 @@ package struct ElectionRace {
         let running = world.leader.flatMap(world.node).flatMap { $0.isFrozen ? nil : $0.id }
         if let leader = world.leader, leader != timeout.node {
             let isCut = world.network[leader, timeout.node].isCut
-            self.leader = (leader, isCut ? .linkCut : running == nil ? .frozen : .lostOrLate)
+            // A stale leader's messages would not have reset the timer, even if they had arrived.
+            let isStale = world.node(leader).map { NodeStatus($0).term < term } == true
+            let silence: Silence = isCut ? .linkCut : running == nil ? .frozen : .lostOrLate
+            self.leader = (leader, isStale ? .lostOrLate : silence)
         }
         // The timers that expired while this one was running, unless for an earlier election.
         var expired: [NodeID: Event] = [:]

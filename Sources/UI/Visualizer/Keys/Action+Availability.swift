@@ -18,7 +18,11 @@ extension Action {
             return model.selection.side == .messages
                 ? [.up, .down, .fault, .deliver, .duplicate, .menu, .nextView, .zoom]
                 : [.up, .down, .nextView, .previousView, .zoom]
-        case .history: return [.up, .down, .search, .filter, .detail, .why, .reveal, .zoom]
+        case .history:
+            return [
+                .up, .down, .search, .filter, .detail, .why, .reveal, .zoom, .whatIf, .remove,
+                .edit, .insert,
+            ]
         case .why: return [.up, .down, .why, .copy, .zoom]
         case .snapshots, .invariants: return [.up, .down, .zoom]
         case .time: return [.previousMark, .nextMark, .setMark, .goToMark, .goStart, .goTip]
@@ -63,8 +67,9 @@ private struct Availability: ModelLocalizing {
             return model.nextMessageToInspect == nil ? say("disabled.noneInFlight") : nil
         case .stepForward, .storyForward, .nodeForward, .tick, .playOrPause, .overrule:
             return reasonToAdvance
+        case .whatIf, .remove, .edit, .insert: return reasonToEdit
         case .rebuild: return model.live == nil ? say("live.notAttached") : nil
-        case .source, .breakpoint, .edit: return model.source == nil ? say("live.notAttached") : nil
+        case .source, .breakpoint, .editor: return model.source == nil ? say("live.notAttached") : nil
         case .lessons:
             return model.lessonState.catalog.groups.isEmpty ? say("disabled.noLessons") : nil
         case .selectLeader: return world.leader == nil ? say("disabled.nobodyLeads") : nil
@@ -91,6 +96,24 @@ private struct Availability: ModelLocalizing {
                 ? say("disabled.nobodyIsDown") : noMessage
         }
         return command.disabledReason(in: model.world, l10n)
+    }
+
+    private var reasonToEdit: String? {
+        let (history, isAttached) = (model.history, model.world.attachedName != nil)
+        if action == .whatIf {
+            let hasText = model.runner.narration.contains { $0.narration.removableText != nil }
+            return hasText || isAttached || !history.journal.isEmpty
+                ? nil : say("whatIf.nothingYet")
+        }
+        let entry = action == .edit ? model.entryToEdit : model.selectedEntry
+        if action == .insert {
+            let isAtEnd = model.insertionMove == history.tipMoves
+            if isAtEnd { return say("whatIf.nothingLater") }
+        } else if entry == nil || entry?.narrated != nil {
+            return entry == nil ? say("whatIf.selectOne", ["key": l10n.key(.whatIf)]) : nil
+        }
+        guard model.live == nil, let refusal = model.world.commandRefusal else { return nil }
+        return isAttached ? say("whatIf.needsCode") : ErrorFormatter(l10n).message(refusal)
     }
 
     private var reasonToInspect: String? {

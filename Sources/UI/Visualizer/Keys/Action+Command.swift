@@ -6,8 +6,8 @@ extension Action {
     /// The script command that the action sends to the cluster; nil if it sends none, or
     /// if there is no node or message to apply it to.
     ///
-    /// For a command that the user still has to complete, this is the starting point: the value
-    /// that `propose` suggests, or a partition without sides.
+    /// For a command that the user still has to complete, this is the starting point: a proposal
+    /// without a value, or a partition without sides.
     func command(in model: Model) -> Command? {
         switch self {
         case .tick: return .step(count: 1, .tick)
@@ -42,7 +42,7 @@ extension Action {
     private func command(at node: NodeID, in model: Model) -> Command? {
         let reference = NodeReference.node(node)
         switch self {
-        case .propose, .proposeTen: return .propose(reference, model.input.nextProposal)
+        case .propose, .proposeTen: return .propose(reference, .raw([]))
         // Unsynced writes are lost: someone who crashes a node by hand wants to see that.
         case .fault: return .crash(reference, keep: 0)
         case .campaign: return .campaign(reference)

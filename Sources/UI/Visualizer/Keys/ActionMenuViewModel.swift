@@ -69,7 +69,6 @@ struct ActionMenuViewModel: ModelLocalizing {
         let applied = world.node(node).flatMap { NodeState($0).applied } ?? 0
         let stopped = model.restartTarget ?? node
         let up = world.node(stopped)?.isUp == false ? nil : say("disabled.isUp", ["node": stopped])
-        let proposal = model.input.nextProposal
         let noLeader = world.leader == nil ? say("disabled.nobodyLeads") : nil
         let first = [
             item(
@@ -81,8 +80,8 @@ struct ActionMenuViewModel: ModelLocalizing {
             item("3", say("screen.electionTimeoutOfNow", ["node": node]), .action(.campaign)),
             item(
                 "4", say("screen.proposeACommandAt", ["node": node]),
-                .draft("propose \(node) \(proposal)"),
-                Command.propose(.node(node), proposal).disabledReason(in: world, l10n)),
+                .draft("propose \(node) \(model.nextProposal)"),
+                Command.propose(.node(node), .raw([])).disabledReason(in: world, l10n)),
             item(
                 "5", say("screen.handOverTo", ["node": node]),
                 .command(.transfer(.leader, to: .node(node))), noLeader),
@@ -107,7 +106,10 @@ struct ActionMenuViewModel: ModelLocalizing {
             item("J", say("screen.addNode", ["node": world.nextNode ?? node]), .action(.addNode)),
         ]
         return first + memberItems(node, noLeader) + faults + lectureItems(node, down) + rest
-            + demonstrations(at: node)
+            + demonstrations(at: node) + [
+                item("=", say("whatIf.menu"), .action(.whatIf)),
+                item(";", say("whatIf.menuEdit"), .action(.edit)),
+            ]
     }
 
     /// What a node can become: a voter, a learner, or neither.

@@ -21,9 +21,9 @@ package struct InputState: Sendable {
     var resumesAfterMenu = false
     /// Text that goes to the clipboard with the next frame.
     package internal(set) var clipboard: String?
+    /// What the replay of each what-if branch reported (see `WhatIf.notes`).
+    var whatIfNotes: [BranchID: [String]] = [:]
     private var noticeCount = 0
-    private var proposalCount = 0
-    private var batchCount = 0
 
     var hasError: Bool { notice?.isError == true }
 
@@ -36,21 +36,6 @@ package struct InputState: Sendable {
     /// Adds a line to the command history, unless it repeats the last one.
     mutating func remember(_ line: String) {
         if commandHistory.last != line { commandHistory.append(line) }
-    }
-
-    /// The command that `propose` suggests, with a new value each time.
-    var nextProposal: ProposedCommand {
-        .operation(
-            .put(key: Array("x".utf8), value: .bytes(Array("\(proposalCount + 1)".utf8))))
-    }
-
-    mutating func countProposal() { proposalCount += 1 }
-
-    /// The keys for a batch of ten proposals: `a` to `j`, next time `a2` to `j2`.
-    mutating func takeBatchKeys() -> [String] {
-        batchCount += 1
-        let suffix = batchCount > 1 ? "\(batchCount)" : ""
-        return "abcdefghij".map { "\($0)\(suffix)" }
     }
 }
 

@@ -17,6 +17,8 @@ package struct Prompt: Hashable, Sendable {
         case rename(String)
         /// Nodes, kinds and words of the rows to show.
         case filter
+        /// The new text of an action or a caption; nil asks for an action to insert.
+        case edit(PastEntry?)
     }
 
     /// What a key did.
@@ -58,6 +60,7 @@ package struct Prompt: Hashable, Sendable {
         case .down, .control("n"): recall(from: history, by: -1)
         case .tab:
             if kind == .command { completeCommand(themes) }
+            if case .edit(let entry) = kind, entry?.narrated == nil { completeCommand(themes) }
             if kind == .goToMark { completeMark(among: marks()) }
         default:
             guard case .partition(var side) = kind else {
@@ -158,17 +161,21 @@ extension Narration {
         case "mark": self = .mark(text)
         case "title": self = .title(text)
         case "unsay": self = .unsay(text)
-        case "ask":
-            // The question ends at its question mark, so both parts may contain the word "answer".
-            let ends = rest.indices.dropFirst().dropLast().filter { rest[$0] == "answer" }
-            guard let end = ends.first(where: { rest[$0 - 1].hasSuffix("?") }) ?? ends.last else {
-                return nil
-            }
-            self = .ask(
-                rest[..<end].joined(separator: " "),
-                answer: rest[(end + 1)...].joined(separator: " "))
+        case "ask": self.init(question: line.split(separator: " ").dropFirst())
         default: return nil
         }
+    }
+
+    /// Parses the words of `QUESTION answer ANSWER`.
+    init?(question words: ArraySlice<Substring>) {
+        // The question ends at its question mark, so both parts may contain the word "answer".
+        let ends = words.indices.dropFirst().dropLast().filter { words[$0] == "answer" }
+        guard let end = ends.first(where: { words[$0 - 1].hasSuffix("?") }) ?? ends.last else {
+            return nil
+        }
+        self = .ask(
+            words[..<end].joined(separator: " "), answer: words[(end + 1)...].joined(separator: " ")
+        )
     }
 }
 

@@ -33,7 +33,8 @@ struct PromptView: View, ModelLocalizing {
         case .propose(let node): l10n.forms("typing.propose", ["node": node])
         case .node: l10n.forms("typing.node")
         case .partition: l10n.forms("typing.partition")
-        case .command, .search, .mark, .goToMark, .rename, .filter: l10n.forms("typing.text")
+        case .edit(let entry) where entry?.narrated == nil: l10n.forms("typing.action")
+        case .edit, .command, .search, .mark, .goToMark, .rename, .filter: l10n.forms("typing.text")
         }
     }
 
@@ -41,6 +42,7 @@ struct PromptView: View, ModelLocalizing {
         switch prompt.kind {
         case .command: ":"
         case .search: "/"
+        case .edit(let entry): " \(ActionFormatter(l10n).hint(entry == nil ? .insert : .edit)): "
         case .mark: " \(say("status.nameOfThisMoment")) "
         case .filter: " \(say("status.showOnlyNodesVotes")) "
         case .goToMark: " \(say("status.toTheMark")) "

@@ -33,6 +33,13 @@ package struct LessonState: Sendable {
         scriptExtent = ScriptExtent(of: history)
     }
 
+    /// Follows an edit of a caption. After a removal, the presentation finds its page again.
+    mutating func replace(_ old: Narrated, with new: Narrated?) {
+        script?.replace(old, with: new)
+        guard let script, presentation != nil else { return }
+        if new == nil { presentation = Presentation(script) } else { presentation?.script = script }
+    }
+
     /// The gap between captions that playback is crossing (see `Playback`).
     var captionGap: Int { presentation?.captionGap ?? 0 }
 

@@ -19,7 +19,7 @@ struct Presentation: Sendable {
         case announceReturn
     }
 
-    let script: PresentedScript
+    var script: PresentedScript
     /// The last stop that was reached; nil before the first one.
     private(set) var stop: Int?
     /// How many of the script's items have been presented.

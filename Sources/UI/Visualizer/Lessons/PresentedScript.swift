@@ -5,8 +5,10 @@ import Narrators
 struct PresentedScript: Sendable {
     let title: String?
     /// The narration that the audience sees, in order.
-    let items: [Narrated]
-    let stops: [Stop]
+    private(set) var items: [Narrated]
+    private(set) var stops: [Stop]
+    /// Whether the script is a recording, whose author may have added a question but no `wait`.
+    private let isRecording: Bool
     /// The place of the first item.
     let start: Place
 
@@ -29,16 +31,24 @@ struct PresentedScript: Sendable {
         items = walkthrough.presentedItems.filter { $0.narration.isPresented }
         let end = walkthrough.runner.history?.place ?? Place(branch: 0, moves: 0)
         start = items.first?.place ?? Place(branch: end.branch, moves: 0)
-        stops = PresentedScript.stops(items, end: end)
+        isRecording = walkthrough.isLinear
+        stops = PresentedScript.stops(items, end: end, isRecording)
     }
 
-    private static func stops(_ items: [Narrated], end: Place) -> [Stop] {
+    /// Changes the text of an item; nil removes it.
+    mutating func replace(_ old: Narrated, with new: Narrated?) {
+        items = items.compactMap { $0.order == old.order ? new?.moved(to: $0.place) : $0 }
+        stops = PresentedScript.stops(items, end: stops.last?.place ?? start, isRecording)
+    }
+
+    private static func stops(_ items: [Narrated], end: Place, _ isRecording: Bool) -> [Stop] {
         var stops: [Stop] = []
         var first = 0
         // In a script without `wait` or `ask`, such as most recordings, every caption is a stop.
         let hasExplicitStops = items.contains { item in
             switch item.narration {
-            case .wait, .ask: true
+            case .wait: true
+            case .ask: !isRecording
             default: false
             }
         }

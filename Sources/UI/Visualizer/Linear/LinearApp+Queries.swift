@@ -65,17 +65,15 @@ extension LinearApp {
 
     /// Two branches side by side.
     mutating func compare(_ names: [String]) -> [String]? {
-        let history = model.history
-        switch history.branchesToCompare(names) {
-        case nil: return nil
-        case .branches(let one, let other):
-            return BranchComparison(history, one, other).map(
-                LinearHistoryPresenter(model).differences)
-        case .noOther(let name):
-            let names = history.branches.map(\.name)
-            return [
-                format.line(.error, ComparisonFormatter(l10n).noOtherBranch(name, among: names))
-            ]
+        if names == ["next"] || names == ["back"], model.history.branch(named: names[0]) == nil,
+            var sides = comparison
+        {
+            repeatedLine = "compare \(names[0])"
+            let hasMoved = names == ["next"] ? sides.stepForward() : sides.stepBack()
+            comparison = sides
+            return hasMoved ? LinearHistoryPresenter(model).sideBySide(sides) : []
         }
+        // The comparison that this opens is then reported like any overlay.
+        return model.compare(names) ? [] : nil
     }
 }

@@ -18,6 +18,8 @@ package struct LinearApp: Sendable {
     /// The line that an empty input line repeats.
     var repeatedLine = "step"
     var changes: LinearChangeTracker
+    /// The last comparison, which `compare next` and `compare back` step through.
+    var comparison: ComparisonViewModel?
     /// The row that `why` explained last.
     private var explained: Int?
     /// Whether the answer to a query has already described the selection and focus.
@@ -232,7 +234,7 @@ package struct LinearApp: Sendable {
             }
             model.trigger(action, at: node)
             return settle(wasPlaying: wasPlaying)
-        case .propose, .rename:
+        case .propose, .rename, .edit:
             if !text.isEmpty { model.input.prompt = Prompt(open.kind, text: text) }
         case .goToMark:
             let marks = model.runner.marks

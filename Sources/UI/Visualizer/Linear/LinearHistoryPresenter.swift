@@ -54,6 +54,8 @@ struct LinearHistoryPresenter: ModelLocalizing {
         lines += viewModel.effects.map { format.line(.next, $0) }
         if viewModel.cause.event != nil {
             lines.append(format.line(.hint, say("linear.whyAgainGoesTo")))
+        } else if Action.remove.disabledReason(in: model) == nil {
+            lines.append(format.line(.hint, say("whatIf.chainEnds", ["key": l10n.key(.remove)])))
         }
         return lines
     }
@@ -129,62 +131,20 @@ struct LinearHistoryPresenter: ModelLocalizing {
             ])
     }
 
-    /// Two branches at one moment, node by node, and where they diverge.
+    /// Two branches at one moment: the latest event on each, and what differs.
     func sideBySide(_ sides: ComparisonViewModel) -> [String] {
-        let head = say("linear.moment", ["time": format.time(sides.time)])
-        let nodes = zip(sides.one.nodes, sides.other.nodes).map { one, other in
-            say("linear.node2", ["id": one.id]) + " "
-                + format.fields([
-                    (sides.one.name, summary(one)), (sides.other.name, summary(other)),
-                ])
-        }
-        return [head] + nodes + differences(sides.comparison)
-    }
-
-    private func summary(_ node: ComparisonViewModel.NodeLine) -> String {
-        guard let role = node.role else { return say("linear.down") }
-        return say(
-            "linear.inTermCommitOf",
-            ["role": l10n.name(role), "term": node.term, "commit": node.commit, "last": node.last])
-    }
-
-    func differences(_ comparison: BranchComparison) -> [String] {
-        let (one, other) = (comparison.one, comparison.other)
-        guard let split = comparison.split else {
-            let text = say("linear.noneAndAreThe", ["name": one.name, "otherName": other.name])
-            return [format.line(.difference, text)]
-        }
-        var lines = [
-            split.sharedMoves == 0
-                ? say("linear.theyDifferFromThe")
-                : say("linear.theSameUpTo", ["step": split.step, "time": format.time(split.time)]),
-            say("linear.thenOn", ["name": one.name, "one": beginning(of: split.one)]),
-            say("linear.thenOn2", ["name": other.name, "other": beginning(of: split.other)]),
-        ].map { format.line(.difference, $0) }
-        let steps = say("linear.and", ["steps": one.tip.steps, "tipSteps": other.tip.steps])
-        let times = say(
-            "linear.and2",
-            ["time": format.time(one.tip.time), "tipTime": format.time(other.tip.time)])
-        let totals = format.fields([(say("linear.steps"), steps), (say("linear.time"), times)])
-        lines.append(say("linear.inTheEnd") + " " + totals)
         let formatter = ComparisonFormatter(l10n)
-        lines += comparison.differences.map { difference in
-            let subject = formatter.subject(difference.subject)
-            return say("linear.node", ["node": difference.node, "subject": subject]) + " "
-                + format.fields([
-                    (one.name, formatter.value(difference.one)),
-                    (other.name, formatter.value(difference.other)),
-                ])
+        let latest = [sides.one, sides.other].map {
+            format.line(.last, "\($0.name), \(formatter.latest($0, at: sides.time))")
         }
-        if comparison.differences.isEmpty {
-            lines.append(format.line(.difference, say("linear.everyNodeIsIn")))
-        }
-        return lines
+        return [say("linear.moment", ["time": format.time(sides.time)])] + latest
+            + formatter.details(sides).map { format.line(.difference, $0) }
     }
 
-    private func beginning(of events: [Event]) -> String {
-        guard let headline = events.firstHeadline else { return say("linear.itEndsHere") }
-        let sentence = EventNarrator(l10n).sentence(headline.kind, at: headline.node)
-        return "\(format.time(headline.time)), \(sentence)"
+    /// How the outcomes differ, what a replay has reported, and the first lasting difference.
+    func comparison(_ sides: ComparisonViewModel) -> [String] {
+        [format.line(.difference, ComparisonFormatter(l10n).outcome(sides))]
+            + model.notes(on: sides).dropFirst().map { format.line(.note, $0) } + sideBySide(sides)
+            + [format.line(.hint, say("comparison.linearHint"))]
     }
 }

@@ -113,6 +113,8 @@ struct LinearPresenter: ModelLocalizing {
             case .filter:
                 say(
                     "linear.nodesKindsOrWords", ["names": HistoryFilter.Kind.names, "leave": leave])
+            case .edit(nil): say("whatIf.linearInsert", ["leave": leave])
+            case .edit: say("whatIf.linearEdit", ["text": text, "leave": leave])
             case .search: say("linear.aTextToFind", ["leave": leave])
             case .mark: say("linear.aNameForThis", ["leave": leave])
             case .rename(let name): say("linear.aNewNameOf", ["name": name, "leave": leave])

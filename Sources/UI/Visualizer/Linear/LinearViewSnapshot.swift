@@ -80,7 +80,9 @@ extension LinearApp {
         } else if new.message == nil, old.message != nil {
             lines.append(format.line(.selected, l10n.say("linear.noMessage")))
         }
-        if new.row != old.row {
+        if let entry = new.entry, entry != old.entry {
+            lines.append(format.line(.selected, model.text(of: entry)))
+        } else if new.row != old.row {
             lines += new.row == nil ? [format.newestRow] : LinearHistoryPresenter(model).why()
         }
         if new.request != old.request { lines += LinearNetworkPresenter(model).request() }
@@ -116,7 +118,8 @@ extension LinearApp {
         case .page(let page, _): return format.page(page)
         case .branches: return offerBranches()
         case .comparison(let comparison, _):
-            return LinearHistoryPresenter(model).sideBySide(comparison)
+            self.comparison = comparison
+            return LinearHistoryPresenter(model).comparison(comparison)
         case .lessons(_, let filter): return offerLessons(filter)
         case .themes: return offerThemes()
         case .menu: return offerActions()

@@ -89,6 +89,12 @@ extension Model {
         case .branchTree: input.overlay = .branches(selected: history.current)
         case .nameBranch:
             input.prompt = Prompt(.rename(history.branch.name), text: history.branch.name)
+        case .whatIf: listEntries()
+        case .remove: if let entry = selectedEntry { change(entry, to: nil) }
+        case .edit, .insert:
+            pause()
+            let entry = action == .edit ? entryToEdit : nil
+            input.prompt = Prompt(.edit(entry), text: entry.map(text) ?? "")
         default: break
         }
     }
@@ -97,7 +103,7 @@ extension Model {
         switch action {
         case .propose:
             guard let node = proposalTarget else { return }
-            input.prompt = Prompt(.propose(node), text: "\(input.nextProposal)")
+            input.prompt = Prompt(.propose(node), text: nextProposal)
         case .proposeTen: if let node = proposalTarget { proposeTen(at: node) }
         case .partition: input.prompt = Prompt(.partition([]))
         case .members:
@@ -120,14 +126,14 @@ extension Model {
             if let new { perform(.add(new)) }
             if let new, world.node(new) != nil { selectedNode = new }
         default:
-            if let command = action.command(in: self) { perform(command) }
+            if let command = action.command(in: self) { performAimed("\(command)") }
         }
     }
 
     /// Proposes ten values large enough to fill snapshot chunks. One step back undoes all of them.
     private mutating func proposeTen(at node: NodeID) {
-        let (keys, start) = (input.takeBatchKeys(), player.checkpoint)
-        for key in keys { perform("propose \(node) put \(key) @1KiB") }
+        let (keys, start) = (nextBatchKeys, player.checkpoint)
+        for key in keys { performAimed("propose \(node) put \(key) @1KiB") }
         player.joinSteps(since: start)
         if input.notice?.isError == false {
             showNotice(
@@ -188,14 +194,15 @@ extension Model {
         case .zoom: selection.isZoomed.toggle()
         case .up: moveSelection(by: -1)
         case .down: moveSelection(by: 1)
-        case .pageUp: moveSelection(by: -page)
-        case .pageDown: moveSelection(by: page)
+        case .pageUp, .pageDown:
+            if selection.focus == .nodes, turnPage(forward: action == .pageDown) { return }
+            moveSelection(by: action == .pageUp ? -page : page)
         case .halfPageUp: moveSelection(by: -max(1, page / 2))
         case .halfPageDown: moveSelection(by: max(1, page / 2))
         case .left: selection.moveInLog(by: -1, in: world)
         case .right: selection.moveInLog(by: 1, in: world)
         case .logStart: selection.toggleLogStart(in: world)
-        case .selectLeader: selectedNode = world.leader
+        case .selectLeader: (selectedNode, selection.isLeaderChosen) = (world.leader, true)
         case .filter:
             // The trailing space lets the user type another word right away.
             input.prompt = Prompt(
@@ -233,6 +240,14 @@ extension Model {
 
     /// Selects another row. Moving past the newest one goes back to following the newest.
     private mutating func moveRow(by change: Int) {
+        if selection.focus == .history, selection.listsEntries || abs(change) == 1 {
+            switch HistoryLine.neighbor(in: self, by: change) {
+            case .entry(let entry): select(entry)
+            case .row(let row): selectedRow = row
+            case nil: selectedRow = nil
+            }
+            return
+        }
         let rows = visibleRows
         guard !rows.isEmpty else { return }
         let next = (selectedRow.flatMap(rows.offset) ?? rows.count) + change

@@ -57,11 +57,12 @@ extension Model {
     // MARK: Script commands
 
     /// Runs one script line, and reports the result.
-    package mutating func perform(_ text: String) {
+    /// - Parameter echo: what the notice calls the line.
+    package mutating func perform(_ text: String, echo: String? = nil) {
         if live?.perform(text, in: &self) == true { return }
         do throws(ParseError) {
             guard let line = try SessionParser().parseLine(text) else { return }
-            perform(line, text: text)
+            perform(line, text: echo ?? text)
         } catch {
             showError(ParseErrorFormatter(l10n).message(error))
         }
@@ -286,6 +287,7 @@ extension Model {
         switch searches.finish(in: player, l10n) {
         case .story(let script): open(story: script)
         case .notice(let notice): showNotice(notice)
+        case .whatIf(let whatIf): adopt(whatIf)
         case .page(let page):
             clearNotice()
             input.overlay = .page(page, offset: 0)

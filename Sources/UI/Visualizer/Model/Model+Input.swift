@@ -83,8 +83,8 @@ extension Model {
             findNext(forward: false)
         case .propose(let node):
             guard !text.isEmpty else { return }
-            input.countProposal()
-            perform("propose \(node) \(text)")
+            performAimed("propose \(node) \(text)")
+        case .edit(let entry): change(entry, to: text)
         case .node: break
         case .mark: setMark(text)
         case .filter: filter(by: l10n.withNodeIDs(text))
@@ -196,6 +196,9 @@ extension Model {
         case .row(let row):
             selection.focus = .history
             selectedRow = row
+        case .pastEntry(let entry):
+            selection.focus = .history
+            select(entry)
         }
     }
 

@@ -294,7 +294,7 @@ extension Model {
         closeMenu()
         switch item.effect {
         case .action(let action): update(action)
-        case .command(let command): perform(command)
+        case .command(let command): performAimed("\(command)")
         case .commands(let commands):
             let start = player.checkpoint
             for command in commands { perform(command) }
@@ -362,7 +362,7 @@ extension Model {
         compare(current.id, other.id)
     }
 
-    /// Opens the comparison of two branches, at the last moment that both have.
+    /// Opens the comparison of two branches, at their first lasting difference.
     mutating func compare(_ one: BranchID, _ other: BranchID) {
         playback.isPlaying = false
         guard let sides = ComparisonViewModel(history, one, other) else { return }
@@ -387,25 +387,21 @@ extension Model {
         var offset = offset
         switch key {
         case .character("s"), .right, .character("l"):
-            guard let next = sides.next(in: history) else {
-                return showNotice(l10n.say("comparison.bothBranchesEndHere"))
-            }
-            sides = next
+            if !sides.stepForward() { showNotice(l10n.say("comparison.bothBranchesEndHere")) }
         case .character("S"), .left, .character("h"):
-            guard let before = sides.previous(in: history) else {
-                return showNotice(l10n.say("comparison.theyAreTheSame"))
-            }
-            sides = before
-        case .home: sides = sides.first(in: history) ?? sides
-        case .end, .character("G"): sides = sides.last(in: history) ?? sides
-        case .escape, .enter, .control("c"), .character("q"):
-            return input.overlay = .branches(selected: history.current)
+            if !sides.stepBack() { showNotice(l10n.say("comparison.theyAreTheSame")) }
+        case .home: sides.go(to: .start)
+        case .end, .character("G"): sides.go(to: .end)
+        case .escape where offset > 0: offset = 0
+        case .escape, .enter, .control("c"), .character("q"): return input.overlay = nil
+        case .character("B"): return input.overlay = .branches(selected: history.current)
         default:
             guard let new = scrolled(offset, by: key) else { return reject(key) }
             offset = new
         }
-        let last = ComparisonView.lastOffset(of: sides, on: self)
-        input.overlay = .comparison(sides, offset: min(offset, last))
+        let details = ComparisonView(sides: sides, model: self, offset: 1).details
+        input.overlay = .comparison(
+            sides, offset: min(offset, details.lastOffset(on: size, glyphs) + 1))
     }
 
     // MARK: Lessons

@@ -35,7 +35,7 @@ extension Model {
     /// The node that the user selected last; nil while it does not exist, as before it was added.
     package internal(set) var selectedNode: NodeID? {
         get { selection.node(in: world) }
-        set { selection.node = newValue }
+        set { (selection.node, selection.isLeaderChosen) = (newValue, false) }
     }
 
     /// The node that single-node panes show: the selected one, or else the leader, or else the
@@ -108,7 +108,7 @@ extension Model {
     package internal(set) var selectedRow: Int? {
         get { selection.row }
         set {
-            selection.row = newValue
+            (selection.row, selection.entry) = (newValue, nil)
             selection.rowKey = newValue.flatMap { player.key(ofRow: $0) }
         }
     }

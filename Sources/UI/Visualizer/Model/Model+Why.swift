@@ -54,7 +54,7 @@ extension Model {
         player.updateRows(l10n)
         let index = history.lastMove.last { history.events[$0] == found.event }
         if let row = index.flatMap({ player.row(ofEvent: $0) }) { select(row: row) }
-        if selection.focus != .why { followCause() }
+        focusWhy()
         showPosition(subject, at: found.event)
         if let step = stepBeforeAnswer, let notice = input.notice {
             showNotice(
@@ -88,22 +88,31 @@ extension Model {
 
     /// Focuses the Why pane or, if it already has the focus, goes to the explained row's cause.
     mutating func followCause() {
-        guard selection.focus == .why else {
-            selection.focus = .why
-            // A small pane cannot show the whole explanation.
-            let rows = layout?.rect(of: .why)?.height ?? 0
-            selection.isZoomed = selection.isZoomed || rows < Model.minWhyRows
-            return
+        let reasons = ReasonExplainer(history, l10n)
+        if selection.focus == .log,
+            case .entry(let index, let node)? = WhyQuestion.missing(in: self),
+            !world.isObserved
+        {
+            guard let reason = reasons.reason(whyUncommitted: index, on: node),
+                let found = reason.event.flatMap({ history.event(numbered: $0.number) })
+            else { return whyNot() }
+            return show(found, reason.sentence)
         }
+        guard selection.focus == .why else { return focusWhy() }
         guard let explained = explainedRowNumber else {
             return showNotice(WhyExplainer(l10n).noCause)
         }
         let around = why.context(ofRow: explained, in: player)
         let effect = why.explainedRow(explained, in: around)
-        guard
-            let event = history.causeFinder(around: around).cause(of: effect, in: around.events)
-                .event
-        else { return showNotice(WhyExplainer(l10n).noCause) }
+        let trigger = history.causeFinder(around: around).cause(of: effect, in: around.events).event
+        let reason = reasons.reason(for: around.events[effect.headline])
+        guard let event = reason.map(\.event) ?? trigger else {
+            let canRemove = Action.remove.disabledReason(in: self) == nil
+            return showNotice(
+                canRemove
+                    ? l10n.say("whatIf.chainEnds", ["key": l10n.key(.remove)])
+                    : WhyExplainer(l10n).noCause)
+        }
         guard let row = player.row(ofEventNumbered: event.number), row != explained else {
             // The story no longer has a row for the cause.
             guard let found = history.event(numbered: event.number) else {
@@ -116,6 +125,13 @@ extension Model {
             from: selectedRow, playback.detail, filter, to: row, aim: event.number)
         select(row: row)
         followSelectedRow()
+    }
+
+    private mutating func focusWhy() {
+        selection.focus = .why
+        // A small pane cannot show the whole explanation.
+        let rows = layout?.rect(of: .why)?.height ?? 0
+        selection.isZoomed = selection.isZoomed || rows < Model.minWhyRows
     }
 
     /// Goes back from a cause to its effect.

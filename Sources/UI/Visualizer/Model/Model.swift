@@ -154,7 +154,7 @@ package struct Model: Sendable {
         if let selectedKey = selection.rowKey, let row = selectedRow,
             player.key(ofRow: row) != selectedKey
         {
-            selectedRow = player.row(selectedKey)
+            (selectedRow, selection.entry) = (player.row(selectedKey), selection.entry)
         }
         let recollection = explainedRowNumber.flatMap { why.replayedEvents(ofRow: $0, in: player) }
         if recollection?.key != why.replayedEvents?.key

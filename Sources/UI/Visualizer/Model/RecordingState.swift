@@ -26,6 +26,8 @@ struct RecordingState: Sendable {
         return earlier + (lines.isEmpty ? [] : [RecordingChunk(recording: number, lines: lines)])
     }
 
+    mutating func keep(_ lines: [String]) { leftover += lines }
+
     /// Continues the recording with a new cluster, after the last `lines` of the old one.
     mutating func restart(after lines: [String]) {
         leftover += lines

@@ -3,11 +3,15 @@ import RaftSim
 
 /// What the user has selected, focused and scrolled to.
 package struct Selection: Equatable, Sendable {
-    package internal(set) var focus = PaneName.nodes
+    package internal(set) var focus = PaneName.nodes {
+        didSet { if focus != .history { (entry, listsEntries) = (nil, false) } }
+    }
     package internal(set) var isZoomed = false
     /// What the pane beside the nodes shows.
     package internal(set) var side = SideView.messages
     var node: NodeID?
+    /// Whether that node was selected for being the leader.
+    var isLeaderChosen = false
     package internal(set) var message: Int?
     /// The request that is followed; nil follows the newest.
     package internal(set) var request: Int?
@@ -18,6 +22,10 @@ package struct Selection: Equatable, Sendable {
     /// The selected row of the history: its number, and the key that finds it when rows move.
     var row: Int?
     var rowKey: RowKey?
+    /// The selected action or caption, if it is a line of its own after `row`.
+    var entry: PastEntry?
+    /// Whether the history lists only actions and captions.
+    var listsEntries = false
     var filter = HistoryFilter()
     /// How many entries the log grid is scrolled back from the end, if it has to fold the logs.
     package internal(set) var logOffset = 0
@@ -113,7 +121,7 @@ package struct Selection: Equatable, Sendable {
     mutating func moveNode(by change: Int, in world: Simulation) {
         let count = world.nodes.count
         let next = node(in: world).map { Int($0.rawValue) + change } ?? (change > 0 ? 1 : count)
-        node = NodeID(min(max(next, 1), count))
+        (node, isLeaderChosen) = (NodeID(min(max(next, 1), count)), false)
     }
 
     /// Moves the log cursor if the log has the focus, and otherwise scrolls the log.

@@ -112,7 +112,7 @@ extension Player {
         let marks = runner.marks
         let prefix = name.lowercased()
         let found =
-            marks.last { $0.name == name }
+            marksHere.last { $0.name == name } ?? marks.last { $0.name == name }
             ?? marks.first { $0.name.lowercased().hasPrefix(prefix) }
         if let found { return found }
         guard !marks.isEmpty else { throw .error(l10n.say("notice.noMarkYet")) }

@@ -11,6 +11,8 @@ struct BottomLine: View, ModelLocalizing {
             PromptView(model: model, prompt: prompt).render(in: rect, on: &buffer)
         } else if let notice = model.input.notice {
             render(notice, in: rect, on: &buffer)
+        } else if case .comparison = model.input.overlay {
+            buffer.write(" \(say("comparison.keys"))", .hint, in: rect)
         } else if isFirstScreen {
             renderInvitation(in: rect, on: &buffer)
         } else {
@@ -103,18 +105,25 @@ struct BottomLine: View, ModelLocalizing {
             let first = step.action ?? .playOrPause
             return (first == .back ? [] : [first]) + [.back, .help, .quit]
         }
-        return (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
+        let edits: [Action] = model.selectedEntry == nil ? [] : [.remove, .edit, .insert]
+        if model.selection.listsEntries { return edits + [.back, .help] }
+        return edits + (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
             + (model.world.stoppingFinding == nil ? [] : [.source, .rebuild])
             + (model.isAtLessonEnd ? [.nextStop, .lessons] : [])
             + (model.lessonState.presentation == nil
-                ? BottomLine.everyday
+                ? BottomLine.everyday.filter { $0 != .propose || !prefersWhatIf }
                 : BottomLine.presenting.filter { !model.isAtLessonEnd || $0 != .nextStop }
                     + BottomLine.everyday.dropLast(4))
     }
 
     private static let inSource: [Action] = [
-        .down, .right, .why, .inspect, .nextPane, .breakpoint, .edit, .source, .rebuild, .help,
+        .down, .right, .why, .inspect, .nextPane, .breakpoint, .editor, .source, .rebuild, .help,
     ]
+
+    /// Without a leader a proposal goes nowhere, so its hint makes room for the what-if key.
+    private var prefersWhatIf: Bool {
+        model.world.leader == nil && Action.whatIf.disabledReason(in: model) == nil
+    }
 
     private static let presenting: [Action] = [
         .nextStop, .previousStop, .resetScene, .reveal, .present,
@@ -122,8 +131,8 @@ struct BottomLine: View, ModelLocalizing {
 
     private static let everyday: [Action] = [
         .overrule,
-        .playOrPause, .stepForward, .stepBack, .propose, .fault, .help, .quit, .undo, .detail,
-        .isolate, .campaign, .why, .menu, .command, .search, .filter, .zoom, .nextPane,
+        .playOrPause, .stepForward, .stepBack, .propose, .fault, .help, .quit, .whatIf, .undo,
+        .detail, .isolate, .campaign, .why, .menu, .command, .search, .filter, .zoom, .nextPane,
     ]
 
     /// What an action would do now, in a word or two.
@@ -152,7 +161,8 @@ struct BottomLine: View, ModelLocalizing {
         case .filter: return say("status.filter")
         case .zoom: return say("status.zoom")
         case .nextPane: return say("status.pane")
-        case .back where model.input.overlay != nil: return say("status.close")
+        case .back where model.input.overlay != nil || model.selection.listsEntries:
+            return say("status.close")
         case .back where model.lessonState.tour != nil:
             let isAtTop = model.selection.focus == .nodes && model.selectedNode == nil
             let leaves =

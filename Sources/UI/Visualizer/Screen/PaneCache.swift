@@ -99,6 +99,7 @@ struct PaneCacheKey: Equatable {
             let hasAll = layout.metrics.shown >= model.world.nodes.count
             if hasAll, selection.focus != .log { selection.node = nil }
             (selection.row, selection.rowKey, selection.sideOffset) = (nil, nil, 0)
+            selection.entry = nil
         // With the focus, the timeline scrolls to the lane of the selected node.
         case .time where selection.focus == .time: break
         case .time, .invariants:

@@ -10,6 +10,7 @@ enum PointerTarget: Hashable {
     case entry(NodeID, LogIndex)
     case message(Int)
     case row(Int)
+    case pastEntry(PastEntry)
     case action(Action)
     case tab(PaneName)
     /// A point on the current branch: a number of moves and, between two moves, a time.
@@ -43,10 +44,11 @@ extension RootView {
                 PointerTarget.message)
         case .history:
             let (lines, past) = history.shownLines(in: inside)
-            guard past.contains(point), point.y - past.y < lines.count,
-                case .row(let row) = lines[point.y - past.y]
-            else { return nil }
-            return .row(row)
+            guard past.contains(point), point.y - past.y < lines.count else { return nil }
+            switch lines[point.y - past.y] {
+            case .row(let row): return .row(row)
+            case .entry(let entry): return .pastEntry(entry)
+            }
         case .messages, .snapshots, .why, .invariants, .log: return nil
         }
     }
@@ -84,11 +86,8 @@ extension RootView {
         case .messages where model.selection.side == .messages:
             return MessagesView(model: model).cursor(in: inside)
         case .history:
-            guard let selected = model.selectedRow else { return nil }
             let (lines, past) = history.shownLines(in: inside)
-            let index = lines.lastIndex { line in
-                if case .row(let row) = line { row <= selected } else { false }
-            }
+            let index = HistoryLine.selected(in: model).flatMap(lines.lastIndex)
             return index.map { Point(x: past.x, y: past.y + $0) }
         case .nodes, .log, .messages, .snapshots, .why, .invariants, .time: return nil
         }

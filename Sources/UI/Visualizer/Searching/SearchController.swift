@@ -2,7 +2,7 @@ import Narrators
 import RaftSim
 import RaftTrials
 
-/// Runs the searches of `:shortest` and `:can` in short slices, to keep the screen responsive.
+/// Runs `:shortest`, `:can` and what-if replays in short slices, to keep the screen responsive.
 package struct SearchController: Sendable {
     package var executor = ParallelExecutor.serial
     /// Returns the stored minimal counterexample for an injected bug.
@@ -14,6 +14,7 @@ package struct SearchController: Sendable {
     private final class Job: @unchecked Sendable {
         var shrinker: Shrinker?
         var explorer: Explorer?
+        var whatIf: WhatIf?
 
         init(shrinker: Shrinker? = nil, explorer: Explorer? = nil) {
             self.shrinker = shrinker
@@ -27,6 +28,7 @@ package struct SearchController: Sendable {
         case story(String)
         case page(TextPage)
         case notice(Notice)
+        case whatIf(WhatIf)
         /// The session with a new branch that follows the path, and where the path's steps end.
         case path(SessionRunner, start: Place, stops: [Place], answer: String)
     }
@@ -39,6 +41,11 @@ package struct SearchController: Sendable {
     var isRunning: Bool { job != nil }
 
     mutating func start(_ shrinker: Shrinker) { job = Job(shrinker: shrinker) }
+
+    mutating func start(_ whatIf: WhatIf) {
+        job = Job()
+        job?.whatIf = whatIf
+    }
 
     /// Starts a search for `CONDITION [BOUND=N]…` from the cursor.
     /// - Returns: false if there is no condition.
@@ -77,6 +84,11 @@ package struct SearchController: Sendable {
     /// - Returns: its progress; nil once it is done.
     func advance(_ l10n: Localizer) -> Notice? {
         guard let job else { return nil }
+        job.whatIf?.advance()
+        if let whatIf = job.whatIf {
+            return whatIf.isDone
+                ? nil : Notice(l10n.say("whatIf.progress", ["percent": whatIf.percentage]))
+        }
         job.shrinker?.advance(with: executor)
         job.explorer?.advance(with: executor)
         let isDone = job.shrinker.map { $0.isSettled || $0.rounds >= SearchController.maxRounds }
@@ -90,6 +102,9 @@ package struct SearchController: Sendable {
     /// Ends the search and returns what it has found so far.
     mutating func finish(in player: Player, _ l10n: Localizer) -> Outcome? {
         guard let job = job.take() else { return nil }
+        if let whatIf = job.whatIf {
+            return whatIf.isDone ? .whatIf(whatIf) : .notice(Notice(l10n.say("whatIf.canceled")))
+        }
         if let story = job.shrinker?.counterexample {
             return .story(CounterexampleNarrator(l10n).script(of: story))
         }

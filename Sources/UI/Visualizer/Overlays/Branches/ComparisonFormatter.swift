@@ -3,18 +3,84 @@ import Narrators
 import RaftSim
 
 /// Formats the differences between two branches.
-struct ComparisonFormatter: Localizing {
-    let l10n: Localizer
+package struct ComparisonFormatter: Localizing {
+    package let l10n: Localizer
 
-    init(_ l10n: Localizer) { self.l10n = l10n }
+    package init(_ l10n: Localizer) { self.l10n = l10n }
 
-    func noOtherBranch(_ name: String?, among names: [String]) -> String {
-        if names.count == 1 { return say("linear.thereIsOneBranch") }
-        let near = name.flatMap { SpellingSuggester.nearest(to: $0, among: names) }
-        let list = names.joined(separator: ", ")
-        guard let name else { return say("linear.chooseAnotherBranch", ["list": list]) }
-        return near.map { say("linear.chooseAnotherBranchThan", ["name": name, "value": $0]) }
-            ?? say("linear.chooseAnotherBranchThan2", ["name": name, "list": list])
+    /// How the ends of the branches differ, in one sentence about the most important difference.
+    package func outcome(_ sides: ComparisonViewModel) -> String {
+        let (one, other) = (results(sides.one.end), results(sides.other.end))
+        let names = (sides.one.name, sides.other.name)
+        if let (first, second) = zip(one, other).first(where: !=) {
+            return say(
+                "comparison.outcome",
+                ["one": names.0, "first": first, "other": names.1, "second": second])
+        }
+        let differences = ComparisonViewModel.differences(sides.one.end, sides.other.end)
+        let nodes = NodeSet(differences.map(\.node))
+        return say(
+            nodes.isEmpty ? "comparison.sameOutcome" : "comparison.similarOutcome",
+            ["leader": one[1], "entries": one[2], "differences": list(differences)])
+    }
+
+    /// What a branch has come to: its invariants, its leader, and its committed entries.
+    private func results(_ world: Simulation) -> [String] {
+        let statuses = world.nodes.map(NodeStatus.init)
+        let broken = (world.violation ?? world.overruled.last).map { l10n.name($0.invariant) }
+        let finding = world.missteps.last { !$0.isDoubtful }.map { $0.problem ?? $0.rule.name }
+        return [
+            (broken ?? finding).map { say("comparison.violation", ["name": $0]) }
+                ?? say("comparison.noViolation"),
+            world.leader.map {
+                say("comparison.leader", ["node": $0, "term": statuses[$0.arrayIndex].term])
+            } ?? say("comparison.noLeader"),
+            say(
+                "comparison.committed",
+                count: statuses.reduce(world.lastCommitted.index) { max($0, $1.commit) }),
+        ]
+    }
+
+    /// The time, and what differs then.
+    package func summary(_ sides: ComparisonViewModel) -> String {
+        let (time, differences) = (l10n.time(sides.time), sides.differences)
+        return differences.isEmpty
+            ? say("comparison.sameAt", ["time": time])
+            : say("comparison.differsAt", ["time": time, "differences": list(differences)])
+    }
+
+    /// `n2, n4: votedFor; n3: role, term`.
+    private func list(_ differences: [BranchComparison.Difference]) -> String {
+        let nodes = NodeSet(differences.map(\.node))
+        func subjects(of node: NodeID) -> String {
+            differences.filter { $0.node == node }.map { subject($0.subject) }.joined(
+                separator: ", ")
+        }
+        return nodes.map(subjects).uniqued().map { text in
+            "\(l10n.list(NodeSet(nodes.filter { subjects(of: $0) == text }))) (\(text))"
+        }.joined(separator: ", ")
+    }
+
+    /// Each difference with both values.
+    func details(_ sides: ComparisonViewModel) -> [String] {
+        let lines = sides.differences.map {
+            say(
+                "comparison.detail",
+                [
+                    "node": $0.node, "subject": subject($0.subject), "one": sides.one.name,
+                    "first": value($0.one), "other": sides.other.name, "second": value($0.other),
+                ])
+        }
+        return lines.isEmpty ? [say("comparison.everyNodeIsIn")] : lines
+    }
+
+    /// The latest event of a side, or that the side has ended.
+    package func latest(_ side: ComparisonViewModel.Side, at time: VirtualTime) -> String {
+        let end = side.history.branch.tip.time
+        guard time <= end else { return say("comparison.endedBefore", ["time": l10n.time(end)]) }
+        return side.latest.map {
+            "\(l10n.time($0.time)) \(EventNarrator(l10n).sentence($0.kind, at: $0.node))"
+        } ?? ""
     }
 
     /// A role's name as it is used inside a sentence.
@@ -30,7 +96,10 @@ struct ComparisonFormatter: Localizing {
     /// Why there is no other branch to compare with.
     func whyNoComparison(than name: String?, in history: History) -> String {
         let names = history.branches.map(\.name)
-        guard let name else { return noOtherBranch(nil, among: names) }
+        guard names.count > 1 || name != nil else { return say("linear.thereIsOneBranch") }
+        guard let name else {
+            return say("linear.chooseAnotherBranch", ["list": names.joined(separator: ", ")])
+        }
         if let branch = history.branch(named: name) {
             return branch.id == history.current
                 ? say("comparison.isThePresentBranch", ["name": name])

@@ -1,191 +1,136 @@
-import RaftSim
 import Narrators
-import TerminalUI
+import RaftSim
 
-/// Two branches of one history, compared side by side at one point in virtual time.
+/// Two branches of one history at the same virtual time.
 package struct ComparisonViewModel: Hashable, Sendable {
-    /// One branch at that time.
-    package struct Side: Hashable, Sendable {
-        package let name: String
-        package let nodes: [NodeLine]
-        /// The branch's latest story-level event up to that time.
-        let last: Event?
-        /// The time at which the branch ends, if that is earlier. Its final state is shown instead.
-        let end: VirtualTime?
+    /// One of the branches, with a cursor of its own.
+    package struct Side: Sendable {
+        @Shared fileprivate(set) var history: History
+        /// The world at the branch's tip.
+        @Shared var end: Simulation
+
+        package var name: String { history.branch.name }
+        package var world: Simulation { history.world }
+        /// The latest story-level event, if it is recent.
+        package var latest: Event? { history.events.last(where: \.isHighlight) }
     }
 
-    /// What one node shows.
-    package struct NodeLine: Hashable, Sendable {
-        let id: NodeID
-        /// nil while it is down.
-        let role: Role?
-        let isFrozen: Bool
-        let term: Term
-        let vote: NodeID
-        let commit: LogIndex
-        let last: LogIndex
+    package private(set) var one: Side
+    package private(set) var other: Side
+    /// The time that both sides show, unless a branch ends earlier.
+    package private(set) var time = VirtualTime.start
+    /// The time of the last move that the branches share, and that of the later tip.
+    private var span: ClosedRange<VirtualTime>
 
-        init(_ node: Node) {
-            let status = NodeStatus(node)
-            id = node.id
-            role = status.role
-            isFrozen = node.isFrozen
-            term = status.term
-            vote = status.vote
-            commit = status.commit
-            last = status.log.lastIndex
-        }
-    }
+    /// A difference that is gone after this long only comes from the timing of messages.
+    private static let settlingTime = Duration.milliseconds(50)
 
-    let comparison: BranchComparison
-    /// The time that both sides show.
-    let time: VirtualTime
-    let one: Side
-    let other: Side
-    /// The story-level events on each branch after the two diverge.
-    private let highlights: (one: [Event], other: [Event])
-    private let branches: (one: BranchID, other: BranchID)
-
-    /// How many moves are searched for events after the fork, and again before a branch's end.
-    private static let searchLimit = 20_000
-
+    /// Starts at the first difference that lasts; at the fork if the nodes never differ.
     /// - Returns: nil where one of the branches is gone.
-    init?(_ history: History, _ one: BranchID, _ other: BranchID) {
-        guard let first = history.branch(one), let second = history.branch(other) else {
+    package init?(_ history: History, _ first: BranchID, _ second: BranchID) {
+        guard let left = history.branch(first), let right = history.branch(second) else {
             return nil
         }
-        let shared = history.sharedMoves(of: first, second)
-        let highlights = (
-            one: ComparisonViewModel.highlights(of: one, after: shared, in: history),
-            other: ComparisonViewModel.highlights(of: other, after: shared, in: history)
-        )
-        // Start where the shorter branch ends: the last time that both have reached.
-        let time = min(first.tip.time, second.tip.time)
-        self.init(history, branches: (one, other), highlights: highlights, at: time)
-    }
-
-    private init?(
-        _ history: History, branches: (one: BranchID, other: BranchID),
-        highlights: (one: [Event], other: [Event]), at time: VirtualTime
-    ) {
-        guard let first = history.branch(branches.one), let second = history.branch(branches.other),
-            let comparison = BranchComparison(
-                history, branches.one, branches.other,
-                at: min(
-                    time, max(first.tip.time, second.tip.time))),
-            let here = history.world(of: branches.one, at: time),
-            let there = history.world(of: branches.other, at: time)
-        else { return nil }
-        self.comparison = comparison
-        self.branches = branches
-        self.highlights = highlights
-        self.time = time
-        one = Side(first, here, highlights.one, at: time)
-        other = Side(second, there, highlights.other, at: time)
-    }
-
-    /// A branch's story-level events after the fork and before its end; the middle of a long branch
-    /// is skipped.
-    private static func highlights(
-        of branch: BranchID, after shared: Int, in history: History
-    ) -> [Event] {
-        let end = history.branch(branch)?.tip.moves ?? shared
-        let middle = min(end, shared + searchLimit)
-        let late = max(middle, end - searchLimit)
-        return highlights(of: branch, in: shared..<middle, history)
-            + highlights(of: branch, in: late..<end, history)
-    }
-
-    private static func highlights(
-        of branch: BranchID, in moves: Range<Int>, _ history: History
-    ) -> [Event] {
-        guard !moves.isEmpty else { return [] }
-        var events = Window<Event>()
-        var left = moves.count
-        history.forEachMove(of: branch, from: moves.lowerBound) { move in
-            for event in move { events.append(event) }
-            left -= 1
-            return left > 0
+        let shared = history.sharedMoves(of: left, right)
+        (one, other) = (Side(left, at: shared, history), Side(right, at: shared, history))
+        let end = max(left.tip.time, right.tip.time)
+        span = min(one.world.now, other.world.now)...end
+        go(to: span.lowerBound)
+        var scan = self
+        // The search is bounded, so that a long branch opens at once.
+        for _ in 0..<64 {
+            let found = scan.differences
+            var later = scan
+            if !found.isEmpty { later.go(to: min(end, scan.time + Self.settlingTime)) }
+            let lasts = later.differences.contains { late in
+                found.contains { $0.node == late.node && $0.subject == late.subject }
+            }
+            if lasts {
+                self = scan
+                return
+            }
+            guard scan.stepForward(searching: 2_000) else { break }
         }
-        var list = EventList()
-        list.follow(events)
-        return list.rows.filter { $0.level == .story }.map { events[$0.headline] }
+        if !Self.differences(one.end, other.end).isEmpty { go(to: end) }
     }
 
-    /// Whether stepping skips the middle of a branch.
-    var isAbridged: Bool {
-        let longest = max(comparison.one.tip.moves, comparison.other.tip.moves)
-        return longest - (comparison.split?.sharedMoves ?? 0) > 2 * ComparisonViewModel.searchLimit
+    /// What differs now, node by node.
+    package var differences: [BranchComparison.Difference] {
+        Self.differences(one.world, other.world)
+    }
+
+    static func differences(_ one: Simulation, _ other: Simulation) -> [BranchComparison.Difference]
+    {
+        zip(one.nodes, other.nodes).flatMap { BranchComparison.differences($0, $1) }
     }
 
     // MARK: Stepping
 
-    /// The comparison at the next story-level event on either branch.
-    func next(in history: History) -> ComparisonViewModel? {
-        let times = (highlights.one + highlights.other).map(\.time).filter { $0 > time }
-        return times.min().flatMap { moved(to: $0, in: history) }
+    /// Goes to the next story-level event on either branch, or else to the end.
+    /// - Returns: false at the end.
+    package mutating func stepForward(searching limit: Int = .max) -> Bool {
+        guard time < span.upperBound else { return false }
+        var next = span.upperBound
+        for history in [one.history, other.history] {
+            history.forecast(limit: min(limit, history.tipMoves - history.moves)) { events in
+                if let event = events.first(where: \.isHighlight) { next = min(next, event.time) }
+                return events.first?.time ?? .start < next
+            }
+        }
+        go(to: next)
+        return true
     }
 
-    /// The comparison at the previous story-level event, or else at the fork.
-    func previous(in history: History) -> ComparisonViewModel? {
-        let times = (highlights.one + highlights.other).map(\.time).filter { $0 < time }
-        let start = comparison.split?.time ?? .start
-        let before = times.max() ?? (time > start ? start : nil)
-        return before.flatMap { moved(to: $0, in: history) }
+    /// Goes to the previous story-level event on either branch, or else to the fork.
+    /// - Returns: false at the fork.
+    mutating func stepBack() -> Bool {
+        guard time > span.lowerBound else { return false }
+        let times = [one, other].compactMap { side in
+            side.history.lastEvent { $0.time < span.lowerBound || $0.isHighlight && $0.time < time }
+        }
+        go(to: times.map(\.event.time).max() ?? .start)
+        return true
     }
 
-    func first(in history: History) -> ComparisonViewModel? {
-        moved(to: comparison.split?.time ?? .start, in: history)
+    /// Goes to a time between the fork and the end, or as near as possible.
+    package mutating func go(to wanted: VirtualTime) {
+        time = min(max(wanted, span.lowerBound), span.upperBound)
+        one.go(to: time)
+        other.go(to: time)
     }
 
-    /// The comparison at the end of the longer branch.
-    func last(in history: History) -> ComparisonViewModel? {
-        moved(to: max(comparison.one.tip.time, comparison.other.tip.time), in: history)
+    package static func == (left: Self, right: Self) -> Bool {
+        left.time == right.time && left.one.history.place == right.one.history.place
+            && left.other.history.place == right.other.history.place
     }
 
-    private func moved(to time: VirtualTime, in history: History) -> ComparisonViewModel? {
-        ComparisonViewModel(history, branches: branches, highlights: highlights, at: time)
-    }
-
-    /// How many points there are to step through, and which one this is.
-    var progress: (position: Int, count: Int) {
-        let times = Set((highlights.one + highlights.other).map(\.time))
-        return (times.count { $0 <= time }, times.count)
-    }
-
-    package static func == (one: ComparisonViewModel, other: ComparisonViewModel) -> Bool {
-        one.branches == other.branches && one.time == other.time && one.one == other.one
-            && one.other == other.other
-    }
-
-    package func hash(into hasher: inout Hasher) {
-        hasher.combine(branches.one)
-        hasher.combine(branches.other)
-        hasher.combine(time)
-    }
+    package func hash(into hasher: inout Hasher) { hasher.combine(time) }
 }
 
 extension ComparisonViewModel.Side {
-    fileprivate init(
-        _ branch: Branch, _ world: Simulation, _ highlights: [Event],
-        at time: VirtualTime
-    ) {
-        name = branch.name
-        nodes = world.nodes.map(ComparisonViewModel.NodeLine.init)
-        last = highlights.last { $0.time <= time }
-        end = time > branch.tip.time ? branch.tip.time : nil
+    fileprivate init(_ branch: Branch, at moves: Int, _ original: History) {
+        var history = original
+        end = history.world(at: Place(branch: branch.id, moves: branch.tip.moves)) ?? history.world
+        history.limits = nil
+        history.switchBranch(to: branch.id, moves: moves)
+        history.go(toMove: moves, clock: .start)
+        self.history = history
+    }
+
+    fileprivate mutating func go(to time: VirtualTime) {
+        guard time < history.branch.tip.time else { return history.go(toMove: history.tipMoves) }
+        if time < world.now { history.go(toMove: history.move(at: time), clock: time) }
+        history.advance(to: time)
+        // The last move of a branch sets the clock to its end.
+        if world.now > time { history.go(toMove: history.moves, clock: time) }
     }
 }
 
-extension [Event] {
-    /// The headline of the first row that these events form; nil if there are no events.
-    var firstHeadline: Event? {
-        guard let first else { return nil }
-        var window = Window<Event>()
-        for event in self { window.append(event) }
-        var list = EventList()
-        list.follow(window)
-        return list.rows.first.map { window[$0.headline] } ?? first
+extension Event {
+    /// Whether the story tells this event. Of a partition, it does not tell each link.
+    fileprivate var isHighlight: Bool {
+        if case .network(.linkChanged) = kind, cause > 0 { return false }
+        return kind.level == .story
     }
 }
 

@@ -22,7 +22,9 @@ struct HistoryView: View {
     /// How the pane is divided. The ladder is shown when the pane has the focus or lists messages.
     private func parts(in rect: Rect) -> (ladder: LadderView?, past: Rect, future: Rect) {
         let isAsked = model.selection.focus == .history || model.playback.detail > .story
-        let hasLadder = isAsked && (model.arrangement != .small || model.selection.isZoomed)
+        let hasLadder =
+            isAsked && !model.selection.listsEntries
+            && (model.arrangement != .small || model.selection.isZoomed)
         let future = futureRows(in: rect.height)
         return (
             hasLadder ? LadderView(model: model, width: rect.width) : nil,
@@ -40,13 +42,15 @@ struct HistoryView: View {
     /// The number of rows below *now*: the same whether playing or paused, so that nothing jumps.
     /// If there are several, the first is a dividing line.
     private func futureRows(in height: Int) -> Int {
-        guard model.playback.isForecastShown, height >= 4 else { return 0 }
+        guard model.playback.isForecastShown, height >= 4, !model.selection.listsEntries else {
+            return 0
+        }
         return height >= 9 ? min(1 + HistoryView.maxForecastRows, max(2, height / 4)) : 1
     }
 
     private func renderPast(_ ladder: LadderView?, in body: Rect, on buffer: inout ScreenBuffer) {
         let rows = model.visibleRows
-        guard !rows.isEmpty else {
+        guard !rows.isEmpty || model.selection.listsEntries else {
             let text =
                 model.filter.isEmpty
                 ? model.l10n.say("screen.nothingHasHappenedYet")
@@ -62,12 +66,30 @@ struct HistoryView: View {
         let story = model.story
         for (index, line) in lines.enumerated() {
             switch line {
-            case .chapter(let name): render(chapter: name, in: body.row(index), on: &buffer)
+            case .entry(let entry): render(entry, in: body.row(index), on: &buffer)
             case .row(let row):
                 let isNow = row == rows.last && model.selectedRow == nil
                 render(row, of: story, isNow: isNow, ladder, in: body.row(index), on: &buffer)
             }
         }
+    }
+
+    /// An action is shown as its command, and a caption with the bar that it has above the table.
+    private func render(_ entry: PastEntry, in rect: Rect, on buffer: inout ScreenBuffer) {
+        if case .mark(let name)? = entry.narrated?.narration {
+            render(chapter: name, in: rect, on: &buffer)
+        } else {
+            let isAction = entry.narrated == nil
+            let time = isAction ? model.history.action(atMove: entry.move)?.time : nil
+            var pen = TableRowWriter(rect)
+            pen.put(
+                entry == model.selection.entry ? "\(buffer.glyphs.now)" : "", 1, .eventNow,
+                on: &buffer)
+            pen.right(time.map(model.l10n.time) ?? "", 8, .textDim, on: &buffer)
+            pen.put(isAction ? " :" : " \(buffer.glyphs.captionBar)", 3, .eventMark, on: &buffer)
+            pen.put(model.text(of: entry), pen.remaining, .text, on: &buffer)
+        }
+        if entry == model.selection.entry { buffer.overlay(rect, style: .selection) }
     }
 
     /// A chapter's name gets its own row, so that it is not read as part of an event.
@@ -83,7 +105,7 @@ struct HistoryView: View {
     ) {
         let row = story.rows[number]
         let events = story.events
-        let isSelected = number == model.selectedRow
+        let isSelected = number == model.selectedRow && model.selection.entry == nil
         var pen = TableRowWriter(rect)
         pen.put(isNow || isSelected ? "\(buffer.glyphs.now)" : "", 1, .eventNow, on: &buffer)
         pen.right(model.l10n.time(row.time), 8, .textDim, on: &buffer)
@@ -181,9 +203,10 @@ struct HistoryView: View {
     }
 }
 
-/// A line of the History pane: an event row, or the name of the chapter that begins there.
+/// A line of the History pane: an event row, or an entry that has no such row. Without the focus,
+/// the only entries are the names of chapters.
 enum HistoryLine: Hashable {
-    case chapter(String)
+    case entry(PastEntry)
     /// An event row, by its index.
     case row(Int)
 
@@ -193,32 +216,50 @@ enum HistoryLine: Hashable {
     /// The lines that fit, ending with the newest, or scrolled back to start with the selection.
     static func shown(of model: Model, rows: VisibleRows, in height: Int) -> [HistoryLine] {
         guard height > 0 else { return [] }
-        let selected = model.selectedRow.flatMap(rows.offset) ?? rows.count - 1
-        let end = min(rows.count, selected + height)
-        let start = max(0, end - height)
-        let marks =
-            height < minHeight
-            ? []
-            : model.marksHere.filter {
-                $0.place.moves <= model.history.moves
-                    && model.lessonState.hasBegun(chapter: $0.name)
-            }
-        guard !marks.isEmpty else { return rows[start..<end].map(HistoryLine.row) }
-        var lines: [HistoryLine] = []
-        var last = Int.max
-        func chapters(_ moves: Range<Int>) -> [HistoryLine] {
-            marks.filter { moves.contains($0.place.moves) }.map { .chapter($0.name) }
+        let end = min(rows.count, (model.selectedRow.flatMap(rows.offset) ?? rows.count) + height)
+        let hasEntries = height >= minHeight || model.selection.focus == .history
+        let lines = lines(max(0, end - height)..<end, of: rows, model, hasEntries: hasEntries)
+        let selected = selected(in: model).flatMap(lines.lastIndex) ?? lines.count
+        return lines.prefix(selected + height).suffix(height)
+    }
+
+    static func selected(in model: Model) -> HistoryLine? {
+        if let entry = model.selection.entry { return .entry(entry) }
+        let rows = model.visibleRows
+        return model.selectedRow.flatMap(rows.offset).map { .row(rows[$0]) }
+    }
+
+    /// The line above or below the selected one; nil below the newest event.
+    static func neighbor(in model: Model, by change: Int) -> HistoryLine? {
+        let rows = model.visibleRows
+        let here = model.selectedRow.flatMap(rows.offset) ?? rows.count
+        let lines = lines(
+            max(0, here - 1)..<min(rows.count, here + 2), of: rows, model, hasEntries: true)
+        let next = max(0, (selected(in: model).flatMap(lines.lastIndex) ?? lines.count) + change)
+        return next < lines.count ? lines[next] : model.selection.listsEntries ? lines.last : nil
+    }
+
+    private static func lines(
+        _ range: Range<Int>, of rows: VisibleRows, _ model: Model, hasEntries: Bool
+    ) -> [HistoryLine] {
+        if model.selection.listsEntries { return model.pastEntries().map(HistoryLine.entry) }
+        let isFocused = model.selection.focus == .history && model.filter.isEmpty
+        let entries = (hasEntries ? model.pastEntries(withActions: isFocused) : []).filter {
+            guard case .mark(let name)? = $0.narrated?.narration else { return isFocused }
+            return model.lessonState.hasBegun(chapter: name)
         }
-        for index in start..<end {
-            let begin = model.moves(ofRow: rows[index]).lowerBound
-            if index == 0 { lines += chapters(0..<begin) }
-            lines.append(.row(rows[index]))
-            if index == selected { last = lines.count - 1 + height }
+        guard !entries.isEmpty else { return rows[range].map(HistoryLine.row) }
+        return range.flatMap { index -> [HistoryLine] in
+            let moves = model.moves(ofRow: rows[index])
             let next =
                 index + 1 < rows.count ? model.moves(ofRow: rows[index + 1]).lowerBound : .max
-            lines += chapters(begin..<max(begin, next))
+            let before = entries.prefix { index == 0 && $0.move < moves.lowerBound }
+            let after = entries.filter {
+                $0.move >= moves.lowerBound && $0.move < next
+                    && ($0.narrated != nil || !moves.contains($0.move))
+            }
+            return before.map(HistoryLine.entry) + [.row(rows[index])]
+                + after.map(HistoryLine.entry)
         }
-        last = min(last, lines.count)
-        return Array(lines[max(0, last - height)..<last])
     }
 }

@@ -65,7 +65,8 @@ struct WhyView: View, ModelLocalizing {
         guard let viewModel else { return result }
         result.append(WhyParagraph(row: viewModel.sentence, viewModel.style, rank: 1))
         result += viewModel.bugs.map { WhyParagraph(formatter.injectedBug($0), rank: 2) }
-        result.append(WhyParagraph(viewModel.causeSentence, .whyCause, rank: 5))
+        result.append(
+            WhyParagraph(viewModel.causeSentence, .whyCause, rank: viewModel.hasReason ? 2 : 5))
         result += viewModel.steps.enumerated().map { index, step in
             WhyParagraph(step, number: viewModel.steps.count > 1 ? index + 1 : nil, rank: 4)
         }
@@ -93,6 +94,8 @@ struct WhyView: View, ModelLocalizing {
         var offers: [(key: String, act: String)] = []
         if viewModel.cause.event != nil {
             offers.append((l10n.key(.why), say("why.itsCause")))
+        } else if model.selection.focus == .why, Action.remove.disabledReason(in: model) == nil {
+            offers.append((l10n.key(.remove), say("whatIf.replayWithout")))
         }
         if model.why.path.leads(to: model.selectedRow) {
             offers.append((l10n.key(.back), say("why.back")))

@@ -12,6 +12,8 @@ struct WhyViewModel: Sendable {
     let cause: WhyCause
     /// What made it happen, in one sentence.
     let causeSentence: String
+    /// Whether that sentence gives a reason, which matters more than a mere trigger.
+    let hasReason: Bool
     /// The decisions, in causal order.
     let steps: [WhyStep]
     /// Which nodes the leader knows to have the committed entry, and since when.
@@ -41,9 +43,17 @@ struct WhyViewModel: Sendable {
             ? WhyViewModel.sentence(ofCause: subject, l10n)
             : WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
         style = viewModel.style
-        cause = finder.cause(of: row, in: events)
+        // Finding a reason replays the past, and while playing there is no time for that.
+        let isLive = model.playback.isPlaying && model.selectedRow == nil
+        let reason =
+            isLive ? nil : ReasonExplainer(model.history, l10n).reason(for: events[row.headline])
+        var cause = finder.cause(of: row, in: events)
+        if let reason { cause.event = reason.event }
+        (self.cause, hasReason) = (cause, reason != nil)
         causeSentence =
-            race?.lostTerm.map { l10n.say("why.becauseTermWasLost", ["term": $0]) }
+            reason?.text(l10n) ?? race?.lostTerm.map {
+                l10n.say("why.becauseTermWasLost", ["term": $0])
+            }
             ?? (cause.kind == .outside
                 ? WhyExplainer(l10n).author(
                     of: events[row.events.lowerBound].kind,

@@ -1,0 +1,285 @@
+import Localization
+import RaftSim
+
+/// Finds the reason for a refusal or a silence, which is not the event that triggered it. A vote is
+/// denied when a RequestVote arrives, but the reason may be an AppendEntries that was lost earlier.
+package struct ReasonExplainer: Localizing {
+    package struct Reason {
+        package let sentence: String
+        /// The event that is responsible; nil if the chain of causes ends here.
+        package var event: Event?
+    }
+
+    let history: History
+    package let l10n: Localizer
+
+    /// How many moves after an entry's creation are searched for a lost message.
+    private static let searchLimit = 5_000
+
+    package init(_ history: History, _ l10n: Localizer) {
+        (self.history, self.l10n) = (history, l10n)
+    }
+
+    /// - Returns: nil if the event's trigger is also its reason.
+    package func reason(for event: Event) -> Reason? {
+        guard !history.world.isObserved else { return nil }
+        switch event.kind {
+        case .fact(.election(.voteRefused(let theirs, _, _, let candidate, _, .logBehind, _))):
+            // The candidate may have received the entry since it asked.
+            let finder = CauseFinder { history.event(numbered: $0)?.event }
+            let (asked, log) = (finder.cause(of: event).sent ?? event, log(at: event))
+            let index = (log.base.index..<log.lastIndex).partitioningIndex {
+                (log.term(at: $0) ?? 0, $0) > (theirs.term, theirs.index)
+            }
+            return reason(why: candidate, lacks: index, of: log, at: asked)
+        case .fact(.follower(.appendRejected(let previous, _, _, let leader))):
+            let (ours, theirs) = (log(at: event), log(of: leader, at: event))
+            guard theirs.matches(previous) else { return nil }
+            let index = (theirs.base.index..<previous.index).partitioningIndex {
+                $0 > ours.base.index && ours.term(at: $0) != theirs.term(at: $0)
+            }
+            return reason(why: event.node, lacks: index, of: theirs, at: event)
+        case .fact(.election(.voteRefused(_, _, let term, _, _, .alreadyVoted, false))):
+            return reason("why.reason.voted", for: event) { $0.castsVote(at: event.node, in: term) }
+        case .fact(.election(.voteRefused(_, _, let term, _, _, .knowsLeader, false))):
+            return reason("why.reason.knowsLeader", for: event) {
+                $0.roleChange.map { $0.to == .leader && $0.term == term } == true
+            }
+        case .fact(.election(.voteRefused(_, _, _, _, _, .staleTerm, _))),
+            .fact(.messageIgnored(_, _, _, _, .staleTerm)),
+            .fact(.messageIgnored(_, _, _, _, .staleLeaderTold)):
+            return reason("why.reason.laterTerm", for: event) {
+                $0.node == event.node && $0.raisesTerm
+            }
+        case .network(.lost(_, _, _, _, .chance)), .network(.lost(_, _, _, _, .damaged)):
+            return Reason(sentence: say("why.reason.chance"))
+        case .network(.lost(_, _, _, _, .dropped)):
+            return Reason(sentence: say("why.reason.dropped"))
+        case .fact(.election(.roleChanged(let change))) where change.reason == .electionTimeout:
+            return history.event(numbered: event.cause).flatMap { silence(before: $0.event) }
+        default: return silence(before: event)
+        }
+    }
+
+    /// What keeps a node's entry from a majority; nil if only time is missing.
+    package func reason(whyUncommitted index: LogIndex, on node: NodeID) -> Reason? {
+        let world = history.world
+        guard !world.isObserved,
+            let term = world.node(node).map(NodeStatus.init)?.log.term(at: index)
+        else { return nil }
+        let entry = Position(index: index, term: term)
+        let obstacles = world.quorum.voters.filter { !world.has(entry, at: $0) }.compactMap { id in
+            obstacle(between: entry, and: id, upTo: history.moves).map { (node: id, event: $0) }
+        }
+        // The obstacle that left too few voters decides.
+        var reachable = world.quorum.voters
+        for (id, event) in obstacles.sorted(by: { $0.event.number < $1.event.number }) {
+            reachable.remove(id)
+            guard !world.quorum.isReached(by: reachable) else { continue }
+            let nodes = l10n.series(NodeSet(obstacles.map { $0.node }))
+            let sentence = say("why.reason.noMajority", ["index": index, "nodes": nodes])
+            return Reason(sentence: sentence, event: event)
+        }
+        return nil
+    }
+
+    private func reason(_ key: MessageKey, for event: Event, _ matches: (Event) -> Bool) -> Reason?
+    {
+        history.lastEvent(upTo: move(of: event)) { $0.number < event.number && matches($0) }
+            .map { Reason(sentence: say(key, ["node": event.node]), event: $0.event) }
+    }
+
+    // MARK: Missing entries
+
+    private func reason(why node: NodeID, lacks index: LogIndex, of log: EntryLog, at event: Event)
+        -> Reason?
+    {
+        guard let term = log.term(at: index) else { return nil }
+        let entry = Position(index: index, term: term)
+        let found = obstacle(between: entry, and: node, upTo: move(of: event) - 1)
+        let key: MessageKey = found == nil ? "why.reason.notYet" : "why.reason.lacks"
+        return Reason(
+            sentence: say(key, ["node": node, "index": index, "term": term]), event: found)
+    }
+
+    /// The event that kept an entry from a node's log, or removed it; nil if there is none.
+    private func obstacle(between entry: Position, and node: NodeID, upTo end: Int) -> Event? {
+        guard let origin = history.lastEvent(upTo: end, where: { $0.creates(entry) }) else {
+            return nil
+        }
+        let leader = origin.event.node
+        func last(_ matches: (Event) -> Bool) -> Event? {
+            self.last(after: origin.event, end, matches)
+        }
+        if let removal = last({ $0.node == node && removes(entry, $0) }) { return removal }
+        var (moves, failure) = (origin.moves - 1, Event?.none)
+        history.forEachMove(of: history.current, from: moves) { events in
+            moves += 1
+            failure = events.first {
+                $0.number > origin.event.number && fails(toBring: entry, to: node, $0, in: moves)
+            }
+            return failure == nil && moves < min(end, origin.moves + Self.searchLimit)
+        }
+        if let failure {
+            guard failure.kind == .order(.thawed) else { return failure }
+            return history.lastEvent(upTo: moves) { $0.node == node && $0.stops }?.event
+        }
+        let world = world(after: end)
+        let isRunning = world.node(node)?.isRunning == true
+        let flight = world.network.flights.first {
+            $0.message.to == node && $0.message.carries(entry)
+        }
+        if let flight, isRunning { return last { $0.postpones == flight.number } }
+        // Nothing was sent, so the oldest of the reasons for that decides.
+        let stop = isRunning ? nil : history.lastEvent(upTo: end) { $0.node == node && $0.stops }
+        let cut =
+            world.network[leader, node].isCut
+            ? history.lastEvent(upTo: end) {
+                $0.kind == .network(.linkChanged(from: leader, to: node, isCut: true))
+            } : nil
+        return [stop?.event, cut?.event, last { endsLeadership(of: leader, $0) }].compactMap { $0 }
+            .min { $0.number < $1.number }
+    }
+
+    private func removes(_ entry: Position, _ event: Event) -> Bool {
+        switch event.kind {
+        case .cluster(.added): return true
+        case .cluster(.wiped), .order(.crashed), .fact(.follower(.conflictTruncated)):
+            let moves = move(of: event)
+            return world(after: moves - 1).has(entry, at: event.node)
+                && !world(after: moves).has(entry, at: event.node)
+        default: return false
+        }
+    }
+
+    /// Whether a leader that has the entry fails to get through to the node in this event.
+    private func fails(toBring entry: Position, to node: NodeID, _ event: Event, in move: Int)
+        -> Bool
+    {
+        switch event.kind {
+        case .network(.lost(let number, let kind, let from, node, let loss)) where kind.isFromLeader:
+            // A cut link or a crashed receiver stops every message; other losses hit only one.
+            guard loss == .linkCut || loss == .receiverDown else {
+                guard kind != .heartbeat else { return false }
+                let message = world(after: move - 1).network.flight(number)?.message
+                return message?.covers(entry) == true
+            }
+            return world(after: move).has(entry, at: from)
+        case .order(.thawed) where event.node == node:
+            return world(after: move - 1).network.flights.contains {
+                $0.isWaiting && $0.message.to == node && $0.message.kind.isFromLeader
+            }
+        case .fact(.messageIgnored(let kind, let from, _, _, _)) where kind.isFromLeader:
+            return event.node == node && world(after: move).has(entry, at: from)
+        case .fact(.follower(.appendRejected(_, _, _, let from))):
+            return event.node == node && world(after: move).has(entry, at: from)
+        default: return false
+        }
+    }
+
+    // MARK: Election timeouts
+
+    /// Why a follower stopped hearing from its leader; nil for any other event or timeout.
+    private func silence(before timeout: Event) -> Reason? {
+        guard timeout.kind.isElectionTimeout, let reset = history.event(numbered: timeout.cause)
+        else { return nil }
+        let (end, node) = (move(of: timeout) - 1, timeout.node)
+        // The node may have forgotten its leader since the reset, when it learned of a later term.
+        let leaders = [end, reset.moves].compactMap {
+            world(after: $0).node(node).map(NodeStatus.init)?.leader
+        }
+        guard let leader = leaders.first(where: { $0 != .none && $0 != node }) else { return nil }
+        func loss(_ event: Event) -> LossReason? {
+            guard case .network(.lost(_, let kind, leader, node, let reason)) = event.kind,
+                kind.isFromLeader
+            else { return nil }
+            return reason
+        }
+        // A late message may have reset the timer after the leader had stopped.
+        let leads = world(after: end).node(leader).map {
+            $0.isRunning && NodeStatus($0).role == .leader
+        }
+        let stop =
+            leads == true ? nil : history.lastEvent(upTo: end) { endsLeadership(of: leader, $0) }
+        let found =
+            last(after: reset.event, end) { loss($0) == .linkCut } ?? stop?.event
+            ?? last(after: reset.event, end) { $0.node == node && $0.raisesTerm }
+            ?? last(after: reset.event, end) { loss($0) != nil }
+        guard found != nil || reset.event.cause > 0 else { return nil }
+        let sentence = say(
+            "why.reason.silence", ["node": node, "leader": leader, "step": reset.event.step])
+        return Reason(sentence: sentence, event: found)
+    }
+
+    private func endsLeadership(of node: NodeID, _ event: Event) -> Bool {
+        event.node == node && event.stops
+            && world(after: move(of: event) - 1).node(node).map(NodeStatus.init)?.role == .leader
+    }
+
+    // MARK: Looking back
+
+    private func last(after first: Event, _ end: Int, _ matches: (Event) -> Bool) -> Event? {
+        let found = history.lastEvent(upTo: end) { $0.number <= first.number || matches($0) }?.event
+        return found.flatMap { $0.number > first.number ? $0 : nil }
+    }
+
+    private func move(of event: Event) -> Int { history.event(numbered: event.number)?.moves ?? 0 }
+
+    private func world(after moves: Int) -> Simulation {
+        history.world(at: Place(branch: history.current, moves: moves)) ?? history.world
+    }
+
+    /// The log of a node, by default the event's, right after an event.
+    private func log(of node: NodeID? = nil, at event: Event) -> EntryLog {
+        NodeStatus(world(after: move(of: event)).nodes[(node ?? event.node).arrayIndex]).log
+    }
+}
+
+extension ReasonExplainer.Reason {
+    /// The reason and the event that is responsible, as the Why pane says them.
+    package func text(_ l10n: Localizer) -> String {
+        guard let event else { return sentence }
+        return "\(sentence) \(WhyExplainer(l10n).cause(WhyCause(kind: .earlier, event: event)))"
+    }
+}
+
+extension Simulation {
+    fileprivate func has(_ entry: Position, at id: NodeID) -> Bool {
+        guard let log = node(id).map(NodeStatus.init)?.log else { return false }
+        return log.matches(entry) || entry.index < log.base.index && fate(of: entry).isCommitted
+    }
+}
+
+extension Event {
+    fileprivate var roleChange: RoleChange? {
+        if case .fact(.election(.roleChanged(let change))) = kind { change } else { nil }
+    }
+
+    fileprivate var raisesTerm: Bool { roleChange.map { $0.term > $0.oldTerm } == true }
+
+    /// Whether the node crashes, freezes or steps down.
+    fileprivate var stops: Bool {
+        if case .order(.crashed) = kind { return true }
+        return kind == .order(.frozen) || roleChange?.isStepDown == true
+    }
+
+    /// The message that is held or delayed.
+    fileprivate var postpones: Int? {
+        switch kind {
+        case .network(.held(let number)), .network(.delayed(let number, _)): number
+        default: nil
+        }
+    }
+
+    fileprivate func creates(_ entry: Position) -> Bool {
+        guard case .fact(.leader(.proposalAppended(let first, let count))) = kind else {
+            return false
+        }
+        return first.term == entry.term && (first.index..<first.index + count).contains(entry.index)
+    }
+
+    fileprivate func castsVote(at voter: NodeID, in term: Term) -> Bool {
+        if case .fact(.election(.voteGranted(_, _, term, _, false))) = kind { return node == voter }
+        return node == voter && roleChange.map { $0.to == .candidate && $0.term == term } == true
+    }
+}

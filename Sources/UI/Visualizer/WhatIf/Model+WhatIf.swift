@@ -1,0 +1,137 @@
+import Narrators
+import RaftSim
+
+/// Selects, removes, edits and inserts the entries of the past.
+extension Model {
+    /// Makes History list only the entries, and selects the first of those that fit.
+    mutating func listEntries() {
+        pause()
+        selection.focus = .history
+        selection.isZoomed = selection.isZoomed || inside(of: .history)?.height ?? 0 < 8
+        guard let first = pastEntries().suffix(inside(of: .history)?.height ?? 1).first else {
+            return showError(l10n.say("whatIf.nothingYet"))
+        }
+        select(first)
+        selection.listsEntries = true
+    }
+
+    mutating func select(_ entry: PastEntry) {
+        let rows = visibleRows
+        let next = rows.partitioningIndex { moves(ofRow: $0).lowerBound > entry.move }
+        selectedRow = rows.isEmpty ? nil : rows[max(0, next - 1)]
+        selection.entry = entry
+    }
+
+    /// Goes to the next or the previous caption.
+    /// - Returns: false if the branch has no captions.
+    mutating func turnPage(forward: Bool) -> Bool {
+        let places = narrationHere.filter(\.narration.isCaption).map(\.place.moves)
+        let here = history.moves
+        if let moves = forward
+            ? places.first(where: { $0 > here }) : places.last(where: { $0 < here })
+        {
+            jump(toMove: moves)
+        } else if !places.isEmpty {
+            showNotice(l10n.say(forward ? "whatIf.lastCaption" : "whatIf.firstCaption"))
+        }
+        return !places.isEmpty
+    }
+
+    /// The move after which an action is inserted: that of the selected row, or the cursor's.
+    var insertionMove: Int {
+        selection.entry?.move ?? selectedRow.map { moves(ofRow: $0).upperBound } ?? history.moves
+    }
+
+    /// Replaces an entry with what was typed.
+    /// - Parameters:
+    ///   - entry: nil inserts an action.
+    ///   - text: nil removes the entry.
+    mutating func change(_ entry: PastEntry?, to text: String?) {
+        pause()
+        do throws(Notice) {
+            if let item = entry?.narrated { return try reword(item, as: text) }
+            try startWhatIf(entry, text.map { l10n.withNodeIDs($0.trimmed) })
+        } catch {
+            showNotice(error)
+            if let text { input.prompt = Prompt(.edit(entry), text: text) }
+        }
+    }
+
+    private mutating func reword(_ item: Narrated, as text: String?) throws(Notice) {
+        let new: Narration? =
+            switch item.narration {
+            case .say: text.map(Narration.say)
+            case .mark: text.map(Narration.mark)
+            default: text.flatMap { Narration(question: $0.split(separator: " ")[...]) }
+            }
+        guard text == nil || new?.removableText?.trimmed.isEmpty == false else {
+            throw .error(l10n.say(new == nil ? "whatIf.needsAnswer" : "whatIf.needsText"))
+        }
+        do { try runner.replace(item, with: new) } catch {
+            throw .error(ErrorFormatter(l10n).message(error))
+        }
+        let edited = runner.narration.first { $0.order == item.order }
+        lessonState.replace(item, with: edited)
+        if selection.entry != nil { selection.entry?.narrated = edited }
+        if edited == nil { selection.entry = nil }
+        showNotice(
+            l10n.say(new == nil ? "whatIf.removed" : "whatIf.edited"),
+            of: "\(new ?? item.narration)")
+    }
+
+    private mutating func startWhatIf(_ entry: PastEntry?, _ line: String?) throws(Notice) {
+        let word = line?.split(separator: " ").first.map(String.init) ?? ""
+        let isNarration = (try? SessionParser().parseLine(line ?? ""))?.command.isNarration == true
+        let others = [
+            "", "cluster", "rebuild", "run", "step", "stop", "branch", "switch", "rename", "prune",
+            "say", "ask", "mark",
+        ]
+        if line != nil, others.contains(word) || word.hasPrefix("@") || isNarration {
+            throw .error(l10n.say("whatIf.noAction"))
+        }
+        let old = entry.flatMap { history.action(atMove: $0.move) }
+        let isAtCursor = entry == nil && selectedRow == nil && selection.entry == nil
+        let first = entry?.move ?? insertionMove + 1
+        // A row may stand for several proposals. All of them are removed, but only one is edited.
+        let end = entry.map { line == nil ? $0.moves.upperBound + 1 : first + 1 } ?? first
+        let title = l10n.say(
+            line == nil ? "whatIf.without" : old == nil ? "whatIf.with" : "whatIf.instead",
+            ["old": old?.line.prefix(40) ?? "", "new": line?.prefix(40) ?? ""])
+        // The copy continues the recording, so no line may be waiting in both.
+        recording.keep(player.takeRecord(isFinal: false))
+        let whatIf = try WhatIf(
+            replacing: first..<end, with: line, at: isAtCursor ? world.now : old?.time, in: self,
+            title: l10n.withDisplayNames(title))
+        searches.start(whatIf)
+        advanceSearch()
+    }
+
+    /// Continues on the new branch, and compares it with the original.
+    mutating func adopt(_ whatIf: WhatIf) {
+        let (original, options) = (history.place, world.options)
+        runner = whatIf.model.runner
+        _ = selection.stepOut()
+        why.forgetPath()
+        playback.jumps.leave(original)
+        player.halt(l10n)
+        applyOptions(changedFrom: options)
+        synchronize()
+        updateForecast()
+        clearNotice()
+        input.whatIfNotes[history.current] = whatIf.notes
+        compare(history.current, original.branch)
+    }
+
+    /// Runs the line of a key or a menu item. If the user meant the leader rather than a particular
+    /// node, the recording says `leader`.
+    mutating func performAimed(_ text: String) {
+        var words = text.split(separator: " ", maxSplits: 2).map(String.init)
+        let isForLeader = ["propose", "transfer", "change"].contains(words[0])
+        let isByRole = selectedNode == nil || selection.isLeaderChosen
+        guard words.count > 1, words[1] == world.leader?.description, isForLeader || isByRole else {
+            return perform(text)
+        }
+        words[1] = "\(NodeReference.leader)"
+        perform(words.joined(separator: " "), echo: text)
+    }
+}

@@ -1,0 +1,118 @@
+import RaftSim
+
+/// Something that the user or a script put into a branch: an action, caption, mark or question.
+package struct PastEntry: Hashable, Sendable {
+    /// The moves of an action, or of all the actions in one row. For narration, the move before it.
+    let moves: ClosedRange<Int>
+    var narrated: Narrated?
+
+    var move: Int { moves.lowerBound }
+}
+
+/// An action of a branch, as script lines.
+struct PastAction {
+    /// As it was given, such as `crash leader`.
+    let line: String
+    /// As it was carried out, such as `crash n1`.
+    let resolved: String
+    /// Nil for attached code, whose actions follow the previous step at once.
+    var time: VirtualTime?
+}
+
+extension History {
+    /// The action that begins with a move of the current branch, if one does.
+    func action(atMove move: Int) -> PastAction? {
+        guard move > 0, move <= tipMoves else { return nil }
+        let step = branch.steps(atMove: move)
+        if step == branch.steps(atMove: move - 1) {
+            let entry = journal[move - step - 1]
+            let line = entry.intent ?? "\(entry.input)"
+            let resolved = line.hasPrefix("set ") ? line : "\(entry.input)"
+            return PastAction(line: line, resolved: resolved, time: entry.time)
+        }
+        // AttachedSessions.md describes these parts. Playing adds the commands that are left out.
+        guard world.attachedName != nil, step > 1, let text = world.logLine(ofStep: step)?.text
+        else { return nil }
+        let parts = text.split(separator: "\n", maxSplits: 3)
+        func part(_ keyword: String) -> String? {
+            parts.first { $0.hasPrefix(keyword) }.map { String($0.dropFirst(keyword.count)) }
+        }
+        guard let command = part("DO "), command != "step", command != "tick" else { return nil }
+        return PastAction(line: part("AIM ") ?? command, resolved: command)
+    }
+
+    /// The moves of the current branch that begin an action, in order.
+    var actionMoves: [Int] {
+        world.attachedName == nil
+            ? journal.enumerated().map { $1.step + $0 + 1 }
+            : (0...tipMoves).filter { action(atMove: $0) != nil }
+    }
+}
+
+extension Model {
+    /// The narration on the current branch, in order.
+    var narrationHere: [Narrated] {
+        runner.narration.filter { history.isPast($0.place, of: history.branch) }
+            .sorted { ($0.place.moves, $0.order) < ($1.place.moves, $1.order) }
+    }
+
+    /// The captions, marks and questions up to the cursor and, if asked, the actions, in order.
+    func pastEntries(withActions: Bool = true) -> [PastEntry] {
+        let notes = narrationHere.filter { $0.narration.removableText != nil }.map {
+            PastEntry(moves: $0.place.moves...$0.place.moves, narrated: $0)
+        }
+        let actions = withActions ? history.actionMoves.map { PastEntry(moves: $0...$0) } : []
+        return (actions + notes).filter { $0.move <= history.moves }.sorted {
+            ($0.move, $0.narrated?.order ?? -1) < ($1.move, $1.narrated?.order ?? -1)
+        }
+    }
+
+    /// The entry that is selected in History, or the action that the Why pane explains.
+    var selectedEntry: PastEntry? {
+        if let entry = selection.entry { return entry }
+        guard let row = selection.focus == .why ? explainedRowNumber : selectedRow,
+            story.rows.indices.contains(row)
+        else { return nil }
+        let entry = PastEntry(moves: moves(ofRow: row))
+        return history.action(atMove: entry.move) == nil ? nil : entry
+    }
+
+    /// The entry that the edit key opens: the selected one, or else the caption on the screen.
+    var entryToEdit: PastEntry? {
+        selectedEntry
+            ?? pastEntries(withActions: false).last { $0.narrated?.narration.isCaption == true }
+    }
+
+    /// An entry as the prompt shows it.
+    func text(of entry: PastEntry) -> String {
+        if case .ask(let question, let answer)? = entry.narrated?.narration {
+            return "\(question) answer \(answer)"
+        }
+        return entry.narrated?.narration.removableText
+            ?? l10n.withDisplayNames(history.action(atMove: entry.move)?.line ?? "")
+    }
+
+    /// The keys and values of the proposals before the cursor, newest first.
+    private var proposals: [(key: Substring, value: Substring)] {
+        history.actionMoves.filter { $0 <= history.moves }.suffix(200).reversed().compactMap {
+            let line = history.action(atMove: $0)?.line.prefix(80) ?? ""
+            let words = line.replacing(" put ", with: " ").split { $0 == " " || $0 == "=" }
+            return words.count > 3 && words[0] == "propose" ? (words[2], words[3]) : nil
+        }
+    }
+
+    /// The command that `propose` suggests, with the value after the last one on this branch.
+    var nextProposal: String {
+        let values = proposals.compactMap { $0.key == "x" ? Int32($0.value) : nil }
+        return "put x \(Int(values.max() ?? 0) + 1)"
+    }
+
+    /// The keys for a batch of ten proposals: `a` to `j`, next time `a2` to `j2`.
+    var nextBatchKeys: [String] {
+        let numbers = proposals.compactMap {
+            $0.key == "j" ? 1 : $0.key.hasPrefix("j") ? Int32($0.key.dropFirst()) : nil
+        }
+        let suffix = numbers.max().map { "\(Int($0) + 1)" } ?? ""
+        return "abcdefghij".map { "\($0)\(suffix)" }
+    }
+}

@@ -1,0 +1,236 @@
+import Narrators
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Visualizer
+
+@Suite("Changing the past")
+struct WhatIfTests {
+    /// n3 misses an entry, and so loses the election after the leader has crashed.
+    static let lostElection = """
+        campaign n1
+        run 40ms
+        isolate n3
+        propose leader put x 1
+        run 30ms
+        crash leader
+        heal
+        campaign n3
+        run 30ms
+        """
+
+    private func recorded(_ session: String, seed: UInt64 = 1) -> Model {
+        var runner = SessionRunner(history: History(setup: ClusterSetup(nodeCount: 5, seed: seed)))
+        runner.beginRecord()
+        var model = Model(runner: runner, otherwise: ClusterSetup())
+        for line in session.split(separator: "\n") { model.perform(String(line)) }
+        return model
+    }
+
+    private func entry(_ line: String, in model: Model) throws -> PastEntry {
+        try #require(model.pastEntries().first { model.text(of: $0).hasPrefix(line) })
+    }
+
+    private func change(_ line: String, to new: String?, in model: inout Model) throws {
+        model.change(try entry(line, in: model), to: new)
+        while model.isSearching { model.advanceSearch() }
+    }
+
+    private func reopened(_ model: inout Model) throws -> Walkthrough {
+        model.hasQuit = true
+        return try Walkthrough(Session(script: model.takeRecord().joined(separator: "\n")))
+    }
+
+    /// A branch's digest, clock and narration.
+    private func state(of name: String, in runner: SessionRunner) throws -> [String] {
+        let history = try #require(runner.history)
+        let branch = try #require(history.branch(named: name))
+        let world = try #require(history.world(at: Place(branch: branch.id, moves: .max)))
+        return ["\(world.digest) \(world.now) \(branch.tip.moves)"]
+            + runner.narration.filter {
+                $0.narration.removableText != nil && history.isPast($0.place, of: branch)
+            }.map { "\($0.place.moves) \($0.narration)" }.sorted()
+    }
+
+    @Test("three keys show the lost election beside the one without the isolation")
+    func withoutIsolation() throws {
+        var model = recorded(Self.lostElection)
+        #expect(screen(of: model).text.contains("= what if"))
+        press("=j-", on: &model)
+        let text = screen(of: model).text
+        #expect(text.contains("what-if-1 ends with n3 as leader of term 2, but main ends with no"))
+        #expect(text.contains("what-if-1 (without isolate n3)"))
+        #expect(text.ranges(of: "*n3").count + text.ranges(of: "* n3").count == 2, "\(text)")
+        #expect(model.history.branch(named: "main")?.journal.count == 6)
+    }
+
+    @Test(
+        "an edit that changes nothing keeps the digests, and every edit replays",
+        arguments: 1...tiered(fast: 8, extended: 300))
+    func randomEdits(seed: Int) throws {
+        var random = Random(seed: UInt64(seed))
+        func pick<Item>(_ items: [Item]) -> Item { items[random.next(below: items.count)] }
+        var model = recorded("set loss=\(pick([0, 10]))%\nrun 250ms", seed: UInt64(seed))
+        func action() -> String {
+            let node = "n\(pick([1, 2, 3, 4, 5]))"
+            let message = pick([0] + model.world.network.flights.map(\.number))
+            return pick([
+                "crash leader", "crash \(node)", "restart \(node)", "isolate \(node)", "heal",
+                "propose leader put x \(message)", "campaign \(node)", "set prevote=on",
+                "drop m\(message)", "deliver m\(message)", "partition majority | minority",
+            ])
+        }
+        for number in 0..<30 {
+            let waits = ["step", "step 3", "run 3ms", "run 120ms", "step tick"]
+            let notes = ["say \"\(number)\"", "mark \"\(number)\""]
+            model.perform(pick([action(), action(), pick(waits), pick(waits), pick(notes)]))
+        }
+        var states = ["main": try state(of: "main", in: model.runner)]
+        for round in 0..<4 {
+            let (parent, entries) = (model.history.branch.name, model.pastEntries())
+            let entry = pick(entries.filter { $0.narrated == nil })
+            model.select(entry)
+            let edits: [(PastEntry?, String?)] = [(entry, nil), (entry, action()), (nil, action())]
+            let edit: (PastEntry?, String?) =
+                round % 2 == 0 ? (entry, model.text(of: entry)) : pick(edits)
+            model.change(edit.0, to: edit.1)
+            while model.isSearching { model.advanceSearch() }
+            let new = try state(of: model.history.branch.name, in: model.runner)
+            if round % 2 == 0 {
+                #expect(model.history.branch.name != parent && new == states[parent])
+                #expect(model.input.whatIfNotes[model.history.current]?.count == 1)
+            }
+            for (name, old) in states { #expect(try state(of: name, in: model.runner) == old) }
+            states[model.history.branch.name] = new
+        }
+        let replay = try reopened(&model)
+        for (name, old) in states {
+            #expect(try state(of: name, in: replay.runner) == old, "\(name)")
+        }
+    }
+
+    @Test("a key aims at the leader unless a node was chosen, and recordings keep that")
+    func intent() throws {
+        for (keys, victim) in [("x", 2), ("glx", 2), ("1x", 1)] {
+            var model = recorded("campaign n1\nrun 40ms")
+            press(keys, on: &model)
+            model = Model(walkthrough: try reopened(&model))
+            try change("campaign n1", to: "campaign n2", in: &model)
+            #expect(model.world.nodes.filter { !$0.isUp }.map(\.id) == [NodeID(victim)], "\(keys)")
+            #expect(
+                screen(of: model).text.contains("crash leader became crash n2") == (victim == 2))
+        }
+    }
+
+    @Test("an action that no longer applies is skipped and listed")
+    func skipped() throws {
+        var model = recorded("run 1ms\ncampaign n1\nrun until sent vote\ndrop m1\ncrash n4")
+        try change("campaign n1", to: "crash n4", in: &model)
+        let notes = try #require(model.input.whatIfNotes[model.history.current])
+        #expect(notes.count == 3 && model.history.journal.count == 1)
+        #expect(notes.joined().contains("skipped drop m1: that message is not in flight"))
+        #expect(notes.joined().contains("skipped crash n4: n4 is down"))
+    }
+
+    @Test("a message with the same number but other contents is left alone")
+    func otherMessage() throws {
+        var model = recorded("campaign n1\nrun until sent vote\ndrop m1\nrun 1ms")
+        try change("campaign n1", to: "campaign n2", in: &model)
+        #expect(model.history.journal.count == 1 && model.world.network.flight(1) != nil)
+    }
+
+    @Test("a later set command does not bring back a removed option")
+    func options() throws {
+        var model = recorded("set prevote=on\nrun 5ms\nset checkquorum=on")
+        try change("set prevote", to: nil, in: &model)
+        #expect(!model.world.options.prevote && model.world.options.checkquorum)
+    }
+
+    @Test("a line that is no action stays in the prompt, and changes nothing")
+    func badLine() throws {
+        for line in ["crash n9", "crahs n1", "run 1s", "cluster nodes=3", "wait", ""] {
+            var model = recorded(Self.lostElection)
+            try change("isolate", to: line, in: &model)
+            #expect(model.input.hasError && model.input.prompt?.field.text == line, "\(line)")
+            #expect(model.history.branches.count == 1 && model.history.isAtTip)
+        }
+    }
+
+    @Test("a long replay can be canceled, and the recording stays valid")
+    func cancel() throws {
+        var model = recorded("crash n5\nrun 30s")
+        let place = model.history.place
+        press("=-", on: &model)
+        #expect(model.isSearching)
+        press("⎋", on: &model)
+        #expect(model.history.place == place && model.history.branches.count == 1)
+        #expect(try reopened(&model).runner.history?.branches.count == 1)
+    }
+
+    @Test("the suggested proposal depends only on the past of this branch")
+    func suggestion() {
+        var model = recorded("campaign n1\nrun 40ms")
+        press("p\np\n", on: &model)
+        #expect(model.nextProposal == "put x 3")
+        press("S", on: &model)
+        #expect(model.nextProposal == "put x 2")
+    }
+
+    @Test("a caption is edited in place, also from a branch that shares it")
+    func caption() throws {
+        var model = recorded("say \"Nobdy\"\nsay \"second\"\nrun 9ms\ncrash n2\ncrash n3\nrun 9ms")
+        try change("crash n3", to: nil, in: &model)
+        let place = model.history.place
+        press("⎋=;", on: &model)
+        for _ in "dy" { model.handle(.backspace) }
+        press("ody\n", on: &model)
+        #expect(model.history.place == place && model.history.branches.count == 2)
+        for runner in [model.runner, try reopened(&model).runner] {
+            let lines = runner.narration.filter(\.narration.isCaption).sorted {
+                $0.order < $1.order
+            }
+            #expect(lines.map(\.narration) == [.say("Nobody"), .say("second")])
+            #expect(lines.allSatisfy { $0.place.branch == 0 })
+        }
+    }
+
+    @Test("the page keys go from caption to caption")
+    func pages() {
+        var model = recorded("run 300ms\nsay \"one\"\nrun 99ms\nask \"two?\" answer yes\nrun 99ms")
+        for (key, text) in [(Key.pageUp, "two?"), (.pageUp, "one"), (.pageDown, "two?")] {
+            model.handle(key)
+            #expect(model.captions.map(\.text) == [text])
+        }
+    }
+
+    @Test(
+        "w leads from a denied vote to what kept the entry from the candidate",
+        arguments: [
+            ("isolate n3", "heal", "isolate n3"), ("crash n3", "restart n3", "crash n3"),
+            ("cut n1 -> n3\nisolate n5", "heal", "cut n1 -> n3"),
+        ])
+    func reason(fault: String, repair: String, blamed: String) throws {
+        var model = modelAfter(
+            Self.lostElection.replacing("isolate n3", with: fault).replacing("heal", with: repair))
+        press(":why vote n2\n", on: &model)
+        #expect(screen(of: model).text.contains("n3 lacked entry 2 of term 1."))
+        press("wwww", on: &model)
+        #expect(model.selectedEntry.map(model.text) == blamed)
+        #expect(model.input.notice?.text.contains("replay without it") == true)
+    }
+
+    @Test("w leads from a timeout to the leader's crash, and from a stuck entry to the partition")
+    func otherReasons() throws {
+        var model = modelAfter(
+            "campaign n1\nrun 40ms\nisolate n5\nheal\ncrash n1\nrun until leader")
+        press(":why leader\nwwwwww", on: &model)
+        #expect(model.selectedEntry.map(model.text) == "crash n1")
+        model = modelAfter(
+            "campaign n1\nrun 40ms\npartition n1 n2 | n3..n5\npropose n1 put x 1\nrun 20ms\nlook log 2"
+        )
+        press("www", on: &model)
+        #expect(model.selectedEntry.map(model.text)?.hasPrefix("partition") == true)
+    }
+}
