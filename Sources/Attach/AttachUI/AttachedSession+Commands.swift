@@ -120,8 +120,17 @@ extension AttachedSession {
 
     private func run(_ commands: [SessionCommand], _ text: String, in model: inout Model) {
         let parent = model.history.branch
+        let isAimed = text.split(separator: " ").dropFirst().contains {
+            AttachedLine.nodeWords[$0] != nil || $0.hasPrefix("m") && Int($0.dropFirst()) != nil
+        }
         model.drive { runner in
-            do throws(ClusterDriver.Failure) { try driver.run(commands, in: &runner) } catch {
+            do throws(ClusterDriver.Failure) {
+                if isAimed, commands.count == 1, commands != [.resume] {
+                    try driver.run(commands[0], aim: text, in: &runner)
+                } else {
+                    try driver.run(commands, in: &runner)
+                }
+            } catch {
                 failure = error
             }
         }

@@ -80,9 +80,13 @@ final class ClusterDriver {
 
     /// Runs a command at the cursor, and moves the cursor to its end. In the past, this starts a
     /// branch.
-    func run(_ command: SessionCommand, in runner: inout SessionRunner) throws(Failure) {
+    /// - Parameter aim: the line that the user gave, if another branch may resolve it differently.
+    func run(_ command: SessionCommand, aim: String? = nil, in runner: inout SessionRunner)
+        throws(Failure)
+    {
         let before = try cluster(in: &runner)
         var (after, header, burst) = (before, command.lines, 0)
+        if let aim { header.append("AIM \(aim)") }
         switch try point(in: &runner) {
         case .withinCommand(_, _, let progress): header.insert("STOP \(progress)", at: 0)
         case .afterCommand(_, let count): burst = count

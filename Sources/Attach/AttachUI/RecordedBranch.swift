@@ -16,8 +16,8 @@ struct RecordedStep {
     /// neither do a leader's indexes, which not every recording has.
     var behavior: [Substring] {
         let others = [
-            "ATTACH", "DO", "IGNORE", "STOP", "PRINT", "PEERS", "FINDING", "WARNING", "continue",
-            "SOURCE", "FOCUS",
+            "ATTACH", "DO", "AIM", "IGNORE", "STOP", "PRINT", "PEERS", "FINDING", "WARNING",
+            "continue", "SOURCE", "FOCUS",
         ]
         return lines.filter { line in !others.contains { line.hasPrefix($0) } }
     }

@@ -22,7 +22,7 @@ package struct ReasonExplainer: Localizing {
 
     /// - Returns: nil if the event's trigger is also its reason.
     package func reason(for event: Event) -> Reason? {
-        guard !history.world.isObserved else { return nil }
+        guard history.world.source != .log else { return nil }
         switch event.kind {
         case .fact(.election(.voteRefused(let theirs, _, _, let candidate, _, .logBehind, _))):
             // The candidate may have received the entry since it asked.
@@ -53,6 +53,9 @@ package struct ReasonExplainer: Localizing {
             }
         case .network(.lost(_, _, _, _, .chance)), .network(.lost(_, _, _, _, .damaged)):
             return Reason(sentence: say("why.reason.chance"))
+        case .network(.lost(_, _, _, let node, .receiverDown)) where event.cause == 0:
+            let crash = history.lastEvent(upTo: move(of: event)) { $0.node == node && $0.stops }
+            return Reason(sentence: say("why.reason.down", ["node": node]), event: crash?.event)
         case .network(.lost(_, _, _, _, .dropped)):
             return Reason(sentence: say("why.reason.dropped"))
         case .fact(.election(.roleChanged(let change))) where change.reason == .electionTimeout:
@@ -64,7 +67,7 @@ package struct ReasonExplainer: Localizing {
     /// What keeps a node's entry from a majority; nil if only time is missing.
     package func reason(whyUncommitted index: LogIndex, on node: NodeID) -> Reason? {
         let world = history.world
-        guard !world.isObserved,
+        guard world.source != .log,
             let term = world.node(node).map(NodeStatus.init)?.log.term(at: index)
         else { return nil }
         let entry = Position(index: index, term: term)
@@ -104,10 +107,7 @@ package struct ReasonExplainer: Localizing {
 
     /// The event that kept an entry from a node's log, or removed it; nil if there is none.
     private func obstacle(between entry: Position, and node: NodeID, upTo end: Int) -> Event? {
-        guard let origin = history.lastEvent(upTo: end, where: { $0.creates(entry) }) else {
-            return nil
-        }
-        let leader = origin.event.node
+        guard let (origin, leader) = origin(of: entry, upTo: end) else { return nil }
         func last(_ matches: (Event) -> Bool) -> Event? {
             self.last(after: origin.event, end, matches)
         }
@@ -141,10 +141,24 @@ package struct ReasonExplainer: Localizing {
             .min { $0.number < $1.number }
     }
 
+    /// The event after which a leader had created an entry, and that leader.
+    private func origin(of entry: Position, upTo end: Int) -> (History.FoundEvent, NodeID)? {
+        guard history.world.source.isAttached else {
+            return history.lastEvent(upTo: end) { $0.creates(entry) }.map { ($0, $0.event.node) }
+        }
+        // Attached code reports only its logs, so take the last event before the entry appeared.
+        let moves = history.lastMove(of: history.current, before: end + 1) { world, _ in
+            world.holder(of: entry) != nil
+        }
+        guard let moves, let leader = world(after: moves).holder(of: entry) else { return nil }
+        return history.lastEvent(upTo: moves - 1) { _ in true }.map { ($0, leader) }
+    }
+
     private func removes(_ entry: Position, _ event: Event) -> Bool {
         switch event.kind {
         case .cluster(.added): return true
-        case .cluster(.wiped), .order(.crashed), .fact(.follower(.conflictTruncated)):
+        case .cluster(.wiped), .order(.crashed), .observed(.started),
+            .fact(.follower(.conflictTruncated)):
             let moves = move(of: event)
             return world(after: moves - 1).has(entry, at: event.node)
                 && !world(after: moves).has(entry, at: event.node)
@@ -244,6 +258,10 @@ extension ReasonExplainer.Reason {
 }
 
 extension Simulation {
+    fileprivate func holder(of entry: Position) -> NodeID? {
+        nodes.map { $0.id }.first { has(entry, at: $0) }
+    }
+
     fileprivate func has(_ entry: Position, at id: NodeID) -> Bool {
         guard let log = node(id).map(NodeStatus.init)?.log else { return false }
         return log.matches(entry) || entry.index < log.base.index && fate(of: entry).isCommitted
@@ -260,7 +278,7 @@ extension Event {
     /// Whether the node crashes, freezes or steps down.
     fileprivate var stops: Bool {
         if case .order(.crashed) = kind { return true }
-        return kind == .order(.frozen) || roleChange?.isStepDown == true
+        return kind == .order(.frozen) || kind == .observed(.killed) || roleChange?.isStepDown == true
     }
 
     /// The message that is held or delayed.

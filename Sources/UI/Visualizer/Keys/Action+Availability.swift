@@ -99,7 +99,7 @@ private struct Availability: ModelLocalizing {
     }
 
     private var reasonToEdit: String? {
-        let (history, isAttached) = (model.history, model.world.attachedName != nil)
+        let (history, isAttached) = (model.history, model.world.source.isAttached)
         if action == .whatIf {
             let hasText = model.runner.narration.contains { $0.narration.removableText != nil }
             return hasText || isAttached || !history.journal.isEmpty

@@ -91,7 +91,7 @@ extension Model {
         let reasons = ReasonExplainer(history, l10n)
         if selection.focus == .log,
             case .entry(let index, let node)? = WhyQuestion.missing(in: self),
-            !world.isObserved
+            world.source != .log
         {
             guard let reason = reasons.reason(whyUncommitted: index, on: node),
                 let found = reason.event.flatMap({ history.event(numbered: $0.number) })

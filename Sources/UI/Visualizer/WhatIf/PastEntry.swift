@@ -31,7 +31,7 @@ extension History {
             return PastAction(line: line, resolved: resolved, time: entry.time)
         }
         // AttachedSessions.md describes these parts. Playing adds the commands that are left out.
-        guard world.attachedName != nil, step > 1, let text = world.logLine(ofStep: step)?.text
+        guard world.source.isAttached, step > 1, let text = world.logLine(ofStep: step)?.text
         else { return nil }
         let parts = text.split(separator: "\n", maxSplits: 3)
         func part(_ keyword: String) -> String? {
@@ -43,7 +43,7 @@ extension History {
 
     /// The moves of the current branch that begin an action, in order.
     var actionMoves: [Int] {
-        world.attachedName == nil
+        !world.source.isAttached
             ? journal.enumerated().map { $1.step + $0 + 1 }
             : (0...tipMoves).filter { action(atMove: $0) != nil }
     }

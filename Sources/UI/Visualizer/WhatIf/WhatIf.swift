@@ -96,9 +96,7 @@ struct WhatIf: Sendable {
             }
         }
         guard budget > 0 else { return false }
-        if model.world.violation == nil, model.world.stoppingFinding == nil {
-            model.runner.history?.moveClock(to: time)
-        }
+        if !model.world.verdict.isStopped { model.runner.history?.moveClock(to: time) }
         return true
     }
 
@@ -153,7 +151,7 @@ extension Network {
                 && (new.term, new.position, new.reject) == (
                     wanted.term, wanted.position, wanted.reject
                 )
-                && new.entries == wanted.entries && flight.loggedFields == old.loggedFields
+                && new.entries == wanted.entries && flight.fields?.count == old.fields?.count
         }.map(\.number)
         return equal.contains(old.number)
             ? old.number : equal.count == 1 && old.isWholeMessage ? equal[0] : nil

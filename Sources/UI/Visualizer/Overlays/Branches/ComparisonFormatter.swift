@@ -27,10 +27,14 @@ package struct ComparisonFormatter: Localizing {
     /// What a branch has come to: its invariants, its leader, and its committed entries.
     private func results(_ world: Simulation) -> [String] {
         let statuses = world.nodes.map(NodeStatus.init)
-        let broken = (world.violation ?? world.overruled.last).map { l10n.name($0.invariant) }
-        let finding = world.missteps.last { !$0.isDoubtful }.map { $0.problem ?? $0.rule.name }
+        let broken: String? =
+            switch world.verdict {
+            case .violated(let found), .overruled(let found): l10n.name(found.invariant)
+            case .found(let finding, _): finding.name
+            case .clear, .suspicious: nil
+            }
         return [
-            (broken ?? finding).map { say("comparison.violation", ["name": $0]) }
+            broken.map { say("comparison.violation", ["name": $0]) }
                 ?? say("comparison.noViolation"),
             world.leader.map {
                 say("comparison.leader", ["node": $0, "term": statuses[$0.arrayIndex].term])

@@ -28,7 +28,11 @@ struct ObservedRowViewModel: Sendable {
     ) {
         let (row, events, l10n) = (around.row, around.events, model.l10n)
         let cause = model.history.causeFinder(around: around).cause(of: row, in: events)
-        hasCause = cause.event != nil
+        let isLive = model.playback.isPlaying && model.selectedRow == nil
+        let reason =
+            isLive ? nil : ReasonExplainer(model.history, l10n).reason(for: events[row.headline])
+        hasCause = (reason.map(\.event) ?? cause.event) != nil
+        if let reason { explanations.append(reason.text(l10n)) }
         if case .message = cause.kind { explanations.append(WhyExplainer(l10n).cause(cause)) }
         func describe(_ number: Int, isReply: Bool) {
             let flight =
@@ -122,8 +126,8 @@ extension WhyView {
                 startsGroup: offset == 0 && (headline.finding == nil || rules.isEmpty))
         }
         paragraphs += headline.finding == nil ? explanations + rules : rules + explanations
-        guard viewModel.hasCause else { return paragraphs }
-        let hint = WhyExplainer(l10n).keyHint([(l10n.key(.why), say("why.itsCause"))])
+        guard let offer = nextInChain(hasCause: viewModel.hasCause) else { return paragraphs }
+        let hint = WhyExplainer(l10n).keyHint([offer])
         return paragraphs + [WhyParagraph(hint, .hint, rank: 8, startsGroup: true)]
     }
 }

@@ -89,14 +89,17 @@ struct WhyView: View, ModelLocalizing {
         return result
     }
 
+    /// The key that goes to the cause or, at an action, the key that replays without it.
+    func nextInChain(hasCause: Bool) -> (key: String, act: String)? {
+        if hasCause { return (l10n.key(.why), say("why.itsCause")) }
+        let canRemove =
+            model.selection.focus == .why && Action.remove.disabledReason(in: model) == nil
+        return canRemove ? (l10n.key(.remove), say("whatIf.replayWithout")) : nil
+    }
+
     /// The keys and commands offered below an explanation.
     private func offers(_ viewModel: WhyViewModel) -> [(key: String, act: String)] {
-        var offers: [(key: String, act: String)] = []
-        if viewModel.cause.event != nil {
-            offers.append((l10n.key(.why), say("why.itsCause")))
-        } else if model.selection.focus == .why, Action.remove.disabledReason(in: model) == nil {
-            offers.append((l10n.key(.remove), say("whatIf.replayWithout")))
-        }
+        var offers = [nextInChain(hasCause: viewModel.cause.event != nil)].compactMap(\.self)
         if model.why.path.leads(to: model.selectedRow) {
             offers.append((l10n.key(.back), say("why.back")))
         } else if let step = model.stepBeforeAnswer {

@@ -1,0 +1,50 @@
+import RaftSim
+import Testing
+
+@testable import Visualizer
+
+@Suite("Changing the past of attached code")
+struct AttachedWhatIfTests {
+    private func lostElection() throws -> AttachedScreen {
+        let screen = try AttachedScreen()
+        screen.type("campaign n1;run 20ms;isolate n3;propose leader put x 1;run 200ms")
+        screen.type("crash leader;heal;campaign n3;run 20ms")
+        return screen
+    }
+
+    private func finish(_ screen: AttachedScreen) {
+        while screen.model.isSearching { screen.model.advanceSearch() }
+    }
+
+    @Test("w leads to the isolation, and without it the candidate wins")
+    func withoutIsolation() throws {
+        let screen = try lostElection()
+        screen.press(":filter denies\nwwww")
+        #expect(screen.model.selectedEntry.map(screen.model.text) == "isolate n3", "\(screen.text)")
+        screen.press("-")
+        finish(screen)
+        #expect(
+            screen.text.contains("what-if-1 ends with n3 as leader of term 2"), "\(screen.text)")
+        #expect(try open(screen.recording()).runner.history?.branches.count == 2)
+    }
+
+    @Test("an edit that changes nothing gives the same run, and leader means the new leader")
+    func intent() throws {
+        let screen = try lostElection()
+        let digest = screen.model.world.digest
+        screen.press("=;\n")
+        finish(screen)
+        #expect(screen.model.history.branches.count == 2 && screen.model.world.digest == digest)
+        screen.press("⎋=")
+        screen.model.change(screen.model.selectedEntry, to: "campaign n2")
+        finish(screen)
+        #expect(screen[1].isAlive && !screen[2].isAlive)
+    }
+
+    @Test("a recording says that it needs the code")
+    func recording() throws {
+        var model = Model(walkthrough: try open(lostElection().recording()))
+        for key in "=-" { model.handle(.character(key)) }
+        #expect(model.input.notice?.text.contains("attach --replay") == true)
+    }
+}
