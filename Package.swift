@@ -216,7 +216,7 @@ let package = Package(
             "NarratorsTests",
             uses: [
                 "Narrators", "Visualizer", "RaftSim", "RaftWorld", "RaftTrials", "RaftStore",
-                "RaftCore", "TestSupport",
+                "RaftCore", "TerminalUI", "TestSupport",
             ]),
         testTarget(
             "ExportsTests",

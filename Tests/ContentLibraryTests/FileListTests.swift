@@ -10,8 +10,17 @@ struct FileListTests {
     @Test("lessons.txt lists every lesson, and the compiler embeds them")
     func lessons() throws {
         let paths = try groups(of: "Lessons/lessons.txt").flatMap { group in
-            try listed(group.files.map { "\($0).raft" }, in: "Lessons/\(group.name)")
+            group.files.map { "Lessons/\($0.contains("/") ? $0 : "\(group.name)/\($0)").raft" }
         }
+        let folders = Repository.fileNames(in: "\(content)/Lessons").filter {
+            $0 != "stories" && $0 != "lessons.txt"
+        }
+        let files = folders.flatMap { folder in
+            Repository.fileNames(in: "\(content)/Lessons/\(folder)").map {
+                "Lessons/\(folder)/\($0)"
+            }
+        }
+        #expect(paths.sorted() == files.sorted())
         try expectEmbedded(paths, of: "Lessons/lessons.txt", in: "Lessons")
     }
 

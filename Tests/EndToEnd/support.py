@@ -25,7 +25,7 @@ RELEASE_PROGRAM = ROOT / ".build-static/release/raftarium"
 DEBUG_PROGRAM = ROOT / ".build/debug/raftarium"
 
 # Text in the last row of the first frame that a new user sees.
-GREETING = b"New here"
+GREETING = b"to play"
 
 ENTER_ALTERNATE_SCREEN = b"\x1b[?1049h"
 LEAVE_ALTERNATE_SCREEN = b"\x1b[?1049l"
@@ -250,6 +250,13 @@ class Pane:
             lambda: f"the screen never showed {pattern!r}:\n{self.screen()}",
             seconds,
         )
+
+    def play_until(self, pattern, seconds=20):
+        """Starts the clock of a new cluster, and waits for the pattern."""
+        __tracebackhide__ = True
+        self.until("PAUSED", seconds)
+        self.press("Space")
+        self.until(pattern, seconds)
 
     def until_equal(self, expected):
         __tracebackhide__ = True

@@ -14,7 +14,7 @@ TOUR = [
 ]
 
 
-def test_first_run_opens_the_tour_and_the_second_plays_at_once(program, folder):
+def test_first_run_opens_the_tour_and_the_second_starts_paused(program, folder):
     with Pane(120, 40, folder) as pane:
         pane.run(quoted(program))
         pane.until("READY", seconds=30)
@@ -25,7 +25,7 @@ def test_first_run_opens_the_tour_and_the_second_plays_at_once(program, folder):
         pane.until("exit=0")
 
         pane.enter(f"clear; {quoted(program)}; echo second=$?")
-        pane.until("LEADER", seconds=30)
+        pane.play_until("LEADER", seconds=30)
         pane.press("p")
         pane.until("put x 1")
         pane.press("Enter")

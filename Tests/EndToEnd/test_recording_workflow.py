@@ -33,7 +33,7 @@ def recording(program, module_folder):
     """A session with a partition, marks, captions, and a second branch."""
     with Pane(120, 40, module_folder) as pane:
         pane.run(quoted(program, "--seed", 30))
-        pane.until("LEADER")
+        pane.play_until("LEADER")
         pane.press("Space")
         command(pane, 'mark "a leader"', 'say "A leader stands. Now the cluster falls apart."')
         # Put the leader and one follower into the minority.
@@ -129,7 +129,7 @@ def test_mistakes_can_be_corrected_without_an_editor(program, module_folder, fol
     shutil.copytree(module_folder, folder, dirs_exist_ok=True)
     with Pane(120, 40, folder) as pane:
         pane.run(quoted(program, "--nodes", 3, "--seed", 7))
-        pane.until("LEADER")
+        pane.play_until("LEADER")
         pane.press("Space")
         command(pane, "say This is the frist leader.", "run 100ms", "say Now it crashes.")
         pane.press("1", "x", "S", "2", "x")
@@ -143,7 +143,7 @@ def test_mistakes_can_be_corrected_without_an_editor(program, module_folder, fol
         pane.tmux("send-keys", "-N", "14", "BSpace")
         pane.enter('first leader."')
         quit_program(pane)
-        assert "export last --html" in pane.screen()
+        assert re.search(r"export \S+\.raft --html", pane.screen().replace("\n", ""))
 
         # A full disk leaves an empty recording behind. `last` skips it, and `resume` names it.
         (folder / "raftarium/recordings/empty.raft").touch()

@@ -107,7 +107,7 @@ def test_ui_works_and_records(machine, folder, term):
     shutil.rmtree(state, ignore_errors=True)
     with Pane(120, 40, folder) as pane:
         pane.run(quoted(machine.env, f"TERM={term}", machine.archive_program, "--seed", 7))
-        pane.until("LEADER")
+        pane.play_until("LEADER")
         pane.press("p", "Enter")
         pane.until("x=1")
         pane.press("q")

@@ -73,7 +73,6 @@ def test_ui_reports_a_recording_that_cannot_grow_and_keeps_running(program, fold
     with PtyProcess([BASH, *with_file_limit(program, 1), "--seed", "3"], folder) as process:
         process.until(GREETING)
         assert [text for text in FIRST_FRAME if text not in process.output] == []
-        process.send(" ")
         for line in [":crash n1\r", ":restart n1\r"] * 40:
             process.send(line)
             process.read(quiet=0.05)

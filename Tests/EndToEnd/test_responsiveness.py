@@ -43,6 +43,8 @@ def test_first_frame_appears_quickly(program, folder):
 
 def test_playing_uses_little_cpu_and_pausing_none(optimized_program, folder):
     with start(optimized_program, folder) as process:
+        process.until(GREETING)
+        process.send(" ")
         process.read(limit=1)
         playing = process.cpu_share(lambda: read_for(process, 5))
         process.send(" ")

@@ -215,7 +215,7 @@ def test_screen_after_sixty_resizes_equals_a_fresh_start(app):
     watch = quoted(app.program, "watch", "--seed", "7", "--layout", "panes")
     with app.pane() as resized, app.pane(120, 40) as fresh:
         resized.run(watch)
-        resized.until("LEADER")
+        resized.play_until("LEADER")
         for size in sizes:
             resized.resize(*size)
             time.sleep(rng.choice([0, 0.01, 0.05]))
@@ -234,8 +234,6 @@ def test_screen_after_sixty_resizes_equals_a_fresh_start(app):
         step = current_step(resized)
 
         fresh.run(watch)
-        fresh.until("step")
-        fresh.press("Space")
         fresh.until("PAUSED")
         fresh.enter(f":step {step - current_step(fresh)}")
         wait_for(lambda: current_step(fresh) == step, f"it never reaches step {step}")
@@ -339,6 +337,7 @@ def test_slow_reader_costs_no_cpu_and_loses_nothing(app):
     state = app.new_state()
     with app.watch("--seed", "7", state=state, columns=120, rows=40) as process:
         process.read(limit=0.5)
+        process.send(" ")
         # There is no leader yet, so select a node before proposing.
         process.send("1")
         process.send("p\r")
@@ -387,7 +386,7 @@ def test_no_alt_screen_keeps_the_last_frame_and_the_scrollback(app):
         pane.press("q")
         pane.until("^ready>$")
         assert "LEADER" in pane.screen()
-        *_, last_row, farewell, prompt = pane.screen().split("\n")
+        *_, last_row, farewell, prompt = pane.tmux("capture-pane", "-p", "-J").strip().split("\n")
         assert QUIT_HINT in last_row
         assert "raftarium resume" in farewell
         assert prompt == "ready>"

@@ -177,7 +177,7 @@ struct ArticleTests {
             "playerMedia", "article", "data", "script", "engineAllowed",
         ]
         let inTables: Set = ["node", "log", "cell", "answer", "task", "taskWithin"]
-        let throughNames: Set = ["above", "below", "upTo"]
+        let throughNames: Set = ["above", "below"]
         let family = MessageCatalog.english.keys.map(\.key).filter { $0.hasPrefix("page.") }
             .map { String($0.dropFirst("page.".count)) }
         #expect(used.subtracting(parts).union(inTables).union(throughNames) == Set(family))

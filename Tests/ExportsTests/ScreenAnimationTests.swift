@@ -109,7 +109,7 @@ struct ScreenAnimationTests {
         let part = try script.span(from: nil, to: "@20")
         let frame = ScreenAnimation.lastFrame(script, span: part, settings: settings)
         let rows = frame.text.split(separator: "\n", omittingEmptySubsequences: false)
-        #expect(rows[22].contains("◆ 1/2 election"))
+        #expect(rows[23].contains("◆ 1/2 election"))
         #expect(rows.count == 24)
     }
 

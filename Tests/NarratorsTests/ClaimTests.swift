@@ -65,6 +65,36 @@ extension ClaimTests {
     }
 }
 
+extension ClaimTests {
+    @Test(
+        "steps go to the row that they point at, and the frame shows that row's event",
+        arguments: [RuleSet.default, .paper, .tinykv])
+    func frames(under rules: RuleSet) {
+        for seed in ClaimSeeds.requested ?? sample(1, of: Array(1...3)) {
+            var audit = Audit(seed: UInt64(seed), rules: rules)
+            audit.run(checksClaims: false)
+            var frames = FrameAudit(audit.commands)
+            frames.run()
+            #expect(frames.wrong == [], "seed \(seed)")
+        }
+    }
+
+    @Test("the same for log compaction and snapshots", arguments: ["paper", "tinykv"])
+    func snapshotFrames(under rules: String) throws {
+        let proposals = (1...8).map { "propose leader put k\($0) 1" }
+        let lines =
+            [
+                "cluster nodes=3 seed=30 rules=\(rules) gc-limit=4", "campaign n3",
+                "run until leader",
+            ]
+            + ["crash n1"] + proposals + ["run 400ms", "restart n1", "run 400ms"]
+        var frames = FrameAudit(try lines.compactMap { try SessionParser().parseLine($0)?.command })
+        frames.run()
+        #expect(frames.wrong == [])
+        #expect(frames.seen.isSuperset(of: ["compaction", "snapshot", "role", "vote", "commit"]))
+    }
+}
+
 /// One random run, in which every claim is checked after every step and every input.
 private struct Audit {
     /// How often each kind of claim was noted, and the first false claim of each kind.
@@ -82,7 +112,7 @@ private struct Audit {
     private var shown: [Int] = []
     private var isShowing = false
     /// The run as a script, for opening it on the screen.
-    private var commands: [Command]
+    private(set) var commands: [Command]
 
     init(seed: UInt64, rules: RuleSet = .default) {
         self.seed = seed
@@ -97,7 +127,7 @@ private struct Audit {
         commands = [.cluster(ClusterPlan(setup))]
     }
 
-    mutating func run() {
+    mutating func run(checksClaims: Bool = true) {
         let calm = [6, 12, 30][Int(seed % 3)]
         if seed.isMultiple(of: 5) {
             give(.workload(Workload(clients: 2, keys: 3, puts: 500_000, rate: 40)))
@@ -112,9 +142,11 @@ private struct Audit {
             let first = truth.events.endIndex
             guard truth.step() else { continue }
             commands.append(.step(count: 1, .event))
+            guard checksClaims else { continue }
             checkRace(from: first)
             check()
         }
+        guard checksClaims else { return }
         let entries = doomed.filter(truth.isCommitted)
         note("never committed", entries.isEmpty, "\(entries) was committed after all")
         let winners = truth.leaders.filter { losers[$0.key]?.contains($0.value) == true }

@@ -74,7 +74,7 @@ struct RareSituationTests {
         model.selection.focus = .why
         model.followCause()
         let why = WhyViewModel(try #require(model.explainedRowNumber), in: model)
-        #expect(why.sentence.hasSuffix("appends through entry 4 t1"))
+        #expect(why.sentence.hasSuffix("appends through entry 4 from term 1"))
         let number = try #require(why.causeSentence.firstMatch(of: /m(\d+)/).flatMap { Int($0.1) })
         let message = try MessageHistory(of: number, in: model.history).flight?.message
         #expect(message?.entries.map(\.index) == [4])
@@ -93,7 +93,7 @@ struct RareSituationTests {
             model.followCause()
             pages.append(WhyViewModel(try #require(model.explainedRowNumber), in: model))
         }
-        #expect(pages.contains { $0.sentence == "n1 appends entry 6 t6" })
+        #expect(pages.contains { $0.sentence == "n1 appends entry 6 from term 6" })
         let beats = pages.filter { $0.sentence.contains("MsgHeartbeat") }
         #expect(!beats.isEmpty && !beats.flatMap(\.effects).contains { $0.contains("times out") })
     }

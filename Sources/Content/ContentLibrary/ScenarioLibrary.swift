@@ -3,7 +3,7 @@ import HelpSearch
 
 /// Scenarios that belong together.
 package struct ScenarioGroup: Hashable, Sendable {
-    /// The folder's name, such as `labs`.
+    /// What people type, such as `labs`.
     package let name: String
     /// One line for lists.
     package let summary: String
@@ -17,7 +17,12 @@ package enum ScenarioLibrary {
         FileGroup.all(in: String(cString: embeddedText("Lessons/lessons.txt"))).map { group in
             ScenarioGroup(
                 name: group.name, summary: group.summary,
-                scenarios: group.files.map { Scenario(name: $0, group: group.name) })
+                scenarios: group.files.map { file in
+                    let parts = file.split(separator: "/").map(String.init)
+                    return parts.count == 2
+                        ? Scenario(name: parts[1], group: parts[0])
+                        : Scenario(name: file, group: group.name)
+                })
         }
 
     package static let all: [Scenario] = groups.flatMap(\.scenarios)
@@ -40,7 +45,7 @@ package enum ScenarioLibrary {
 package struct FileGroup: Sendable {
     package let name: String
     package let summary: String
-    /// Their names without folder or extension.
+    /// Their names without extension, and without the folder if that has the group's name.
     package let files: [String]
 
     /// The groups of a list. Empty lines separate them, and a line that begins with `#` is a

@@ -138,7 +138,7 @@ function showControls() {
 }
 
 // The headline: who leads, and what the picture's symbols mean right now. It replaces a legend.
-function newsOf(frame) {
+function newsOf(frame, flights = []) {
   const { nodes, halves } = frame;
   const voters = (halves[0] || []).length;
   const counts = { needed: Math.floor(voters / 2) + 1, voters };
@@ -155,13 +155,27 @@ function newsOf(frame) {
   if (leaders.length) {
     const [{ name, term, entries }] = leaders;
     const isFilled = entries.some((entry) => !entry.isEmpty && entry.isCommitted);
-    return [say('leads', { node: name, term }),
-      isFilled ? say('green', counts) : say('heartbeats')];
+    const hasDots = flights.some((flight) => !flight.word);
+    let note = hasDots ? say('heartbeats') : say('rings');
+    if (isFilled) note = say('green', counts);
+    if (nodes.some((node) => node.gone)) note = say('compactedNote');
+    return [[say('leads', { node: name, term }), ...troublesOf(frame, flights)].join('; '), note];
   }
   const candidates = nodes.filter((node) => node.tone === 'wants');
   if (!candidates.length) return [say('nobody'), nextTimeoutOf(nodes)];
   const hasVote = candidates.some((node) => node.role.includes('■'));
   return [say('nobodyYet'), hasVote ? say('votesNeeded', counts) : say('ownVote', counts)];
+}
+
+// What the picture shows besides the leader: a snapshot in flight, crashes and partitions.
+function troublesOf(frame, flights) {
+  const snapshot = flights.find((flight) => flight.kind === 'snapshot' && !flight.isLost);
+  const down = frame.nodes.filter((node) => node.tone === 'broken').map((node) => node.name);
+  return [
+    snapshot && say('sendsSnapshot', { node: nameOf(snapshot.from), other: nameOf(snapshot.to) }),
+    down.length && say('isDown', { nodes: down.join(', ') }),
+    sidesOf(frame).length > 1 && say('isApart'),
+  ].filter(Boolean);
 }
 
 function nextTimeoutOf(nodes) {
@@ -172,18 +186,18 @@ function nextTimeoutOf(nodes) {
   return first.length ? say('timer', { node: first[0] }) : say('noTimerRuns');
 }
 
-function headlineOf(frame) {
+function headlineOf(frame, flights) {
   if (article.live) return [article.live.view.headline, article.live.view.more];
   // The second line explains or predicts, which could answer the question.
   if (isAsking()) return [isComparing() ? say('sideBySide') : newsOf(frame)[0], say('asking')];
-  if (!isComparing()) return newsOf(frame);
+  if (!isComparing()) return newsOf(frame, flights);
   return [say('sideBySide'),
     article.sides.map((side) => `${side.name}: ${newsOf(side.frame)[0]}.`).join(' ')];
 }
 
-function showSaid(frame) {
+function showSaid(frame, flights) {
   const isAuthors = isEmbedded() && !article.live;
-  const [headline, reason] = headlineOf(frame);
+  const [headline, reason] = headlineOf(frame, flights);
   const key = isAuthors ? article.at : `${headline}\n${reason}`;
   if (key === article.said) return;
   article.said = key;
@@ -249,7 +263,9 @@ function draw(passed) {
   const source = article.live ?? article.way;
   const time = article.live?.view.time ?? article.time;
   const frame = source.frame(time);
-  showSaid(frame);
+  const flights = source.flights(time);
+  // While the picture moves, the headline ignores the messages, so that it does not flicker.
+  showSaid(frame, article.isMoving ? [] : flights);
   showStates(frame);
   $('board').style.minHeight = isEmbedded() ? '' : `${boardHeight(frame)}px`;
   // On a live page the reader can write at any time, and the headlines also mention no-op entries.
@@ -257,7 +273,7 @@ function draw(passed) {
   const isGliding = glide(layout, passed);
   $('drawing').innerHTML = isComparing()
     ? comparisonOf(article.sides, layout.width, Math.min(64, layout.row - 6))
-    : pictureOf(frame, source.flights(time), time, layout);
+    : pictureOf(frame, flights, time, layout);
   showTouches(frame, layout);
   return isGliding;
 }

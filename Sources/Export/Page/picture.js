@@ -222,20 +222,22 @@ function drawNode(frame, node, time, place, columns) {
       + drawLog(node, columns, left + columns.shift, line) : '');
 }
 
-// Draws one block for the entries that are left of the first column or covered by a snapshot.
+// Draws a block for the compacted entries, and an ellipsis for those that there is no room for.
 function drawRest(node, columns, left, line) {
   const hidden = Math.min(node.last, columns.first - 1);
-  if (!node.gone && !hidden) return '';
-  let width = columns.shift - GAP;
+  const x = left - columns.shift;
+  const more = hidden > node.gone;
+  const dots = more ? word(left - 12, line.letters, 14, '…', { class: 'mid soft' }) : '';
+  if (!node.gone) return dots;
+  let width = columns.shift - GAP - (more ? 18 : 0);
   if (node.gone > hidden) {
-    const [next, last] = [1, 0].map((more) => columns.places.get(node.gone + more));
+    const [next, last] = [1, 0].map((later) => columns.places.get(node.gone + later));
     width += next ? next.x : last ? last.x + last.width + GAP : columns.end;
   }
-  const index = Math.max(node.gone, hidden);
-  const text = say(width > 130 ? 'snapshot' : 'upTo', { index });
-  return tag('rect', {
-    x: left - columns.shift, y: line.top, width, height: line.height, rx: 4, class: 'older' })
-    + word(left - columns.shift + width / 2, line.letters, 12, escaped(text), { class: 'mid' });
+  const range = { index: node.gone };
+  const text = width > 112 ? say('snapshot', range) : say('compactedShort', range);
+  return tag('rect', { x, y: line.top, width, height: line.height, rx: 4, class: 'older' })
+    + word(x + width / 2, line.letters, 12, escaped(text), { class: 'mid' }) + dots;
 }
 
 // How far a lost message travels: to the wall, or halfway.
@@ -297,7 +299,9 @@ function pictureOf(frame, flights, time, place) {
   const room = place.width - left - 2;
   let columns = place.hasLogs ? columnsOf(frame, room) : { places: [] };
   // Reserve space for the entries before the first column, and more if there are no columns.
-  const shift = columns.first === Infinity ? 140 : columns.first > 1 ? 52 : 0;
+  const block = room > 280 ? 140 : 70;
+  const before = frame.nodes.some((node) => node.gone) ? block : 24;
+  const shift = columns.first === Infinity ? 140 : columns.first > 1 ? before : 0;
   if (shift) columns = columnsOf(frame, room - shift);
   columns.shift = shift;
   const numbers = [...columns.places].map(([index, { x, width }]) => word(

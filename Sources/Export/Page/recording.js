@@ -7,7 +7,7 @@ const FAST = 0.07;
 const LONGEST_WAY = 6000;
 // How long a message that is dropped immediately stays visible.
 const SEEN = 6;
-const KINDS = ['question', 'yes', 'no', 'entries'];
+const KINDS = ['question', 'yes', 'no', 'entries', 'snapshot'];
 
 // The stops that jump to another branch or an earlier time.
 const leaps = rows.filter((row) => row.kind === 'leap').map((row) => row.stop);
@@ -68,6 +68,13 @@ function frameOf(state, book = data) {
   const leader = leaderOf(state);
   const led = new Set(all.filter((node) => node.r === 'L').map((node) => node.term));
   const nodes = all.map((node) => nodeOf(node, state, led.has(node.term), book));
+  // Candidates that compete get a mark each, and their voters carry it too, as on the screen.
+  const term = Math.max(...nodes.map((node) => node.term));
+  const rivals = all.filter((node) => node.r === 'C' && node.term === term).map(({ id }) => nameOf(id));
+  all.forEach((node, place) => {
+    const mark = '●∆∞Ω'[rivals.indexOf(told(node.vote, book.texts))];
+    if (mark && rivals.length > 1 && node.term === term) nodes[place].role = `${mark} ${nodes[place].role}`;
+  });
   const halves = [1, 2].map((half) => nodes.filter((node) => node.votes & half))
     .filter((half) => half.length);
   return { nodes, halves, leader: leader && leader.id, longestTimer };

@@ -110,13 +110,17 @@ function lastIndex(node) { return Math.max(node.b[0], node.log.length - 1); }
 // The CSS class that gives an element a term's color: eight in turn, and gray for term 0.
 const termClass = (term) => `term-${term > 0 ? ((term - 1) % 8) + 1 : 0}`;
 
-// The index from which a node's log conflicts with the newest leader's; Infinity if it does not.
-// An entry that some node knows to be committed never does: then that leader is stale.
+// The index from which a node's log conflicts with the newest leader's or with a committed entry;
+// Infinity if it does not. An entry that some node knows to be committed never does: then that
+// leader is stale.
 function firstConflict(node, state, book = data) {
   const leader = leaderOf(state);
   const termAt = (one, index) => (index > one.b[0] ? book.entries[one.log[index]]?.[0] : undefined);
   for (let index = Math.max(node.b[0], node.commit) + 1; index <= lastIndex(node); index += 1) {
     const [own, theirs] = [termAt(node, index), leader && termAt(leader, index)];
+    const isOverruled = state.nodes.some(
+      (one) => one.commit >= index && (termAt(one, index) ?? own) !== own);
+    if (own && isOverruled) return index;
     if (!theirs || own === theirs || own > leader.term) continue;
     const isCommitted = state.nodes.some((one) => one.commit >= index && termAt(one, index) === own);
     if (!isCommitted) return index;

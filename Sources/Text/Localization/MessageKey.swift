@@ -32,16 +32,19 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "more", "title",
         ],
         "explore": ["deeper"],
+        "fact": ["voteCountedAgainst"],
         "firstMinute.key": [
             "committed", "leader", "patience",
         ],
         "firstMinute.page": [
             "election", "patience",
         ],
+        "grid": ["inspectMessage", "inspectNode", "truncated"],
         "help.signs": [
             "boundaries", "changes", "conflict", "copies", "heartbeat", "log", "messages", "nodes",
             "onDisk", "progress", "roles", "truncated",
         ],
+        "legend": ["truncated"],
         "log": [
             "commitApplied", "conflict", "fromASnapshot", "matchNext", "missing", "notOnDisk",
             "scroll", "truncatedStillOnDisk",
@@ -54,6 +57,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "nodePage": [
             "known", "knownWaiting",
         ],
+        "notice": ["faster", "slower"],
+        "page": ["upTo"],
         "rows": [
             "chunk", "command", "entries", "lacks", "preVote", "snapshot", "timeoutNow",
             "transferLeader", "vote",
@@ -76,5 +81,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "theme": [
             "missing"
         ],
+        "why": ["log", "log2", "logNewer"],
+        "wire": ["timesOutFirst"],
     ]
 }

@@ -11,7 +11,7 @@ package struct Localizer: Sendable {
     /// Whose names to use for Raft's messages: the paper's, etcd's or TinyKV's.
     package var wording: Wording
     @Shared package var catalog: MessageCatalog
-    /// The server names of an observed cluster.
+    /// The names to show instead of `n1` and so on, if the cluster has any.
     package var names: [String] = []
     /// Decides how to say that something is not known.
     package var source = ClusterSource.simulated
@@ -37,7 +37,7 @@ package struct Localizer: Sendable {
     /// Uses the simulation's wording and server names.
     package init(of world: Simulation, catalog: MessageCatalog) {
         self.init(wording: world.options.words, catalog: catalog)
-        (names, source) = (world.setup.names, world.source)
+        (names, source) = (world.setup.displayNames, world.source)
     }
 
     // MARK: Lookup
@@ -202,6 +202,12 @@ package struct Localizer: Sendable {
     /// `n1, n2 and n3`.
     package func series(_ nodes: NodeSet) -> String { series(nodes.map(name)) }
 
+    /// What follows "entry" in a sentence: `2 from term 3`. Tables use a position's description.
+    package func entry(_ position: Position) -> String {
+        guard position.term > 0 else { return "\(position.index)" }
+        return say("headline.fromTerm", ["index": position.index, "term": position.term])
+    }
+
     package func entries(_ first: LogIndex, _ last: LogIndex) -> String {
         first == last
             ? say("headline.entry", ["index": first])
@@ -256,6 +262,13 @@ package struct Localizer: Sendable {
 
     func text(_ bytes: [UInt8]) -> String {
         String(decoding: bytes.prefix(200), as: UTF8.self)
+    }
+}
+
+extension ClusterSetup {
+    /// A simulated node that is named with one letter is shown as `(a)`, like a row of Figure 7.
+    package var displayNames: [String] {
+        pace == .observed ? names : names.map { $0.count == 1 ? "(\($0))" : $0 }
     }
 }
 

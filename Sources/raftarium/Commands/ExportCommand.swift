@@ -153,6 +153,11 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         let theme = try chosenTheme()
         let loaded = try file.map { try ScriptSource.load($0, chapter: from) } ?? .playground()
         let source = try loaded.running(under: rules)
+        if let file, ScriptSource.path(of: file) != file {
+            printError(say("cli.export.takesLast", ["file": source.name]))
+        }
+        // The folders of its path are private.
+        let name = String(source.name.split(separator: "/").last ?? "")
         let progress = ExportProgress()
         let walkthrough: Walkthrough
         do {
@@ -180,7 +185,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             }
             for (kind, target) in outputs {
                 let content = progress.showing(target == "-" ? source.name : target) {
-                    make(kind, script, span, named: source.name, page, theme)
+                    make(kind, script, span, named: name, page, theme)
                 }
                 try OutputFile.write(content, to: target, as: format(of: kind))
             }

@@ -116,12 +116,16 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
                 options: Options.ofNewSession.under(chosen ?? .default))
             var runner = SessionRunner(history: History(setup: setup))
             runner.beginRecord()
-            var model = Model(runner: runner, otherwise: setup)
-            model.playback.isPlaying = true
-            return model
+            return Model(runner: runner, otherwise: setup)
         }
-        let script = try ScriptSource.load(source, chapter: from, others: Raftarium.commandNames)
-            .running(under: rules)
+        let loaded = try ScriptSource.load(source, chapter: from, others: Raftarium.commandNames)
+        var script = try loaded.running(under: rules)
+        // A lesson keeps its own rule set if its checks fail under the one that was asked for.
+        if loaded.lessonName != nil, rules != nil,
+            (try? Walkthrough(script.session, limits: script.limits)) == nil
+        {
+            script = loaded
+        }
         let progress = OpeningProgress(of: script)
         defer { progress.end() }
         let completed = try? Walkthrough(
@@ -162,7 +166,8 @@ extension Model {
                     name: group.name, summary: group.summary,
                     lessons: group.scenarios.map { scenario in
                         Lesson(
-                            name: scenario.name, summary: scenario.summary, point: scenario.point,
+                            name: scenario.name, title: scenario.title, summary: scenario.summary,
+                            point: scenario.point,
                             isTour: scenario.name == Scenario.tourName, text: { scenario.text })
                     })
             })

@@ -112,13 +112,22 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         for move in recorder?.renameNotices ?? [] { printError(move) }
         if let warning = recorder?.exitWarning {
             printError(warning)
-        } else if recorder?.hasWritten == true {
+        } else if let recorder, recorder.hasWritten {
+            let file = recorder.url.path.shellQuoted
             printOut(
                 app.model.live == nil
-                    ? say("cli.look.resume")
-                    : say("cli.look.replay", ["file": recorder?.url.path ?? ""]))
-            if app.model.hasUserCaptions { printOut(say("cli.look.publish")) }
+                    ? say("cli.look.resume", ["file": file])
+                    : say("cli.look.replay", ["file": file]))
+            if app.model.hasUserCaptions { printOut(say("cli.look.publish", ["file": file])) }
         }
+    }
+}
+
+extension String {
+    /// The text as one word of a shell command.
+    fileprivate var shellQuoted: String {
+        allSatisfy { $0.isLetter || $0.isNumber || "/._-".contains($0) }
+            ? self : "'\(replacing("'", with: "'\\''"))'"
     }
 }
 

@@ -16,6 +16,8 @@ struct Config: Equatable {
     var usesMouse: Bool?
     /// Whether a step animates the messages in flight.
     var hasMotion = true
+    /// Whether the legend and the key hints are shown.
+    var showsHints = true
     var layout: Arrangement?
     /// For these three, nil leaves the choice to the script that is opened.
     var speed: Speed?

@@ -74,6 +74,7 @@ struct ConfigRow {
                 return config.speed != nil
             }),
         boolean("mouse", help: say("cli.config.help.mouse")) { $0.usesMouse = $1 },
+        boolean("hints", help: say("cli.config.help.hints")) { $0.showsHints = $1 },
         boolean("motion", help: say("cli.config.help.motion")) { $0.hasMotion = $1 },
         ConfigRow(
             name: "frames-per-second", acceptedValues: say("cli.config.take.rate"),

@@ -102,10 +102,12 @@ struct ResolvedAppearance {
         model.preferences.layout = plan.layout.value
         model.preferences.rules = model.preferences.rules ?? config.rules
         model.preferences.hasMotion = config.hasMotion
+        model.preferences.showsHints = config.showsHints
         model.preferences.showsStats = showsStats
         model.preferences.usesMouse = plan.usesMouse.value
         model.preferences.followsBackground = plan.followsBackground
         model.prefer(speed: config.speed, detail: config.detail, words: config.words)
+        model.announceLessonRules()
         guard let first = problems.first else { return }
         let rest = problems.count - 1
         model.showNotice(

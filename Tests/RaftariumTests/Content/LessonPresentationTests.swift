@@ -93,13 +93,40 @@ struct LessonPresentationTests {
         for word in words { #expect(texts.contains { $0.contains(word) }, "\(word)") }
     }
 
-    @Test("notation such as 2 t1 is explained where it first appears", arguments: lessons)
-    func notation(_ scenario: Scenario) throws {
-        let first = LessonPresentationTests.sentences(scenario).first {
-            $0.contains(/\b\d+ t\d+\b/)
+    @Test("captions can be read aloud: they use no notation of tables or scripts")
+    func notation() {
+        for scenario in ScenarioLibrary.all {
+            for line in scenario.text.split(separator: "\n")
+            where line.hasPrefix("say ") || line.hasPrefix("ask ") {
+                #expect(!line.contains(/\b[tsm]\d+\b|keep=|\d \d \d/), "\(scenario.name): \(line)")
+            }
         }
-        guard let first else { return }
-        #expect(first.contains(/[Ee]ntr(y|ies) .*of (that )?term/), "\(first)")
+    }
+
+    @Test("the eight lessons on the paper follow the tour, use its rules, and lead to each other")
+    func paper() throws {
+        let group = ScenarioLibrary.groups[1]
+        #expect(ScenarioLibrary.groups[0].scenarios.map(\.name) == ["tour"])
+        #expect(group.name == "paper" && group.scenarios.count == 8)
+        var model = Model()
+        try model.offerLibrary()
+        for (scenario, next) in zip(group.scenarios, group.scenarios.dropFirst()) {
+            model.lessonState.lessonName = scenario.name
+            #expect(model.lessonState.nextLesson?.name == next.name)
+        }
+        for scenario in group.scenarios {
+            #expect(scenario.text.contains("rules=paper") && scenario.point != nil)
+        }
+    }
+
+    @Test("Figure 7 keeps its rows in order on every page, labeled (a) to (f)")
+    func figure7() throws {
+        var model = try Self.model(try #require(ScenarioLibrary.named("figure-7")))
+        for stop in try #require(model.lessonState.script).stops {
+            model.travel(to: stop.place)
+            let names = model.world.partitionGroups.map { $0.map(model.l10n.name) }
+            #expect(names == [["n1", "(a)", "(b)", "(c)", "(d)", "(e)", "(f)"]])
+        }
     }
 
     @Test("a lab test is still found through the lesson that held it before it was split")

@@ -146,7 +146,7 @@ struct AppTests {
         for key in "sssSS2x" { model.handle(.character(key)) }
         #expect(
             model.input.notice?.text
-                == "crash n2 keep=0: started branch what-if-1; main is unchanged")
+                == "crash n2: started branch what-if-1; main is unchanged")
         #expect(model.history.isAtTip)
         #expect(model.history.branches.map(\.name) == ["main", "what-if-1"])
     }

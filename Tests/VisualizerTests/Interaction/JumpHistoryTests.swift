@@ -148,7 +148,7 @@ struct JumpHistoryTests {
         #expect(model.selection.sideOffset == side && model.selection.snapshotsOffset == 0)
     }
 
-    @Test("an automatic slowdown is announced only once, and the speed is shown")
+    @Test("an automatic change of speed is not announced, and the speed is shown")
     func speed() {
         var model = Model(size: Size(width: 120, height: 40))
         var told: [String] = []
@@ -160,7 +160,7 @@ struct JumpHistoryTests {
             press("X", on: &model)
             model.clearNotice()
         }
-        #expect(told.count { $0.contains("playback slows down") } == 1)
+        #expect(!told.contains { $0.contains("slower") })
         #expect(screen(of: model).text.contains("\(model.divisor) times slower"))
     }
 

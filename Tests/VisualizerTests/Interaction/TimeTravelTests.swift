@@ -175,8 +175,8 @@ struct TimeTravelTests {
         for _ in 0..<30 where !isSeen {
             press("s", on: &model)
             isSeen =
-                model.playback.changes?.firstRemoved(of: NodeStatus(model.world.nodes[0])) != nil
-            #expect(isSeen == screen(of: model).text.contains("entry 2 was deleted"))
+                model.playback.changes?.removed(from: NodeStatus(model.world.nodes[0])) != nil
+            #expect(isSeen == screen(of: model).text.contains("old entries 2 to 4"))
         }
         #expect(isSeen)
     }

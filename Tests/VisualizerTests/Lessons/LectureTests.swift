@@ -30,6 +30,8 @@ struct LectureTests {
             lecture.type("S")
             #expect(lecture.model.world.steps < step)
         }
+        // The step back may have undone the election.
+        if lecture.model.world.leader == nil { lecture.type("s") }
         lecture.point("who is next?", most: 6) { lecture in
             lecture.type("x")
             lecture.expect("no leader")

@@ -32,7 +32,7 @@ struct LessonListTests {
     func search() {
         var model = cluster()
         press("L", on: &model)
-        #expect(screen(of: model).text.contains("a-crash     Power fails"))
+        #expect(screen(of: model).text.contains("a-crash  Power fails"))
         press("log repaired", on: &model)
         #expect(model.input.overlay == .lessons(selected: 0, filter: "log repaired"))
         let text = screen(of: model).text
@@ -73,6 +73,29 @@ struct LessonListTests {
         #expect(!model.isInLesson)
     }
 
+    @Test("a later group is folded until the selection enters it")
+    func folding() {
+        var model = cluster()
+        let more = LessonGroup(
+            name: "more", summary: "More.", lessons: [Self.lesson("late", "Last")])
+        model.offer(lessons: Self.lessons + [more])
+        press("L", on: &model)
+        #expect(screen(of: model).text.contains("► More.  1 lesson"))
+        #expect(!screen(of: model).text.contains("Last"))
+        for _ in 0..<2 { model.handle(.right) }
+        #expect(screen(of: model).text.contains("late  Last"))
+        model.handle(.left)
+        #expect(model.input.overlay == .lessons(selected: 2, filter: ""))
+    }
+
+    @Test("a lesson says so if it does not use the rule set that the user chose")
+    func rules() {
+        var model = cluster()
+        model.preferences.rules = .tinykv
+        press(":lessons a-vote\n", on: &model)
+        #expect(model.input.notice?.text.hasSuffix("and not under tinykv.") == true)
+    }
+
     @Test("each lesson has its own recording, and the cluster's recording resumes afterward")
     func recordings() throws {
         var model = cluster()
@@ -106,12 +129,11 @@ struct LessonListTests {
     func firstScreen() {
         var model = ActionFixture.model("", nodes: 5)
         for (size, words) in [
-            (Size(width: 120, height: 40), "Press L for 3 lessons or"),
-            (Size(width: 80, height: 24), "Press L for 3 lessons"),
+            (Size(width: 120, height: 40), "L for 3 lessons, or"),
+            (Size(width: 80, height: 24), "Press space to play"),
             (Size(width: 40, height: 12), "L: lessons  :tour"),
         ] {
             model.handle(.resize(size))
-            model.playback.isPlaying = true
             #expect(screen(of: model).text.contains(words))
         }
         press("1", on: &model)

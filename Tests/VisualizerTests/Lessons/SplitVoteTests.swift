@@ -33,7 +33,7 @@ struct SplitVoteTests {
         #expect(model.world.nodes.count { $0.isUp && $0.peer.raft.role == .candidate } == 4)
         let term = model.world.nodes.map(\.peer.raft.term).max() ?? 0
         press("c", on: &model)
-        #expect(newest(model).hasPrefix("no candidate can win term \(term): 1 vote for each"))
+        #expect(newest(model).hasPrefix("nobody can win term \(term): each candidate has 1"))
         press("c", on: &model)
         #expect(newest(model).contains("times out and becomes a candidate in term \(term + 1)"))
         let text = why(model)
@@ -54,7 +54,7 @@ struct SplitVoteTests {
             return false
         }
         #expect(
-            lost.map { model.headline(of: $0) }.allSatisfy { $0.contains("no candidate can win") })
+            lost.map { model.headline(of: $0) }.allSatisfy { $0.contains("nobody can win") })
         #expect(lost.count <= Set(lost.map { model.headline(of: $0) }).count)
         #expect(!lost.isEmpty)
     }

@@ -304,6 +304,8 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 isAttached: true, holds: { $1.input.notice?.text == "\(action)" },
                 disabled: Disabled(reason: "no code is attached"))
+        case .hints:
+            ActionFixture(holds: { $0.preferences.showsHints && !$1.preferences.showsHints })
         case .mouse:
             ActionFixture(holds: {
                 $0.preferences.usesMouse == true && $1.preferences.usesMouse == false

@@ -36,7 +36,8 @@ struct NodeKnowledgeTests {
         #expect(!headline(model).contains("entries 2"))
         let quiet = modelAfter(
             Self.led.replacing("disk=0", with: "disk=0 noop=off") + Self.unaware + "run 300ms")
-        #expect(answer("why not", quiet).contains("1 t1 is committed, but n2 does not know"))
+        #expect(
+            answer("why not", quiet).contains("1 from term 1 is committed, but n2 does not know"))
         #expect(!answer("nodes", quiet).contains(". .\n"))
     }
 
@@ -46,8 +47,8 @@ struct NodeKnowledgeTests {
         #expect(headline(model).hasPrefix("x=1 is never going to be committed / n1 is a stale"))
         #expect(
             answer("why not", model).contains(
-                "can never be committed, because entry 2 t2 is already committed"))
-        #expect(answer("request", model).contains("2 t1 never will be"))
+                "can never be committed, because entry 2 from term 2 is already committed"))
+        #expect(answer("request", model).contains("2 from term 1 never will be"))
     }
 
     @Test("a leader's matchIndex and nextIndex are shown under those names")
@@ -58,7 +59,7 @@ struct NodeKnowledgeTests {
             .snapshotChosen(peer: NodeID(2), snapshot: .zero, next: 4, truncated: 6))
         #expect(
             FactNarrator(model.l10n, node: NodeID(1)).sentence(chosen).contains(
-                "to n2: nextIndex is 4"))
+                "for n2: it would send entry 4 next"))
     }
 
     @Test("an isolated follower times out because of the partition, not because of a race")
@@ -132,7 +133,7 @@ struct NodeKnowledgeTests {
         model.travel(to: Place(branch: model.history.current, moves: model.history.tipMoves))
         let row = try #require(
             model.story.rows.lastIndex { row in
-                model.headline(of: row).contains("n1 answers r32: not leader")
+                model.headline(of: row).contains("n1 answers request 32 with \"not leader")
             })
         let events = model.story.rows[row].events.map { model.history.events[$0] }
         try #require(events.contains { $0.kind.isFact }, "the round has handled an AppendEntries")
@@ -190,7 +191,7 @@ struct NodeKnowledgeTests {
         #expect(rows("isolate n1\npartition n1 n2 | n3") == [])
         #expect(rows("cut n1 n2\ncut n1 -> n3") == ["3 links are cut"])
         let busy = rows("propose n1 put x 1\ncut n1 n2").filter { !$0.contains("lost") }
-        #expect(busy == ["the link n1 → n2 is cut", "the link n2 → n1 is cut"])
+        #expect(busy == ["the link from n1 to n2 is cut", "the link from n2 to n1 is cut"])
     }
 
     @Test("a request passes every stage even if the disks take no time")

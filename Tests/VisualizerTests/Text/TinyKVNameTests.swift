@@ -29,7 +29,8 @@ struct TinyKVNameTests {
         #expect(
             named == [
                 "MsgHup: n1 is told to start an election and becomes a candidate in term 1",
-                "MsgBeat: n1 sends heartbeats (term 1)", "MsgPropose: x=1 is proposed at n1",
+                "MsgBeat: n1 sends heartbeats (term 1)",
+                "MsgPropose: the command x=1 is proposed at n1",
             ])
         #expect(!Self.rows(of: paper).contains { $0.contains("Msg") })
         #expect(lab.world.digest == paper.world.digest)

@@ -42,10 +42,10 @@ struct Figure2Tests {
         }
     }
 
-    @Test("the first screen says how to see a node's state, and linear mode uses the same names")
+    @Test("a node's state can be opened on the first screen, and linear mode uses the same names")
     func firstScreen() {
         var model = model("")
-        #expect(missing(["enter: node state"], in: model) == [])
+        #expect(Action.inspect.disabledReason(in: model) == nil)
         var linear = LinearApp(model: model)
         let text = linear.answer("node n1").joined(separator: "\n")
         #expect(Self.variables.filter { !text.contains($0) } == [])
@@ -60,10 +60,9 @@ struct Figure2Tests {
         #expect(missing(Self.variables + ["(n2..n62)", "(n63)"], in: model) == [])
     }
 
-    @Test("the advertised key visits every message in flight, and wraps around")
+    @Test("the inspector's key visits every message in flight, and wraps around")
     func key() {
         var model = model(Self.elected + "\npropose n1 put x 1\nrun 5ms")
-        #expect(missing(["I: inspect messages"], in: model) == [])
         press("I", on: &model)
         let first = inspected(model)
         let numbers = model.world.network.numbersInFlight

@@ -77,19 +77,19 @@ struct NodeDetailsTests {
         func rows() -> [String] { model.story.rows.map { model.viewModel(of: $0).sentence } }
         #expect(
             rows().filter { $0.contains("proposed") }
-                == ["x=1 is proposed at n3", "2 commands are proposed at n3"])
+                == ["the command x=1 is proposed at n3", "2 commands are proposed at n3"])
         // This also holds after stepping back and branching.
         press("S", on: &model)
         press("S", on: &model)
         model.perform("propose n3 put w 4")
-        #expect(rows().last { $0.contains("proposed") } == "w=4 is proposed at n3")
+        #expect(rows().last { $0.contains("proposed") } == "the command w=4 is proposed at n3")
         model = self.model(
             "cluster nodes=3 seed=3 gc-limit=4 gc-tick=20ms\ncampaign n1\nrun until leader == n1\n"
                 + "isolate n3\nworkload clients=3 puts=100%\nrun 900ms\nworkload off\nheal\n"
                 + "run until transfers == 1 within 900ms\nrun 5ms")
         let told = model.story.rows.filter { $0.level == .story }
             .map { model.viewModel(of: $0).sentence }.filter {
-                $0.contains(/sends snapshot .* to n3/)
+                $0.contains(/sends n3 its snapshot/)
             }
         #expect(told.count == 1)
     }
@@ -115,7 +115,7 @@ struct NodeDetailsTests {
             press("?", on: &model)
             return screen(of: model).text
         }
-        #expect(try legend().contains("in memory") && legend().contains("number and color: term"))
+        #expect(try legend().contains("in memory") && legend().contains("an entry's term"))
         #expect(help().contains("a crash would lose it"))
         model.perform("run 200ms")
         #expect(try !legend().contains("in memory") && legend().contains("committed"))

@@ -230,7 +230,7 @@ struct NodeTableTests {
                 grids.insert(try #require(table.axis).start)
                 wires.insert(table.wires)
             }
-            #expect(places.count == 1 && grids.count == 1 && wires.count <= 2, "\(width)")
+            #expect(places.count == 1 && grids.count == 1 && wires.count <= 3, "\(width)")
         }
     }
 

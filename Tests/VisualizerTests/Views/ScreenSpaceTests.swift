@@ -55,7 +55,7 @@ struct ScreenSpaceTests {
     func links() {
         let model = model(120, 40)
         let first = model.story.rows[0]
-        #expect(model.headline(of: first) == "4 links are reconfigured")
+        #expect(model.headline(of: first) == "4 links get new settings")
         #expect(first.events.count == 8)
         #expect(model.headline(of: model.story.rows[1]).contains("n1"))
     }
@@ -79,7 +79,7 @@ struct ScreenSpaceTests {
     func marks() throws {
         let wide = rows(model(200, 60))
         let mark = try #require(wide.first { $0.contains("◆ two candidates") })
-        let row = try #require(wide.first { $0.contains("4 links are reconfigured ") })
+        let row = try #require(wide.first { $0.contains("becomes a candidate") })
         #expect(mark != row)
     }
 

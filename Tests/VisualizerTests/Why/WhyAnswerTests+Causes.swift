@@ -6,14 +6,14 @@ extension WhyAnswerTests {
             lines(
                 "cluster nodes=3 seed=1; cut n2 -> n1; campaign n1; run 6ms; campaign n3; "
                     + "run 100ms"), ask: "why",
-            says: ["No candidate can win term 1", "Caused by step 18: n2 denies n3 its vote"],
+            says: ["Nobody can win term 1", "Caused by step 18: n2 refuses to vote for n3"],
             neverSays: ["n2 votes for n1"]),
         AskedQuestion(
             "a request that finds its node down is no part of what came before",
             text(
                 "cluster nodes=3 seed=11; run until leader; workload clients=3 rate=100/s; "
                     + "run 100ms; crash leader; run 400ms"), ask: "event 350",
-            says: ["r14 gets no reply", "n2 crashes"], neverSays: ["the logs match", "appends"]),
+            says: ["14 gets no reply", "n2 crashes"], neverSays: ["the logs match", "appends"]),
         AskedQuestion(
             "an answer that waited for earlier writes is no snapshot",
             text(

@@ -45,7 +45,9 @@ struct WhyPredictionTests {
         let last = model.world.node(NodeID(1))?.peer.raft.log.entries.lastIndex ?? 0
         let page = CommitExplainer(model.l10n).whyNotCommitted(last, in: model.world)
         let text = page.lines.joined(separator: "\n")
-        #expect(text.contains("n3 has a log that ends at entry 1 t1 and gets no entries until"))
+        #expect(
+            text.contains("n3 has a log that ends at entry 1 from term 1 and gets no entries until")
+        )
     }
 
     @Test("a leader that became a learner still accepts commands")
@@ -76,7 +78,7 @@ struct WhyPredictionTests {
         let cause = try #require(model.selectedRow)
         #expect(cause != row)
         let text = WhyViewModel(cause, in: model).sentence
-        #expect(text.contains("2 t1"), "\(text)")
+        #expect(text.contains("2 from term 1"), "\(text)")
     }
 
     @Test("a split vote counts the votes granted, not the replies received")

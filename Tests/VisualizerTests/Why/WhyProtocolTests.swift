@@ -197,8 +197,8 @@ struct WhyProtocolTests {
             return "\(step.operands): \(step.outcome)"
         }
         let (old, new) = (Position(index: 9, term: 2), Position(index: 3, term: 3))
-        #expect(vote(new, old).hasPrefix("log 3 t3 > 9 t2: n1's log is more up-to-date"))
-        #expect(vote(new, new).hasPrefix("log 3 t3 = 3 t3: n1's log is as up-to-date"))
+        #expect(vote(new, old).hasPrefix("last term 3 > 2: n1's log is more up-to-date"))
+        #expect(vote(new, new).hasPrefix("same last entry: n1's log is as up-to-date"))
         #expect(vote(old, new).contains("but n2 votes for n1 anyway"))
         func learned(_ kind: MessageKind, to: LogIndex) -> String {
             DecisionExplainer(

@@ -34,8 +34,8 @@ struct WhySelectionTests {
         press("W", on: &model)
         let text = page(model)
         #expect(text.hasPrefix("Why entry 2 is not committed"))
-        #expect(text.contains("Entry 2 t1 is on \(old), but"))
-        #expect(text.contains("2 t2 is committed, so entry 2 t1 never will be"))
+        #expect(text.contains("Entry 2 from term 1 is on \(old), but"))
+        #expect(text.contains("term 2 is committed, so entry 2 from term 1 never will be"))
     }
 
     @Test("why not for an entry in flight lists its holders and the pending messages")

@@ -2,7 +2,7 @@ import RaftSim
 import TerminalUI
 import Visualizer
 
-/// One frame of an animation: the program's own screen, with the current caption below it.
+/// One frame of an animation: the program's own screen, with the current caption above it.
 struct CaptionedScreen {
     var caption: ExportCaption?
     /// The last command that was run.
@@ -50,11 +50,12 @@ struct CaptionedScreen {
         var model = model
         let screen = Size(width: size.width, height: size.height - captionRows)
         model.handle(.resize(screen))
-        var buffer = ScreenBuffer(size: size, glyphs: glyphs)
-        RootView(model).render(in: Rect(screen), on: &buffer)
-        guard screen.height >= Arrangement.rows.smallest.height else { return buffer }
-        renderCommand(in: Rect(screen).row(screen.height - 1), on: &buffer)
-        renderCaption(in: Rect(size).dropFirst(rows: screen.height), on: &buffer)
+        var drawn = ScreenBuffer(size: screen, glyphs: glyphs)
+        RootView(model).render(in: Rect(screen), on: &drawn)
+        guard screen.height >= Arrangement.rows.smallest.height else { return drawn }
+        renderCommand(in: Rect(screen).row(screen.height - 1), on: &drawn)
+        var buffer = drawn.lowered(by: captionRows)
+        renderCaption(in: Rect(size).prefix(rows: captionRows), on: &buffer)
         return buffer
     }
 
@@ -74,7 +75,7 @@ struct CaptionedScreen {
         }
         guard !command.isEmpty else { return }
         let text = TextMetrics.truncated(
-            ":\(command)", columns: max(0, rect.maxX - x - 1), glyphs: buffer.glyphs)
+            command, columns: max(0, rect.maxX - x - 1), glyphs: buffer.glyphs)
         let width = TextMetrics.width(text, glyphs: buffer.glyphs)
         buffer.put(text, at: Point(x: rect.maxX - 1 - width, y: rect.y), style: .hintKey)
     }
@@ -103,7 +104,7 @@ struct CaptionedScreen {
     }
 }
 
-/// A piece of narration, a question or an answer, shown below the screen.
+/// A piece of narration, a question or an answer, shown above the screen.
 package struct ExportCaption: Hashable, Sendable {
     package enum Kind: Hashable, Sendable { case narration, question, answer }
 

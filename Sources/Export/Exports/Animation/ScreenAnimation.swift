@@ -18,7 +18,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         package var speed: Speed?
         /// An extra speed-up factor for the simulation. It does not shorten captions.
         var speedup = 1
-        /// Whether captions are drawn below the screen. If not, they appear only as subtitles.
+        /// Whether captions are drawn above the screen. If not, they appear only as subtitles.
         package var hasCaptions = true
         /// Whether frames are drawn. If not, the animation yields only captions and marks.
         package var hasFrames = true
@@ -92,14 +92,14 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         switch playhead.next(skippingIdle: idle >= settings.idleLimit) {
         case .item(let item): show(item.narration)
         case .input(let line):
-            (screen.command, isDirty, idle) = (line, true, 0)
+            (screen.command, isDirty, idle) = (":" + line, true, 0)
             hold(ScreenAnimation.commandHold)
         case .move(let events): move(events, slowdown)
         case .switchBranch, .skip: arrive()
         case .jump:
             finishCaption()
             clearCaption()
-            screen.command = "switch \"\(playhead.history.branch.name)\""
+            screen.command = model.l10n.say("export.goesBack")
             arrive()
             pause(ScreenAnimation.commandHold)
         case nil:

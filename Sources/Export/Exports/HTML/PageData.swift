@@ -207,8 +207,8 @@ struct PageData {
             json.field("nodes", timeline.nodeCount)
             if !l10n.names.isEmpty {
                 json.array("names", of: l10n.names) { $0.value(TextMetrics.escaped($1)) }
-                json.field("seen", true)
             }
+            if script.history.world.isObserved { json.field("seen", true) }
             json.field("quorum", timeline.quorum)
             if let rules = script.history.world.ruleSet { json.field("ruleSet", rules.rawValue) }
             json.array("columns", of: PageState.columns) { json, field in

@@ -4,7 +4,7 @@ import Narrators
 /// The label of a message in the article's picture: its name, then what it carries.
 struct PageMessageLabel {
     /// Decides the color, and which word remains where room is short.
-    enum Kind: Int { case question, yes, no, entries }
+    enum Kind: Int { case question, yes, no, entries, snapshot }
 
     let text: String
     let kind: Kind
@@ -23,7 +23,7 @@ struct PageMessageLabeler: Localizing {
         case .message: return label(of: flight.message)
         case .chunk(let chunk):
             let text = "\(l10n.shortName(.snapshot)) \(chunk.number + 1)/\(chunk.count)"
-            return PageMessageLabel(text: text, kind: .entries)
+            return PageMessageLabel(text: text, kind: .snapshot)
         case .reply: return nil
         }
     }
@@ -39,7 +39,8 @@ struct PageMessageLabeler: Localizing {
             return summary(of: message.entries).map {
                 PageMessageLabel(text: "\(name) \($0)", kind: .entries)
             }
-        case .snapshot, .proposal: return PageMessageLabel(text: name, kind: .entries)
+        case .snapshot: return PageMessageLabel(text: name, kind: .snapshot)
+        case .proposal: return PageMessageLabel(text: name, kind: .entries)
         case .heartbeat, .heartbeatResponse, .readIndex, .readIndexResponse: return nil
         }
     }

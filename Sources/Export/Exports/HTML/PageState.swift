@@ -117,7 +117,7 @@ struct PageState {
         row.clients =
             Self.waitingClients(at: node.id, in: world, texts.l10n).map { texts.cell($0) } ?? 0
         row.stable = status.stable
-        row.base = status.log.base
+        row.base = cluster.compacted(at: node.id)
         row.unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }
         row.votes =
             (cluster.members.voters.contains(node.id) ? 1 : 0)

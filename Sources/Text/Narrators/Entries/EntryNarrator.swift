@@ -70,7 +70,12 @@ package struct EntryNarrator: Localizing {
     package func page(in world: Simulation) -> TextPage {
         let nodes = world.nodes.map(\.id)
         var lines = [
-            "\(lifecycle.position) \(CommandFormatter(l10n).full(lifecycle.payload))", "",
+            say(
+                "story.entryHolds",
+                [
+                    "place": l10n.entry(lifecycle.position),
+                    "command": CommandFormatter(l10n).full(lifecycle.payload),
+                ]), "",
         ]
         if let appended = lifecycle.appended {
             lines.append(
@@ -128,7 +133,8 @@ package struct EntryNarrator: Localizing {
         }
         if let rival = lifecycle.rival {
             let conflict = say(
-                "story.theLeaderHasIn", ["rival": rival, "source": source(.truncateOnlyConflict)])
+                "story.theLeaderHasIn",
+                ["rival": l10n.entry(rival), "source": source(.truncateOnlyConflict)])
             guard !lifecycle.electableHolders.isEmpty else { return [conflict] }
             return [conflict, CommitExplainer(l10n).survival(of: lifecycle.electableHolders)]
         }

@@ -36,6 +36,8 @@ package struct EventNarrator: Localizing {
         case .client(.clientAnswered(let client, let request, let answer)):
             let answer = CommandFormatter(l10n).answer(answer)
             return say("client.answered", ["client": client, "request": request, "answer": answer])
+        case .network(.sent(_, .snapshot, let to)):
+            return say("event.snapshotSent", ["node": node, "to": to])
         case .order(.wentOn(let invariant)):
             return say("event.wentOn", ["invariant": l10n.name(invariant)])
         default: return sentence(kind.descriptor, at: node)
@@ -67,7 +69,7 @@ package struct EventNarrator: Localizing {
         case .number(let value): "\(value)"
         case .node(let id): l10n.name(id)
         case .nodes(let set): set.count > 9 ? l10n.list(set) : l10n.series(set)
-        case .position(let position): "\(position)"
+        case .position(let position): l10n.entry(position)
         case .flag(let value): "\(value)"
         case .word(let value), .one(let value, _): value
         case .kind(let kind): l10n.name(kind)

@@ -19,14 +19,16 @@ package struct FactNarrator: Localizing {
             let own = mismatch(ours, at: previous.index)
             return say(
                 "fact.appendRejectedPlain",
-                ["node": node, "leader": leader, "previous": previous, "own": own])
+                ["node": node, "leader": leader, "previous": l10n.entry(previous), "own": own])
         case .follower(.appendRejected(let previous, let ours, let hint, let leader)):
             return say(
                 "fact.appendRejected",
                 [
-                    "node": node, "leader": leader, "previous": previous,
+                    "node": node, "leader": leader, "previous": l10n.entry(previous),
                     "own": mismatch(ours, at: previous.index), "hint": hint,
                 ])
+        case .follower(.appendAccepted(.zero, _, 0, let leader, true)):
+            return say("fact.emptyFromStart", ["node": node, "leader": leader])
         case .follower(.conflictTruncated(let leader, let from, let through, let newTerm)):
             return say(
                 "fact.conflictTruncated", count: through - from.index + 1,
@@ -102,7 +104,8 @@ package struct FactNarrator: Localizing {
     /// The hint at where two logs may agree; it has no term if that entry is compacted.
     private func conflictHint(at hint: Position) -> String {
         hint.term == 0 && hint.index > 0
-            ? say("fact.hintCompacted", ["index": hint.index]) : say("fact.hint", ["place": hint])
+            ? say("fact.hintCompacted", ["index": hint.index])
+            : say("fact.hint", ["place": l10n.entry(hint)])
     }
 
     /// - Returns: nil if the descriptor's message is enough.
@@ -127,10 +130,10 @@ package struct FactNarrator: Localizing {
             let answer = granted ? say("fact.answer.yes") : say("fact.answer.no")
             guard refusals.isEmpty else {
                 return say(
-                    "fact.voteCountedAgainst",
+                    "fact.votesForAndAgainst",
                     [
                         "node": node, "answer": answer, "voter": voter, "term": term,
-                        "grants": l10n.list(grants), "refusals": l10n.list(refusals),
+                        "count": grants.count, "refusals": refusals.count,
                     ])
             }
             if voter == node, !isPreVote {
@@ -141,7 +144,7 @@ package struct FactNarrator: Localizing {
                 isPreVote ? "fact.preVoteCounted" : "fact.voteCounted", count: grants.count,
                 [
                     "node": node, "answer": answer, "voter": voter, "term": term,
-                    "grants": l10n.list(grants),
+                    "grants": l10n.names(grants, most: 9),
                 ])
         case .voteIgnored, .timerReset, .quorumChecked, .earlierRequestRejected: return nil
         }
@@ -180,7 +183,8 @@ package struct FactNarrator: Localizing {
 
     /// Where a log ends, in words.
     private func logEnd(_ position: Position) -> String {
-        position == .zero ? say("fact.log.empty") : say("fact.log.end", ["place": position])
+        position == .zero
+            ? say("fact.log.empty") : say("fact.log.end", ["place": l10n.entry(position)])
     }
 
     private func roleChange(_ change: RoleChange) -> String {

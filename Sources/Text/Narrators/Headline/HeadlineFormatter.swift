@@ -281,7 +281,7 @@ package struct HeadlineFormatter: Localizing {
         case .superseded(let other):
             return Headline(
                 text: say("headline.neverCommitted", ["what": what]),
-                more: say("headline.superseded", ["node": leader, "place": other]))
+                more: say("headline.superseded", ["node": leader, "place": l10n.entry(other)]))
         case .ownTerm: more = say("headline.olderTerm", ["term": term])
         case .acknowledgments(let nodes, let quorum, let next):
             more = say(

@@ -249,6 +249,13 @@ extension Window<Event> {
         let event = self[index]
         switch event.kind {
         case .observed(.noted): return nil
+        // Choosing a snapshot and sending it are two rows, because only the second is on the wire.
+        case .network(.sent(_, .snapshot, _)): return .story
+        // Settings that precede the first step are setup, not history.
+        case .network(.linkFaultsChanged) where event.step == 0,
+            .order(.diskFaultsChanged) where event.step == 0,
+            .order(.optionsChanged) where event.step == 0:
+            return .phases
         case .fact(.election(.voteRefused(_, _, _, _, let votedFor, .alreadyVoted, _)))
         where votedFor == event.node:
             return .messages
@@ -290,14 +297,9 @@ extension Window<EventRow> {
     /// How long, in virtual time, one row stands for all harmless rejections of its kind.
     private static var mergeInterval: Duration { .milliseconds(200) }
 
-    /// Whether the last row repeats an earlier row: a similar harmless refusal came shortly before,
-    /// or a leader starts sending the snapshot that it has just chosen.
+    /// Whether the last row repeats an earlier row: a similar harmless refusal came shortly before.
     package func lastIsRedundant(in events: Window<Event>) -> Bool {
         guard let last else { return false }
-        if case .transfer(.transferStarted) = events[last.headline].kind {
-            return dropLast().reversed().prefix { $0.time == last.time }
-                .contains { events[$0.headline].number == events[last.headline].cause }
-        }
         guard events[last.headline].kind.isHarmlessRefusal else { return false }
         // A large cluster has thousands of rows in that time, so look up only the story's events.
         for index in (startIndex..<endIndex - 1).reversed() {

@@ -15,7 +15,7 @@ package enum Action: String, Hashable, Sendable, CaseIterable {
     case branchTree, nameBranch, present, nextStop, previousStop, resetScene
     case menu, filter, copy, halfPageUp, halfPageDown, logStart, selectLeader
     case command, search, searchNext, searchPrevious, help, why, whyNot, back, suspend, quit, theme
-    case mouse, lessons, rebuild
+    case hints, mouse, lessons, rebuild
     case source, breakpoint, editor
     case whatIf, remove, edit, insert
 }
@@ -172,6 +172,7 @@ extension Action {
         row(.breakpoint, [.character("@")], .program),
         row(.editor, [.control("e")], .program),
         row(.theme, [.character("t")], .program),
+        row(.hints, [.character("K")], .program),
         row(.mouse, [.character("M")], .program),
         row(.back, [.escape], .program),
         row(.suspend, [.control("z")], .program),

@@ -16,28 +16,34 @@ package struct ViolationNarrator: Localizing {
             say(
                 "members.breach.withoutOld",
                 [
-                    "node": node, "voters": l10n.list(voters), "place": position,
+                    "node": node, "voters": l10n.list(voters), "place": l10n.entry(position),
                     "old": l10n.list(old),
                 ])
         case .others(let voters, let expected) where voters == expected:
             say(
                 "members.breach.otherMembers",
-                ["node": node, "voters": l10n.listOrNobody(voters), "place": position])
+                ["node": node, "voters": l10n.listOrNobody(voters), "place": l10n.entry(position)])
         case .others(let voters, let expected):
             say(
                 "members.breach.others",
                 [
-                    "node": node, "voters": l10n.listOrNobody(voters), "place": position,
+                    "node": node, "voters": l10n.listOrNobody(voters),
+                    "place": l10n.entry(position),
                     "expected": l10n.listOrNobody(expected),
                 ])
         case .secondChange(let index):
-            say("members.breach.secondChange", ["node": node, "place": position, "index": index])
+            say(
+                "members.breach.secondChange",
+                ["node": node, "place": l10n.entry(position), "index": index])
         case .leadsWithoutVote:
             say("members.breach.leadsWithoutVote", ["node": node, "term": position.term])
         case .orderedTooEarly(let last):
             say(
                 "members.breach.orderedTooEarly",
-                ["node": node, "next": violation.other, "last": last, "place": position])
+                [
+                    "node": node, "next": violation.other, "last": last,
+                    "place": l10n.entry(position),
+                ])
         case .staleRead(let read, let index):
             say(
                 "members.breach.staleRead",
@@ -131,26 +137,32 @@ package struct ViolationNarrator: Localizing {
         let (node, position) = (violation.node, violation.position)
         switch breach {
         case .leaderRewrote(let last):
-            return say("breach.leaderRewroteLog", ["node": node, "place": position, "last": last])
+            return say(
+                "breach.leaderRewroteLog",
+                ["node": node, "place": l10n.entry(position), "last": l10n.entry(last)])
         case .committedReplaced(let own, let isOnDisk):
             let found = found(own, insteadOf: position)
             return say(
                 isOnDisk ? "breach.committedLost" : "breach.committedReplaced",
-                ["node": node, "place": position, "found": found])
+                ["node": node, "place": l10n.entry(position), "found": found])
         case .differs(let own, let theirs):
             guard violation.other != .none else {
-                return say("breach.logDiffers", ["node": node, "place": position])
+                return say("breach.logDiffers", ["node": node, "place": l10n.entry(position)])
             }
             return say(
                 "breach.logsDiffer",
                 [
-                    "node": node, "other": violation.other, "place": position, "own": own,
-                    "theirs": Position(index: own.index, term: theirs),
+                    "node": node, "other": violation.other, "place": l10n.entry(position),
+                    "own": l10n.entry(own),
+                    "theirs": l10n.entry(Position(index: own.index, term: theirs)),
                 ])
         case .termAhead(let term):
-            return say("breach.termAhead", ["node": node, "place": position, "term": term])
+            return say(
+                "breach.termAhead", ["node": node, "place": l10n.entry(position), "term": term])
         case .termsShrink(let before):
-            return say("breach.termsShrink", ["node": node, "place": position, "before": before])
+            return say(
+                "breach.termsShrink",
+                ["node": node, "place": l10n.entry(position), "before": before])
         }
     }
 
@@ -159,36 +171,44 @@ package struct ViolationNarrator: Localizing {
         switch breach {
         case .ofAnother(let own):
             let found = found(own, insteadOf: position)
-            return say("breach.committedOther", ["node": node, "place": position, "found": found])
+            return say(
+                "breach.committedOther",
+                ["node": node, "place": l10n.entry(position), "found": found])
         case .unseen: return say("breach.committedUnseen", ["node": node, "index": position.index])
         case .appliedAnother(let term):
             guard term > 0 else {
-                return say("breach.appliedUncommitted", ["node": node, "place": position])
+                return say(
+                    "breach.appliedUncommitted", ["node": node, "place": l10n.entry(position)])
             }
             let committed = Position(index: position.index, term: term)
             return say(
-                "breach.appliedOther", ["node": node, "place": position, "committed": committed])
+                "breach.appliedOther",
+                ["node": node, "place": l10n.entry(position), "committed": l10n.entry(committed)])
         case .missingAtLeader(let own, let term):
             let found = found(own, insteadOf: position)
             return say(
                 "breach.leadsWithoutCommitted",
-                ["node": node, "term": term, "place": position, "found": found])
+                ["node": node, "term": term, "place": l10n.entry(position), "found": found])
         case .missingAtElectable(let voters):
             return say(
                 "breach.electableWithoutCommitted",
-                ["node": node, "place": position, "voters": l10n.list(voters)])
+                ["node": node, "place": l10n.entry(position), "voters": l10n.list(voters)])
         case .countedMissing(let theirs):
             let found = found(theirs, insteadOf: position)
             return say(
                 "breach.countedMissing",
-                ["node": node, "other": violation.other, "place": position, "found": found])
+                [
+                    "node": node, "other": violation.other, "place": l10n.entry(position),
+                    "found": found,
+                ])
         case .heldByFew(let holders, let voters, let lack):
             return say(
                 lack == .oldVoters
                     ? "breach.heldByFewOld"
                     : lack == .newVoters ? "breach.heldByFewNew" : "breach.heldByFew",
                 [
-                    "node": node, "place": position, "holders": l10n.listOrNobody(holders),
+                    "node": node, "place": l10n.entry(position),
+                    "holders": l10n.listOrNobody(holders),
                     "voters": voters,
                 ])
         }
@@ -208,11 +228,11 @@ package struct ViolationNarrator: Localizing {
         case .olderSnapshot(let chosen):
             say(
                 "breach.olderSnapshot",
-                ["node": node, "other": other, "place": position, "chosen": chosen])
+                ["node": node, "other": other, "place": l10n.entry(position), "chosen": chosen])
         case .inVain(let times):
             say(
                 "breach.sentInVain",
-                ["node": node, "other": other, "place": position, "times": times])
+                ["node": node, "other": other, "place": l10n.entry(position), "times": times])
         case .steppedDown(let heard):
             say(
                 "breach.steppedDownHeard",
@@ -223,8 +243,9 @@ package struct ViolationNarrator: Localizing {
     /// Says what a log has instead of the expected entry.
     private func found(_ own: Position, insteadOf position: Position) -> String {
         if own == .zero { return say("breach.logIsEmpty") }
-        if own.index < position.index { return say("breach.logEnds", ["last": own]) }
-        return own == position ? say("breach.differsBefore") : say("breach.hasThere", ["own": own])
+        if own.index < position.index { return say("breach.logEnds", ["last": l10n.entry(own)]) }
+        return own == position
+            ? say("breach.differsBefore") : say("breach.hasThere", ["own": l10n.entry(own)])
     }
 
     private func details(_ breach: StoreBreach) -> String {
@@ -247,10 +268,13 @@ package struct ViolationNarrator: Localizing {
                     "missing": list(missing),
                 ])
         case .lastNotKept(let noted):
-            return say("breach.lastNotKept", ["node": node, "last": position, "noted": noted])
+            return say(
+                "breach.lastNotKept",
+                ["node": node, "last": l10n.entry(position), "noted": l10n.entry(noted)])
         case .entriesLeftBehind(let through):
             return say(
-                "breach.entriesLeftBehind", ["node": node, "last": position, "through": through])
+                "breach.entriesLeftBehind",
+                ["node": node, "last": l10n.entry(position), "through": through])
         case .cannotStart(let error):
             return say(
                 "breach.cannotStart", ["node": node, "error": EventNarrator(l10n).reason(error)])
@@ -284,13 +308,17 @@ package struct ViolationNarrator: Localizing {
         case .again(let request):
             say("breach.answeredAgain", ["node": node, "request": request])
         case .never(let request):
-            say("breach.neverAnswered", ["node": node, "request": request, "place": position])
+            say(
+                "breach.neverAnswered",
+                ["node": node, "request": request, "place": l10n.entry(position)])
         case .voided(let request):
-            say("breach.voidedByLeader", ["node": node, "request": request, "place": position])
+            say(
+                "breach.voidedByLeader",
+                ["node": node, "request": request, "place": l10n.entry(position)])
         case .uncommitted(let request):
             say(
                 "breach.acknowledgedUncommitted",
-                ["node": node, "request": request, "place": position])
+                ["node": node, "request": request, "place": l10n.entry(position)])
         case .stale(let request, let index):
             say(
                 "breach.readStale",

@@ -44,23 +44,26 @@ package struct CommitExplainer: Localizing {
             say("why.atSomethingStandsOn", ["index": index, "holders": l10n.list(nodes)])
         case .noLeader: say("why.nobodyLeadsAndOnly")
         case .notAtLeader(_, let leader, let last):
-            say("why.theLeaderDoesNot", ["id": leader, "last": last])
-        case .committed(let entry, .none): say("why.isCommitted", ["place": entry])
+            say("why.theLeaderDoesNot", ["id": leader, "last": l10n.entry(last)])
+        case .committed(let entry, .none): say("why.isCommitted", ["place": l10n.entry(entry)])
         case .committed(let entry, let node):
-            say("why.isCommittedUnknown", ["place": entry, "node": node])
+            say("why.isCommittedUnknown", ["place": l10n.entry(entry), "node": node])
         case .superseded(let entry, let other):
             say(
                 entry.index == other.index ? "why.rivalIsCommitted" : "why.laterTermIsCommitted",
-                ["place": entry, "rival": other])
+                ["place": l10n.entry(entry), "rival": l10n.entry(other)])
         case .conflict(let entry, let holders, let leader, let rival):
             say(
                 "why.heldOnlyBy",
                 [
-                    "place": entry, "holders": l10n.names(holders, most: 9), "leader": leader,
-                    "rival": rival,
+                    "place": l10n.entry(entry), "holders": l10n.names(holders, most: 9),
+                    "leader": leader,
+                    "rival": l10n.entry(rival),
                 ])
         case .replaceable(let entry, let leader, let rival):
-            say("why.rivalMayReplace", ["place": entry, "leader": leader, "rival": rival])
+            say(
+                "why.rivalMayReplace",
+                ["place": l10n.entry(entry), "leader": leader, "rival": l10n.entry(rival)])
         case .heirs(_, let nodes): survival(of: nodes)
         case .replacement(let flight, _):
             say(
@@ -79,7 +82,7 @@ package struct CommitExplainer: Localizing {
             say(
                 "why.ofHoldItAre", count: holders.count,
                 [
-                    "place": entry.position,
+                    "place": l10n.entry(entry.position),
                     "command": CommandFormatter(l10n).full(entry.displayPayload),
                     "votersCount": quorum.voters.count,
                     "needed": QuorumFormatter(l10n).areNeeded(quorum),
@@ -97,13 +100,13 @@ package struct CommitExplainer: Localizing {
             say(
                 "why.bothMajoritiesMustHold",
                 [
-                    "place": entry,
+                    "place": l10n.entry(entry),
                     "share": QuorumFormatter(l10n).tally(companion.acknowledged, of: quorum),
                 ])
         case .needsMajority(let entry, let companion, let quorum):
             say(
                 "why.aMajorityMustHold", count: companion.acknowledged.count,
-                ["place": entry, "needed": QuorumFormatter(l10n).areNeeded(quorum)])
+                ["place": l10n.entry(entry), "needed": QuorumFormatter(l10n).areNeeded(quorum)])
         case .voter(let node, let leader, let entry, let blocker):
             "\(l10n.name(node)) " + clause(blocker, leader: leader, index: entry.index)
         default: line(ofWaiting: claim)
@@ -116,10 +119,10 @@ package struct CommitExplainer: Localizing {
             say(
                 "why.staleEntry",
                 [
-                    "place": entry.position,
+                    "place": l10n.entry(entry.position),
                     "command": CommandFormatter(l10n).full(entry.displayPayload),
                     "leader": leader,
-                    "rival": other,
+                    "rival": l10n.entry(other),
                 ])
         case .neverTold(let leader, let nodes):
             say(
@@ -163,13 +166,15 @@ package struct CommitExplainer: Localizing {
             let end =
                 own.index == index
                 ? say("why.hasTermAt", ["value": own.term, "index": index])
-                : own == .zero ? say("why.hasEmptyLog") : say("why.endsAt", ["last": own])
+                : own == .zero
+                    ? say("why.hasEmptyLog") : say("why.endsAt", ["last": l10n.entry(own)])
             return switch route {
             case .cut: say("why.andTheLinkFrom", ["end": end, "id": leader])
             case .paused: end + say("why.andSendingIsPaused", ["id": leader])
             case .unsent: end + say("why.andItIsUnsent", ["id": leader])
             case .queued: end + say("why.andItIsQueued")
-            case .snapshot(let position): end + say("why.getsSnapshotFirst", ["snapshot": position])
+            case .snapshot(let position):
+                end + say("why.getsSnapshotFirst", ["snapshot": l10n.entry(position)])
             case .inFlight(let flight): end + inFlight(flight)
             case .idle: end + say("why.andNothingIsOn")
             }

@@ -75,7 +75,7 @@ package struct DecisionExplainer: Localizing {
             switch reason {
             case .logBehind:
                 return WhyStep(
-                    say("why.log2", ["theirs": theirs, "ours": ours]),
+                    comparison(theirs, ours),
                     say("why.logIsBehindNo", ["candidate": candidate, "node": node]))
             case .alreadyVoted:
                 return WhyStep(
@@ -123,21 +123,30 @@ package struct DecisionExplainer: Localizing {
         }
     }
 
+    /// What decides between the ends of two logs: their last terms, or else their last indices.
+    private func comparison(_ theirs: Position, _ ours: Position) -> String {
+        guard theirs != ours else { return say("why.sameEnd") }
+        let sign = theirs.isUpToDate(with: ours) ? ">" : "<"
+        return theirs.term == ours.term
+            ? say("why.lastIndices", ["theirs": theirs.index, "sign": sign, "ours": ours.index])
+            : say("why.lastTerms", ["theirs": theirs.term, "sign": sign, "ours": ours.term])
+    }
+
     /// A granted vote; a node with an injected bug may grant it to a log that is behind.
     private func voteStep(_ theirs: Position, _ ours: Position, _ candidate: NodeID, _ act: String)
         -> WhyStep
     {
         if theirs == ours {
             return WhyStep(
-                say("why.log", ["theirs": theirs, "ours": ours]),
+                comparison(theirs, ours),
                 say("why.logIsAsUp", ["candidate": candidate, "node": node, "act": act]))
         }
         return theirs.isUpToDate(with: ours)
             ? WhyStep(
-                say("why.logNewer", ["theirs": theirs, "ours": ours]),
+                comparison(theirs, ours),
                 say("why.logIsNewer", ["candidate": candidate, "node": node, "act": act]))
             : WhyStep(
-                say("why.log2", ["theirs": theirs, "ours": ours]),
+                comparison(theirs, ours),
                 say("why.logIsBehindYet", ["candidate": candidate, "node": node, "act": act]))
     }
 
@@ -197,14 +206,15 @@ package struct DecisionExplainer: Localizing {
         switch fact {
         case .appendAccepted(let previous, let last, _, let leader, false):
             return WhyStep(
-                say("why.prevDiffers", ["previous": previous]),
+                say("why.prevDiffers", ["previous": l10n.entry(previous)]),
                 say(
                     "why.takesAllTheSame", ["node": node, "leader": leader, "last": last.index]))
         case .appendAccepted(let previous, let last, let appended, let leader, _):
             let first = last.index - appended + 1
             return WhyStep(
                 previous == .zero
-                    ? say("why.prevIsTheStart") : say("why.prevOwn", ["previous": previous]),
+                    ? say("why.prevIsTheStart")
+                    : say("why.prevOwn", ["previous": l10n.entry(previous)]),
                 appended > 0
                     ? say(
                         "why.agreeUpToAppends",
@@ -297,7 +307,10 @@ package struct DecisionExplainer: Localizing {
                 "t\(position.term) ≠ t\(term)",
                 say(
                     "why.holdButCountingCommits", count: holders.count,
-                    ["holders": l10n.names(holders, most: 9), "place": position, "term": term]))
+                    [
+                        "holders": l10n.names(holders, most: 9), "place": l10n.entry(position),
+                        "term": term,
+                    ]))
         case .progressChanged, .sendingPaused, .proposalDropped: return flowStep(fact)
         }
     }
@@ -349,7 +362,9 @@ package struct DecisionExplainer: Localizing {
         case .snapshotChosen(let peer, let snapshot, let next, let truncated):
             return WhyStep(
                 say("why.nextTruncated", ["next": next, "truncated": truncated]),
-                say("why.thoseEntriesAreGone", ["node": node, "peer": peer, "snapshot": snapshot]))
+                say(
+                    "why.thoseEntriesAreGone",
+                    ["node": node, "peer": peer, "snapshot": l10n.entry(snapshot)]))
         case .snapshotUnavailable(let peer, let next, let truncated):
             return WhyStep(
                 say("why.nextTruncated", ["next": next, "truncated": truncated]),
@@ -357,7 +372,7 @@ package struct DecisionExplainer: Localizing {
         case .snapshotRestored(_, let snapshot, let last):
             return WhyStep(
                 say("why.snapshotLast", ["index": snapshot.index, "lastIndex": last.index]),
-                say("why.takesTheSnapshotIn", ["node": node, "snapshot": snapshot]))
+                say("why.takesTheSnapshotIn", ["node": node, "snapshot": l10n.entry(snapshot)]))
         case .snapshotIgnored(_, let snapshot, let commit, let reason):
             guard reason == .notNewer else { return plainStep(.snapshot(fact)) }
             return WhyStep(

@@ -207,7 +207,7 @@ package struct ElectionExplainer: Localizing {
             case .earlierRejection: say("why.rejectedEarlierRequest", ["node": candidate])
             case .stickyLeader: say("why.leadsSticky")
             case .moreUpToDate(let theirs, let own):
-                say("why.hasANewerLog", ["theirs": theirs, "own": own])
+                say("why.hasANewerLog", ["theirs": l10n.entry(theirs), "own": l10n.entry(own)])
             case .laterTerm(let term, let asked):
                 say("why.isInAHigherTerm", ["term": term, "asked": asked])
             case .votedFor(let other):

@@ -18,6 +18,14 @@ package struct ScreenBuffer: Equatable, Sendable {
 
     package var bounds: Rect { Rect(size) }
 
+    /// A copy with blank rows added at the top.
+    package func lowered(by rows: Int) -> ScreenBuffer {
+        var taller = ScreenBuffer(
+            size: Size(width: size.width, height: size.height + rows), glyphs: glyphs)
+        taller.cells.replaceSubrange((rows * size.width)..., with: cells)
+        return taller
+    }
+
     /// The cell at a position; a blank outside the grid.
     package subscript(x: Int, y: Int) -> Cell {
         guard let index = index(x, y) else { return .blank }

@@ -44,6 +44,16 @@ extension Color {
         if case .rgb = self { nearest(among: 16...255) } else { self }
     }
 
+    /// The lightest of the 256 colors that has about this hue. Orange becomes yellow, because
+    /// pink means trouble.
+    var lightestIn256: Color? {
+        guard let (red, green, blue) = components else { return nil }
+        let middle = min(red, green, blue) + max(red, green, blue)
+        func level(_ part: Int) -> UInt8 { 2 * part > middle ? 5 : 4 }
+        let isOrange = red > green && green > blue
+        return .indexed(16 + 36 * level(red) + 6 * (isOrange ? 5 : level(green)) + level(blue))
+    }
+
     /// The nearest of the 16 palette colors, taking the values xterm gives them.
     var quantizedTo16: Color {
         switch self {

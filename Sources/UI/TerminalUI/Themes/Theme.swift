@@ -33,7 +33,10 @@ package struct Theme: Equatable, Sendable {
                 + (accessibility.colorVisions.isEmpty || accessibility.isHighContrast ? 0 : 8)
             let tint = style(for: role, depth: .trueColor).foreground?
                 .mixed(percent: percent, into: paper.background)
-            tints[role] = tint.map { Tint(exact: $0, indexed: $0.quantizedTo256) }
+            // Among 256 colors, the nearest to a light tint is a gray, like that of the rows.
+            let hue =
+                kind == .light && StyleRole.logTerms.contains(role) ? tint?.lightestIn256 : nil
+            tints[role] = tint.map { Tint(exact: $0, indexed: hue ?? $0.quantizedTo256) }
         }
     }
 

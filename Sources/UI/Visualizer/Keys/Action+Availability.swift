@@ -82,7 +82,8 @@ private struct Availability: ModelLocalizing {
         case .previousMark, .nextMark, .goToMark, .visitedBack, .visitedForward, .nameBranch,
             .present:
             return reasonToTravel
-        case .searchNext, .searchPrevious, .copy, .mouse, .select1, .select2, .select3, .select4,
+        case .searchNext, .searchPrevious, .copy, .hints, .mouse, .select1, .select2, .select3,
+            .select4,
             .select5, .select6, .select7, .select8, .select9:
             return reasonToFind
         }

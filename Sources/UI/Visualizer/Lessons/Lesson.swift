@@ -6,6 +6,8 @@ import TerminalUI
 package struct Lesson: Sendable {
     /// What the user types, such as `an-election`.
     package let name: String
+    /// A few words that name it in a list.
+    package let title: String
     /// One line for lists.
     package let summary: String
     /// The lesson's point, in one sentence to remember; nil for an exercise.
@@ -17,11 +19,12 @@ package struct Lesson: Sendable {
     let text: @Sendable () -> String
 
     package init(
-        name: String, summary: String,
+        name: String, title: String? = nil, summary: String,
         point: @autoclosure @escaping @Sendable () -> String? = nil, isTour: Bool = false,
         text: @escaping @Sendable () -> String
     ) {
         self.name = name
+        self.title = title ?? name
         self.summary = summary
         findPoint = point
         self.isTour = isTour
@@ -48,18 +51,24 @@ struct LessonCatalog: Sendable {
 
     var lessons: [Lesson] { groups.flatMap(\.lessons) }
 
+    /// The index in `lessons` at which each group starts.
+    var starts: [Int] {
+        groups.indices.map { groups[..<$0].reduce(0) { $0 + $1.lessons.count } }
+    }
+
     func named(_ name: String) -> Lesson? {
         groups.lazy.flatMap(\.lessons).first { $0.name == name }
     }
 
-    /// The lessons whose name, summary or group name contain every word of `line`.
+    /// The lessons whose name, title, summary or group name contain every word of `line`.
     func filtered(_ line: String) -> LessonCatalog {
         let words = line.lowercased().split(separator: " ")
         guard !words.isEmpty else { return self }
         let found = groups.map { group in
             var group = group
             group.lessons = group.lessons.filter { lesson in
-                let text = "\(group.name) \(lesson.name) \(lesson.summary)".lowercased()
+                let text = "\(group.name) \(lesson.name) \(lesson.title) \(lesson.summary)"
+                    .lowercased()
                 return words.allSatisfy { text.containsSubstring($0) }
             }
             return group

@@ -118,7 +118,7 @@ package struct LessonState: Sendable {
             nextLesson.map { next in
                 l10n.say(
                     "lessonEnd.next",
-                    ["key": l10n.key(.nextStop), "name": next.name, "list": list])
+                    ["key": l10n.key(.nextStop), "name": next.title, "list": list])
             } ?? l10n.say("lessonEnd.last", ["group": group?.name ?? "", "list": list])
         return [CaptionView.Piece(.narration, end), CaptionView.Piece(.aside, hint)]
     }

@@ -150,6 +150,10 @@ extension Model {
         case .rebuild: perform("rebuild")
         case .back: stepOut()
         case .theme: input.overlay = .themes(before: preferences.themes.chosen)
+        case .hints:
+            preferences.showsHints.toggle()
+            guard !preferences.showsHints else { return }
+            showNotice(l10n.say("notice.hintsOff", ["key": l10n.key(.hints)]))
         case .mouse:
             // While mouse capture is off, the terminal can select text.
             preferences.usesMouse?.toggle()

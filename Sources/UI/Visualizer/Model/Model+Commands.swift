@@ -73,7 +73,12 @@ extension Model {
     /// Runs the command of a key or a menu item.
     mutating func perform(_ command: Command) {
         if live?.perform("\(command)", in: &self) == true { return }
-        perform(SessionLine(command), text: "\(command)")
+        var text = "\(command)"
+        // A key's crash always loses the unsynced writes, so its echo need not say so.
+        if case .crash(let node, 0, _) = command {
+            text = l10n.say("status.crash", ["target": node])
+        }
+        perform(SessionLine(command), text: text)
         synchronize()
         updateForecast()
     }

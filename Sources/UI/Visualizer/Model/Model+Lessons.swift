@@ -184,7 +184,16 @@ extension Model {
         model.input.hasReceivedKey = true
         self = model
         if lesson.isTour { startTour() }
+        announceLessonRules()
         synchronize()
+    }
+
+    /// Says so if a lesson does not run under the rule set that the user asked for.
+    package mutating func announceLessonRules() {
+        guard lessonState.lessonName != nil, let asked = preferences.rules,
+            case let own = world.options.rules, own != asked
+        else { return }
+        showNotice(l10n.say("lessons.ownRules", ["own": own.rawValue, "asked": asked.rawValue]))
     }
 
     /// Returns to the cluster as it was when the lesson was opened.

@@ -11,7 +11,6 @@ extension Model {
     package mutating func elapse(microseconds: Int) {
         if case .violated = world.verdict { return }
         guard playback.isPlaying else { return }
-        let oldDivisor = divisor
         var budget = playback.budget(after: microseconds)
         // The speed may change with every move, so play them one at a time.
         for _ in 0..<10_000 {
@@ -22,7 +21,6 @@ extension Model {
         playback.carryOver(budget)
         synchronize()
         if player.isFull { showNotice(player.stopFull(l10n)) }
-        announceSpeed(changedFrom: oldDivisor)
         updateForecast()
     }
 
@@ -44,15 +42,6 @@ extension Model {
         }
         showNotice(player.stop(at: condition, l10n))
         return true
-    }
-
-    /// Announces a change of the automatic speed, unless the user is busy with something else.
-    private mutating func announceSpeed(changedFrom old: Int) {
-        let new = divisor
-        guard playback.speed == .auto, playback.isPlaying, new != old, new == world.autoDivisor,
-            input.notice == nil, lessonState.tour == nil, input.prompt == nil
-        else { return }
-        showNotice(playback.announce(divisor: new, after: old, l10n))
     }
 
     /// Pauses playback, and with it a presentation that is playing toward its next stop.
@@ -250,6 +239,7 @@ extension Model {
         self.init(runner: runner, otherwise: ClusterSetup())
         self.size = size
         isASCII = glyphs == .ascii
+        preferences.isExport = true
         playback.isPlaying = true
         playback.isForecastShown = false
         playback.speed = world.options.speed

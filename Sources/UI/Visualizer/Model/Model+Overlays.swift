@@ -419,6 +419,11 @@ extension Model {
         case .pageDown: selected += page
         case .home: selected = 0
         case .end: selected = .max
+        case .left, .right:
+            let starts = lessonState.catalog.filtered(filter).starts
+            let start =
+                key == .left ? starts.last { $0 < selected } : starts.first { $0 > selected }
+            selected = start ?? selected
         case .backspace: (selected, filter) = (0, String(filter.dropLast()))
         case .character(let character): (selected, filter) = (0, filter + String(character))
         case .enter:

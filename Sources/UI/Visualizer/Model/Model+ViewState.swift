@@ -19,7 +19,7 @@ extension Model {
             needs: ScreenLayout.Needs(
                 nodes: world.nodes.count, groups: world.partitionGroups.count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
-                isZoomed: selection.isZoomed))
+                isZoomed: selection.isZoomed, hasLegend: preferences.showsHints))
     }
 
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.

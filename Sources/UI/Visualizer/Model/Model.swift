@@ -36,7 +36,7 @@ package struct Model: Sendable {
         self.size = size
         player = Player(setup: setup)
         l10n = Localizer(wording: setup.options.words)
-        l10n.names = setup.names
+        l10n.names = setup.displayNames
     }
 
     /// Continues a session that has been run, or starts from `setup` if it created no cluster.

@@ -16,6 +16,10 @@ package struct Preferences: Sendable {
     package var hasTints = false
     /// Whether a step animates the messages.
     package var hasMotion = true
+    /// Whether the legend and the key hints are shown.
+    package var showsHints = true
+    /// Whether the screen is drawn for a reader, who has no keys and only one branch.
+    var isExport = false
     /// Whether bytes and milliseconds of each frame are shown.
     package var showsStats = false
     /// Whether clicks and the wheel do something; nil where there is no mouse.
@@ -36,6 +40,8 @@ package struct Preferences: Sendable {
     package init(themes: ThemeChoices = ThemeChoices()) {
         self.themes = themes
     }
+
+    var showsKeys: Bool { showsHints && !isExport }
 
     /// Searches the help. This is done once for each question, not for each frame.
     mutating func searchHelp(for question: String, _ l10n: Localizer) {

@@ -7,6 +7,8 @@ import TerminalUI
 struct AxisHeadings {
     let axis: LogAxis
     let cluster: NodeTableViewModel
+    /// The index under the log cursor.
+    let cursor: LogIndex?
     let l10n: Localizer
 
     func draw(_ y: Int, on canvas: inout Canvas) {
@@ -17,6 +19,16 @@ struct AxisHeadings {
         }
         canvas.put(l10n.say("log.index"), before: axis.start - 1, y, .textDim)
         drawIndices(y, on: &canvas)
+        if let cursor {
+            let (label, x) = ("\(cursor)", axis.left(of: cursor))
+            let start = x + max(0, axis.right(of: cursor) - x - label.count + 1) / 2
+            // Remove the labels that it would touch.
+            var (left, right) = (start, start + label.count)
+            while left > axis.start, !canvas.buffer[left - 1, y].isBlank { left -= 1 }
+            while right < canvas.area.maxX, !canvas.buffer[right, y].isBlank { right += 1 }
+            canvas.fill(" ", left, right, y, .background)
+            canvas.put(label, start, y, .cursor, [.solid, .bold])
+        }
         // An entry is committed as soon as any node knows that it is.
         let committed = min(axis.last, cluster.statuses.greatest(.commit, \.commit) ?? 0)
         if committed > 0 {

@@ -9,21 +9,20 @@ struct EntryCell {
     var captions: [String] = []
     /// Added to the whole cell, as underlining is for an applied entry that has no bar below it.
     var modifiers: Modifiers = []
-    var isUnderCursor = false
     /// Whether its column is at most three wide, so that the term is a bare number.
     var isNarrow = false
 
-    private var style: StyleRole { isUnderCursor ? .cursor : .term(term) }
+    private var style: StyleRole { .term(term) }
     private var number: String { term > 0 ? "\(term)" : "?" }
 
     private var attributes: Modifiers {
-        if state == .committed || isUnderCursor { return modifiers.union(.solid) }
+        if state == .committed { return modifiers.union(.solid) }
         return state == .memory ? modifiers : modifiers.union(.pale)
     }
 
     /// The brackets that show the state where the background cannot.
     private func brackets(_ canvas: Canvas) -> (open: Character, close: Character)? {
-        let isPlain = !canvas.hasTints || isUnderCursor
+        let isPlain = !canvas.hasTints
         return switch state {
         case .committed: nil
         case .memory: ("(", ")")
@@ -45,7 +44,7 @@ struct EntryCell {
             }
             right -= 1
             canvas.put(close, at: right, y, style, attributes)
-            if state == .conflicting, !isUnderCursor {
+            if state == .conflicting {
                 let (style, attributes): (StyleRole, Modifiers) =
                     isNarrow ? (.linkCut, .pale) : (.logConflict, .solid)
                 canvas.put(close, at: right, y, style, attributes.union(.bold))
@@ -68,7 +67,7 @@ struct EntryCell {
 
     /// Draws a cell two or three columns wide. Half blocks keep it apart from its neighbors.
     func drawNarrow(_ x: Int, _ end: Int, _ y: Int, height: Int, on canvas: inout Canvas) {
-        guard state == .committed, !isUnderCursor, number.count < end - x else {
+        guard state == .committed, number.count < end - x else {
             let hasGap = brackets(canvas) == nil && number.count + 1 == end - x
             return draw(x, hasGap ? end - 1 : end, y, height: height, on: &canvas)
         }

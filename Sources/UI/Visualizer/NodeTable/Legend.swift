@@ -4,7 +4,7 @@ import TerminalUI
 
 /// Something on the screen that needs explaining. The cases are in order of importance.
 enum LegendSymbol: String, CaseIterable {
-    case term, committed, stored, conflicting, memory, narrowMemory
+    case rival, term, committed, stored, conflicting, memory, narrowMemory
     // Messages whose names have no room on their wires.
     case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
     case snapshotReply, heartbeatReply
@@ -61,6 +61,7 @@ enum LegendSymbol: String, CaseIterable {
         case .snapshotReply:
             [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", .messageSnapshot)]
         case .heartbeatReply: [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", style)]
+        case .rival: [StyledLine.Span(String(glyphs.rivals), .text, .bold)]
         case .crash: [StyledLine.Span("\(glyphs.wall)", .roleDown)]
         case .term: [StyledLine.Span(name, style, .bold)]
         case .committed: [StyledLine.Span(" \(name) ", style, [.solid, .bold])]
@@ -95,8 +96,10 @@ enum LegendSymbol: String, CaseIterable {
 
     /// What a symbol means: a sentence for help, then shorter forms for the legend.
     func meanings(_ l10n: Localizer) -> [String] {
-        let isTruncated = self == .compacted && l10n.wording == .tinykv
-        let forms = l10n.forms(.member(isTruncated ? "truncated" : rawValue, of: "legend"))
+        let forms = l10n.forms(.member(rawValue, of: "legend"))
+        if self == .snapshotReply, l10n.wording != .paper {
+            return [forms[0], MessageFormatter(l10n).name(.chunkReply)]
+        }
         guard l10n.wording != .paper, let kind = kind else { return forms }
         return [forms[0], l10n.name(kind)]
     }

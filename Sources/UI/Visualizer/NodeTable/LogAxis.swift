@@ -46,9 +46,13 @@ struct LogAxis {
 
     /// - Parameters:
     ///   - preferredWidth: the width that leaves the wires their preferred width.
-    ///   - maxWidth: the width that leaves them their minimum.
+    ///   - maxWidth: the width that leaves them their usual width.
+    ///   - reserve: what the wires give up beyond that, if cells can then stay three wide.
     ///   - isTall: whether a cell has a second line for its command.
-    init(_ needs: Needs, from start: Int, preferredWidth: Int, maxWidth: Int, isTall: Bool) {
+    init(
+        _ needs: Needs, from start: Int, preferredWidth: Int, maxWidth: Int, reserve: Int,
+        isTall: Bool
+    ) {
         self.start = start
         last = (needs.logs.map(\.last) + needs.snapshots).max() ?? 0
         let (preferredWidth, maxWidth) = (
@@ -58,7 +62,9 @@ struct LogAxis {
         let roomy = (isTall ? [8, 6, 5, 4] : [10, 8, 5, 4]).flatMap {
             [($0, 24, preferredWidth), ($0, 12, preferredWidth)]
         }
-        let narrow = [(4, 12, maxWidth), (3, 12, maxWidth), (3, 6, maxWidth), (2, 6, maxWidth)]
+        let narrow = [
+            (4, 12, maxWidth), (3, 12, maxWidth), (3, 6, maxWidth + reserve), (2, 6, maxWidth),
+        ]
         columns =
             (roomy + narrow).lazy.compactMap { LogAxis.cells(pieces, $0, gaps: $1, in: $2) }.first
             ?? LogAxis.mixed(needs, last: last, in: maxWidth)

@@ -9,7 +9,7 @@ struct LogGrid {
     private let l10n: Localizer
     /// The number of lines in a node's band. With two or more, the last is the rail.
     private let lines: Int
-    private let cursor: (node: NodeID, index: LogIndex)?
+    let cursor: (node: NodeID, index: LogIndex)?
     /// The AppendEntries requests with entries that are in flight, by receiver.
     private let appends: [NodeID: [Message]]
 
@@ -42,9 +42,12 @@ struct LogGrid {
         if lines > 1 { drawRail(log, y + height, on: &canvas) }
         let snapshot = SnapshotBar(to: log, in: cluster)?
             .draw(on: axis, y, height: height, l10n, on: &canvas)
-        if let cursor, cursor.node == log.status.id, log.knownRange?.contains(cursor.index) != true
-        {
-            canvas.put(" ", at: axis.middle(of: cursor.index), y, .cursor, .solid)
+        // The cursor points at the cell from outside: a cell's fill and color have other meanings.
+        if let cursor, cursor.node == log.status.id {
+            let x = axis.left(of: cursor.index) - 1
+            if canvas.buffer[x, y].isBlank, canvas.buffer[x, y].modifiers.isEmpty {
+                canvas.put(canvas.glyphs.now, at: x, y, .cursor, .bold)
+            }
         }
         return snapshot ?? compacted
     }
@@ -100,8 +103,7 @@ struct LogGrid {
 
     private func cell(at index: LogIndex, _ log: NodeLog, on canvas: inout Canvas) -> EntryCell {
         var cell = EntryCell(term: log.term(at: index), state: log.state(at: index))
-        cell.isUnderCursor = cursor?.index == index && cursor?.node == log.status.id
-        if lines == 1, log.status.knows(.applied), index <= log.status.applied {
+        if lines == 1, log.status.knows(.applied), index <= log.applied {
             cell.modifiers = .underlined
             canvas.symbols.insert(.underlinedApplied)
         }
@@ -176,8 +178,7 @@ struct LogGrid {
         let isGap = axis.column(of: log.compacted).map { $0.kind == .gap && $0.width > 3 } == true
         let end = axis.right(of: log.compacted) - (isGap ? 1 : 0)
         let range = (1...log.compacted).text(canvas.glyphs)
-        let name = l10n.say(
-            l10n.wording == .tinykv ? "grid.truncated" : "grid.compacted", ["range": range])
+        let name = l10n.say("grid.compacted", ["range": range])
         let label = canvas.fitting([" \(name) ", name, " \(range) ", range], end - axis.start)
         for line in 0..<height {
             canvas.fill(canvas.glyphs.compacted, axis.start, end, y + line, .logSnapshot)
@@ -191,8 +192,8 @@ struct LogGrid {
     /// knows of it.
     private func drawRail(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
         let status = log.status
-        if status.knows(.applied), status.applied > 0 {
-            let end = axis.right(of: min(status.applied, axis.last))
+        if status.knows(.applied), log.applied > 0 {
+            let end = axis.right(of: min(log.applied, axis.last))
             canvas.fill(LegendSymbol.appliedBar(canvas), axis.start, end, y, .logApplied)
             canvas.symbols.insert(.applied)
         }
@@ -220,6 +221,5 @@ struct LogGrid {
 extension EntryCell {
     fileprivate func isAlike(_ other: EntryCell) -> Bool {
         term == other.term && state == other.state && modifiers == other.modifiers
-            && isUnderCursor == other.isUnderCursor
     }
 }

@@ -59,7 +59,7 @@ package struct NodeFacts {
         case .vote: known(.vote, .node(status.vote))
         case .last: known(.last, .number(status.log.lastIndex))
         case .commit: known(.commit, .number(status.commit))
-        case .applied: known(.applied, .number(status.applied))
+        case .applied: known(.applied, .number(cluster.logs[status.id.arrayIndex].applied))
         case .leader: .node(status.leader)
         case .note: .text(NodeLogNote(node, in: cluster, l10n)?.forms.first ?? "")
         case .timer, .messages, .links, .log, .snapshot, .known, .work, .bugs, .persistent,

@@ -8,7 +8,7 @@ enum EntryState: Hashable {
     case stored
     /// Not on this node's disk yet.
     case memory
-    /// It, or an entry before it, differs from the newest leader's.
+    /// It, or an entry before it, differs from the newest leader's or from a committed one.
     case conflicting
 }
 
@@ -21,16 +21,39 @@ struct NodeLog {
     let knownRange: ClosedRange<LogIndex>?
     /// The last compacted index; 0 if there is none.
     let compacted: LogIndex
-    /// The first entry that differs from the newest leader's.
+    let applied: LogIndex
+    /// The first entry that differs from the newest leader's, or from a committed one.
     let conflict: LogIndex?
+    /// Whether the newest leader's log is the one that it conflicts with.
+    let conflictsWithLeader: Bool
 
-    init(_ status: NodeStatus, leader: NodeStatus?) {
+    /// - Parameter furthest: the node that has committed the most.
+    init(_ status: NodeStatus, _ peer: borrowing Peer, leader: NodeStatus?, furthest: NodeStatus?) {
         self.status = status
         let last = status.knows(.last) ? status.log.lastIndex : 0
-        compacted = status.knows(.log) ? status.log.base.index : 0
-        let first = status.knows(.log) ? compacted + 1 : max(1, last)
+        var (base, applied) = (status.knows(.log) ? status.log.base.index : 0, status.applied)
+        // Applying and compacting are reported one step before the Raft module is told of them.
+        if status.knows(.inside), status.isAlive, peer.phase == .advance {
+            applied = max(applied, min(peer.machine.position.index, status.commit))
+            base = max(base, min(peer.disk.keyValue.durable.apply.truncated.index, applied))
+        }
+        (compacted, self.applied) = (base, applied)
+        let first = status.knows(.log) ? base + 1 : max(1, last)
         knownRange = first <= last ? first...last : nil
-        conflict = leader.flatMap { NodeLog.firstConflict(of: status, with: $0) }
+        let withLeader = leader.flatMap { leader in
+            // A leader of an older term cannot replace newer or committed entries.
+            NodeLog.firstDifference(status, leader).flatMap { index in
+                leader.term >= status.term
+                    || status.log.last.term <= leader.term && index > status.commit ? index : nil
+            }
+        }
+        conflictsWithLeader = withLeader != nil
+        conflict =
+            withLeader
+            ?? furthest.flatMap { other in
+                NodeLog.firstDifference(status, other)
+                    .flatMap { $0 > status.commit && $0 <= other.commit ? $0 : nil }
+            }
     }
 
     var last: LogIndex { knownRange?.upperBound ?? compacted }
@@ -47,7 +70,7 @@ struct NodeLog {
 
     /// The indices after which the state of the entries changes.
     var stateEnds: [LogIndex] {
-        [status.commit, status.applied, status.stable, (conflict ?? 1) - 1]
+        [status.commit, applied, status.stable, (conflict ?? 1) - 1]
     }
 
     /// The last index of each term but the newest, newest first and at most `limit` of them.
@@ -65,11 +88,12 @@ struct NodeLog {
         return ends
     }
 
-    private static func firstConflict(of status: NodeStatus, with leader: NodeStatus) -> LogIndex? {
-        let (log, other) = (status.log, leader.log)
+    private static func firstDifference(_ status: NodeStatus, _ reference: NodeStatus) -> LogIndex?
+    {
+        let (log, other) = (status.log, reference.log)
         let first = max(log.base.index + 1, other.base.index)
         let last = min(log.lastIndex, other.lastIndex)
-        guard status.knows(.log), leader.knows(.log), first <= last,
+        guard status.knows(.log), reference.knows(.log), first <= last,
             log.digest(at: last) != other.digest(at: last)
         else { return nil }
         // Digests cover everything before an index, so they differ from some point on.
@@ -82,10 +106,6 @@ struct NodeLog {
                 log.term(at: $0) != own || other.term(at: $0) != theirs
             }
         }
-        // A leader of an older term cannot replace newer or committed entries.
-        guard index <= last,
-            leader.term >= status.term || log.last.term <= leader.term && index > status.commit
-        else { return nil }
-        return index
+        return index <= last ? index : nil
     }
 }

@@ -15,16 +15,24 @@ struct NodeLogNote {
     init?(_ node: Node, in cluster: NodeTableViewModel, _ l10n: Localizer) {
         let status = cluster.status(of: node.id)
         guard status.knows(.inside) else { return nil }
-        let lost = cluster.changes?.firstRemoved(of: status)
-        let conflict = cluster.logs[node.id.arrayIndex].conflict
+        let lost = cluster.changes?.removed(from: status)
+        let log = cluster.logs[node.id.arrayIndex]
         if let lost {
-            forms = l10n.forms(node.isUp ? "rows.deleted" : "grid.lost", ["index": lost.index])
+            let (first, last) = (lost.lowerBound, lost.upperBound)
+            forms =
+                first == last
+                ? l10n.forms(node.isUp ? "rows.deleted" : "grid.lost", ["index": first])
+                : l10n.forms(
+                    node.isUp ? "rows.deletedSeveral" : "grid.lostSeveral",
+                    ["first": first, "last": last])
             style = .noticeError
         } else if node.isUp, node.waitingReads > 0 {
             forms = l10n.forms("grid.readsWait", count: node.waitingReads)
             (style, isUrgent) = (.noticeWarning, true)
-        } else if let leader = cluster.leaders.first, conflict != nil {
+        } else if let leader = cluster.leaders.first, log.conflictsWithLeader {
             (forms, style) = (l10n.forms("rows.contradicts", ["leader": leader]), .logConflict)
+        } else if log.conflict != nil {
+            (forms, style) = (l10n.forms("rows.contradictsCommitted"), .logConflict)
         } else if !node.isUp {
             return nil
         } else if node.isFrozen {
@@ -86,8 +94,8 @@ extension Node {
 }
 
 extension StepChanges {
-    /// The first entry that the last step removed from a node's log; nil if it removed none.
-    func firstRemoved(of now: NodeStatus) -> Position? {
+    /// The entries that the last step removed from a node's log; nil if it removed none.
+    func removed(from now: NodeStatus) -> ClosedRange<LogIndex>? {
         guard let old = before(now.id), now.knows(.log) else { return nil }
         let first = max(old.log.base.index, now.log.base.index) + 1
         let last = old.log.lastIndex
@@ -98,6 +106,6 @@ extension StepChanges {
         let index = (first..<last).partitioningIndex {
             old.log.digest(at: $0) != now.log.digest(at: $0)
         }
-        return old.log.term(at: index).map { Position(index: index, term: $0) }
+        return index...last
     }
 }

@@ -69,9 +69,12 @@ struct NodeSummary {
         let room = columns.roleEnd - x
         guard room > 0 else { return }
         // A candidate's votes are on its trunk.
-        let forms =
+        var forms =
             cluster.hubs.contains(status.id) && status.role != .leader
             ? role.forms.suffix(1) : role.forms[...]
+        if let mark = cluster.mark(of: status.id, canvas.glyphs) {
+            forms = (forms.map { "\($0) \(mark.symbol)" } + forms)[...]
+        }
         let text = TextMetrics.fitting(Array(forms), columns: room, glyphs: canvas.glyphs)
         canvas.put(text, x, y, style, facts.isNew(.role) ? modifiers.union(.bold) : modifiers)
     }
@@ -96,6 +99,13 @@ struct NodeSummary {
         let vote = TextMetrics.truncated(
             facts.text(of: .vote), columns: columns.nameWidth, glyphs: canvas.glyphs)
         let modifiers: Modifiers = facts.isNew(.vote) ? .bold : []
+        if let mark = cluster.mark(of: cluster.choice(of: facts.status.id), canvas.glyphs) {
+            let forms = l10n.forms("grid.votedRival", ["mark": mark.symbol, "node": vote])
+            let text = canvas.fitting(forms, slot.width)
+            canvas.put(text, before: slot.end, y, mark.style, [.solid, .bold])
+            canvas.symbols.insert(.rival)
+            return
+        }
         guard columns.hasLabels else {
             canvas.put(vote, before: slot.end, y, .text, modifiers)
             return
@@ -182,7 +192,7 @@ struct NodeSummary {
 }
 
 /// What is left of a node's election timer.
-struct TimerBar {
+private struct TimerBar {
     /// Whether no leader is reachable, and this timer expires before the others on its side.
     let isFirst: Bool
     let style: StyleRole
@@ -199,14 +209,11 @@ struct TimerBar {
         scale = max(1, options.tick.microseconds * 2 * options.election)
     }
 
-    /// - Returns: the column after the filled part.
-    @discardableResult
-    func draw(_ x: Int, _ end: Int, _ y: Int, on canvas: inout Canvas) -> Int {
+    func draw(_ x: Int, _ end: Int, _ y: Int, on canvas: inout Canvas) {
         let halves = min(2 * (end - x), (2 * (end - x) * left + scale - 1) / scale)
         canvas.fill(canvas.glyphs.missing, x, end, y, .border)
         canvas.fill(canvas.glyphs.boxFull, x, x + halves / 2, y, style)
         canvas.fill(canvas.glyphs.halfBox, x + halves / 2, x + (halves + 1) / 2, y, style)
         canvas.symbols.insert(.timer)
-        return x + (halves + 1) / 2
     }
 }

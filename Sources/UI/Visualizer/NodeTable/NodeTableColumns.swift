@@ -93,13 +93,14 @@ struct NodeTableColumns {
         }
     }
 
-    /// The preferred and the minimum width of the wires.
-    static func wires(in width: Int) -> (preferred: Int, minimum: Int) {
+    /// The widths of the wires: if there is room, beside long logs, and if that lets every entry
+    /// keep a readable cell.
+    static func wires(in width: Int) -> (preferred: Int, usual: Int, minimum: Int) {
         switch width {
-        case ..<80: (16, 6)
-        case ..<100: (22, 10)
-        case ..<160: (width * 3 / 10, 24)
-        default: (width * 3 / 10, 34)
+        case ..<80: (16, 6, 6)
+        case ..<100: (22, 10, 6)
+        case ..<160: (width * 3 / 10, 24, 14)
+        default: (width * 3 / 10, 34, 24)
         }
     }
 }

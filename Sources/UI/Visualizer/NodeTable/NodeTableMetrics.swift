@@ -41,7 +41,7 @@ struct NodeTableMetrics: Hashable {
 /// The row at which each node and each wall of the table starts, counted from its top.
 struct NodeTableLayout {
     private(set) var nodes: [(id: NodeID, y: Int)] = []
-    private(set) var walls: [(above: NodeSet, below: NodeSet, y: Int)] = []
+    private(set) var walls: [Int] = []
 
     /// - Parameters:
     ///   - groups: the sides of a partition; one group if there is none.
@@ -50,7 +50,7 @@ struct NodeTableLayout {
         var y = NodeTableMetrics.headings
         for (index, group) in groups.enumerated() {
             if index > 0 {
-                walls.append((groups[index - 1], group, y))
+                walls.append(y)
                 y += 1
             }
             for node in group.intersection(shown) {

@@ -38,18 +38,19 @@ struct NodeTableView: ModelLocalizing {
             (axis, wires) = (nil, rect.width - columns.grid < 6 ? rect.width : columns.grid)
             return
         }
-        let (preferred, minimum) =
-            layout.parts == .all ? NodeTableColumns.wires(in: rect.width) : (0, 0)
+        let (preferred, usual, minimum) =
+            layout.parts == .all ? NodeTableColumns.wires(in: rect.width) : (0, 0, 0)
         let logs = shown.map { cluster.logs[$0.arrayIndex] }
         let axis = LogAxis(
             LogAxis.Needs(
                 logs: logs, snapshots: logs.compactMap { SnapshotBar(to: $0, in: cluster)?.index },
                 focus: model.selection.logIndexInFocus(in: model.world)),
             from: columns.grid, preferredWidth: rect.width - columns.grid - preferred,
-            maxWidth: rect.width - columns.grid - minimum, isTall: shape.lines > 2)
+            maxWidth: rect.width - columns.grid - usual, reserve: usual - minimum,
+            isTall: shape.lines > 2)
         self.axis = axis
-        // The wires have two positions only, so that they do not move with every new entry.
-        wires = rect.width - (axis.end <= rect.width - preferred ? preferred : minimum)
+        // The wires have three positions only, so that they do not move with every new entry.
+        wires = rect.width - ([preferred, usual].first { axis.end <= rect.width - $0 } ?? minimum)
     }
 
     /// The nodes to show if not all fit: the selected one, leaders and candidates, then others.
@@ -96,10 +97,7 @@ struct NodeTableView: ModelLocalizing {
             let grid = axis.map { LogGrid(model, cluster, $0, lines: shape.lines) }
             let wiring = wiring
             summary.drawTitles(rect.y + 1, on: &canvas)
-            wiring?.draw(
-                chosen: chosenMessage, revealsNext: model.playback.revealsNextElection,
-                free: axis?.end ?? wires,
-                on: &canvas)
+            wiring?.draw(chosen: chosenMessage, on: &canvas)
             var commands: [Position: String] = [:]
             for (index, (id, y)) in layout.moved(by: rect.y).nodes.enumerated() {
                 summary.draw(id, y, on: &canvas)
@@ -110,35 +108,22 @@ struct NodeTableView: ModelLocalizing {
                 let band = Rect(x: 0, y: y, width: rect.width, height: min(3, shape.lines))
                 canvas.overlay(band, style: .row)
             }
-            for wall in layout.walls {
-                drawWall(wall.above, wall.below, rect.y + wall.y, on: &canvas)
-            }
+            for y in layout.walls { drawWall(rect.y + y, on: &canvas) }
             drawHidden(on: &canvas)
             if let axis {
-                AxisHeadings(axis: axis, cluster: cluster, l10n: l10n).draw(rect.y, on: &canvas)
+                AxisHeadings(axis: axis, cluster: cluster, cursor: grid?.cursor?.index, l10n: l10n)
+                    .draw(rect.y, on: &canvas)
             }
             if let wiring { drawTitle(of: wiring, on: &canvas) }
-            if model.selection.focus == .nodes {
-                let forms = l10n.forms("grid.inspectNode", ["key": l10n.key(.inspect)])
-                let free = canvas.freeColumns(0, columns.grid, rect.y)
-                let x = free.lowerBound + NodeTableColumns.name
-                canvas.put(canvas.fitting(forms, free.upperBound - x - 2), x, rect.y, .hint)
-            }
         }
     }
 
-    /// The wires' heading, which says how to open the message inspector if there is room.
+    /// The wires' heading: the name of the requests that have no room for it on their wires.
     private func drawTitle(of wiring: Wiring, on canvas: inout Canvas) {
-        let titles =
-            l10n.forms("grid.inspectMessage", ["key": l10n.key(.inspectMessage)])
-            + [NodeField.messages.title(l10n)]
-        let names = wiring.missingName.map { [$0] } ?? []
-        for (y, forms) in [(rect.y, wiring.isRace ? [] : titles), (rect.y + 1, names)] {
-            let free = canvas.freeColumns(columns.grid, rect.width - 1, y, atEnd: true)
-            // The hint keeps its distance from the last index, which would read as part of it.
-            let text = canvas.fitting(forms, free.count - (y == rect.y ? 3 : 1))
-            canvas.put(text, before: free.upperBound, y, y == rect.y ? .hint : .textDim)
-        }
+        guard let name = wiring.missingName else { return }
+        let y = rect.y + 1
+        let free = canvas.freeColumns(columns.grid, rect.width - 1, y, atEnd: true)
+        canvas.put(canvas.fitting([name], free.count - 1), before: free.upperBound, y, .textDim)
     }
 
     /// Writes what is special about a node into the largest free space to the right of its log.
@@ -167,17 +152,16 @@ struct NodeTableView: ModelLocalizing {
     }
 
     /// Draws the line between two sides of a partition, with the number of voters on each side.
-    private func drawWall(_ above: NodeSet, _ below: NodeSet, _ y: Int, on canvas: inout Canvas) {
+    private func drawWall(_ y: Int, on canvas: inout Canvas) {
         canvas.fill(canvas.glyphs.wall, 0, rect.width, y, .linkCut, .pale)
-        let voters = cluster.quorum.incoming.voters
+        let voters = cluster.quorum.voters
         let name = " \(say("grid.partition")) "
         let end = canvas.put(name, 1, y, .linkCut, [.pale, .bold])
-        let sides = say(
-            "rows.sides",
-            [
-                "above": above.intersection(voters).count,
-                "below": below.intersection(voters).count, "voters": voters.count,
-            ])
+        let sizes = cluster.groups.map { $0.intersection(voters).count }
+        let sides =
+            sizes.count == 2
+            ? say("rows.sides", ["above": sizes[0], "below": sizes[1], "voters": voters.count])
+            : say("rows.groups", ["sizes": l10n.series(sizes.map { "\($0)" })])
         let text = canvas.fitting([" \(sides) "], rect.width - end - 2)
         canvas.put(text, before: rect.width - 1, y, .linkCut, .pale)
     }
@@ -194,13 +178,16 @@ struct NodeTableView: ModelLocalizing {
             .textDim)
     }
 
-    /// Highlights the selected node. Only this is redrawn when the selection moves.
+    /// Marks the selected node in its own colors. Only this is redrawn when the selection moves.
     func renderCursor(on buffer: inout ScreenBuffer) {
-        guard let node = model.selectedNode, let point = point(of: node) else { return }
+        let isInLog = model.selection.focus == .log && model.selection.logCursor != nil
+        guard let node = isInLog ? model.target : model.selectedNode, let point = point(of: node)
+        else { return }
         let name = TextMetrics.truncated(
             l10n.name(node), columns: columns.nameWidth, glyphs: buffer.glyphs)
+        let cell = buffer[point.x, point.y]
         buffer.put("\(buffer.glyphs.now)", at: Point(x: rect.x, y: point.y), style: .cursor)
-        buffer.put(name, at: point, style: .cursor, modifiers: [.solid, .bold])
+        buffer.put(name, at: point, style: cell.style, modifiers: cell.modifiers.union(.underlined))
     }
 
     // MARK: Pointing

@@ -1,5 +1,6 @@
 import Narrators
 import RaftSim
+import TerminalUI
 
 /// What the table needs to know about the cluster, looked up once per frame.
 package struct NodeTableViewModel {
@@ -22,6 +23,10 @@ package struct NodeTableViewModel {
     /// The snapshots that are being sent, by receiver.
     private(set) var transfers: [NodeID: OutgoingSnapshot] = [:]
     let changes: StepChanges?
+    /// The candidates of the newest term, if there are several.
+    let rivals: [NodeID]
+    /// The node that has committed the most.
+    private let furthest: NodeID?
 
     #if !hasFeature(Embedded)
         init(_ model: Model) { self.init(model.world, since: model.playback.changes) }
@@ -34,7 +39,11 @@ package struct NodeTableViewModel {
         self.statuses = statuses
         leaders = statuses.filter { $0.role == .leader }.sorted { $0.term > $1.term }.map(\.id)
         let newest = leaders.first.map { statuses[$0.arrayIndex] }
-        logs = statuses.map { NodeLog($0, leader: newest) }
+        let furthest = statuses.filter { $0.knows(.commit) }.max { $0.commit < $1.commit }
+        self.furthest = furthest?.id
+        logs = statuses.map {
+            NodeLog($0, world.nodes[$0.id.arrayIndex].peer, leader: newest, furthest: furthest)
+        }
         flights = world.network.flights
         snapshotFlights = flights.filter { $0.carriesSnapshot }
         hubs = NodeSet(
@@ -42,7 +51,10 @@ package struct NodeTableViewModel {
         groups = world.partitionGroups
         members = world.configuration
         quorum = world.quorum
-        term = statuses.map(\.term).max() ?? 0
+        let term = statuses.map(\.term).max() ?? 0
+        self.term = term
+        let candidates = statuses.filter { $0.role == .candidate && $0.term == term }.map(\.id)
+        rivals = candidates.count > 1 ? candidates : []
         self.changes = changes
         for index in world.nodes.indices where world.nodes[index].isUp {
             for transfer in world.nodes[index].peer.outgoing { transfers[transfer.to] = transfer }
@@ -58,10 +70,13 @@ package struct NodeTableViewModel {
         for id in nodes {
             let (old, new) = (status(of: id), NodeStatus(world.nodes[id.arrayIndex]))
             let isSameLog = new.log.lastDigest == old.log.lastDigest && new.log.base == old.log.base
-            guard new.role == old.role, new.role != .leader || isSameLog && new.term == old.term
+            guard new.role == old.role, new.role != .leader || isSameLog && new.term == old.term,
+                new.commit <= furthest.map(status)?.commit ?? 0 || id == leaders.first
             else { return false }
             statuses[id.arrayIndex] = new
-            logs[id.arrayIndex] = NodeLog(new, leader: leaders.first.map(status))
+            logs[id.arrayIndex] = NodeLog(
+                new, world.nodes[id.arrayIndex].peer, leader: leaders.first.map(status),
+                furthest: furthest.map(status))
         }
         return true
     }
@@ -71,6 +86,26 @@ package struct NodeTableViewModel {
     package mutating func releaseWorld(for older: NodeTableViewModel) { _world = older._world }
 
     func status(of node: NodeID) -> NodeStatus { statuses[node.arrayIndex] }
+
+    /// The last entry that a node has compacted.
+    package func compacted(at node: NodeID) -> Position {
+        let log = logs[node.arrayIndex]
+        return Position(index: log.compacted, term: log.term(at: log.compacted))
+    }
+
+    /// The mark and color of a candidate that competes with others; nil for any other node.
+    func mark(of candidate: NodeID, _ glyphs: Glyphs) -> (symbol: Character, style: StyleRole)? {
+        guard let place = rivals.firstIndex(of: candidate), place < glyphs.rivals.count else {
+            return nil
+        }
+        return (glyphs.rivals[place], place.isMultiple(of: 2) ? .term(term) : .text)
+    }
+
+    /// The candidate that a node has voted for in the newest term; `none` if there is none.
+    func choice(of node: NodeID) -> NodeID {
+        let status = status(of: node)
+        return status.knows(.vote) && status.term == term ? status.vote : .none
+    }
 
     /// What a leader knows of a node's log: the leader of the node's own term if there is one,
     /// otherwise the newest. Nil for that leader itself, and if it is unknown.

@@ -18,7 +18,7 @@ struct Packet {
     private(set) var head = ""
     /// The name of its RPC, the longest form first.
     private(set) var names: [String] = []
-    private(set) var style: StyleRole
+    var style: StyleRole
     let rank: Rank
     /// What the legend has to explain if there is no room for the name.
     private(set) var symbol = LegendSymbol.message

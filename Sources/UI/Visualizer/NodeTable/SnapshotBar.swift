@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// A snapshot in flight, as one progress bar over the entries that its receiver lacks.
+/// A snapshot in flight, as one hatched block over the entries that its receiver lacks.
 struct SnapshotBar {
     /// The last index that the snapshot covers.
     let index: LogIndex
@@ -10,14 +10,13 @@ struct SnapshotBar {
     private let after: LogIndex
     private let chunks: Int
     private let received: Int
-    private let inFlight: Int
 
     /// - Returns: nil if no snapshot is in flight to this node.
     init?(to log: NodeLog, in cluster: NodeTableViewModel) {
         let node = log.status.id
         guard log.status.isAlive else { return nil }
         let flights = cluster.snapshotFlights.filter { $0.message.to == node }
-        (after, inFlight) = (log.last, flights.count)
+        after = log.last
         if let transfer = cluster.transfers[node] {
             (index, chunks) = (transfer.position.index, transfer.count)
             received = cluster.world.nodes[node.arrayIndex].received(of: transfer)
@@ -39,22 +38,15 @@ struct SnapshotBar {
         let counts = l10n.forms("grid.chunks", ["received": received, "chunks": chunks])
         let whole = counts.map { "\(name): \($0)" }
         guard end > x else { return whole + counts }
-        let done = x + (end - x) * received / chunks
-        let sent = x + (end - x) * min(chunks, received + inFlight) / chunks
         let labels =
             height > 1
             ? [canvas.fitting([name], end - x), canvas.fitting(counts, end - x)]
             : [canvas.fitting(whole + counts, end - x)]
         for (line, label) in labels.enumerated() {
-            let rest = canvas.hasTints ? " " : canvas.glyphs.missing
-            canvas.fill(rest, x, end, y + line, .messageSnapshot, .pale)
-            canvas.fill(canvas.glyphs.inFlight, done, sent, y + line, .messageSnapshot, .pale)
-            canvas.fill(" ", x, done, y + line, .messageSnapshot, .solid)
-            var column = x + (end - x - canvas.width(label)) / 2
-            for letter in label {
-                let modifiers: Modifiers = column < done ? [.solid, .bold] : [.pale, .bold]
-                column = canvas.put(String(letter), column, y + line, .messageSnapshot, modifiers)
-            }
+            // It is not filled by progress, which would read as entries that have arrived.
+            canvas.fill(canvas.glyphs.inFlight, x, end, y + line, .messageSnapshot)
+            let text = label.isEmpty ? "" : canvas.fitting([" \(label) ", label], end - x)
+            canvas.center(text, x, end, y + line, .messageSnapshot, .bold)
         }
         return labels[0].hasPrefix(name) && !labels.contains("") ? [] : whole + [name]
     }

@@ -83,8 +83,11 @@ struct Wiring {
             let (hub, isOutbound) = (bundle[0].ends.hub, bundle[0].isOutbound)
             // With several trunks, a message names its far end, so that nobody has to trace wires.
             let namesHub = !trunks.contains { $0.hub == hub } || trunks.count > 1
-            packets[line(hub, isOutbound: isOutbound)].append(
-                Packet(bundle, at: cluster.world.now, namesHub: namesHub, l10n, glyphs))
+            var packet = Packet(bundle, at: cluster.world.now, namesHub: namesHub, l10n, glyphs)
+            if packet.style == .term(cluster.term), let mark = cluster.mark(of: hub, glyphs) {
+                packet.style = mark.style
+            }
+            packets[line(hub, isOutbound: isOutbound)].append(packet)
         }
         for lost in losses.prefix(1) {
             let isOutbound = lost.kind.isOutbound
@@ -102,9 +105,6 @@ struct Wiring {
         }
     }
 
-    /// Whether there is nothing but the race of the timers.
-    var isRace: Bool { trunks.isEmpty && wires.isEmpty }
-
     /// For the heading: the name that all requests without room for one have in common.
     var missingName: String? {
         let unnamed = wires.flatMap(\.placed).filter { $0.name.isEmpty && $0.packet.isOutbound }
@@ -112,20 +112,17 @@ struct Wiring {
         return names.count == 1 ? names.first : nil
     }
 
-    /// - Parameters:
-    ///   - chosen: the selected message.
-    ///   - revealsNext: whether to say which timer runs out first.
-    ///   - free: the column after the grid, from which the timers race.
-    func draw(chosen: Int?, revealsNext: Bool, free: Int, on canvas: inout Canvas) {
+    /// - Parameter chosen: the selected message.
+    func draw(chosen: Int?, on canvas: inout Canvas) {
         let busy = Set(wires.map(\.y))
         for trunk in trunks { drawBranches(of: trunk, busy: busy, on: &canvas) }
         for trunk in trunks { drawColumn(of: trunk, on: &canvas) }
-        for (node, y) in layout.nodes where !trunks.contains(where: { $0.group.contains(node) }) {
-            if !busy.contains(y) {
-                drawRace(of: node, min(free, start), y, revealsNext: revealsNext, on: &canvas)
-            }
-        }
         for wire in wires { wire.draw(chosen: chosen, on: &canvas) }
+    }
+
+    /// A trunk has the color of its term, unless it must be told apart from a rival's.
+    private func style(of hub: NodeID, _ glyphs: Glyphs) -> StyleRole {
+        cluster.mark(of: hub, glyphs)?.style ?? .term(cluster.status(of: hub).term)
     }
 
     private func x(of trunk: Trunk) -> Int { edge - 1 - 2 * trunk.line }
@@ -137,11 +134,21 @@ struct Wiring {
             let y = top + trunk.line
             guard node != trunk.hub else {
                 let status = cluster.status(of: node)
-                canvas.fill(glyphs.trunk, start, x, y, .term(status.term))
+                canvas.fill(glyphs.trunk, start, x, y, style(of: node, glyphs))
                 if !busy.contains(y) { drawLabel(of: status, end, y, on: &canvas) }
                 continue
             }
             let cut = cutLabels(from: trunk.hub, to: node, in: cluster.world, glyphs)
+            if let mark = cluster.mark(of: trunk.hub, glyphs), cut.isEmpty,
+                cluster.choice(of: node) == trunk.hub || busy.contains(y)
+            {
+                canvas.fill(glyphs.wire, start, x, y, mark.style)
+                guard !busy.contains(y) else { continue }
+                let forms = l10n.forms("wire.votedFor", ["mark": mark.symbol, "node": trunk.hub])
+                let text = canvas.fitting(forms.map { " \($0) " }, end - start - 1)
+                canvas.put(text, start + 1, y, mark.style, .bold)
+                continue
+            }
             // With several trunks, idle wires are left out.
             guard trunk.siblings == 1 || busy.contains(y) || !cut.isEmpty else { continue }
             let isUp = cluster.status(of: node).isAlive
@@ -153,17 +160,26 @@ struct Wiring {
     private func drawColumn(of trunk: Trunk, on canvas: inout Canvas) {
         let rows = layout.nodes.filter { trunk.group.contains($0.id) }
         guard let top = rows.first?.y, let bottom = rows.last?.y, top < bottom else { return }
-        let (glyphs, style) = (canvas.glyphs, StyleRole.term(cluster.status(of: trunk.hub).term))
+        let (glyphs, style) = (canvas.glyphs, style(of: trunk.hub, canvas.glyphs))
         let lowest = wires.map(\.y).filter { (bottom..<bottom + lines).contains($0) }.max()
-        let last = trunk.siblings == 1 ? lowest ?? bottom : bottom + trunk.line
-        for y in top + trunk.line...last {
-            let left = canvas.buffer[x(of: trunk) - 1, y].style
+        var (first, last) = (top, lowest ?? bottom)
+        var joined: Set<Int> = []
+        if trunk.siblings > 1 {
+            // One of several trunks reaches only as far as its own wires.
+            joined = Set(rows.map { $0.y + trunk.line }).filter {
+                canvas.buffer[x(of: trunk) - 1, $0].style != .background
+            }
+            (first, last) = (joined.min() ?? 0, joined.max() ?? 0)
+        }
+        for y in first...last where first < last {
             let isOwn = rows.contains { $0.id == trunk.hub && $0.y + trunk.line == y }
             let isJoint =
                 trunk.siblings == 1
-                ? left != .background || wires.contains { $0.y == y }
-                : left != .background && rows.contains { $0.y + trunk.line == y }
-            let index = y == top + trunk.line ? 0 : y == last ? 2 : 1
+                ? canvas.buffer[x(of: trunk) - 1, y].style != .background
+                    || wires.contains { $0.y == y } : joined.contains(y)
+            // The wire of an outer trunk passes over this one.
+            guard isJoint || canvas.buffer[x(of: trunk), y].isBlank else { continue }
+            let index = y == first ? 0 : y == last ? 2 : 1
             let joints = isOwn ? glyphs.trunkJoints : glyphs.wireJoints
             canvas.put(isJoint ? joints[index] : glyphs.trunkDown, at: x(of: trunk), y, style)
         }
@@ -172,7 +188,7 @@ struct Wiring {
     /// Draws what a trunk says in its own row: who leads, or a candidate's votes.
     private func drawLabel(of status: NodeStatus, _ end: Int, _ y: Int, on canvas: inout Canvas) {
         var (x, forms): (Int, [String]) = (start + 1, [])
-        let style = StyleRole.term(status.term)
+        let style = style(of: status.id, canvas.glyphs)
         if status.role == .leader {
             let term = status.ifKnown(status.term, .term).map { "\($0)" } ?? "?"
             forms = l10n.forms("wire.leads", ["node": status.id, "term": term])
@@ -198,21 +214,12 @@ struct Wiring {
                 (x, forms) = (x - 1, counts)
             } else {
                 forms = (needed > 4 ? [] : counts.map { "\(boxes) \($0)" }) + counts + [boxes]
+                if let mark = cluster.mark(of: status.id, canvas.glyphs) {
+                    forms = forms.map { "\(mark.symbol) \($0)" }
+                }
             }
         }
         canvas.put(canvas.fitting(forms.map { " \($0) " }, end - x), x, y, style, .bold)
-    }
-
-    /// When there is no leader or candidate, the election timers race where the wires would be.
-    private func drawRace(
-        of node: NodeID, _ start: Int, _ y: Int, revealsNext: Bool, on canvas: inout Canvas
-    ) {
-        guard let timer = cluster.world.timer(of: node), timer.kind == .election else { return }
-        let bar = TimerBar(of: node, timer, in: cluster)
-        let end = bar.draw(start, edge, y, on: &canvas)
-        guard bar.isFirst, revealsNext else { return }
-        let forms = l10n.forms("wire.timesOutFirst").map { " \($0) " }
-        canvas.put(canvas.fitting(forms, edge - end), end, y, bar.style, .bold)
     }
 
     /// The label of a wire that is cut in one direction or both, longest first; empty if it is not.

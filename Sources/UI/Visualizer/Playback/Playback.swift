@@ -20,8 +20,6 @@ package struct Playback: Sendable {
     var sentBefore = SentCounts()
     /// Real microseconds that have elapsed but have not been turned into virtual time yet.
     private var unspent = 0
-    /// The automatic speeds that a notice has already announced.
-    private var announcedDivisors: Set<Int> = []
 
     /// The speeds that `<` and `>` step through, slowest first, in real seconds per virtual second.
     private static let divisors = [1000, 500, 200, 100, 50, 25, 10, 5, 2, 1]
@@ -57,17 +55,6 @@ package struct Playback: Sendable {
         let new = Playback.divisors[min(max(index + change, 0), Playback.divisors.count - 1)]
         speed = new == 1 ? .times(1) : .fraction(new)
         return Notice(l10n.say("notice.speed", ["new": SpeedFormatter(l10n).ratio(new)]))
-    }
-
-    /// Announces an automatic change of speed, once for slower and once for faster.
-    mutating func announce(divisor new: Int, after old: Int, _ l10n: Localizer) -> Notice? {
-        guard announcedDivisors.insert(new).inserted else { return nil }
-        let pace = SpeedFormatter(l10n).slowdowns(new)[0]
-        let (down, up) = (l10n.key(.slower), l10n.key(.faster))
-        return Notice(
-            new > old
-                ? l10n.say("notice.slower", ["speed": pace, "slower": down, "faster": up])
-                : l10n.say("notice.faster", ["speed": pace, "slower": down, "faster": up]))
     }
 
     // MARK: Clock

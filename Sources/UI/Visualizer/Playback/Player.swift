@@ -94,7 +94,8 @@ struct Player: Sendable {
         if playback.forecast?.isValid(for: history, detail: detail, count: count) == true { return }
         let old = playback.forecast
         playback.forecast = nil
-        playback.forecast = UpcomingEvents(history, detail: detail, count: count, after: old)
+        playback.forecast = UpcomingEvents(
+            history, latest, detail: detail, count: count, after: old)
     }
 
     // MARK: Playing
@@ -270,6 +271,16 @@ struct Player: Sendable {
         fileprivate func matches(_ row: EventRow, headline: Event) -> Bool {
             row.level <= level && (node == nil || headline.node == node)
         }
+
+        /// Whether a row from `first` on matches. One move may add several rows.
+        fileprivate func isAmong(_ list: EventList, from first: Int, _ events: Window<Event>)
+            -> Bool
+        {
+            (max(first, list.rows.startIndex)..<max(first, list.rows.endIndex)).contains {
+                list.rows[$0].level <= level
+                    && matches(list.rows[$0], headline: events[list.rows[$0].headline])
+            }
+        }
     }
 
     /// Why no step was taken.
@@ -306,17 +317,16 @@ struct Player: Sendable {
         }
         // If only heartbeats follow, do not step: they are not worth recording.
         guard reaches(target, or: isAwaited, by: deadline) else { return idleFailure(l10n) }
-        let rowCount = latest.rows.endIndex
+        var unseen = latest.rows.endIndex
         stepOrigins.append(history.moves)
         while let due = runner.history?.nextStepTime(), due <= deadline || !history.isAtTip {
             guard runner.history?.stepForward() == true else { break }
             updateRows(l10n)
-            if latest.rows.endIndex > rowCount, let row = latest.rows.last,
-                target.matches(row, headline: history.events[row.headline])
-            {
+            if target.isAmong(latest, from: unseen, history.events) {
                 takeSimultaneousTimeouts(l10n)
                 break
             }
+            unseen = max(unseen, latest.rows.endIndex - 1)
             if history.events[history.lastMove].contains(where: isAwaited) { break }
             if world.verdict.isStopped { break }
         }
@@ -329,7 +339,8 @@ struct Player: Sendable {
     ) -> Bool {
         // Continue the real event list: whether a row is shown depends on the rows before it.
         var (events, story) = (history.events, latest)
-        let (before, version) = (latest.rows.endIndex, history.eventsVersion)
+        let version = history.eventsVersion
+        var unseen = latest.rows.endIndex
         var isFound = false
         // Moves that are already recorded are searched even past the deadline.
         var recorded = history.tipMoves - history.moves
@@ -338,9 +349,9 @@ struct Player: Sendable {
             story.follow(events, version: version)
             recorded -= 1
             isFound =
-                story.rows.endIndex > before
-                && story.rows.last.map { target.matches($0, headline: events[$0.headline]) } == true
+                target.isAmong(story, from: unseen, events)
                 || move.contains { $0.kind.isViolation || isAwaited($0) }
+            unseen = max(unseen, story.rows.endIndex - 1)
             return !isFound && (recorded > 0 || (move.last?.time ?? .start) <= deadline)
         }
         return isFound
@@ -402,17 +413,19 @@ struct Player: Sendable {
         updateRows(l10n)
         // This needs the older rows too, so finish scanning the branch first.
         while timeline.isBehind { scanBranch(l10n) }
-        goBack(toMove: endOfRow(before: history.moves, matching: target), l10n)
+        goBack(toMove: endOfPreviousRow(matching: target), l10n)
     }
 
-    /// The move that ends the last matching row before `end`. One move may hold several rows.
-    private func endOfRow(before end: Int, matching target: StepTarget) -> Int {
+    /// The move that ends the matching row before the current one. One move may hold several rows.
+    private func endOfPreviousRow(matching target: StepTarget) -> Int {
         let (rows, events) = (story.rows, story.events)
+        var current: Int?
         for number in rows.indices.reversed() {
             let row = rows[number]
             guard target.matches(row, headline: events[row.headline]) else { continue }
-            let move = moves(ofRow: number).upperBound
-            if move < end { return move }
+            let moves = moves(ofRow: number)
+            if let current, moves.upperBound < current { return moves.upperBound }
+            current = current ?? moves.lowerBound
         }
         return 0
     }

@@ -18,32 +18,45 @@ package struct UpcomingEvents: Sendable {
     private static let moveLimit = 200
 
     /// - Parameters:
+    ///   - latest: the rows up to the cursor.
     ///   - count: how many rows there is room for.
     ///   - old: the previous forecast, most of which may be reusable.
-    init(_ history: History, detail: Detail, count: Int, after old: UpcomingEvents? = nil) {
+    init(
+        _ history: History, _ latest: EventList, detail: Detail, count: Int,
+        after old: UpcomingEvents? = nil
+    ) {
         self.detail = detail
         self.count = count
+        // Whether a row is shown depends on the story before it, so begin with its last rows.
+        let past = latest.rows.indices.suffix(512).filter { latest.rows[$0].level == .story }
+            .suffix(16).flatMap { latest.rows[$0].events }
         var events = Window<Event>()
+        events.restart(at: -past.count)
+        for index in past { events.append(history.events[index]) }
         var story = EventList()
+        story.follow(events, version: 1)
+        let first = story.rows.endIndex
         // Rows that get no more events, and how many of them are shown.
-        var finished = 0
+        var finished = first
         var shown = 0
         var outlook = Outlook(history, after: old?.outlook)
         outlook.look(limit: UpcomingEvents.moveLimit) { move in
             for event in move { events.append(event) }
-            story.follow(events, journal: history.journal)
+            story.follow(events, journal: history.journal, version: 1)
             // A fact of a later move may still raise the last row to this level.
             while finished < story.rows.endIndex - 1 {
                 if story.rows[finished].level <= detail { shown += 1 }
                 finished += 1
             }
-            let isLastShown = story.rows.last.map { $0.level <= detail } ?? false
+            let isLastShown = story.rows[first...].last.map { $0.level <= detail } ?? false
             return shown + (isLastShown ? 1 : 0) <= count
         }
         self.outlook = outlook
-        self.events = events
-        allRows = story.rows
-        rows = Array(story.rows.filter { $0.level <= detail }.prefix(count))
+        var future = story.rows
+        future.forget(before: first)
+        events.forget(before: 0)
+        (self.events, allRows) = (events, future)
+        rows = Array(future.filter { $0.level <= detail }.prefix(count))
     }
 
     /// Whether the forecast is still valid for this moment, level of detail and row count.

@@ -20,20 +20,20 @@ struct BottomLine: View, ModelLocalizing {
         }
     }
 
-    /// Whether a new cluster is running and no key has been pressed yet.
+    /// Whether a new cluster waits for the first key.
     private var isFirstScreen: Bool {
-        !model.input.hasReceivedKey && model.playback.isPlaying && model.lessonState.script == nil
-            && model.lessonState.tour == nil
-            && !model.lessonState.catalog.groups.isEmpty
+        !model.input.hasReceivedKey && model.history.moves == 0 && model.lessonState.script == nil
+            && model.lessonState.tour == nil && !model.lessonState.catalog.groups.isEmpty
+            && model.preferences.showsKeys
     }
 
-    /// Draws the hint that tells a newcomer where to begin.
+    /// Draws the hint that says where to begin.
     private func renderInvitation(in rect: Rect, on buffer: inout ScreenBuffer) {
         let forms = l10n.forms(
             "status.newHere",
             [
                 "lessons": l10n.key(.lessons), "count": model.lessonState.catalog.lessons.count,
-                "help": l10n.key(.help),
+                "help": l10n.key(.help), "play": l10n.key(.playOrPause),
             ])
         let text = forms.first { TextMetrics.width($0, glyphs: buffer.glyphs) + 2 <= rect.width }
         buffer.write(" \(text ?? forms.last ?? "")", .notice, in: rect)
@@ -97,6 +97,7 @@ struct BottomLine: View, ModelLocalizing {
 
     /// The actions to show hints for. Going back from an answer or a lesson comes first.
     private var offers: [Action] {
+        guard model.preferences.showsKeys else { return [] }
         // Most keys mean something else in a window, which names its own keys.
         if case .message = model.input.overlay { return [.back, .inspectMessage] }
         if model.input.overlay != nil { return [.back] }
@@ -131,8 +132,9 @@ struct BottomLine: View, ModelLocalizing {
 
     private static let everyday: [Action] = [
         .overrule,
-        .playOrPause, .stepForward, .stepBack, .propose, .fault, .help, .quit, .whatIf, .undo,
-        .detail, .isolate, .campaign, .why, .menu, .command, .search, .filter, .zoom, .nextPane,
+        .playOrPause, .stepForward, .stepBack, .propose, .fault, .help, .quit, .whatIf, .inspect,
+        .inspectMessage, .undo, .detail, .isolate, .campaign, .why, .menu, .command, .search,
+        .filter, .zoom, .nextPane,
     ]
 
     /// What an action would do now, in a word or two.
@@ -149,7 +151,7 @@ struct BottomLine: View, ModelLocalizing {
         case .stepForward: return say("status.step2")
         case .stepBack: return say("status.back")
         case .propose, .fault, .undo, .isolate: return targetedHint(for: action)
-        case .inspectMessage: return say("status.nextInFlight")
+        case .inspectMessage where model.input.overlay != nil: return say("status.nextInFlight")
         case .detail: return say("status.detail")
         case .help: return say("status.help")
         case .quit: return say("status.quit")

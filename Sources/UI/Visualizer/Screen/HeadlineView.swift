@@ -17,7 +17,7 @@ struct HeadlineView: View {
         }
         // Leave room for the "why" key at the end of the second line.
         let key = " \(model.l10n.key(.why)) \(model.l10n.say("status.why")) "
-        let width = TextMetrics.width(key, glyphs: buffer.glyphs)
+        let width = model.preferences.showsKeys ? TextMetrics.width(key, glyphs: buffer.glyphs) : 0
         let headline = HeadlineFormatter(model.l10n).headline(
             of: model.world, model.history.events, tellsNext: model.playback.revealsNextElection)
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text
@@ -26,7 +26,7 @@ struct HeadlineView: View {
             let text = TextMetrics.truncated(line, columns: room, glyphs: buffer.glyphs)
             buffer.write(" \(text)", style, index == 0 ? .bold : [], in: rect.row(index))
         }
-        if rect.height > 1 {
+        if rect.height > 1, width > 0 {
             let area = rect.row(1).suffix(columns: width)
             StyledLine([
                 StyledLine.Span(" \(model.l10n.key(.why))", .hintKey, .bold),

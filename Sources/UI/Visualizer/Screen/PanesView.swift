@@ -97,7 +97,8 @@ struct PanesView: ModelLocalizing {
         if pane == .history, let card {
             let note = "\(l10n.key(.inspect)) \(say("rows.showsAll"))"
             return PaneFrame(
-                card.page.title, note: note, isFocused: model.selection.focus == .log,
+                card.page.title, note: model.preferences.showsKeys ? note : "",
+                isFocused: model.selection.focus == .log,
                 isBoxed: false)
         }
         let note =

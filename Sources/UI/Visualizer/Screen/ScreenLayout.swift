@@ -87,6 +87,7 @@ package struct ScreenLayout: Sendable {
         var captionRows: Int
         var focus: PaneName
         var isZoomed: Bool
+        var hasLegend = true
 
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
@@ -184,7 +185,8 @@ package struct ScreenLayout: Sendable {
         var rest = rect
         let spare = rest.height - (isAsked ? 10 : 0)
         let hasPanes = !needs.isZoomed && (arrangement != .hall || needs.focus != .nodes)
-        let legendRows = spare >= (hasPanes ? 7 : 2) ? 2 : spare >= (hasPanes ? 2 : 1) ? 1 : 0
+        let room = spare >= (hasPanes ? 7 : 2) ? 2 : spare >= (hasPanes ? 2 : 1) ? 1 : 0
+        let legendRows = needs.hasLegend ? room : 0
         legend = rest.prefix(rows: legendRows)
         rest = rest.dropFirst(rows: legendRows)
         guard hasPanes, !rest.isEmpty else { return }

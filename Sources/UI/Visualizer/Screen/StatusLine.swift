@@ -90,7 +90,7 @@ struct StatusLine: View, ModelLocalizing {
                 ["stepCount": history.stepCount, "tipStepCount": history.tipStepCount])
             parts.insert(StyledLine.Span(steps, .textDim), at: 0)
         }
-        if history.branches.count > 1 {
+        if history.branches.count > 1, !model.preferences.isExport {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(StyledLine.Span(say("status.on", ["name": name]), .textDim))
         }

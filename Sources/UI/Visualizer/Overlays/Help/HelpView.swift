@@ -36,6 +36,8 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         }
         // The actions that apply to the focused pane are listed before the others.
         let here = Action.here(in: model)
+        let first: [Action] = filter.isEmpty ? [.playOrPause, .stepForward, .stepBack] : []
+        add(say("help.page.first"), first.map(\.row).filter(lists))
         result += legend(columns: columns)
         result += answers(columns: columns)
         // A question of several words gets no key list: its answer already names the keys.
@@ -48,7 +50,10 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         for group in ActionRow.Group.allCases {
             add(
                 ActionFormatter(l10n).name(group),
-                Action.table.filter { $0.group == group && !here.contains($0.action) && lists($0) })
+                Action.table.filter {
+                    $0.group == group && !here.contains($0.action) && !first.contains($0.action)
+                        && lists($0)
+                })
         }
         let topics = HelpTopic.allCases.filter {
             query.isEmpty

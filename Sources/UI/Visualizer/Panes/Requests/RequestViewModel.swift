@@ -161,7 +161,7 @@ struct RequestViewModel: Localizing {
             }
             return say(
                 "request.isRepeated",
-                ["span": span, "answer": outcome, "place": earlier, "node": node])
+                ["span": span, "answer": outcome, "place": l10n.entry(earlier), "node": node])
         }
         guard let server = world.node(node), server.isUp else {
             return say("request.nodeIsDown", ["node": node])

@@ -77,8 +77,8 @@ struct TimelineView: ModelLocalizing {
             canvas.put(glyphs.tick, at: x, y, .border)
             canvas.put(" \(text) ", x + 1, y, .textDim)
         }
-        canvas.put(label, left, y, .eventNow, .bold)
         for (_, x) in marks { canvas.put(glyphs.mark, at: x, y, .eventMark) }
+        canvas.put(label, left, y, .eventNow, .bold)
         canvas.put(glyphs.nowMarker, at: now, y, .eventNow, .bold)
     }
 

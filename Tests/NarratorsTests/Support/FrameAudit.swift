@@ -1,0 +1,82 @@
+import RaftSim
+import TerminalUI
+
+@testable import Narrators
+@testable import Visualizer
+
+/// Steps through a run with the keys, and reads from each frame whether it shows its history row.
+struct FrameAudit {
+    private(set) var wrong: [String] = []
+    /// The kinds of events that were looked for.
+    private(set) var seen: Set<String> = []
+    private var model: Model
+
+    init(_ commands: [Command]) {
+        var runner = SessionRunner(limits: nil)
+        for command in commands { _ = runner.run(SessionLine(command)) }
+        model = Model(runner: runner, otherwise: ClusterSetup())
+        model.handle(.resize(Size(width: 140, height: 50)))
+        model.pin(.rows)
+    }
+
+    mutating func run() {
+        model.update(.goStart)
+        for _ in 0..<60 where !model.history.isAtTip {
+            let (forecast, first) = (model.playback.forecast, model.story.rows.endIndex)
+            model.update(.storyForward)
+            let rows = model.story.rows[first...].filter { $0.level == .story }
+            let events = rows.map { model.story.events[$0.headline] }
+            if let forecast, let next = forecast.rows.first,
+                events.first != forecast.events[next.headline]
+            {
+                wrong.append("the step does not go to \(forecast.events[next.headline])")
+            }
+            if let event = events.last { check(event) }
+        }
+        for _ in 0..<10 {
+            guard let row = model.story.lastRow(at: .story) else { return }
+            let current = model.player.key(ofRow: row)
+            model.player.halt(model.l10n)
+            model.update(.storyBack)
+            if model.story.lastRow(at: .story).flatMap(model.player.key) == current {
+                wrong.append("a step back stays at the same row")
+            }
+        }
+    }
+
+    private mutating func check(_ event: Event) {
+        let (kind, node, text): (String, NodeID, String)
+        switch event.kind {
+        case .store(.truncated(let index)), .order(.compacted(let index)):
+            (kind, node, text) = ("compaction", event.node, index == 1 ? "1" : "1–\(index)")
+        case .transfer(.transferStarted(_, let to, _, _)), .network(.sent(_, .snapshot, let to)):
+            guard !model.world.network[event.node, to].isCut else { return }
+            (kind, node, text) = ("snapshot", to, "◄")
+        case .fact(.election(.roleChanged(let change))):
+            let role = change.to == .leader ? "LEADER" : change.to == .candidate ? "candidate" : ""
+            (kind, node, text) = ("role", event.node, role.isEmpty ? "term \(change.term)" : role)
+        case .fact(.election(.voteGranted(_, _, _, let candidate, false))):
+            (kind, node, text) = ("vote", event.node, " \(candidate) applied")
+        case .fact(.leader(.commitAdvanced(_, let to, _, _))):
+            (kind, node, text) = ("commit", event.node, "commit \(to.index) ")
+        case .fact(.follower(.conflictTruncated)):
+            (kind, node, text) = ("deletion", event.node, "old entr")
+        case .order(.crashed): (kind, node, text) = ("crash", event.node, "crashed")
+        default: return
+        }
+        seen.insert(kind)
+        let band = band(of: node)
+        if !band.contains(text) { wrong.append("\(event): no \"\(text)\" in \(band)") }
+    }
+
+    /// The text of a node's lines, with single blanks between the words.
+    private func band(of node: NodeID) -> String {
+        guard let layout = model.layout, let y = NodeTableView(model, layout)?.point(of: node)?.y
+        else { return "" }
+        var buffer = ScreenBuffer(size: model.size)
+        RootView(model).render(in: buffer.bounds, on: &buffer)
+        let rect = Rect(x: 0, y: y, width: model.size.width, height: layout.metrics.lines)
+        return buffer.text(in: rect).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            + " "
+    }
+}

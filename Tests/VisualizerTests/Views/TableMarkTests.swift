@@ -1,0 +1,84 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("Each mark of the table has one meaning")
+struct TableMarkTests {
+    private func model(_ script: String, nodes: Int = 5) -> Model {
+        var model = modelAfter(script, nodes: nodes)
+        model.pin(.rows)
+        return model
+    }
+
+    private func line(of node: Int, _ line: Int = 0, in model: Model) throws -> String {
+        let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+        let y = try #require(table.point(of: NodeID(node))).y + line
+        return screen(of: model).text(in: Rect(x: 0, y: y, width: model.size.width, height: 1))
+    }
+
+    @Test("the cursor changes neither the fill nor the color of a cell or a name")
+    func cursor() throws {
+        var model = model("campaign n1\nrun 100ms\nisolate n1\npropose n1 put x 1\nrun 10ms")
+        let before = screen(of: model)
+        model.look(at: .log(2))
+        let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+        let (axis, name) = (try #require(table.axis), try #require(table.point(of: NodeID(1))))
+        let after = screen(of: model)
+        for x in axis.left(of: 2)..<axis.right(of: 2) {
+            #expect(after[x, name.y] == before[x, name.y])
+        }
+        #expect(after[axis.left(of: 2) - 1, name.y].scalar == "►")
+        #expect(after[name.x, name.y].style == before[name.x, name.y].style)
+    }
+
+    @Test("each voter carries the mark of its candidate")
+    func splitVote() throws {
+        let model = model(
+            "cut n1 -> n3\ncut n4 -> n2\ncampaign n1\ncampaign n4\nrun 30ms", nodes: 4)
+        for (node, vote) in [1: "● for n1", 2: "● for n1", 3: "∆ for n4", 4: "∆ for n4"] {
+            #expect(try line(of: node, 1, in: model).contains(vote))
+        }
+        #expect(try line(of: 4, in: model).contains("candidate ∆"))
+    }
+
+    @Test("without a leader, entries that differ from committed ones are marked")
+    func staleSuffix() throws {
+        let model = model(
+            """
+            campaign n1
+            run 100ms
+            isolate n1
+            propose n1 put x 1
+            run 10ms
+            crash n1
+            campaign n2
+            run 100ms
+            crash n2
+            """)
+        #expect(model.world.leader == nil)
+        #expect(try line(of: 1, in: model).contains("!"))
+        #expect(screen(of: model).text.contains("conflicts with committed entries"))
+    }
+
+    @Test("with three groups, a wall gives the size of each")
+    func walls() {
+        let text = screen(of: model("partition n1 | n2 n3 | n4 n5")).text
+        #expect(text.contains("groups of 1, 2 and 2 voters"))
+    }
+
+    @Test("a node has one timer bar, setup is not history, and K hides the legend and the hints")
+    func calm() throws {
+        var model = model("link n1 n2 latency=3ms")
+        #expect(
+            try !line(of: 1, in: model).contains("■") && line(of: 1, 1, in: model).contains("■"))
+        model.clearNotice()
+        let shown = screen(of: model).text
+        #expect(shown.contains("nothing has happened yet"))
+        #expect(shown.contains("■■· election timer") && shown.contains("space play"))
+        press("K1", on: &model)
+        let hidden = screen(of: model).text
+        #expect(!hidden.contains("■■· election timer") && !hidden.contains("space play"))
+    }
+}
