@@ -120,7 +120,8 @@ func (list *operands) add(f *function, e ast.Expr, role string) bool {
 					owner = fmt.Sprint("zz", g.level)
 				}
 			}
-			*list = append(*list, operand{name, role, path, int(n.Obj.Pos()), name + ", " + n.Name + ", " + owner + indexes})
+			declared := positions.Position(n.Obj.Pos()).Offset // the same each time, for Go's cache
+			*list = append(*list, operand{name, role, path, declared, name + ", " + n.Name + ", " + owner + indexes})
 			return true
 		default:
 			return false

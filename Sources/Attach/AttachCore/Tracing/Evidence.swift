@@ -26,19 +26,14 @@ package struct Evidence {
             add(run.last(before: after) { line, _ in line.location == location }, at: 0)
         }
         if finding.isAboutLock { addLockHolder(before: after) }
-        // The latest changes of the variable that the rule is about.
-        var (before, distance) = (after, finding.stall == nil ? 0 : 2)
-        while distance < 9, !finding.subjects.isEmpty,
-            let change = run.last(
-                before: before,
-                where: { line, _ in
-                    line.writes.contains { $0.changes(finding.subjects) && $0.old != nil }
-                })
-        {
-            add(change, at: distance + (change.request == own ? 0 : 2))
-            if finding.stall != nil { add(lastDecision(in: change.request), at: distance - 2) }
-            (before, distance) = (change, distance + 4)
+        for name in ["Start", "GetState"] where finding.problem?.kind == .misreport {
+            let line = run.trace(own)?.lines.lastIndex {
+                $0.function == name && $0.kind == "return"
+            }
+            add(line.map { Place(own, $0) }, at: 0)
         }
+        let subjects = finding.subjects
+        addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
         for (from, to) in [(peer, node), (node, peer)] where peer != nil {
             let request = run.requests[...end].lastIndex {
                 $0.node == to && $0.exchange?.delivered?.from == from
@@ -49,12 +44,48 @@ package struct Evidence {
         if !isExplained { add(lastDecision(in: own), at: 1) }
         focus = candidates.min { $0.distance < $1.distance }?.place
         guard let focus, let lines = run.trace(focus.request)?.lines else { return }
-        // What else the node changed on its way there, except its timers.
-        for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated()
-        where line.writes.contains(where: {
-            $0.isChange && !$0.changes(["time", "elapsed", "beat", "elect"])
-        }) {
-            add(Place(focus.request, index), at: 7)
+        // What else the node wrote on its way there, except its timers and its outbox.
+        let chores = ["time", "elapsed", "beat", "elect", "msgs"]
+        for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated() {
+            if line.writes.contains(where: { $0.isNamed(subjects) }) {
+                add(Place(focus.request, index), at: 3)
+            } else if line.writes.contains(where: { $0.isChange && !$0.isNamed(chores) }) {
+                add(Place(focus.request, index), at: 7)
+            }
+        }
+        // What the latest restarts lost, on any node.
+        for restart in run.requests[...end].indices.filter({ run.requests[$0].isRestart }).suffix(2)
+        {
+            let lines = run.trace(restart)?.lines ?? []
+            let line = lines.lastIndex {
+                $0.writes.contains { run.loss(of: $0, in: restart) != nil }
+            }
+            add(line.map { Place(restart, $0) }, at: 4)
+        }
+    }
+
+    /// Adds the latest changes of the variable that the rule is about. If the cluster is stuck,
+    /// what the node decided after them matters more.
+    private mutating func addChanges(
+        of subjects: [String], before end: Place, in own: Int, isStall: Bool
+    ) {
+        var (before, distance) = (end, isStall ? 2 : 0)
+        while distance < 9, !subjects.isEmpty,
+            let change = run.last(
+                before: before,
+                where: { line, _ in
+                    line.writes.contains { $0.isChange && $0.isNamed(subjects) && $0.old != nil }
+                })
+        {
+            add(change, at: distance + (change.request == own ? 0 : 2))
+            if isStall {
+                let check = run.trace(change.request)?.lines.lastIndex { line in
+                    line.isCondition && line.reads.contains { $0.isNamed(subjects) }
+                }
+                add(lastDecision(in: change.request), at: distance - 2)
+                add(check.map { Place(change.request, $0) }, at: distance - 2)
+            }
+            (before, distance) = (change, distance + 4)
         }
     }
 
@@ -74,11 +105,9 @@ package struct Evidence {
             let isRepeated =
                 same.count > 1
                 || same.contains { $0.request == place.request || line.writes.isEmpty }
-            // A line that only passes a message on says nothing.
-            let isPlain =
-                line.reads.allSatisfy { $0.text.hasPrefix("{") || $0.returnedAt != nil }
-                && line.kind == "return" && line.result == "nil"
-            if line.kind != "call", !isRepeated, !isPlain { shown.append(place) }
+            if place == focus || line.kind != "call" && !isRepeated && !line.onlyDispatches {
+                shown.append(place)
+            }
             search.addCauses(of: line, at: place, distance + (isRepeated ? 2 : 0))
         }
         return shown.sorted()
@@ -97,7 +126,7 @@ package struct Evidence {
         }
         add((line.caller ?? started).map { Place(place.request, $0) }, at: distance + stride)
         let decision = trace.lines[..<place.line].lastIndex {
-            $0.start == line.start && $0.isCondition
+            $0.start == line.start && $0.isCondition && $0.number != line.number
         }
         add(decision.map { Place(place.request, $0) }, at: distance + 2)
         for value in line.reads {
@@ -151,7 +180,7 @@ extension TracedRun {
     /// that restart, and the last save.
     package func loss(of value: Trace.Value, in request: Int) -> (change: Place, save: Place?)? {
         guard requests[request].isRestart, let field = value.field,
-            value.changes(["term", "vote", "log", "entries", "snapshot"]),
+            value.isNamed(["term", "vote", "log", "entries", "snapshot", "data"]),
             let change = last(
                 before: Place(request, 0),
                 where: { line, _ in line.writes.contains { $0.field == field && $0.isChange } }),
@@ -163,10 +192,23 @@ extension TracedRun {
 }
 
 extension Trace.Value {
-    /// Whether it is the change of a field whose own name contains one of these words.
-    fileprivate func changes(_ words: [String]) -> Bool {
+    /// Whether it is a field whose own name contains one of these words, and not an old copy.
+    fileprivate func isNamed(_ words: [String]) -> Bool {
         let name = field?.split(separator: ".").last?.lowercased() ?? ""
-        return isChange && words.contains { name.contains($0) } && !name.contains("votes")
+        return words.contains { name.contains($0) } && !name.contains("votes")
+            && field?.contains("prev") == false
+    }
+}
+
+extension Trace.Line {
+    /// Whether it only selects a handler, or passes a message to one.
+    fileprivate var onlyDispatches: Bool {
+        if file == "rawnode.go" && function == "Step" { return true }
+        if kind == "branch" { return reads.contains { $0.name.hasSuffix("Type") } }
+        return !isCondition && kind != "save" && writes.isEmpty && !text.contains("<-")
+            && !text.contains(".Call(") && (result ?? "nil") == "nil"
+            && (!reads.isEmpty || result != nil)
+            && reads.allSatisfy { $0.text.hasPrefix("{") || $0.text == "nil" }
     }
 }
 
@@ -186,9 +228,11 @@ extension AttachFinding {
         case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved): ["term"]
         case .violation(.log), .observed(.acceptedWithoutStoring): ["log", "entries"]
         case .violation(.commit): ["commit"]
+        case .violation(.service(.differentCommand)): ["log", "entries", "snapshot"]
         case .violation(.service), .observed(.appliedAfterSnapshot): ["appl"]
         case .observed(.matchIndexTooHigh): ["match"]
-        case .problem(let problem) where problem.kind == .invalid: ["stable", "snapshot"]
+        case .problem(let problem) where problem.kind == .invalid:
+            ["stable", "snapshot", "entries"]
         case .stall where rule == .heldIsCommitted: ["match"]
         default: []
         }

@@ -90,6 +90,9 @@ func (n *node) flatten(v reflect.Value, path, own string) {
 			n.flatten(v.Elem(), path, own)
 		}
 	default:
+		if v.CanAddr() { // Its methods get a pointer to it.
+			n.paths[pointer{v.UnsafeAddr(), reflect.PtrTo(t)}] = path
+		}
 		for i := 0; i < t.NumField(); i++ {
 			if field := t.Field(i); field.Anonymous && bare(field.Type).Kind() == reflect.Struct && !isForeign(bare(field.Type)) &&
 				!strings.HasSuffix(bare(field.Type).PkgPath(), "pb") {
@@ -203,6 +206,8 @@ func describe(v reflect.Value, path string, depth int) string {
 			seconds = wall << 1 >> 31
 		}
 		return fmt.Sprintf("%02d:%02d.%03d", seconds/60%60, seconds%60, wall&(1<<30-1)/1e6)
+	case kind == reflect.Struct && !isForeign(v.Type()) && depth > 2:
+		return "{...}"
 	case kind == reflect.Struct && !isForeign(v.Type()):
 		var parts []string
 		for _, member := range members(v, depth+1) {
@@ -221,7 +226,7 @@ func describe(v reflect.Value, path string, depth int) string {
 func members(v reflect.Value, depth int) []value {
 	values := []value{}
 	v = reflect.Indirect(v)
-	for i := 0; v.Kind() == reflect.Struct && depth < 4 && i < v.NumField(); i++ {
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
 		name := v.Type().Field(i).Name
 		if strings.HasPrefix(name, "XXX_") || name == "state" && v.Field(i).Kind() == reflect.Struct {
 			continue // Protobuf's own
