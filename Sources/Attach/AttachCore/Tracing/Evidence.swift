@@ -26,11 +26,10 @@ package struct Evidence {
             add(run.last(before: after) { line, _ in line.location == location }, at: 0)
         }
         if finding.isAboutLock { addLockHolder(before: after) }
-        for name in ["Start", "GetState"] where finding.problem?.kind == .misreport {
-            let line = run.trace(own)?.lines.lastIndex {
-                $0.function == name && $0.kind == "return"
-            }
-            add(line.map { Place(own, $0) }, at: 0)
+        // What the node returned, if that is the problem.
+        for name in ["Start", "GetState", "Ready"] where finding.isAboutResult {
+            let line = run.trace(own)?.lines.lastIndex { $0.function == name }
+            add(line.map { Place(own, $0) }, at: finding.problem?.kind == .misreport ? 0 : 4)
         }
         let subjects = finding.subjects
         addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
@@ -78,10 +77,11 @@ package struct Evidence {
                 })
         {
             add(change, at: distance + (change.request == own ? 0 : 2))
-            if isStall {
-                let check = run.trace(change.request)?.lines.lastIndex { line in
+            if isStall, let lines = run.trace(change.request)?.lines {
+                let reader = lines.last { line in
                     line.isCondition && line.reads.contains { $0.isNamed(subjects) }
                 }
+                let check = lines.lastIndex { $0.isCondition && $0.start == reader?.start }
                 add(lastDecision(in: change.request), at: distance - 2)
                 add(check.map { Place(change.request, $0) }, at: distance - 2)
             }
@@ -213,6 +213,8 @@ extension Trace.Line {
 }
 
 extension AttachFinding {
+    fileprivate var isAboutResult: Bool { problem?.kind == .misreport || problem?.kind == .invalid }
+
     fileprivate var isAboutLock: Bool {
         if case .busy = stall?.causes.first { true } else { problem?.kind == .deadlock }
     }

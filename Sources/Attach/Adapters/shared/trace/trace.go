@@ -209,7 +209,7 @@ func (c *Call) begin(site int) {
 	}
 	if current.skipped++; len(lines) < lineLimit {
 		lines, current.skipped = append(lines, c.line), 0
-	} else if isCut = true; request.Last && current.skipped > 10*lineLimit { // an endless loop
+	} else if isCut = true; request.Last && current.skipped > lineLimit { // an endless loop
 		protocol.Abandon(result(new(protocol.Answer)))
 	}
 }
