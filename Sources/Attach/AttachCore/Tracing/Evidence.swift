@@ -78,9 +78,7 @@ package struct Evidence {
         {
             add(change, at: distance + (change.request == own ? 0 : 2))
             if isStall, let lines = run.trace(change.request)?.lines {
-                let reader = lines.last { line in
-                    line.isCondition && line.reads.contains { $0.isNamed(subjects) }
-                }
+                let reader = lines.last { $0.reads.contains { $0.isNamed(subjects) } }
                 let check = lines.lastIndex { $0.isCondition && $0.start == reader?.start }
                 add(lastDecision(in: change.request), at: distance - 2)
                 add(check.map { Place(change.request, $0) }, at: distance - 2)
