@@ -82,6 +82,23 @@ def write(path, content):
     return path
 
 
+def assert_shows_bug(failure, package, bug, function=None):
+    """The evidence has a line that an injected bug switches, or the function that lacks a line."""
+    lines = failure["source"]
+    assert 0 < len(lines) <= 15, failure["sourceProblem"]
+    if function:
+        assert function in [line["function"].removesuffix(".func") for line in lines], lines
+        return
+    faulty = {
+        (path.name, number + offset)
+        for path in package.glob("*.go")
+        for number, text in enumerate(path.read_text().splitlines(), 1)
+        if f'"{bug}"' in text
+        for offset in range(1 + text.endswith(("{", ":")))
+    }
+    assert faulty & {(Path(line["file"]).name, line["line"]) for line in lines}, lines
+
+
 def recordings(state):
     """The recordings below a folder that was used as XDG_STATE_HOME."""
     return sorted(Path(state).glob("raftarium/recordings/*"))

@@ -11,11 +11,30 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from support import unavailable, write
+from support import assert_shows_bug, unavailable, write
 
 pytestmark = pytest.mark.cpu
 
 LAB = Path(__file__).with_name("mit_lab")
+
+# The bugs that leave something out, each with the function that lacks it.
+OMISSIONS = {
+    "entries-not-persisted": "store",
+    "longer-log-wins": "isUpToDate",
+    "own-vote-in-a-goroutine": "campaign",
+    "role-unchecked-after-unlock": "beat",
+    "snapshot-not-restored": "restore",
+    "stale-leader-obeyed": "follow",
+}
+
+# The bugs whose line is not in the report: Go can't recover from the first, only the adapter's own
+# call shows the second, and in the others, the cause is a goroutine that does not run.
+UNSEEN = {
+    "winner-unlocks-twice",
+    "leader-denies-leading",
+    "votes-in-turn",
+    "round-waits-for-replies",
+}
 
 
 @pytest.fixture(scope="module")
@@ -46,6 +65,19 @@ def attach(program, search_path):
 def fuzz(attach):
     def run(runs, *arguments, **options):
         return json.loads(attach("--fuzz", "--json", "--runs", runs, *arguments, **options).stdout)
+
+    return run
+
+
+@pytest.fixture(scope="module")
+def find(fuzz):
+    """Returns the failure that a bug causes, after checking that its evidence shows the bug."""
+
+    def run(bug):
+        failure = fuzz(500, bug=bug, code=1)["failure"]
+        if bug not in UNSEEN:
+            assert_shows_bug(failure, LAB / "raft", bug, OMISSIONS.get(bug))
+        return failure
 
     return run
 
@@ -161,8 +193,8 @@ def slow(*values):
         slow("snapshot-drops-entries", "snapshotCovers"),
     ],
 )
-def test_a_bug_is_found_with_the_faults_of_the_lab(fuzz, bug, rule):
-    failure = fuzz(500, bug=bug, code=1)["failure"]
+def test_a_bug_is_found_with_the_faults_of_the_lab(find, bug, rule):
+    failure = find(bug)
     assert re.fullmatch(rule, failure["rule"])
     assert (failure["harshFaults"], failure["repeatable"]) == ([], True)
 
@@ -182,8 +214,8 @@ def test_a_bug_is_found_with_the_faults_of_the_lab(fuzz, bug, rule):
         ("match-index-only-on-change", "progress", "did not commit entry 1 from its own term"),
     ],
 )
-def test_what_the_labs_tests_demand_is_checked_and_explained(fuzz, bug, rule, words):
-    failure = fuzz(500, bug=bug, code=1)["failure"]
+def test_what_the_labs_tests_demand_is_checked_and_explained(find, bug, rule, words):
+    failure = find(bug)
     assert re.fullmatch(rule, failure["rule"]) and words in failure["says"]
     assert failure["harshFaults"] == [] and len(failure["commands"]) <= 8
 
@@ -213,8 +245,8 @@ def test_a_refusal_that_resets_the_timer_is_a_warning(fuzz):
         ("snapshot-index-unchecked", "slow to call Snapshot", "InstallSnapshot"),
     ],
 )
-def test_the_story_names_the_paused_goroutine_and_what_overtook_it(fuzz, bug, waiter, overtaker):
-    failure = fuzz(500, bug=bug, code=1)["failure"]
+def test_the_story_names_the_paused_goroutine_and_what_overtook_it(find, bug, waiter, overtaker):
+    failure = find(bug)
     [pause] = failure["pauses"]
     assert any(place in pause for place in ([waiter] if waiter else lines_marked(f"paused: {bug}")))
     assert overtaker in pause and failure["repeatable"] and failure["harshFaults"] == []
@@ -248,6 +280,7 @@ def test_a_panic_in_a_later_stage_is_a_failure_once_the_earlier_ones_are_clean(f
     report = fuzz(5, bug="snapshot-panics", code=1)
     assert (report["stage"], report["runs"]) == ("persistence", 5)
     assert report["failure"]["where"][:1] == lines_marked("at: snapshot-panics")
+    assert_shows_bug(report["failure"], LAB / "raft", "snapshot-panics")
 
 
 def test_an_endless_exchange_ends_in_time_and_is_no_pass(attach):
@@ -284,8 +317,8 @@ def test_there_is_no_go_test_and_the_report_points_to_the_race_detector(attach, 
 # Stalls and panics
 
 
-def test_a_panic_is_reported_with_its_line(fuzz):
-    failure = fuzz(500, bug="append-below-snapshot", code=1)["failure"]
+def test_a_panic_is_reported_with_its_line(find):
+    failure = find("append-below-snapshot")
     assert failure["rule"] == "panic" and "index out of range" in failure["says"]
     assert failure["where"][0] in lines_marked("at: append-below-snapshot")
 
@@ -300,13 +333,14 @@ def test_a_busy_loop_is_reported_with_its_line(attach, folder):
     failure = json.loads(result.stdout)["failure"]
     assert failure["rule"] == "loop"
     assert lines_marked("at: busy-loop")[0] in failure["where"]
+    assert_shows_bug(failure, LAB / "raft", "busy-loop")
 
 
 @pytest.mark.parametrize(
     "bug, is_blocked", [("missing-unlock", False), ("lock-twice", True), ("apply-with-lock", True)]
 )
-def test_a_deadlock_is_reported_with_the_lock_and_its_holder(fuzz, bug, is_blocked):
-    failure = fuzz(100, bug=bug, code=1)["failure"]
+def test_a_deadlock_is_reported_with_the_lock_and_its_holder(find, bug, is_blocked):
+    failure = find(bug)
     assert failure["rule"] == "deadlock"
     assert failure["where"][0] in lines_marked(f"taken: {bug}")
     if is_blocked:
@@ -325,6 +359,7 @@ def test_a_lack_of_progress_comes_with_the_rpc_that_holds_the_lock(fuzz):
     report = fuzz(100, bug="call-with-lock", code=1)
     assert report["failure"]["rule"] == "progress"
     assert report["warnings"][0]["where"][:1] == lines_marked("at: call-with-lock")
+    assert_shows_bug(report["failure"], LAB / "raft", "call-with-lock")
 
 
 # Layouts and conventions

@@ -11,7 +11,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from support import require, unavailable, wait_for, write
+from support import ROOT, assert_shows_bug, require, unavailable, wait_for, write
 
 pytestmark = pytest.mark.cpu
 
@@ -200,6 +200,21 @@ def test_an_injected_bug_is_found(findings, bug):
     assert finding(findings[bug])["rule"] == BUGS[bug]
     assert finding(findings[bug])["repeatable"]
     assert findings[bug]["cpuSeconds"] < 20
+
+
+@pytest.mark.parametrize("bug", [bug for bug in BUGS if bug != "applied-ignored"])
+def test_a_failure_ends_with_the_faulty_line(findings, bug):
+    function = "Ready" if bug == "snapshot-not-in-ready" else None
+    assert_shows_bug(findings[bug]["failure"], MINIKV / "raft", bug, function)
+
+
+def test_the_example_in_the_readme_is_part_of_a_real_report(program, folder, monkeypatch):
+    example = (ROOT / "README.md").read_text().split("```text\n")[1].split("```")[0]
+    commands = write(folder / "commands", "cluster nodes=3 base=5\n" + example.split("\n\n")[0])
+    monkeypatch.chdir(MINIKV)
+    result = attach(program, ".", "--replay", commands, code=1, MINIKV_BUG="restart-wipes-vote")
+    for line in example.splitlines():
+        assert " ".join(line.split()) in " ".join(result.stdout.split())
 
 
 def test_failures_shrink_to_a_few_commands(findings):

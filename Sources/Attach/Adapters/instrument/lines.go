@@ -35,7 +35,7 @@ var sites []site
 func addTracing(all []*source, folder string) (string, map[string]string) {
 	packages, receivers := map[string][]*source{}, map[string]string{}
 	for _, file := range all {
-		if strings.HasPrefix(file.path, folder+"/") && !strings.HasSuffix(file.path, ".pb.go") {
+		if strings.HasPrefix(file.path, folder+"/") && !notOwn.MatchString(file.path) {
 			packages[filepath.Dir(file.path)] = append(packages[filepath.Dir(file.path)], file)
 			forEachFunction([]*source{file}, func(_ *source, d *ast.FuncDecl) {
 				if d.Recv != nil && len(d.Recv.List[0].Names) > 0 {
@@ -197,6 +197,7 @@ func (f *function) hook(name string, number int, list operands) string {
 
 var (
 	comment = regexp.MustCompile(`(?m)(^|\s)//[^"\n]*$`)
+	notOwn  = regexp.MustCompile(`(\.pb|/persister)\.go$`)
 	// A call, or an assignment to something other than a plain variable.
 	effect = regexp.MustCompile(`\w\(|[.*\]]\w*(, [^=]+)? ?([-+*/|&]?=[^=]|\+\+|--)`)
 )

@@ -64,13 +64,14 @@ func (f *function) operandsOf(node ast.Node) (list operands) {
 			if list.add(f, n, "read") {
 				return false
 			}
-			// The last argument is where an RPC's reply arrives.
-			if read(n.Args...); len(n.Args) > 1 {
+			// An RPC's reply, or a decoded value, arrives in the last argument.
+			if read(n.Args...); len(n.Args) > 0 {
 				last := n.Args[len(n.Args)-1]
 				if address, ok := last.(*ast.UnaryExpr); ok && address.Op == token.AND {
-					last = address.X
+					list.add(f, address.X, "argument")
+				} else if len(n.Args) > 1 {
+					list.add(f, last, "argument")
 				}
-				list.add(f, last, "argument")
 			}
 			// Protobuf's getters stand for fields.
 			if method, ok := n.Fun.(*ast.SelectorExpr); ok && strings.HasPrefix(method.Sel.Name, "Get") {

@@ -119,8 +119,11 @@ package struct Evidence {
         guard let trace = run.trace(place.request) else { return }
         // The way to the finding itself matters more than the way to an earlier write.
         let stride = place.request == focus?.request ? 1 : 2
-        let started = trace.lines[..<line.start].lastIndex {
-            $0.text.hasPrefix("go ") && line.thread > 1
+        let first = trace.lines[line.start]
+        let started = trace.lines[..<line.start].lastIndex { other in
+            guard other.text.hasPrefix("go "), first.kind == "call" else { return false }
+            return line.thread > 1
+                && Set(first.writes.map(\.text)).isSubset(of: other.reads.map(\.text))
         }
         add((line.caller ?? started).map { Place(place.request, $0) }, at: distance + stride)
         let decision = trace.lines[..<place.line].lastIndex {

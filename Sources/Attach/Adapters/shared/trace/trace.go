@@ -227,7 +227,7 @@ func (c *Call) read(read reader, isAfter bool) {
 		case v.Value == "":
 		case o.Role == "old" || o.Role == "argument" && !isAfter:
 			c.before[o.Name] = v.Value
-		case o.Role == "set" || o.Role == "argument" && old != v.Value && v.Value[0] == '{':
+		case o.Role == "set" || o.Role == "argument" && old != v.Value && (v.Value[0] == '{' || isKnown && v.Local != ""):
 			if isKnown {
 				v.Old = old
 			}
