@@ -213,8 +213,9 @@ def test_the_example_in_the_readme_is_part_of_a_real_report(program, folder, mon
     commands = write(folder / "commands", "cluster nodes=3 base=5\n" + example.split("\n\n")[0])
     monkeypatch.chdir(MINIKV)
     result = attach(program, ".", "--replay", commands, code=1, MINIKV_BUG="restart-wipes-vote")
-    for line in example.splitlines():
-        assert " ".join(line.split()) in " ".join(result.stdout.split())
+    # The example leaves out lines, so its headings may have other numbers.
+    shown, real = (re.sub(r"(?<=\.go):\d+| +", "", text) for text in (example, result.stdout))
+    assert set(shown.splitlines()) <= set(real.splitlines())
 
 
 def test_failures_shrink_to_a_few_commands(findings):
