@@ -204,8 +204,8 @@ def test_an_injected_bug_is_found(findings, bug):
 
 @pytest.mark.parametrize("bug", [bug for bug in BUGS if bug != "applied-ignored"])
 def test_a_failure_ends_with_the_faulty_line(findings, bug):
-    function = "Ready" if bug == "snapshot-not-in-ready" else None
-    assert_shows_bug(findings[bug]["failure"], MINIKV / "raft", bug, function)
+    omissions = {"snapshot-not-in-ready": "Ready", "overwrite-not-saved": "deleteFrom"}
+    assert_shows_bug(findings[bug]["failure"], MINIKV / "raft", bug, omissions.get(bug))
 
 
 def test_the_example_in_the_readme_is_part_of_a_real_report(program, folder, monkeypatch):

@@ -51,32 +51,25 @@ package struct SourceFormatter: Localizing {
         var rows = [say("source.evidence").wrapped(columns: columns, indent: "  ", first: "  ")]
         for (before, item) in zip([nil] + lines.map(Optional.init), lines) {
             if item.request != before?.request {
-                rows += [
-                    "", (item.during + ":").wrapped(columns: columns, indent: "  ", first: "  "),
-                ]
+                let heading = item.during + ":"
+                rows += ["", heading.wrapped(columns: columns, indent: "  ", first: "  ")]
             }
             if item.request != before?.request || item.function != before?.function
                 || item.path != before?.path
             {
-                rows.append(
-                    "    "
-                        + say(
-                            "source.place",
-                            ["place": "\(item.path):\(item.number)", "function": item.function]))
+                let at = "\(item.path):\(item.number)"
+                rows.append("    " + say("source.place", ["place": at, "function": item.function]))
             }
             let code =
                 String(repeating: " ", count: max(1, 9 - "\(item.number)".count))
                 + "\(item.number)  \(item.code)"
-            let (gap, indent) = (
-                max(2, columns / 2 + 8 - code.count), String(repeating: " ", count: 15)
-            )
+            let gap = max(2, columns / 2 + 8 - code.count)
+            let indent = String(repeating: " ", count: 15) + "// "
             let fits = code.count + gap + 3 + item.values.count <= columns
             let note =
                 fits
                 ? String(repeating: " ", count: gap) + "// " + item.values
-                : "\n"
-                    + item.values.wrapped(
-                        columns: columns, indent: indent + "// ", first: indent + "// ")
+                : "\n" + item.values.wrapped(columns: columns, indent: indent, first: indent)
             rows.append(code + (item.values.isEmpty ? "" : note))
         }
         return rows.joined(separator: "\n")

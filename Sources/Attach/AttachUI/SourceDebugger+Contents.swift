@@ -15,14 +15,12 @@ extension SourceDebugger {
         }
         var listing = SourceListing(note: trace.isCut ? l10n.say("source.cut") : "")
         listing.title = format.heading(run.requests[cursor.request])
-        (listing.values, listing.selectedValue) = (
-            values.map { format.text($0, arrow: arrow) }, operand
-        )
+        listing.values = showsFields ? [] : values.map { format.text($0, arrow: arrow) }
+        listing.selectedValue = operand
         if showsFields {
             listing.rows = zip(fields(after: cursor.request, model), 0...).map {
                 SourceListing.Row(code: $0.text, isChange: $0.isChanged, isSelected: $1 == operand)
             }
-            listing.values = []
         } else {
             listing.rows = trace.rows(folding: folded, at: cursor.line, breakpoints, format, arrow)
             listing.code =
@@ -41,10 +39,8 @@ extension SourceDebugger {
         return (trace?.fields ?? []).map { field in
             var field = field
             field.old = writes.first { $0.field == field.name }?.old ?? field.text
-            return (
-                SourceFormatter(model.l10n).text(field, arrow: model.glyphs.arrow),
-                field.old != field.text
-            )
+            let text = SourceFormatter(model.l10n).text(field, arrow: model.glyphs.arrow)
+            return (text, field.old != field.text)
         }
     }
 
@@ -103,19 +99,17 @@ extension Trace {
                 code: String(repeating: " ", count: min(callers(of: index).count, 8))
                     + PrintedOutput.line(line.text, limit: 250),
                 isChange: writes.contains(where: \.isChange), isSelected: index == cursor)
-            (row.number, row.isFolded, row.hasBreakpoint) = (
-                line.number, hidden[index] != nil, breakpoints.contains(line.location)
-            )
+            (row.number, row.isFolded) = (line.number, hidden[index] != nil)
+            row.hasBreakpoint = breakpoints.contains(line.location)
             row.values =
                 ([format.outcome(of: line)].compactMap(\.self)
                 + (writes + line.reads).map { format.text($0, arrow: arrow) }).joined(
                     separator: ", ")
-            guard
-                before.map({
-                    lines[$0].thread != line.thread || lines[$0].file != line.file
-                        || line.kind != "call" && line.start == index
-                }) ?? true
-            else { return [row] }
+            if let last = before.map({ lines[$0] }), last.thread == line.thread,
+                last.file == line.file, line.kind == "call" || line.start != index
+            {
+                return [row]
+            }
             var heading = SourceListing.Row(code: "", isChange: false, isSelected: false)
             heading.heading = PrintedOutput.line(
                 format.l10n.say(
@@ -140,12 +134,8 @@ package enum RecordedSource {
         }
         return kept.filter { $0 >= first }.compactMap { index in
             let request = run.requests[index]
-            let numbers =
-                [
-                    Int(request.node.rawValue),
-                    request.isRestart ? -2 : request.isTick ? -1 : request.delivered ?? 0,
-                ]
-                + request.sent
+            let cause: Int = request.isRestart ? -2 : request.isTick ? -1 : request.delivered ?? 0
+            let numbers = [Int(request.node.rawValue), cause] + request.sent
             return run.trace(index).map {
                 "SOURCE \(numbers.map(String.init).joined(separator: ",")) "
                     + String(decoding: $0.json, as: UTF8.self)
@@ -171,9 +161,8 @@ package enum RecordedSource {
         }.map { numbers, json in
             var request = TracedRun.Request(
                 node: NodeID(numbers[0]), trace: Trace(json: Array(json.utf8)))
-            (request.step, request.isTick, request.isRestart) = (
-                step, numbers[1] == -1, numbers[1] == -2
-            )
+            request.step = step
+            (request.isTick, request.isRestart) = (numbers[1] == -1, numbers[1] == -2)
             (request.delivered, request.sent) = (numbers[1], Array(numbers[2...]))
             return request
         }

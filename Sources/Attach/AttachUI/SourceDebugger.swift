@@ -221,10 +221,8 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             isOwn ? "source.origin" : "source.sent",
             ["name": value.name, "step": shownStep, "key": l10n.key(.back)])
         if let save = loss?.save, let location = run[save]?.location {
-            notice +=
-                " "
-                + l10n.say(
-                    "source.lastSave", ["place": location, "step": run.requests[save.request].step])
+            let step = run.requests[save.request].step
+            notice += " " + l10n.say("source.lastSave", ["place": location, "step": step])
         }
         model.showNotice(notice)
     }
@@ -257,15 +255,9 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             breakpoints.append(name)
         }
         let (l10n, list) = (model.l10n, breakpoints.joined(separator: ", "))
-        model.showNotice(
-            list.isEmpty
-                ? l10n.say("source.noBreakpoints")
-                : l10n.say(
-                    "source.breakpoints",
-                    [
-                        "list": list, "forward": l10n.key(.storyForward),
-                        "back": l10n.key(.storyBack),
-                    ]))
+        let (forward, back) = (l10n.key(.storyForward), l10n.key(.storyBack))
+        let all = l10n.say("source.breakpoints", ["list": list, "forward": forward, "back": back])
+        model.showNotice(list.isEmpty ? l10n.say("source.noBreakpoints") : all)
     }
 
     /// The lines of a request at which a breakpoint stops.
@@ -297,15 +289,13 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         update(model)
         let step = model.history.stepCount
         let own = run.requests.indices.reversed().prefix { run.requests[$0].step >= step }
-            .reversed()
-        guard step != shownStep,
-            let found = own.lazy.filter({ self.run.requests[$0].step == step }).compactMap({
-                request in
-                self.hits(in: request).first.map { Place(request, $0) }
-            }).first
-        else { return false }
-        stop(at: found, in: &model)
-        return true
+        for request in own.reversed() where step != shownStep && run.requests[request].step == step
+        {
+            guard let line = hits(in: request).first else { continue }
+            stop(at: Place(request, line), in: &model)
+            return true
+        }
+        return false
     }
 
     private func stop(at place: Place, in model: inout Model) {

@@ -26,10 +26,8 @@ package struct Evidence {
             add(run.last(before: after) { line, _ in line.location == location }, at: 0)
         }
         if finding.isAboutLock { addLockHolder(before: after) }
-        // What the node returned, if that is the problem.
-        for name in ["Start", "GetState", "Ready"] where finding.isAboutResult {
-            let line = run.trace(own)?.lines.lastIndex { $0.function == name }
-            add(line.map { Place(own, $0) }, at: finding.problem?.kind == .misreport ? 0 : 4)
+        if let (name, distance) = finding.wrongResult {
+            add(run.last(before: after) { line, _ in line.function == name }, at: distance)
         }
         let subjects = finding.subjects
         addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
@@ -45,19 +43,17 @@ package struct Evidence {
         guard let focus, let lines = run.trace(focus.request)?.lines else { return }
         // What else the node wrote on its way there, except its timers and its outbox.
         let chores = ["time", "elapsed", "beat", "elect", "msgs"]
-        for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated() {
-            if line.writes.contains(where: { $0.isNamed(subjects) }) {
-                add(Place(focus.request, index), at: 3)
-            } else if line.writes.contains(where: { $0.isChange && !$0.isNamed(chores) }) {
-                add(Place(focus.request, index), at: 7)
-            }
+        for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated()
+        where line.writes.contains(where: {
+            $0.isNamed(subjects) || $0.isChange && !$0.isNamed(chores)
+        }) {
+            add(Place(focus.request, index), at: 7)
         }
         // What the latest restarts lost, on any node.
-        for restart in run.requests[...end].indices.filter({ run.requests[$0].isRestart }).suffix(2)
-        {
-            let lines = run.trace(restart)?.lines ?? []
-            let line = lines.lastIndex {
-                $0.writes.contains { run.loss(of: $0, in: restart) != nil }
+        let restarts = (0...end).filter { run.requests[$0].isRestart }
+        for restart in restarts.suffix(2) {
+            let line = run.trace(restart)?.lines.lastIndex { line in
+                line.writes.contains { run.loss(of: $0, in: restart) != nil }
             }
             add(line.map { Place(restart, $0) }, at: 4)
         }
@@ -69,12 +65,10 @@ package struct Evidence {
         of subjects: [String], before end: Place, in own: Int, isStall: Bool
     ) {
         var (before, distance) = (end, isStall ? 2 : 0)
-        while distance < 9, !subjects.isEmpty,
-            let change = run.last(
-                before: before,
-                where: { line, _ in
-                    line.writes.contains { $0.isChange && $0.isNamed(subjects) && $0.old != nil }
-                })
+        func changes(_ line: Trace.Line, _: Place) -> Bool {
+            line.writes.contains { $0.isChange && $0.isNamed(subjects) && $0.old != nil }
+        }
+        while distance < 9, !subjects.isEmpty, let change = run.last(before: before, where: changes)
         {
             add(change, at: distance + (change.request == own ? 0 : 2))
             if isStall, let lines = run.trace(change.request)?.lines {
@@ -136,10 +130,8 @@ package struct Evidence {
             if !isNear, case .start = run.requests[origin.request].exchange?.request.action {
                 continue
             }
-            add(
-                origin,
-                at: distance
-                    + (value.returnedAt != nil ? 5 : isNear ? 3 : value.field == nil ? 8 : 5))
+            let cost = value.returnedAt != nil ? 5 : isNear ? 3 : value.field == nil ? 8 : 5
+            add(origin, at: distance + cost)
         }
         for loss in line.writes.compactMap({ run.loss(of: $0, in: place.request) }).prefix(2) {
             add(loss.change, at: distance + 1)
@@ -214,7 +206,13 @@ extension Trace.Line {
 }
 
 extension AttachFinding {
-    fileprivate var isAboutResult: Bool { problem?.kind == .misreport || problem?.kind == .invalid }
+    /// The function that has returned something wrong, and how far that is from the cause.
+    fileprivate var wrongResult: (String, Int)? {
+        guard let problem else { return nil }
+        let name = problem.message.hasPrefix("Start") ? "Start" : "GetState"
+        if problem.kind == .invalid { return ("Ready", 4) }
+        return problem.kind == .misreport ? (name, 0) : nil
+    }
 
     fileprivate var isAboutLock: Bool {
         if case .busy = stall?.causes.first { true } else { problem?.kind == .deadlock }

@@ -73,13 +73,11 @@ package final class TracedRun {
         var rest = ((first ?? 0)...last).filter { requests[$0].node == node }[...]
         var announced = 0
         func request(_ index: Int, _ offset: Int) -> NodeRequest? {
-            var request = requests[index].exchange?.request
-            request?.isTraced = rest.count - offset <= window
-            request?.isLast = requests[index].exchange?.answer.isFatal == true
+            guard let old = requests[index].exchange else { return nil }
+            var request = old.request
             // The adapter finds the node's struct while the node starts.
-            if requests[index].exchange?.request.action.startsNode == true {
-                request?.isTraced = true
-            }
+            request.isTraced = rest.count - offset <= window || old.request.action.startsNode
+            request.isLast = old.answer.isFatal
             return request
         }
         while let index = rest.first, let next = request(index, 0),
