@@ -33,6 +33,8 @@ struct SourcePaneTests {
         #expect(!screen.text.contains("secret"))
         screen.press("k\n")
         #expect(line(screen.model) == 10 && screen.text.contains("secret"))
+        screen.press("=")
+        #expect(screen.model.source?.isOpen == false)
     }
 
     @Test("w goes back to the restart and then to the vote that it lost, and escape returns")

@@ -107,6 +107,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
 
     package func perform(_ action: Action, in model: inout Model) -> Bool {
         let continues = !breakpoints.isEmpty && [.storyForward, .storyBack].contains(action)
+        if action == .whatIf { isOpen = false }  // Its pane needs the same room and keys.
         if action == .playOrPause, !breakpoints.isEmpty { follow(model) }
         guard isOpen || continues || [.source, .breakpoint, .editor].contains(action) else {
             return false
