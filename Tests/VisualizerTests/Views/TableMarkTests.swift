@@ -18,6 +18,13 @@ struct TableMarkTests {
         return screen(of: model).text(in: Rect(x: 0, y: y, width: model.size.width, height: 1))
     }
 
+    @Test("the crash key is echoed without its option", arguments: [("x", "n1"), ("2x", "n2")])
+    func crashEcho(keys: String, node: String) {
+        var model = model("campaign n1\nrun 100ms")
+        press(keys, on: &model)
+        #expect(model.input.notice?.text == "crash \(node)")
+    }
+
     @Test("the cursor changes neither the fill nor the color of a cell or a name")
     func cursor() throws {
         var model = model("campaign n1\nrun 100ms\nisolate n1\npropose n1 put x 1\nrun 10ms")

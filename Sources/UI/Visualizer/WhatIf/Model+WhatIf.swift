@@ -126,12 +126,14 @@ extension Model {
     /// node, the recording says `leader`.
     mutating func performAimed(_ text: String) {
         var words = text.split(separator: " ", maxSplits: 2).map(String.init)
+        // A key's crash always loses the unsynced writes, so its echo need not say so.
+        let echo = words[0] == "crash" ? words.prefix(2).joined(separator: " ") : text
         let isForLeader = ["propose", "transfer", "change"].contains(words[0])
         let isByRole = selectedNode == nil || selection.isLeaderChosen
         guard words.count > 1, words[1] == world.leader?.description, isForLeader || isByRole else {
-            return perform(text)
+            return perform(text, echo: echo)
         }
         words[1] = "\(NodeReference.leader)"
-        perform(words.joined(separator: " "), echo: text)
+        perform(words.joined(separator: " "), echo: echo)
     }
 }
