@@ -18,7 +18,7 @@ def test_keys_record_the_intended_command(program, folder, keys, command):
     file = folder / "keys.raft"
     with PtyProcess([program, "--seed", "3", "--record", file], folder) as process:
         process.until(GREETING)
-        for key in [" ", *keys]:
+        for key in keys:
             process.send(key)
             process.read(quiet=0.3)
         process.send("\x03")
