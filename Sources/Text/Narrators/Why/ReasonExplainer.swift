@@ -74,14 +74,19 @@ package struct ReasonExplainer: Localizing {
         let obstacles = world.quorum.voters.filter { !world.has(entry, at: $0) }.compactMap { id in
             obstacle(between: entry, and: id, upTo: history.moves).map { (node: id, event: $0) }
         }
-        // The obstacle that left too few voters decides.
+        let nodes = l10n.series(NodeSet(obstacles.map { $0.node }))
+        let sentence = say("why.reason.noMajority", ["index": index, "nodes": nodes])
+        return decisive(obstacles, in: world).map { Reason(sentence: sentence, event: $0) }
+    }
+
+    /// The obstacle that left too few voters for a majority; nil if enough are left.
+    private func decisive(_ obstacles: [(node: NodeID, event: Event)], in world: Simulation)
+        -> Event?
+    {
         var reachable = world.quorum.voters
-        for (id, event) in obstacles.sorted(by: { $0.event.number < $1.event.number }) {
+        for (id, event) in obstacles.sorted(by: { $0.event.onset < $1.event.onset }) {
             reachable.remove(id)
-            guard !world.quorum.isReached(by: reachable) else { continue }
-            let nodes = l10n.series(NodeSet(obstacles.map { $0.node }))
-            let sentence = say("why.reason.noMajority", ["index": index, "nodes": nodes])
-            return Reason(sentence: sentence, event: event)
+            if !world.quorum.isReached(by: reachable) { return event }
         }
         return nil
     }
@@ -202,7 +207,9 @@ package struct ReasonExplainer: Localizing {
         let leaders = [end, reset.moves].compactMap {
             world(after: $0).node(node).map(NodeStatus.init)?.leader
         }
-        guard let leader = leaders.first(where: { $0 != .none && $0 != node }) else { return nil }
+        guard let leader = leaders.first(where: { $0 != .none && $0 != node }) else {
+            return failedElection(at: node, since: reset.event.step, upTo: end)
+        }
         func loss(_ event: Event) -> LossReason? {
             guard case .network(.lost(_, let kind, leader, node, let reason)) = event.kind,
                 kind.isFromLeader
@@ -223,6 +230,35 @@ package struct ReasonExplainer: Localizing {
         let sentence = say(
             "why.reason.silence", ["node": node, "leader": leader, "step": reset.event.step])
         return Reason(sentence: sentence, event: found)
+    }
+
+    /// Why a node's vote did not give it a leader; nil if it has not voted since a step.
+    private func failedElection(at node: NodeID, since step: Int, upTo end: Int) -> Reason? {
+        let world = world(after: end)
+        guard let status = world.node(node).map(NodeStatus.init) else { return nil }
+        let (candidate, term) = (status.vote, status.term)
+        let vote = history.lastEvent(upTo: end) {
+            $0.step < step || $0.castsVote(at: node, in: term)
+        }
+        guard let vote, vote.event.step >= step,
+            let start = history.lastEvent(
+                upTo: end, where: { $0.castsVote(at: candidate, in: term) })
+        else { return nil }
+        var failures: [(node: NodeID, event: Event)] = []
+        for voter in world.quorum.voters {
+            let failure = last(after: start.event, end) { $0.withholds(voter, from: candidate) }
+            if let failure { failures.append((node: voter, event: failure)) }
+        }
+        // The candidate may also have crashed, or have won and failed to reach the node.
+        let interruption = last(after: start.event, end) { event in
+            if case .network(.lost(_, let kind, candidate, node, _)) = event.kind {
+                return kind.isFromLeader
+            }
+            return event.node == candidate && event.stops
+        }
+        return Reason(
+            sentence: say("why.reason.noLeader", ["node": node, "term": term]),
+            event: decisive(failures, in: world) ?? interruption)
     }
 
     private func endsLeadership(of node: NodeID, _ event: Event) -> Bool {
@@ -278,7 +314,25 @@ extension Event {
     /// Whether the node crashes, freezes or steps down.
     fileprivate var stops: Bool {
         if case .order(.crashed) = kind { return true }
-        return kind == .order(.frozen) || kind == .observed(.killed) || roleChange?.isStepDown == true
+        return kind == .order(.frozen) || kind == .observed(.killed)
+            || roleChange?.isStepDown == true
+    }
+
+    /// The number of the cut or crash that lost a message; otherwise the event's own number.
+    fileprivate var onset: Int {
+        guard case .network(.lost(_, _, _, _, let loss)) = kind, cause > 0 else { return number }
+        return loss == .linkCut || loss == .receiverDown ? cause : number
+    }
+
+    /// Whether a voter refuses a candidate, or the request or the reply is lost.
+    fileprivate func withholds(_ voter: NodeID, from candidate: NodeID) -> Bool {
+        switch kind {
+        case .network(.lost(_, .vote, candidate, voter, _)),
+            .network(.lost(_, .voteResponse, voter, candidate, _)):
+            return true
+        case .fact(.election(.voteRefused(_, _, _, candidate, _, _, false))): return node == voter
+        default: return false
+        }
     }
 
     /// The message that is held or delayed.

@@ -184,7 +184,7 @@ package struct LinearApp: Sendable {
     /// Explains an event. If that event was the last one explained, moves on to its cause.
     private mutating func why() -> [String] {
         let isShown = model.selection.focus == .why
-        if explained != model.explainedRowNumber { model.selection.focus = .nodes }
+        if isShown, explained != model.explainedRowNumber { model.selection.focus = .nodes }
         let row = model.selectedRow
         model.update(.why)
         explained = model.explainedRowNumber

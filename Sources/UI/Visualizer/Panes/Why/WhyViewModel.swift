@@ -49,11 +49,10 @@ struct WhyViewModel: Sendable {
             isLive ? nil : ReasonExplainer(model.history, l10n).reason(for: events[row.headline])
         var cause = finder.cause(of: row, in: events)
         if let reason { cause.event = reason.event }
-        (self.cause, hasReason) = (cause, reason != nil)
+        let split: String? = race?.lostTerm.map { l10n.say("why.becauseTermWasLost", ["term": $0]) }
+        (self.cause, hasReason) = (cause, reason != nil && split == nil)
         causeSentence =
-            reason?.text(l10n) ?? race?.lostTerm.map {
-                l10n.say("why.becauseTermWasLost", ["term": $0])
-            }
+            split ?? reason?.text(l10n)
             ?? (cause.kind == .outside
                 ? WhyExplainer(l10n).author(
                     of: events[row.events.lowerBound].kind,
