@@ -66,7 +66,7 @@ def recording(program, module_folder):
     "pattern",
     [
         "partition",
-        "propose n[245] put y 1",
+        "propose leader put y 1",
         "propose n3 put z 1",
         'branch "what-if-1" from "main"',
         'mark "a leader"',
