@@ -240,10 +240,9 @@ package struct ReasonExplainer: Localizing {
         let vote = history.lastEvent(upTo: end) {
             $0.step < step || $0.castsVote(at: node, in: term)
         }
-        guard let vote, vote.event.step >= step,
-            let start = history.lastEvent(
-                upTo: end, where: { $0.castsVote(at: candidate, in: term) })
-        else { return nil }
+        guard let vote, vote.event.step >= step else { return nil }
+        let candidacy = history.lastEvent(upTo: end) { $0.castsVote(at: candidate, in: term) }
+        guard let start = candidacy else { return nil }
         var failures: [(node: NodeID, event: Event)] = []
         for voter in world.quorum.voters {
             let failure = last(after: start.event, end) { $0.withholds(voter, from: candidate) }
