@@ -176,11 +176,11 @@ package struct ReasonExplainer: Localizing {
         -> Bool
     {
         switch event.kind {
-        case .network(.lost(let number, let kind, let from, node, let loss)) where kind.isFromLeader:
+        case .network(.lost(let id, let kind, let from, node, let loss)) where kind.isFromLeader:
             // A cut link or a crashed receiver stops every message; other losses hit only one.
             guard loss == .linkCut || loss == .receiverDown else {
                 guard kind != .heartbeat else { return false }
-                let message = world(after: move - 1).network.flight(number)?.message
+                let message = world(after: move - 1).network.flight(id)?.message
                 return message?.covers(entry) == true
             }
             return world(after: move).has(entry, at: from)
