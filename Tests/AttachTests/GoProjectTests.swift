@@ -32,10 +32,7 @@ private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
 
     @Test(.enabled(if: hasGo, "Go is not installed"), arguments: ["minikv", "mit_lab"])
     func tracedAndUntracedCodeGiveTheSameAnswers(lab: String) throws {
-        let built: GoAdapter
-        do { built = try GoProject(folder: tests + "/EndToEnd/" + lab).build() } catch .oldGo {
-            return
-        }
+        guard let built = try buildUnlessGoIsOld(lab) else { return }
         defer { withExtendedLifetime(built) {} }
         let (plain, traced) = (built.command, try #require(built.buildTraced()))
         let pair = try AdapterPair(
@@ -48,6 +45,13 @@ private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
             #expect(fuzzer.run(seed: seed, on: AnswerTree(pair)).failures.isEmpty)
         }
         #expect(pair.differences == 0 && pair.lineCount > 1_000)
+    }
+
+    private func buildUnlessGoIsOld(_ lab: String) throws(GoError) -> GoAdapter? {
+        do { return try GoProject(folder: tests + "/EndToEnd/" + lab).build() } catch {
+            guard case .oldGo = error else { throw error }
+            return nil
+        }
     }
 
     @Test func aFolderWithoutRaftIsRejected() {
