@@ -53,12 +53,13 @@ extension PageState {
         -> [Cell]
     {
         let (status, l10n) = (table.status(of: node.id), texts.l10n)
+        let vote = status.vote ?? NodeID.none
         return [
             Cell(
                 name: "role", value: texts.cell(RoleLabel(node, in: table, l10n, .unicode).text)),
-            Cell(name: "term", value: status.term),
-            Cell(name: "vote", value: texts.cell(status.vote == .none ? "-" : "\(status.vote)")),
-            Cell(name: "commit", value: status.commit),
+            Cell(name: "term", value: status.term ?? 0),
+            Cell(name: "vote", value: texts.cell(vote == .none ? "-" : "\(vote)")),
+            Cell(name: "commit", value: status.commit ?? 0),
         ]
     }
 }

@@ -63,10 +63,9 @@ struct WatchedLogTests {
         let statuses = try #require(
             try Self.window().presenter.walkthrough(hasCaption: false).runner.history
         )
-        .world.nodes.map(NodeStatus.init)
-        #expect(statuses.greatest(.commit) { $0.commit } == 12)
-        #expect(statuses.map { $0.knows(.log) } == [true, true, false])
-        #expect([statuses[2]].greatest(.commit) { $0.commit } == nil)
-        #expect(statuses.allSatisfy { !$0.knows(.inside) })
+        .world.states
+        #expect(statuses.compactMap(\.commit).max() == 12 && statuses[2].commit == nil)
+        #expect(statuses.map { $0.log != nil } == [true, true, false])
+        #expect(statuses.allSatisfy { !$0.isSimulated })
     }
 }

@@ -175,7 +175,7 @@ struct TimeTravelTests {
         for _ in 0..<30 where !isSeen {
             press("s", on: &model)
             isSeen =
-                model.playback.changes?.removed(from: NodeStatus(model.world.nodes[0])) != nil
+                model.playback.changes?.removed(from: NodeState(model.world.nodes[0])) != nil
             #expect(isSeen == screen(of: model).text.contains("old entries 2 to 4"))
         }
         #expect(isSeen)

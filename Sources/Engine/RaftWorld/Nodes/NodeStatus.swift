@@ -58,19 +58,9 @@ public struct NodeStatus: Sendable {
 
     public func knows(_ field: KnownFields) -> Bool { known.contains(field) }
 
-    /// Returns `value` if `field` is known, otherwise nil.
-    package func ifKnown(_ value: Int, _ field: KnownFields) -> Int? { knows(field) ? value : nil }
-
     /// Whether the node has this entry on disk, or had it until it was compacted.
     public func holds(_ place: Position) -> Bool {
         place.index <= max(stable, log.base.index) && log.matches(place)
-    }
-}
-
-extension Array<NodeStatus> {
-    /// The greatest value of a field among the nodes; nil if it is not known for any of them.
-    package func greatest(_ field: KnownFields, _ number: (NodeStatus) -> Int) -> Int? {
-        compactMap { $0.ifKnown(number($0), field) }.max()
     }
 }
 

@@ -76,7 +76,7 @@ struct ObservedChange {
         if both.contains(.commit), new.commit > old.commit {
             news.append(.committed(through: new.commit))
         }
-        let term = new.ifKnown(new.term, .term)
+        let term = NodeState(new).term
         let hasNewTerm = both.contains(.term) && old.term != new.term
         let isNewRole = !both.contains(.role) || old.role != new.role
         let role = new.knows(.role) ? new.role : nil

@@ -26,6 +26,10 @@ package struct NodeState: Sendable {
     package let deleted: LogIndex?
     /// The newest stored snapshot.
     package let snapshot: Position?
+    package let configuration: Configuration
+
+    /// Whether everything about it is known, including its commands, timers and disk.
+    package var isSimulated: Bool { stable != nil }
 
     package init(_ node: borrowing Node) { self.init(NodeStatus(node)) }
 
@@ -37,10 +41,16 @@ package struct NodeState: Sendable {
         (term, vote) = (known(.term, status.term), known(.vote, status.vote))
         (commit, applied) = (known(.commit, status.commit), known(.applied, status.applied))
         (lastIndex, log) = (known(.last, status.log.lastIndex), known(.log, status.log))
+        configuration = status.configuration
         let end = status.log.last
         last = end.index > 0 && end.term == 0 ? nil : known(.last, end)
         (leader, snapshot) = (known(.inside, status.leader), known(.inside, status.snapshot))
         (stable, deleted) = (known(.inside, status.stable), known(.inside, status.deleted))
+    }
+
+    /// The term of an entry; nil if the node lacks the entry, or its term is unknown.
+    package func term(at index: LogIndex) -> Term? {
+        log?.term(at: index) ?? (last?.index == index ? last?.term : nil)
     }
 }
 
@@ -68,6 +78,18 @@ extension Node {
     /// Everything inside a simulated node: its Raft module, ready loop and disk. Nil for a node
     /// that is attached or read from a log, whose `peer` is blank.
     package var simulatedPeer: Peer? { observedStatus == nil ? peer : nil }
+
+    // These are read for every step of an export, where a copy of the peer would cost too much.
+
+    /// Whether its timer is known to stand still while it waits for a write.
+    package var isTimerHeld: Bool { peer.holdsTicks }
+    /// The snapshots that it is known to be sending in chunks.
+    package var outgoingSnapshots: [OutgoingSnapshot] { isUp ? peer.outgoing : [] }
+    /// How far its ready loop has applied and compacted, if Raft hears of that in the next step.
+    package var pendingAdvance: (applied: LogIndex, compacted: LogIndex)? {
+        guard isUp, peer.phase == .advance else { return nil }
+        return (peer.machine.position.index, peer.disk.keyValue.durable.apply.truncated.index)
+    }
 }
 
 extension Simulation {

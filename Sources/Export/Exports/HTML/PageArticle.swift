@@ -117,7 +117,7 @@ struct PageArticle {
         let facts = NodeFacts(id, in: cluster, l10n, .unicode)
         let leads = world.leader == id
         let role = leads ? l10n.say("page.leader") : facts.value(of: .role).text(l10n)
-        let color = HTMLPage.termClass(facts.status.term)
+        let color = HTMLPage.termClass(facts.status.term ?? 0)
         let isPale = facts.status.role == .candidate || facts.status.role == .preCandidate
         let block = facts.status.role == .leader ? "solid" : isPale ? "pale" : nil
         table.element("tr") { table in
@@ -128,10 +128,10 @@ struct PageArticle {
                 return table.element("td", words: facts.value(of: .vote).text(l10n))
             }
             table.element("td") { table in
-                let leader = world.leader.flatMap(world.node).map { NodeStatus($0).log }
+                let leader = world.leader.flatMap { world.state(of: $0).log }
                 var isInConflict = false
                 for entry in newest(of: node) {
-                    let isCommitted = entry.index <= facts.status.commit
+                    let isCommitted = entry.index <= facts.status.commit ?? 0
                     if !isCommitted, let leader,
                         entry.term <= leader.term(at: leader.lastIndex) ?? 0
                     {
@@ -151,7 +151,7 @@ struct PageArticle {
     }
 
     private func newest(of node: Node) -> some Sequence<Entry> {
-        let log = NodeStatus(node).log
+        let log = NodeState(node).log ?? EntryLog()
         let first = max(log.firstIndex, log.lastIndex - PageArticle.maxEntries + 1)
         return log.entries(from: first)
     }

@@ -79,15 +79,17 @@ struct PageState {
         to json: inout JSONText
     ) {
         let index = node.id.arrayIndex
-        let status = NodeStatus(node)
+        let status = NodeState(node)
         if node.isFrozen { frozen.insert(node.id) }
-        if node.peer.holdsTicks { holding.insert(node.id) } else { holding.remove(node.id) }
+        if node.isTimerHeld { holding.insert(node.id) } else { holding.remove(node.id) }
         let new = row(node, status, in: world, cluster, &texts)
-        let log = logChange(from: logs[index], to: status.log, &texts)
+        // The page draws no entries for a log that is unknown.
+        let entries = status.log ?? EntryLog()
+        let log = logChange(from: logs[index], to: entries, &texts)
         let old = rows[index]
         guard new != old || log != nil else { return }
         rows[index] = new
-        logs[index] = status.log
+        logs[index] = entries
         json.object("\(node.id.rawValue)") { json in
             if new.role != old.role { json.field("r", new.role) }
             for cell in new.cells where !old.cells.contains(cell) {
@@ -108,7 +110,7 @@ struct PageState {
     }
 
     private func row(
-        _ node: Node, _ status: NodeStatus, in world: Simulation, _ cluster: NodeTableViewModel,
+        _ node: Node, _ status: NodeState, in world: Simulation, _ cluster: NodeTableViewModel,
         _ texts: inout PageStringTable
     ) -> Row {
         var row = Row()
@@ -116,7 +118,7 @@ struct PageState {
         row.cells = PageState.cells(of: node, in: cluster, &texts)
         row.clients =
             Self.waitingClients(at: node.id, in: world, texts.l10n).map { texts.cell($0) } ?? 0
-        row.stable = status.stable
+        row.stable = status.stable ?? status.lastIndex ?? 0
         row.base = cluster.compacted(at: node.id)
         row.unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }
         row.votes =
@@ -136,9 +138,8 @@ struct PageState {
     }
 
     /// The role's letter as on the screen, or `X` for down and `=` for frozen.
-    private static func letter(_ node: Node, _ status: NodeStatus, _ l10n: Localizer) -> String {
-        guard let role = status.role else { return "X" }
-        guard status.knows(.role) else { return "?" }
+    private static func letter(_ node: Node, _ status: NodeState, _ l10n: Localizer) -> String {
+        guard let role = status.role else { return status.isUp ? "?" : "X" }
         if node.isFrozen { return "=" }
         if status.configuration.learners.contains(status.id) { return "N" }
         return l10n.letter(role)

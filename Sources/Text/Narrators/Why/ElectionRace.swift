@@ -36,7 +36,7 @@ package struct ElectionRace {
         if let leader = world.leader, leader != timeout.node {
             let isCut = world.network[leader, timeout.node].isCut
             // A stale leader's messages would not have reset the timer, even if they had arrived.
-            let isStale = world.node(leader).map { NodeStatus($0).term < term } == true
+            let isStale = world.state(of: leader).term ?? term < term
             let silence: Silence = isCut ? .linkCut : running == nil ? .frozen : .lostOrLate
             self.leader = (leader, isStale ? .lostOrLate : silence)
         }
@@ -52,7 +52,7 @@ package struct ElectionRace {
             // The leader keeps resetting the timers of the nodes that hear it.
             if let running, !world.network[running, voter].isCut { continue }
             // A timer is paused while its node waits for a write, so its expiry is unknown.
-            let isHeld = world.node(voter)?.peer.holdsTicks == true
+            let isHeld = world.node(voter)?.isTimerHeld == true
             let timer = isHeld ? nil : world.timer(of: voter)
             let due = timer.flatMap { $0.kind == .election ? world.now + $0.left : nil }
             guard let expiry = expired[voter]?.time ?? due else { continue }

@@ -27,14 +27,16 @@ package struct ReasonExplainer: Localizing {
         case .fact(.election(.voteRefused(let theirs, _, _, let candidate, _, .logBehind, _))):
             // The candidate may have received the entry since it asked.
             let finder = CauseFinder { history.event(numbered: $0)?.event }
-            let (asked, log) = (finder.cause(of: event).sent ?? event, log(at: event))
+            let asked = finder.cause(of: event).sent ?? event
+            guard let log = log(at: event) else { return nil }
             let index = (log.base.index..<log.lastIndex).partitioningIndex {
                 (log.term(at: $0) ?? 0, $0) > (theirs.term, theirs.index)
             }
             return reason(why: candidate, lacks: index, of: log, at: asked)
         case .fact(.follower(.appendRejected(let previous, _, _, let leader))):
-            let (ours, theirs) = (log(at: event), log(of: leader, at: event))
-            guard theirs.matches(previous) else { return nil }
+            guard let ours = log(at: event), let theirs = log(of: leader, at: event),
+                theirs.matches(previous)
+            else { return nil }
             let index = (theirs.base.index..<previous.index).partitioningIndex {
                 $0 > ours.base.index && ours.term(at: $0) != theirs.term(at: $0)
             }
@@ -67,8 +69,8 @@ package struct ReasonExplainer: Localizing {
     /// What keeps a node's entry from a majority; nil if only time is missing.
     package func reason(whyUncommitted index: LogIndex, on node: NodeID) -> Reason? {
         let world = history.world
-        guard world.source != .log,
-            let term = world.node(node).map(NodeStatus.init)?.log.term(at: index)
+        guard world.source != .log, world.states.allSatisfy({ $0.log != nil }),
+            let term = world.node(node).map(NodeState.init)?.log?.term(at: index)
         else { return nil }
         let entry = Position(index: index, term: term)
         let obstacles = world.quorum.voters.filter { !world.has(entry, at: $0) }.compactMap { id in
@@ -205,7 +207,7 @@ package struct ReasonExplainer: Localizing {
         let (end, node) = (move(of: timeout) - 1, timeout.node)
         // The node may have forgotten its leader since the reset, when it learned of a later term.
         let leaders = [end, reset.moves].compactMap {
-            world(after: $0).node(node).map(NodeStatus.init)?.leader
+            world(after: $0).node(node).map(NodeState.init)?.leader
         }
         guard let leader = leaders.first(where: { $0 != .none && $0 != node }) else {
             return failedElection(at: node, since: reset.event.step, upTo: end)
@@ -218,7 +220,7 @@ package struct ReasonExplainer: Localizing {
         }
         // A late message may have reset the timer after the leader had stopped.
         let leads = world(after: end).node(leader).map {
-            $0.isRunning && NodeStatus($0).role == .leader
+            $0.isRunning && NodeState($0).role == .leader
         }
         let stop =
             leads == true ? nil : history.lastEvent(upTo: end) { endsLeadership(of: leader, $0) }
@@ -235,8 +237,9 @@ package struct ReasonExplainer: Localizing {
     /// Why a node's vote did not give it a leader; nil if it has not voted since a step.
     private func failedElection(at node: NodeID, since step: Int, upTo end: Int) -> Reason? {
         let world = world(after: end)
-        guard let status = world.node(node).map(NodeStatus.init) else { return nil }
-        let (candidate, term) = (status.vote, status.term)
+        guard let status = world.node(node).map(NodeState.init), let candidate = status.vote,
+            let term = status.term
+        else { return nil }
         let vote = history.lastEvent(upTo: end) {
             $0.step < step || $0.castsVote(at: node, in: term)
         }
@@ -262,7 +265,7 @@ package struct ReasonExplainer: Localizing {
 
     private func endsLeadership(of node: NodeID, _ event: Event) -> Bool {
         event.node == node && event.stops
-            && world(after: move(of: event) - 1).node(node).map(NodeStatus.init)?.role == .leader
+            && world(after: move(of: event) - 1).node(node).map(NodeState.init)?.role == .leader
     }
 
     // MARK: Looking back
@@ -279,8 +282,8 @@ package struct ReasonExplainer: Localizing {
     }
 
     /// The log of a node, by default the event's, right after an event.
-    private func log(of node: NodeID? = nil, at event: Event) -> EntryLog {
-        NodeStatus(world(after: move(of: event)).nodes[(node ?? event.node).arrayIndex]).log
+    private func log(of node: NodeID? = nil, at event: Event) -> EntryLog? {
+        NodeState(world(after: move(of: event)).nodes[(node ?? event.node).arrayIndex]).log
     }
 }
 
@@ -298,7 +301,7 @@ extension Simulation {
     }
 
     fileprivate func has(_ entry: Position, at id: NodeID) -> Bool {
-        guard let log = node(id).map(NodeStatus.init)?.log else { return false }
+        guard let log = node(id).map(NodeState.init)?.log else { return false }
         return log.matches(entry) || entry.index < log.base.index && fate(of: entry).isCommitted
     }
 }

@@ -9,12 +9,11 @@ struct LinearNodePresenter: ModelLocalizing {
 
     init(_ model: Model) { self.model = model }
 
-    private func commit(of status: NodeStatus) -> String {
-        status.knows(.commit) ? "\(status.commit)" : "?"
-    }
+    private func text(_ index: LogIndex?) -> String { index.map { "\($0)" } ?? "?" }
 
-    private func applied(of status: NodeStatus) -> String {
-        status.knows(.applied) ? "\(status.applied)" : "?"
+    /// The nodes whose logs are known.
+    private var knownLogs: [(state: NodeState, log: EntryLog)] {
+        world.states.compactMap { state in state.log.map { (state, $0) } }
     }
 
     /// The maximum number of entries to list.
@@ -22,50 +21,49 @@ struct LinearNodePresenter: ModelLocalizing {
 
     /// The cluster's last entries, or earlier ones if the log pane is scrolled back.
     func logs() -> [String] {
-        let all = model.world.nodes.map(NodeStatus.init)
-        let statuses = all.filter { $0.knows(.log) }
+        let statuses = knownLogs
         if statuses.isEmpty { return [format.line(.now, say("seen.logsNotLogged"))] }
         let last = statuses.map { $0.log.lastIndex }.max() ?? 0
         guard last > 0 else { return [format.line(.now, say("linear.everyLogIsEmpty"))] }
         let end = max(1, last - model.selection.logOffset)
         let base = statuses.map { $0.log.base.index }.min() ?? 0
         let start = max(1, min(end, base + 1), end - Self.entryLimit + 1)
-        return (start...max(start, end)).map { holders(entry: $0, of: statuses) }
-            + statuses.map { status in
+        return (start...max(start, end)).map { holders(entry: $0) }
+            + statuses.map { status, log in
                 say("linear.logOf", ["id": status.id]) + " "
                     + format.fields([
-                        (say("linear.commit2"), commit(of: status)),
-                        (say("linear.applied"), applied(of: status)),
-                        (say("linear.last"), status.knows(.last) ? "\(status.log.lastIndex)" : "?"),
-                        (say("linear.truncated"), compacted(status)),
+                        (say("linear.commit2"), text(status.commit)),
+                        (say("linear.applied"), text(status.applied)),
+                        (say("linear.last"), text(log.lastIndex)),
+                        (say("linear.truncated"), compacted(log)),
                     ])
             }
     }
 
     /// `1 to 43`, or `none`.
-    private func entryRange(of status: NodeStatus) -> String {
-        guard !status.log.isEmpty else { return say("linear.none") }
+    private func entryRange(of log: EntryLog) -> String {
+        guard !log.isEmpty else { return say("linear.none") }
         return say(
-            "linear.to2", ["firstIndex": status.log.firstIndex, "lastIndex": status.log.lastIndex])
+            "linear.to2", ["firstIndex": log.firstIndex, "lastIndex": log.lastIndex])
     }
 
-    private func compacted(_ status: NodeStatus) -> String {
-        let base = status.log.base
+    private func compacted(_ log: EntryLog) -> String {
+        let base = log.base
         return base.index == 0 ? "" : say("linear.upTo", ["base": base])
     }
 
     /// One log index across all nodes, grouped by the entry that they have there.
-    private func holders(entry index: LogIndex, of statuses: [NodeStatus]) -> String {
-        let leader = world.leader.flatMap(world.node).map(NodeStatus.init)
-        let compacted = statuses.filter { index <= $0.log.base.index }.map(\.id)
-        let missing = statuses.filter { index > $0.log.lastIndex }.map(\.id)
+    private func holders(entry index: LogIndex) -> String {
+        let statuses = knownLogs
+        let compacted = statuses.filter { index <= $0.log.base.index }.map(\.state.id)
+        let missing = statuses.filter { index > $0.log.lastIndex }.map(\.state.id)
         let holders = statuses.filter { index > $0.log.base.index && index <= $0.log.lastIndex }
         let texts = holders.map { $0.log[index] }.map { entry in
             "t\(entry.term) \(CommandFormatter(l10n).full(entry.displayPayload))"
         }
-        let leaders = leader.flatMap { leader in leader.log.term(at: index) }
+        let leaders = world.leader.flatMap { world.state(of: $0).term(at: index) }
         var parts = texts.uniqued().map { text in
-            let nodes = zip(holders, texts).filter { $0.1 == text }.map(\.0.id)
+            let nodes = zip(holders, texts).filter { $0.1 == text }.map(\.0.state.id)
             let isConflict = leaders.map { !text.hasPrefix("t\($0) ") } ?? false
             return say("linear.at", ["text": text, "nodes": list(nodes)])
                 + (isConflict ? say("linear.inConflictWithThe") : "")
@@ -74,11 +72,12 @@ struct LinearNodePresenter: ModelLocalizing {
             parts.append(say("linear.truncatedAt", ["compacted": list(compacted)]))
         }
         if !missing.isEmpty { parts.append(say("linear.missingAt", ["missing": list(missing)])) }
-        let committed = statuses.filter { $0.knows(.commit) && $0.commit >= index }.map(\.id)
-        parts.append(
-            committed.isEmpty
-                ? say("linear.notCommitted")
-                : say("linear.knownCommittedAt", ["committed": list(committed)]))
+        let committed = world.states.filter { $0.commit ?? 0 >= index }.map(\.id)
+        if !committed.isEmpty {
+            parts.append(say("linear.knownCommittedAt", ["committed": list(committed)]))
+        } else if world.states.contains(where: { $0.commit != nil }) {
+            parts.append(say("linear.notCommitted"))
+        }
         return say("linear.entry", ["index": index]) + " "
             + parts.map(format.punctuated).joined(separator: " ")
     }
@@ -90,37 +89,44 @@ struct LinearNodePresenter: ModelLocalizing {
     /// One node's log: a summary, then its last 50 entries.
     func log(of id: NodeID) -> [String] {
         guard let node = model.world.node(id) else { return [] }
-        let status = NodeStatus(node)
+        let status = NodeState(node)
+        guard let log = status.log else {
+            return [
+                say("linear.logOf", ["id": id]) + " "
+                    + format.punctuated(l10n.unknown).capitalizedFirst
+            ]
+        }
         let head =
             say("linear.logOf", ["id": id]) + " "
             + format.fields([
-                (say("linear.entries"), entryRange(of: status)),
-                (say("linear.truncated"), compacted(status)),
-                (say("linear.commit2"), commit(of: status)),
-                (say("linear.applied"), applied(of: status)),
+                (say("linear.entries"), entryRange(of: log)),
+                (say("linear.truncated"), compacted(log)),
+                (say("linear.commit2"), text(status.commit)),
+                (say("linear.applied"), text(status.applied)),
             ])
-        guard let indexes = status.log.range else { return [head] }
-        return [head] + indexes.suffix(50).map { summary(ofEntry: $0, status) }
+        guard let indexes = log.range else { return [head] }
+        return [head] + indexes.suffix(50).map { summary(of: log[$0], status) }
     }
 
-    private func summary(ofEntry index: LogIndex, _ status: NodeStatus) -> String {
-        let entry = status.log[index]
+    private func summary(of entry: Entry, _ status: NodeState) -> String {
+        let index = entry.index
         let position = Position(index: index, term: entry.term)
         let payload = format.punctuated(CommandFormatter(l10n).full(entry.displayPayload))
-        var state =
-            index <= status.applied
+        var state: String? =
+            index <= status.applied ?? 0
             ? say("linear.applied2")
-            : index <= status.commit ? say("linear.committed") : say("linear.notCommitted2")
-        if index > status.stable { state = say("linear.notOnDisk", ["state": state]) }
-        return say("linear.entry2", ["index": position, "payload": payload]) + " "
-            + format.punctuated(state).capitalizedFirst
+            : status.commit.map { say(index <= $0 ? "linear.committed" : "linear.notCommitted2") }
+        if let stable = status.stable, index > stable {
+            state = say("linear.notOnDisk", ["state": state ?? ""])
+        }
+        return say("linear.entry2", ["index": position, "payload": payload])
+            + (state.map { " " + format.punctuated($0).capitalizedFirst } ?? "")
     }
 
     /// One entry's lifecycle: who holds it, when it was proposed, committed and applied.
     func lifecycle(_ index: LogIndex) -> [String] {
         let history = model.history
-        let statuses = model.world.nodes.map(NodeStatus.init)
-        var lines = [holders(entry: index, of: statuses)]
+        var lines = [holders(entry: index)]
         let landmarks: [Landmark] =
             [.proposed(index, term: nil), .committed(index)]
             + model.world.nodes.map { Landmark.applied(index, on: $0.id) }

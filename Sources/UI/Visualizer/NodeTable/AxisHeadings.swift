@@ -13,7 +13,7 @@ struct AxisHeadings {
 
     func draw(_ y: Int, on canvas: inout Canvas) {
         guard axis.last > 0 else {
-            guard cluster.logs.contains(where: { $0.status.knows(.last) }) else { return }
+            guard cluster.logs.contains(where: { $0.status.lastIndex != nil }) else { return }
             canvas.put(l10n.say("grid.empty"), axis.start, y + 1, .textDim)
             return
         }
@@ -30,7 +30,7 @@ struct AxisHeadings {
             canvas.put(label, start, y, .cursor, [.solid, .bold])
         }
         // An entry is committed as soon as any node knows that it is.
-        let committed = min(axis.last, cluster.statuses.greatest(.commit, \.commit) ?? 0)
+        let committed = min(axis.last, cluster.statuses.compactMap(\.commit).max() ?? 0)
         if committed > 0 {
             let end = axis.right(of: committed)
             canvas.fill(canvas.glyphs.horizontal, axis.start, end, y + 1, .logBoundary)
@@ -71,7 +71,7 @@ struct AxisHeadings {
         guard let leader = cluster.leaders.first.map(cluster.status) else { return }
         for column in axis.columns where column.isCell && column.indices.lowerBound > committed {
             let index = column.indices.lowerBound
-            guard let term = leader.log.term(at: index),
+            guard let term = leader.term(at: index),
                 let nodes = cluster.world.acknowledgers(of: index, at: leader.id)
             else { continue }
             let boxes = QuorumFormatter(l10n).boxes(nodes, of: cluster.quorum, canvas.glyphs)

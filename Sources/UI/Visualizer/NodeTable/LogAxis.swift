@@ -176,7 +176,9 @@ struct LogAxis {
         var cuts = needs.logs.flatMap(\.stateEnds)
         var exactFrom = 0
         for log in needs.logs {
-            let key = [log.compacted, log.last, Int(truncatingIfNeeded: log.status.log.lastDigest)]
+            let key = [
+                log.compacted, log.last, Int(truncatingIfNeeded: log.status.log?.lastDigest ?? 0),
+            ]
             guard seen.insert(key).inserted else { continue }
             let ends = log.termEnds(limit: room + 1)
             cuts += ends

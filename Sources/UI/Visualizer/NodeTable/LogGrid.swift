@@ -32,7 +32,7 @@ struct LogGrid {
     func draw(
         _ log: NodeLog, _ y: Int, commands: inout [Position: String], on canvas: inout Canvas
     ) -> [String] {
-        guard log.status.knows(.last) else {
+        guard log.status.lastIndex != nil else {
             canvas.put(l10n.unknown, axis.start, y, .textDim)
             return []
         }
@@ -103,7 +103,7 @@ struct LogGrid {
 
     private func cell(at index: LogIndex, _ log: NodeLog, on canvas: inout Canvas) -> EntryCell {
         var cell = EntryCell(term: log.term(at: index), state: log.state(at: index))
-        if lines == 1, log.status.knows(.applied), index <= log.applied {
+        if lines == 1, let applied = log.applied, index <= applied {
             cell.modifiers = .underlined
             canvas.symbols.insert(.underlinedApplied)
         }
@@ -130,12 +130,12 @@ struct LogGrid {
     private func command(
         at index: LogIndex, _ log: NodeLog, _ commands: inout [Position: String]
     ) -> [String] {
-        guard log.status.knows(.log) else { return [] }
+        guard let entries = log.status.log else { return [] }
         let position = Position(index: index, term: log.term(at: index))
         // A watched log may know a command that another one does not.
-        if let known = commands[position], log.status.knows(.inside) { return [known] }
-        let entry = log.status.log[index]
-        guard log.status.knows(.inside) || !entry.isNoOp else { return [] }
+        if let known = commands[position], log.status.isSimulated { return [known] }
+        let entry = entries[index]
+        guard log.status.isSimulated || !entry.isNoOp else { return [] }
         commands[position] = CommandFormatter(l10n).cell(entry)
         return [CommandFormatter(l10n).cell(entry)]
     }
@@ -146,7 +146,7 @@ struct LogGrid {
             let x = axis.middle(of: column.indices.lowerBound)
             canvas.put(canvas.glyphs.missing, at: x, y, .logMissing)
         }
-        for message in log.status.isAlive ? appends[log.status.id] ?? [] : [] {
+        for message in log.status.isUp ? appends[log.status.id] ?? [] : [] {
             let (first, last) = (
                 max(message.index, log.last) + 1, message.index + message.entries.count
             )
@@ -192,8 +192,8 @@ struct LogGrid {
     /// knows of it.
     private func drawRail(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
         let status = log.status
-        if status.knows(.applied), log.applied > 0 {
-            let end = axis.right(of: min(log.applied, axis.last))
+        if let applied = log.applied, applied > 0 {
+            let end = axis.right(of: min(applied, axis.last))
             canvas.fill(LegendSymbol.appliedBar(canvas), axis.start, end, y, .logApplied)
             canvas.symbols.insert(.applied)
         }
@@ -206,7 +206,7 @@ struct LogGrid {
         }
         guard let (leader, progress) = cluster.progress(of: status.id), !progress.awaitsSnapshot
         else { return }
-        let style = StyleRole.term(leader.term)
+        let style = StyleRole.term(leader.term ?? 0)
         if progress.match > 0, progress.match <= axis.last {
             // At the end of the entry, so that it cuts no hole into the bar.
             let x = max(axis.left(of: progress.match), axis.right(of: progress.match) - 1)

@@ -8,15 +8,16 @@ struct NodeDetailFormatter: Localizing {
     init(_ l10n: Localizer) { self.l10n = l10n }
 
     /// Lists a node's unlogged fields, for the end of its row; nil if all are known.
-    func unloggedFields(_ status: NodeStatus) -> String? {
-        let fields: [(KnownFields, String)] = [
-            (.role, say("seen.role")), (.term, say("nodes.term")), (.vote, say("nodes.vote")),
-            (.log, say("seen.log")), (.commit, say("nodes.commit")),
-            (.applied, say("nodes.applied")),
+    func unloggedFields(_ status: NodeState) -> String? {
+        let fields: [(isKnown: Bool, name: String)] = [
+            (status.role != nil || !status.isUp, say("seen.role")),
+            (status.term != nil, say("nodes.term")), (status.vote != nil, say("nodes.vote")),
+            (status.log != nil, say("seen.log")), (status.commit != nil, say("nodes.commit")),
+            (status.applied != nil, say("nodes.applied")),
         ]
-        let missing = fields.filter { !status.knows($0.0) }.map(\.1)
+        let missing = fields.filter { !$0.isKnown }.map(\.name)
         guard !missing.isEmpty else { return nil }
-        guard missing.count < fields.count else { return l10n.unknown }
+        guard missing.count < fields.count - (status.isUp ? 0 : 1) else { return l10n.unknown }
         let list = missing.joined(separator: ", ")
         return say(
             l10n.source.isAttached ? "live.unknownFields" : "seen.fieldsNotLogged", ["fields": list]
@@ -43,26 +44,25 @@ struct NodeDetailFormatter: Localizing {
     // MARK: Its log
 
     /// Notes on a log: entries not yet on disk, compaction, and differences from the leader's log.
-    func log(of status: NodeStatus, in world: Simulation) -> [String] {
-        let log = status.log
+    func log(of status: NodeState, in world: Simulation) -> [String] {
+        guard let log = status.log, let stable = status.stable else { return [] }
         var lines: [String] = []
-        if status.stable < log.lastIndex {
-            let entries = l10n.entries(status.stable + 1, log.lastIndex)
+        if stable < log.lastIndex {
+            let entries = l10n.entries(stable + 1, log.lastIndex)
             lines.append(say("nodePage.notOnDisk", ["entries": entries]))
         }
         if log.base.index > 0 {
             lines.append(say("nodePage.truncated", ["index": log.base.index]))
         }
-        if let leader = world.leader, leader != status.id, let node = world.node(leader) {
-            lines += comparison(of: log, with: node)
+        if let leader = world.leader, leader != status.id, let other = world.state(of: leader).log {
+            lines += comparison(of: log, with: other, of: leader)
         }
         return lines
     }
 
     /// How a log differs from the leader's. Unlike `NodeLog.conflict`, this also reports
     /// differences from a stale leader.
-    private func comparison(of log: EntryLog, with leader: Node) -> [String] {
-        let other = leader.peer.raft.log.entries
+    private func comparison(of log: EntryLog, with other: EntryLog, of leader: NodeID) -> [String] {
         let end = min(log.lastIndex, other.lastIndex)
         // Equal digests at `end` mean equal logs up to there. The logs may not overlap at all.
         let start = max(log.base.index, other.base.index) + 1
@@ -71,11 +71,11 @@ struct NodeDetailFormatter: Localizing {
             isDifferent ? (start...end).first { log.term(at: $0) != other.term(at: $0) } : nil
         if let first {
             let entries = l10n.entries(first, log.lastIndex)
-            return [say("nodePage.conflicts", ["entries": entries, "leader": leader.id])]
+            return [say("nodePage.conflicts", ["entries": entries, "leader": leader])]
         }
         guard other.lastIndex > log.lastIndex else { return [] }
         let entries = l10n.entries(log.lastIndex + 1, other.lastIndex)
-        return [say("nodePage.lacks", ["entries": entries, "leader": leader.id])]
+        return [say("nodePage.lacks", ["entries": entries, "leader": leader])]
     }
 
     // MARK: What a leader knows
@@ -113,7 +113,7 @@ struct NodeDetailFormatter: Localizing {
     }
 
     private func peers(of leader: Node) -> [(id: NodeID, progress: Progress)] {
-        let raft = leader.peer.raft
+        guard let raft = leader.simulatedPeer?.raft else { return [] }
         return raft.configuration.members.filter { $0 != leader.id }.compactMap { id in
             raft.progress(of: id).map { (id, $0) }
         }
@@ -121,7 +121,7 @@ struct NodeDetailFormatter: Localizing {
 
     /// Why replication is paused: to any peer if `node` is a leader, otherwise to `node`.
     func replication(of node: Node, in world: Simulation) -> [String] {
-        let isLeader = node.isUp && node.peer.raft.role == .leader
+        let isLeader = NodeState(node).role == .leader
         guard let leader = isLeader ? node : world.leader.flatMap(world.node) else { return [] }
         let peers = peers(of: leader).filter { isLeader || $0.id == node.id }
         var lines = peers.filter { $0.progress.state == .snapshot }.map {
@@ -140,13 +140,13 @@ struct NodeDetailFormatter: Localizing {
     // MARK: Current activity
 
     func work(of node: Node, in world: Simulation) -> [String] {
-        guard node.isUp else { return [] }
+        guard node.isUp, let peer = node.simulatedPeer else { return [] }
         let loop = LoopViewModel(node, in: world, l10n)
         let isIdle = loop.isIdle
         let forms = [loop.blocker, isIdle ? nil : loop.doing, isIdle ? nil : loop.waiting]
         var lines = forms.compactMap { $0?.first }.filter { !$0.isEmpty }
-        if !node.peer.queue.isEmpty {
-            lines.append(say("nodePage.queue", count: node.peer.queue.count))
+        if !peer.queue.isEmpty {
+            lines.append(say("nodePage.queue", count: peer.queue.count))
         }
         return lines
     }

@@ -36,7 +36,7 @@ package enum NodeValue: Hashable, Sendable {
 
 /// The values of all fields for one node.
 package struct NodeFacts {
-    package let status: NodeStatus
+    package let status: NodeState
     let role: RoleLabel
     private let cluster: NodeTableViewModel
     private let l10n: Localizer
@@ -55,12 +55,12 @@ package struct NodeFacts {
     package func value(of field: NodeField) -> NodeValue {
         switch field {
         case .role: .text(role.text)
-        case .term: known(.term, .number(status.term))
-        case .vote: known(.vote, .node(status.vote))
-        case .last: known(.last, .number(status.log.lastIndex))
-        case .commit: known(.commit, .number(status.commit))
-        case .applied: known(.applied, .number(cluster.logs[status.id.arrayIndex].applied))
-        case .leader: .node(status.leader)
+        case .term: number(status.term)
+        case .vote: status.vote.map { .node($0) } ?? .unknown
+        case .last: number(status.lastIndex)
+        case .commit: number(status.commit)
+        case .applied: number(cluster.logs[status.id.arrayIndex].applied)
+        case .leader: status.leader.map { .node($0) } ?? .unknown
         case .note: .text(NodeLogNote(node, in: cluster, l10n)?.forms.first ?? "")
         case .timer, .messages, .links, .log, .snapshot, .known, .work, .bugs, .persistent,
             .volatile, .onLeaders:
@@ -68,9 +68,7 @@ package struct NodeFacts {
         }
     }
 
-    private func known(_ field: KnownFields, _ value: NodeValue) -> NodeValue {
-        status.knows(field) ? value : .unknown
-    }
+    private func number(_ value: Int?) -> NodeValue { value.map { .number($0) } ?? .unknown }
 
     func text(of field: NodeField) -> String { value(of: field).text(l10n) }
 
@@ -81,7 +79,7 @@ package struct NodeFacts {
         case .role: changes.didChangeRole(of: status, isFrozen: node.isFrozen)
         case .term: changes.didChange(\.term, of: status)
         case .vote: changes.didChange(\.vote, of: status)
-        case .last: changes.didChange(\.log.lastIndex, of: status)
+        case .last: changes.didChange(\.lastIndex, of: status)
         case .commit: changes.didChange(\.commit, of: status)
         case .applied: changes.didChange(\.applied, of: status)
         default: false
@@ -98,20 +96,20 @@ package struct NodeFacts {
         case .persistent: ["\(variable(.term)), \(variable(.vote)), \(logExtent)"]
         case .volatile: [volatileState]
         case .onLeaders: [formatter.leaderState(of: node, in: cluster)]
-        case .vote where status.knows(.vote) && status.vote == .none: [l10n.say("linear.none")]
-        case .last where status.knows(.last): [last]
-        case .leader where [.none, status.id].contains(status.leader): []
+        case .vote where status.vote == NodeID.none: [l10n.say("linear.none")]
+        case .last: [last]
+        case .leader where [nil, NodeID.none, status.id].contains(status.leader): []
         case .timer:
             cluster.world.timer(of: status.id).map { [LinearFormatter(l10n).timer($0)] } ?? []
         case .messages:
             formatter.messages(of: status.id, in: cluster.flights.sorted { $0.number < $1.number })
         case .links: formatter.links(of: status.id, in: cluster.world)
-        case .log: status.knows(.inside) ? formatter.log(of: status, in: cluster.world) : []
-        case .snapshot: status.snapshot == .zero ? [] : ["\(status.snapshot)"]
-        case .known: status.knows(.inside) ? formatter.replication(of: node, in: cluster.world) : []
-        case .work: status.knows(.inside) ? formatter.work(of: node, in: cluster.world) : []
+        case .log: formatter.log(of: status, in: cluster.world)
+        case .snapshot: status.snapshot.map { $0 == .zero ? [] : ["\($0)"] } ?? []
+        case .known: formatter.replication(of: node, in: cluster.world)
+        case .work: formatter.work(of: node, in: cluster.world)
         case .bugs: bugs
-        case .note where !status.knows(.inside):
+        case .note where !status.isSimulated:
             [formatter.unloggedFields(status)].compactMap(\.self)
         default:
             value(of: field) == .unknown
@@ -125,10 +123,9 @@ package struct NodeFacts {
     }
 
     private var logExtent: String {
-        guard status.knows(.last) else {
+        guard let last = status.lastIndex else {
             return l10n.say("nodePage.logUnknown", ["unknown": l10n.unknown])
         }
-        let last = status.log.lastIndex
         return last == 0
             ? l10n.say("nodePage.logEmpty") : l10n.say("nodePage.logEnds", ["index": last])
     }
@@ -136,12 +133,12 @@ package struct NodeFacts {
     /// These variables are volatile only under the paper's rules; etcd and TinyKV persist them.
     private var volatileState: String {
         let state = "\(variable(.commit)), \(variable(.applied))"
-        guard status.knows(.inside) else { return state }
+        guard status.isSimulated else { return state }
         if cluster.world.follows(.volatileCommit) {
-            return status.isAlive ? state : l10n.say("nodePage.lostInCrash", ["state": state])
+            return status.isUp ? state : l10n.say("nodePage.lostInCrash", ["state": state])
         }
         return l10n.say(
-            status.isAlive ? "nodePage.alsoPersisted" : "nodePage.fromDisk", ["state": state])
+            status.isUp ? "nodePage.alsoPersisted" : "nodePage.fromDisk", ["state": state])
     }
 
     /// The bugs injected into the node, or the violations found in its log.
@@ -152,10 +149,14 @@ package struct NodeFacts {
     }
 
     private var last: String {
-        let last = status.log.last
+        guard let last = status.last else {
+            return status.lastIndex.map { "\($0)" } ?? l10n.unknown
+        }
         guard last.index > 0 else { return l10n.say("linear.none") }
-        guard status.knows(.inside), last.index > status.log.base.index else { return "\(last)" }
-        return "\(last) \(CommandFormatter(l10n).full(status.log[last.index].displayPayload))"
+        guard status.isSimulated, let log = status.log, last.index > log.base.index else {
+            return "\(last)"
+        }
+        return "\(last) \(CommandFormatter(l10n).full(log[last.index].displayPayload))"
     }
 }
 

@@ -15,36 +15,38 @@ enum EntryState: Hashable {
 /// One node's log as the grid shows it. It is built for every frame, so it uses binary search and
 /// never scans the log.
 struct NodeLog {
-    let status: NodeStatus
+    let status: NodeState
     /// The indices of the entries whose terms are known; nil if there are none. A watched node may
     /// report only its last entry.
     let knownRange: ClosedRange<LogIndex>?
     /// The last compacted index; 0 if there is none.
     let compacted: LogIndex
-    let applied: LogIndex
+    let applied: LogIndex?
     /// The first entry that differs from the newest leader's, or from a committed one.
     let conflict: LogIndex?
     /// Whether the newest leader's log is the one that it conflicts with.
     let conflictsWithLeader: Bool
 
     /// - Parameter furthest: the node that has committed the most.
-    init(_ status: NodeStatus, _ peer: borrowing Peer, leader: NodeStatus?, furthest: NodeStatus?) {
+    init(_ status: NodeState, _ node: borrowing Node, leader: NodeState?, furthest: NodeState?) {
         self.status = status
-        let last = status.knows(.last) ? status.log.lastIndex : 0
-        var (base, applied) = (status.knows(.log) ? status.log.base.index : 0, status.applied)
+        let last = status.lastIndex ?? 0
+        var (base, applied) = (status.log?.base.index ?? 0, status.applied)
         // Applying and compacting are reported one step before the Raft module is told of them.
-        if status.knows(.inside), status.isAlive, peer.phase == .advance {
-            applied = max(applied, min(peer.machine.position.index, status.commit))
-            base = max(base, min(peer.disk.keyValue.durable.apply.truncated.index, applied))
+        if let pending = node.pendingAdvance, let old = applied, let commit = status.commit {
+            let new = max(old, min(pending.applied, commit))
+            (applied, base) = (new, max(base, min(pending.compacted, new)))
         }
         (compacted, self.applied) = (base, applied)
-        let first = status.knows(.log) ? base + 1 : max(1, last)
+        let first = status.log != nil ? base + 1 : max(1, last)
         knownRange = first <= last ? first...last : nil
+        let commit = status.commit ?? 0
         let withLeader = leader.flatMap { leader in
             // A leader of an older term cannot replace newer or committed entries.
-            NodeLog.firstDifference(status, leader).flatMap { index in
-                leader.term >= status.term
-                    || status.log.last.term <= leader.term && index > status.commit ? index : nil
+            NodeLog.firstDifference(status, leader).flatMap { index -> LogIndex? in
+                guard let term = leader.term else { return nil }
+                let isOlder = status.last?.term ?? 0 <= term && index > commit
+                return term >= status.term ?? 0 || isOlder ? index : nil
             }
         }
         conflictsWithLeader = withLeader != nil
@@ -52,25 +54,25 @@ struct NodeLog {
             withLeader
             ?? furthest.flatMap { other in
                 NodeLog.firstDifference(status, other)
-                    .flatMap { $0 > status.commit && $0 <= other.commit ? $0 : nil }
+                    .flatMap { $0 > commit && $0 <= other.commit ?? 0 ? $0 : nil }
             }
     }
 
     var last: LogIndex { knownRange?.upperBound ?? compacted }
 
     /// - Precondition: `held` contains the index.
-    func term(at index: LogIndex) -> Term { status.log.term(at: index) ?? 0 }
+    func term(at index: LogIndex) -> Term { status.term(at: index) ?? 0 }
 
     /// - Precondition: `held` contains the index.
     func state(at index: LogIndex) -> EntryState {
         if let conflict, index >= conflict { return .conflicting }
-        if status.knows(.inside), index > status.stable { return .memory }
-        return status.knows(.commit) && index <= status.commit ? .committed : .stored
+        if let stable = status.stable, index > stable { return .memory }
+        return index <= status.commit ?? 0 ? .committed : .stored
     }
 
     /// The indices after which the state of the entries changes.
     var stateEnds: [LogIndex] {
-        [status.commit, applied, status.stable, (conflict ?? 1) - 1]
+        [status.commit ?? 0, applied ?? 0, status.stable ?? last, (conflict ?? 1) - 1]
     }
 
     /// The last index of each term but the newest, newest first and at most `limit` of them.
@@ -88,12 +90,11 @@ struct NodeLog {
         return ends
     }
 
-    private static func firstDifference(_ status: NodeStatus, _ reference: NodeStatus) -> LogIndex?
-    {
-        let (log, other) = (status.log, reference.log)
+    private static func firstDifference(_ status: NodeState, _ reference: NodeState) -> LogIndex? {
+        guard let log = status.log, let other = reference.log else { return nil }
         let first = max(log.base.index + 1, other.base.index)
         let last = min(log.lastIndex, other.lastIndex)
-        guard status.knows(.log), reference.knows(.log), first <= last,
+        guard first <= last,
             log.digest(at: last) != other.digest(at: last)
         else { return nil }
         // Digests cover everything before an index, so they differ from some point on.

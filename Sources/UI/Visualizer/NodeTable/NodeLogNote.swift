@@ -14,7 +14,7 @@ struct NodeLogNote {
     /// - Returns: nil where nothing is special.
     init?(_ node: Node, in cluster: NodeTableViewModel, _ l10n: Localizer) {
         let status = cluster.status(of: node.id)
-        guard status.knows(.inside) else { return nil }
+        guard status.isSimulated else { return nil }
         let lost = cluster.changes?.removed(from: status)
         let log = cluster.logs[node.id.arrayIndex]
         if let lost {
@@ -42,34 +42,36 @@ struct NodeLogNote {
             forms =
                 count == 0 ? l10n.forms("rows.idle") : l10n.forms("rows.waiting", count: count)
         } else {
-            forms = NodeLogNote.work(of: node, status, in: cluster, l10n)
+            forms = NodeLogNote.work(of: node, in: cluster, l10n)
             if forms.isEmpty { return nil }
         }
     }
 
     /// What the node is busy with, or what is wrong with it.
     private static func work(
-        of node: Node, _ status: NodeStatus, in cluster: NodeTableViewModel, _ l10n: Localizer
+        of node: Node, in cluster: NodeTableViewModel, _ l10n: Localizer
     ) -> [String] {
+        guard let peer = node.simulatedPeer else { return [] }
         if node.lacksRoom { return l10n.forms("rows.diskFull") }
-        switch node.peer.regionWorker.current {
+        switch peer.regionWorker.current {
         case .apply: return l10n.forms("rows.loads")
         case .generate: return l10n.forms("rows.makesSnapshot")
         case nil: break
         }
-        let (first, last) = (status.stable + 1, status.log.lastIndex)
+        let (first, last) = (peer.raft.log.stable + 1, peer.raft.log.entries.lastIndex)
         if first <= last {
             return l10n.forms(
                 "rows.notOnDisk", count: last - first + 1, ["first": first, "last": last])
         }
-        let written = node.peer.disk.raft.durable.local.hardState
-        if status.vote != .none, status.vote != node.id,
-            (written.term, written.vote) != (status.term, status.vote)
+        let written = peer.disk.raft.durable.local.hardState
+        let own = peer.raft.hardState
+        if own.vote != .none, own.vote != node.id,
+            (written.term, written.vote) != (own.term, own.vote)
         {
             return l10n.forms("rows.writesVote")
         }
-        if node.peer.raft.transferee != .none {
-            return l10n.forms("grid.transfersTo", ["node": node.peer.raft.transferee])
+        if peer.raft.transferee != .none {
+            return l10n.forms("grid.transfersTo", ["node": peer.raft.transferee])
         }
         // Links to a leader are on the wires, and a partition has its wall.
         let cut =
@@ -78,7 +80,9 @@ struct NodeLogNote {
         if !cut.isEmpty {
             return l10n.forms("rows.nothingTo", ["node": l10n.list(cut)])
         }
-        if status.deleted < status.log.base.index { return l10n.forms("grid.stillOnDisk") }
+        if peer.disk.raft.durable.entries.base.index < peer.raft.log.entries.base.index {
+            return l10n.forms("grid.stillOnDisk")
+        }
         if node.clockRate != Node.trueClock {
             return l10n.forms("node.clock", ["rate": l10n.share(node.clockRate)])
         }
@@ -89,22 +93,22 @@ struct NodeLogNote {
 extension Node {
     /// How many reads wait for a majority to confirm this leader, or to commit its first entry.
     fileprivate var waitingReads: Int {
-        peer.raft.reads.waiting.count + peer.raft.postponedReads.count
+        simulatedPeer.map { $0.raft.reads.waiting.count + $0.raft.postponedReads.count } ?? 0
     }
 }
 
 extension StepChanges {
     /// The entries that the last step removed from a node's log; nil if it removed none.
-    func removed(from now: NodeStatus) -> ClosedRange<LogIndex>? {
-        guard let old = before(now.id), now.knows(.log) else { return nil }
-        let first = max(old.log.base.index, now.log.base.index) + 1
-        let last = old.log.lastIndex
+    func removed(from now: NodeState) -> ClosedRange<LogIndex>? {
+        guard let old = before(now.id)?.log, let new = now.log else { return nil }
+        let first = max(old.base.index, new.base.index) + 1
+        let last = old.lastIndex
         // If the digests match at the last index, all earlier entries match too.
-        guard first <= last, old.log.digest(at: last) != now.log.digest(at: last) else {
+        guard first <= last, old.digest(at: last) != new.digest(at: last) else {
             return nil
         }
         let index = (first..<last).partitioningIndex {
-            old.log.digest(at: $0) != now.log.digest(at: $0)
+            old.digest(at: $0) != new.digest(at: $0)
         }
         return index...last
     }

@@ -56,9 +56,9 @@ struct NodeSummary {
     private func drawRole(_ facts: NodeFacts, _ y: Int, on canvas: inout Canvas) {
         let (role, status) = (facts.role, facts.status)
         var (style, modifiers): (StyleRole, Modifiers) = (role.style, [])
-        if status.knows(.role), let rank = status.role, rank != .follower {
+        if let rank = status.role, rank != .follower {
             (style, modifiers) = (
-                .term(status.term), rank == .leader ? [.solid, .bold] : [.pale, .bold]
+                .term(status.term ?? 0), rank == .leader ? [.solid, .bold] : [.pale, .bold]
             )
             canvas.fill(" ", NodeTableColumns.name - 1, columns.roleEnd, y, style, modifiers)
         }
@@ -85,7 +85,7 @@ struct NodeSummary {
         let number = facts.text(of: .term)
         let named = l10n.say("status.term", ["term": number])
         let text = canvas.fitting([" \(named) ", " t\(number) ", " t\(number)"], slot.width)
-        let term = facts.status.ifKnown(facts.status.term, .term) ?? 0
+        let term = facts.status.term ?? 0
         let modifiers: Modifiers = term > 0 ? [.solid, .bold] : []
         if facts.status.role == .leader {
             canvas.fill(" ", slot.x, slot.end, y, .term(term), modifiers)
@@ -120,7 +120,7 @@ struct NodeSummary {
         _ field: NodeField, of facts: NodeFacts, _ slot: NodeTableColumns.Slot, _ y: Int,
         on canvas: inout Canvas
     ) {
-        let style: StyleRole = facts.status.isAlive ? .text : .textDim
+        let style: StyleRole = facts.status.isUp ? .text : .textDim
         draw(facts.text(of: field), slot, y, style, facts.isNew(field) ? .bold : [], on: &canvas)
     }
 
@@ -142,12 +142,12 @@ struct NodeSummary {
 
     /// Draws a matchIndex or nextIndex in the color of the leader that tracks it.
     private func draw(
-        _ progress: FollowerIndexes, at leader: NodeStatus, _ slot: NodeTableColumns.Slot, _ y: Int,
+        _ progress: FollowerIndexes, at leader: NodeState, _ slot: NodeTableColumns.Slot, _ y: Int,
         on canvas: inout Canvas
     ) {
         let isNext = slot.field == .nextIndex
         draw(
-            "\(isNext ? progress.next : progress.match)", slot, y, .term(leader.term), [],
+            "\(isNext ? progress.next : progress.match)", slot, y, .term(leader.term ?? 0), [],
             on: &canvas)
         guard isNext, slot.line == 2, cluster.leaders.count > 1 else { return }
         let owner = l10n.say("grid.keptAt", ["leader": leader.id])
@@ -174,10 +174,11 @@ struct NodeSummary {
 
     /// Draws the contents of the state machine, or only its size if they do not fit.
     private func drawStore(
-        _ status: NodeStatus, _ slot: NodeTableColumns.Slot, _ y: Int, on canvas: inout Canvas
+        _ status: NodeState, _ slot: NodeTableColumns.Slot, _ y: Int, on canvas: inout Canvas
     ) {
-        guard status.isAlive, status.knows(.inside) else { return }
-        let data = cluster.world.nodes[status.id.arrayIndex].peer.machine.data
+        guard status.isUp,
+            let data = cluster.world.nodes[status.id.arrayIndex].simulatedPeer?.machine.data
+        else { return }
         let isSmall = data.count <= slot.width && data.byteCount < 1024
         let pairs = isSmall ? data.pairs.map { CommandFormatter(l10n).pair($0.key, $0.value) } : []
         var lines = TextMetrics.wrap(
@@ -203,7 +204,8 @@ private struct TimerBar {
     init(of id: NodeID, _ timer: TimerReading, in cluster: NodeTableViewModel) {
         let hasLeader = cluster.leader(near: id) != nil
         isFirst = !hasLeader && !cluster.timesOut(beside: id, within: timer.left)
-        style = isFirst ? .timerHigh : hasLeader ? .timerLow : .term(cluster.status(of: id).term)
+        style =
+            isFirst ? .timerHigh : hasLeader ? .timerLow : .term(cluster.status(of: id).term ?? 0)
         left = timer.left.microseconds
         let options = cluster.world.options
         scale = max(1, options.tick.microseconds * 2 * options.election)

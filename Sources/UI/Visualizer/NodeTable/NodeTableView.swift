@@ -66,7 +66,7 @@ struct NodeTableView: ModelLocalizing {
             }
         }
         let minorities = cluster.groups.filter { 2 * $0.count <= all.count }.compactMap(\.first)
-        let crashed = all.filter { !cluster.status(of: $0).isAlive }.prefix(count / 3)
+        let crashed = all.filter { !cluster.status(of: $0).isUp }.prefix(count / 3)
         let special = cluster.leaders + Array(cluster.hubs) + minorities + crashed
         var shown: NodeSet = []
         for node in (around ?? []).prefix(1) + special + (around ?? Array(all))

@@ -5,7 +5,7 @@ import TerminalUI
 /// What the table needs to know about the cluster, looked up once per frame.
 package struct NodeTableViewModel {
     @Shared var world: Simulation
-    private(set) var statuses: [NodeStatus]
+    private(set) var statuses: [NodeState]
     private(set) var logs: [NodeLog]
     /// The messages in flight.
     let flights: [Flight]
@@ -35,14 +35,15 @@ package struct NodeTableViewModel {
     /// - Parameter changes: what the last step changed.
     package init(_ world: Simulation, since changes: StepChanges? = nil) {
         self.world = world
-        let statuses = world.nodes.map(NodeStatus.init)
+        let statuses = world.states
         self.statuses = statuses
-        leaders = statuses.filter { $0.role == .leader }.sorted { $0.term > $1.term }.map(\.id)
+        leaders = statuses.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }.map(
+            \.id)
         let newest = leaders.first.map { statuses[$0.arrayIndex] }
-        let furthest = statuses.filter { $0.knows(.commit) }.max { $0.commit < $1.commit }
+        let furthest = statuses.max { $0.commit ?? -1 < $1.commit ?? -1 }
         self.furthest = furthest?.id
         logs = statuses.map {
-            NodeLog($0, world.nodes[$0.id.arrayIndex].peer, leader: newest, furthest: furthest)
+            NodeLog($0, world.nodes[$0.id.arrayIndex], leader: newest, furthest: furthest)
         }
         flights = world.network.flights
         snapshotFlights = flights.filter { $0.carriesSnapshot }
@@ -51,13 +52,15 @@ package struct NodeTableViewModel {
         groups = world.partitionGroups
         members = world.configuration
         quorum = world.quorum
-        let term = statuses.map(\.term).max() ?? 0
+        let term = statuses.compactMap(\.term).max() ?? 0
         self.term = term
         let candidates = statuses.filter { $0.role == .candidate && $0.term == term }.map(\.id)
         rivals = candidates.count > 1 ? candidates : []
         self.changes = changes
-        for index in world.nodes.indices where world.nodes[index].isUp {
-            for transfer in world.nodes[index].peer.outgoing { transfers[transfer.to] = transfer }
+        for index in world.nodes.indices {
+            for transfer in world.nodes[index].outgoingSnapshots {
+                transfers[transfer.to] = transfer
+            }
         }
     }
 
@@ -68,14 +71,15 @@ package struct NodeTableViewModel {
         guard world.configuration == members else { return false }
         _world = Shared(wrappedValue: world)
         for id in nodes {
-            let (old, new) = (status(of: id), NodeStatus(world.nodes[id.arrayIndex]))
-            let isSameLog = new.log.lastDigest == old.log.lastDigest && new.log.base == old.log.base
+            let (old, new) = (status(of: id), NodeState(world.nodes[id.arrayIndex]))
+            let isSameLog =
+                new.log?.lastDigest == old.log?.lastDigest && new.log?.base == old.log?.base
             guard new.role == old.role, new.role != .leader || isSameLog && new.term == old.term,
-                new.commit <= furthest.map(status)?.commit ?? 0 || id == leaders.first
+                new.commit ?? 0 <= furthest.map(status)?.commit ?? 0 || id == leaders.first
             else { return false }
             statuses[id.arrayIndex] = new
             logs[id.arrayIndex] = NodeLog(
-                new, world.nodes[id.arrayIndex].peer, leader: leaders.first.map(status),
+                new, world.nodes[id.arrayIndex], leader: leaders.first.map(status),
                 furthest: furthest.map(status))
         }
         return true
@@ -85,7 +89,7 @@ package struct NodeTableViewModel {
     /// latest world, a step has to copy every node.
     package mutating func releaseWorld(for older: NodeTableViewModel) { _world = older._world }
 
-    func status(of node: NodeID) -> NodeStatus { statuses[node.arrayIndex] }
+    func status(of node: NodeID) -> NodeState { statuses[node.arrayIndex] }
 
     /// The last entry that a node has compacted.
     package func compacted(at node: NodeID) -> Position {
@@ -104,12 +108,12 @@ package struct NodeTableViewModel {
     /// The candidate that a node has voted for in the newest term; `none` if there is none.
     func choice(of node: NodeID) -> NodeID {
         let status = status(of: node)
-        return status.knows(.vote) && status.term == term ? status.vote : .none
+        return status.term == term ? status.vote ?? NodeID.none : NodeID.none
     }
 
     /// What a leader knows of a node's log: the leader of the node's own term if there is one,
     /// otherwise the newest. Nil for that leader itself, and if it is unknown.
-    func progress(of node: NodeID) -> (leader: NodeStatus, progress: FollowerIndexes)? {
+    func progress(of node: NodeID) -> (leader: NodeState, progress: FollowerIndexes)? {
         let term = status(of: node).term
         guard let id = leaders.first(where: { status(of: $0).term == term }) ?? leaders.first,
             id != node, let progress = world.indexes(of: node, at: id)

@@ -19,7 +19,7 @@ struct RoleLabel {
             self.init([l10n.say("rows.crashed")], .roleDown)
             return
         }
-        guard status.knows(.role), let role = status.role else {
+        guard let role = status.role else {
             self.init([l10n.unknown, "?"], .textDim)
             return
         }
@@ -29,7 +29,7 @@ struct RoleLabel {
             return
         }
         switch role {
-        case .leader where status.term < cluster.status(of: cluster.leaders[0]).term:
+        case .leader where status.term ?? .max < cluster.status(of: cluster.leaders[0]).term ?? 0:
             let forms = l10n.forms("rows.oldLeader")
             self.init(forms, .text, spoken: forms[0].lowercased())
         case .leader:
@@ -56,11 +56,11 @@ struct RoleLabel {
     }
 
     private static func follower(
-        _ status: NodeStatus, in cluster: NodeTableViewModel, _ l10n: Localizer
+        _ status: NodeState, in cluster: NodeTableViewModel, _ l10n: Localizer
     ) -> ([String], StyleRole) {
         let (id, members) = (status.id, cluster.members)
-        guard cluster.world.isObserved || members.members.contains(id) else {
-            let text = l10n.say(status.log.lastIndex == 0 ? "rows.newcomer" : "rows.removed")
+        guard !status.isSimulated || members.members.contains(id) else {
+            let text = l10n.say(status.lastIndex == 0 ? "rows.newcomer" : "rows.removed")
             return ([text], .textDim)
         }
         if members.learners.contains(id), !members.outgoing.contains(id) {
@@ -74,7 +74,9 @@ struct RoleLabel {
         }
         // Name its leader only if there is more than one.
         let follower = l10n.say("rows.follower")
-        guard cluster.leaders.count > 1, status.leader != .none else { return ([follower], .text) }
-        return ([l10n.say("rows.follows", ["leader": status.leader]), follower], .text)
+        guard cluster.leaders.count > 1, let leader = status.leader, leader != .none else {
+            return ([follower], .text)
+        }
+        return ([l10n.say("rows.follows", ["leader": leader]), follower], .text)
     }
 }

@@ -14,7 +14,7 @@ struct SnapshotBar {
     /// - Returns: nil if no snapshot is in flight to this node.
     init?(to log: NodeLog, in cluster: NodeTableViewModel) {
         let node = log.status.id
-        guard log.status.isAlive else { return nil }
+        guard log.status.isUp else { return nil }
         let flights = cluster.snapshotFlights.filter { $0.message.to == node }
         after = log.last
         if let transfer = cluster.transfers[node] {

@@ -40,8 +40,8 @@ struct Wiring {
         for group in cluster.groups {
             // A node that has stepped down keeps its trunk while its messages are in flight.
             let active = cluster.hubs.intersection(group).intersection(shown).sorted {
-                (-cluster.status(of: $0).term, $0.rawValue) < (
-                    -cluster.status(of: $1).term, $1.rawValue
+                (-(cluster.status(of: $0).term ?? 0), $0.rawValue) < (
+                    -(cluster.status(of: $1).term ?? 0), $1.rawValue
                 )
             }
             let former = senders.intersection(group).intersection(shown).subtracting(cluster.hubs)
@@ -122,7 +122,7 @@ struct Wiring {
 
     /// A trunk has the color of its term, unless it must be told apart from a rival's.
     private func style(of hub: NodeID, _ glyphs: Glyphs) -> StyleRole {
-        cluster.mark(of: hub, glyphs)?.style ?? .term(cluster.status(of: hub).term)
+        cluster.mark(of: hub, glyphs)?.style ?? .term(cluster.status(of: hub).term ?? 0)
     }
 
     private func x(of trunk: Trunk) -> Int { edge - 1 - 2 * trunk.line }
@@ -151,7 +151,7 @@ struct Wiring {
             }
             // With several trunks, idle wires are left out.
             guard trunk.siblings == 1 || busy.contains(y) || !cut.isEmpty else { continue }
-            let isUp = cluster.status(of: node).isAlive
+            let isUp = cluster.status(of: node).isUp
             canvas.fill(isUp ? glyphs.wire : glyphs.missing, start, x, y, .border)
             canvas.center(canvas.fitting(cut, end - start), start, end, y, .linkCut, .bold)
         }
@@ -186,11 +186,11 @@ struct Wiring {
     }
 
     /// Draws what a trunk says in its own row: who leads, or a candidate's votes.
-    private func drawLabel(of status: NodeStatus, _ end: Int, _ y: Int, on canvas: inout Canvas) {
+    private func drawLabel(of status: NodeState, _ end: Int, _ y: Int, on canvas: inout Canvas) {
         var (x, forms): (Int, [String]) = (start + 1, [])
         let style = style(of: status.id, canvas.glyphs)
         if status.role == .leader {
-            let term = status.ifKnown(status.term, .term).map { "\($0)" } ?? "?"
+            let term = status.term.map { "\($0)" } ?? "?"
             forms = l10n.forms("wire.leads", ["node": status.id, "term": term])
         } else if cluster.hubs.contains(status.id),
             let grants = cluster.world.votes(for: status.id)?.granted

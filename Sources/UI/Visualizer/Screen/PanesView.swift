@@ -133,5 +133,5 @@ struct PanesView: ModelLocalizing {
 
 extension NodeTableViewModel {
     /// The term that the legend uses as its example: that of the newest entry.
-    var exampleTerm: Term { max(1, statuses.map(\.log.last.term).max() ?? 1) }
+    var exampleTerm: Term { max(1, statuses.compactMap { $0.last?.term }.max() ?? 1) }
 }

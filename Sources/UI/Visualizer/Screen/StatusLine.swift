@@ -30,12 +30,11 @@ struct StatusLine: View, ModelLocalizing {
     /// The parts on the left, each with its forms from long to short.
     private var left: [(forms: [String], style: StyleRole, modifiers: Modifiers)] {
         let world = model.world
-        let statuses = world.nodes.map(NodeStatus.init)
-        let leaders = statuses.filter { $0.role == .leader }.sorted { $0.term > $1.term }
+        let statuses = world.states
+        let leaders = statuses.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }
         var parts: [(forms: [String], style: StyleRole, modifiers: Modifiers)] = []
         // Prefer the leader's term; a candidate's may be higher.
-        if let term = leaders.greatest(.term, { $0.term }) ?? statuses.greatest(.term, { $0.term })
-        {
+        if let term = leaders.first?.term ?? statuses.compactMap(\.term).max() {
             parts.append(([say("status.term", ["term": term])], .term(term), .bold))
         }
         parts.append((Self.leadership(leaders, l10n), .text, .bold))
@@ -99,9 +98,14 @@ struct StatusLine: View, ModelLocalizing {
 
     /// Who leads, the longest form first.
     /// - Parameter leaders: the highest term first.
-    private static func leadership(_ leaders: [NodeStatus], _ l10n: Localizer) -> [String] {
+    private static func leadership(_ leaders: [NodeState], _ l10n: Localizer) -> [String] {
         guard let newest = leaders.first else { return [l10n.say("rows.nobodyLeads")] }
-        let stale = leaders.filter { $0.term < newest.term }
+        let stale: [(id: NodeID, term: Term)] = leaders.compactMap { leader in
+            leader.term.flatMap { $0 < newest.term ?? 0 ? (id: leader.id, term: $0) : nil }
+        }
+        if leaders.count > 1, leaders.contains(where: { $0.term == nil }) {
+            return [leaders.map { l10n.say("rows.leads", ["node": $0.id]) }.joined(separator: "; ")]
+        }
         guard stale.count == leaders.count - 1 else {
             return [
                 l10n.say(

@@ -96,7 +96,7 @@ extension Model {
         let end = entry.map { line == nil ? $0.moves.upperBound + 1 : first + 1 } ?? first
         let title = l10n.say(
             line == nil ? "whatIf.without" : old == nil ? "whatIf.with" : "whatIf.instead",
-            ["old": old?.line.prefix(40) ?? "", "new": line?.prefix(40) ?? ""])
+            ["old": old?.line.withoutDefaults.prefix(40) ?? "", "new": line?.prefix(40) ?? ""])
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
         let whatIf = try WhatIf(
@@ -126,8 +126,7 @@ extension Model {
     /// node, the recording says `leader`.
     mutating func performAimed(_ text: String) {
         var words = text.split(separator: " ", maxSplits: 2).map(String.init)
-        // A key's crash always loses the unsynced writes, so its echo need not say so.
-        let echo = words[0] == "crash" ? words.prefix(2).joined(separator: " ") : text
+        let echo = text.withoutDefaults
         let isForLeader = ["propose", "transfer", "change"].contains(words[0])
         let isByRole = selectedNode == nil || selection.isLeaderChosen
         guard words.count > 1, words[1] == world.leader?.description, isForLeader || isByRole else {
@@ -136,4 +135,10 @@ extension Model {
         words[1] = "\(NodeReference.leader)"
         perform(words.joined(separator: " "), echo: echo)
     }
+}
+
+extension String {
+    /// A command as a sentence quotes it. A key's crash always loses the unsynced writes, so it
+    /// need not say so.
+    var withoutDefaults: String { hasPrefix("crash ") ? replacing(" keep=0", with: "") : self }
 }

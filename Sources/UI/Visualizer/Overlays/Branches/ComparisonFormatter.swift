@@ -26,7 +26,7 @@ package struct ComparisonFormatter: Localizing {
 
     /// What a branch has come to: its invariants, its leader, and its committed entries.
     private func results(_ world: Simulation) -> [String] {
-        let statuses = world.nodes.map(NodeStatus.init)
+        let statuses = world.states
         let broken: String? =
             switch world.verdict {
             case .violated(let found), .overruled(let found): l10n.name(found.invariant)
@@ -37,11 +37,13 @@ package struct ComparisonFormatter: Localizing {
             broken.map { say("comparison.violation", ["name": $0]) }
                 ?? say("comparison.noViolation"),
             world.leader.map {
-                say("comparison.leader", ["node": $0, "term": statuses[$0.arrayIndex].term])
+                say(
+                    "comparison.leader",
+                    ["node": $0, "term": statuses[$0.arrayIndex].term.map { "\($0)" } ?? "?"])
             } ?? say("comparison.noLeader"),
             say(
                 "comparison.committed",
-                count: statuses.reduce(world.lastCommitted.index) { max($0, $1.commit) }),
+                count: statuses.reduce(world.lastCommitted.index) { max($0, $1.commit ?? 0) }),
         ]
     }
 

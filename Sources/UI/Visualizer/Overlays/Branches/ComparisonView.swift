@@ -92,17 +92,17 @@ struct ComparisonView: View, ModelLocalizing {
         on buffer: inout ScreenBuffer
     ) {
         for status in table.cluster.statuses {
-            let logs = [sides.one, sides.other].compactMap {
-                $0.world.node(status.id).map { NodeStatus($0).log }
+            let ends = [sides.one, sides.other].compactMap {
+                $0.world.node(status.id).map { NodeState($0).lastIndex ?? 0 }
             }
             let own = differences.filter { $0.node == status.id }
-            guard !own.isEmpty || logs.count < 2, let point = table.point(of: status.id) else {
+            guard !own.isEmpty || ends.count < 2, let point = table.point(of: status.id) else {
                 continue
             }
             buffer.put("*", at: Point(x: 0, y: point.y), style: .noticeWarning, modifiers: .bold)
-            var same = logs.count < 2 ? 0 : min(logs[0].lastIndex, logs[1].lastIndex)
+            var same = ends.count < 2 ? 0 : min(ends[0], ends[1])
             for case .logsPart(let index) in own.map(\.subject) { same = index }
-            guard logs.contains(where: { $0.lastIndex > same }), let axis = table.axis else {
+            guard ends.contains(where: { $0 > same }), let axis = table.axis else {
                 continue
             }
             let gap = Point(x: axis.left(of: same + 1) - 1, y: point.y)

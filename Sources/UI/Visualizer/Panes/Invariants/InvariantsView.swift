@@ -101,7 +101,7 @@ struct InvariantFormatter: Localizing {
             world.quorum.voters, QuorumFormatter(l10n).needed(world.quorum), world.quorum.spare
         )
         let down = world.nodes.count { !$0.isUp && voters.contains($0.id) }
-        let terms = world.nodes.map { NodeStatus($0).term }.max() ?? 0
+        let terms = world.states.compactMap(\.term).max() ?? 0
         return [
             say("screen.faultBudgetOfCrashes", ["down": down, "spare": spare, "quorum": quorum]),
             reach(in: world, world.quorum),

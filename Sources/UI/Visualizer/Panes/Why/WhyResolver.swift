@@ -62,7 +62,7 @@ struct WhyResolver: Localizing {
         }
         if world.isObserved { return .notice(Notice(say("why.nothingIsMissingThere"))) }
         if let leader = world.leader.flatMap(world.node),
-            !NodeStatus(leader).configuration.electors.contains(leader.id)
+            !NodeState(leader).configuration.electors.contains(leader.id)
         {
             return .notice(Notice(HeadlineFormatter(l10n).leadsWithoutVote(leader)))
         }
@@ -98,7 +98,9 @@ struct WhyResolver: Localizing {
     private func answerVote(_ node: NodeID, step: Int?) -> Answer? {
         let end = step.map { history.branch.moves(atStep: $0) }
         // If it granted a vote, that is what matters, not what it denied later.
-        let isGiven = step == nil && world.node(node).map { NodeStatus($0).vote != .none } == true
+        let isGiven =
+            step == nil
+            && world.node(node).flatMap { NodeState($0).vote }.map { $0 != .none } == true
         let given = isGiven ? history.lastEvent { $0.node == node && $0.kind.givesVote } : nil
         let found = given ?? history.lastEvent(upTo: end) { $0.node == node && $0.kind.isVote }
         guard let found else { return .page(elections.whyNoVote(of: node, in: world)) }

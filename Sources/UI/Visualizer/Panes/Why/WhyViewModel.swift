@@ -61,7 +61,8 @@ struct WhyViewModel: Sendable {
         let facts = WhyViewModel.facts(of: row.withoutViolation(in: events), events)
         let decisions = facts.map {
             DecisionExplainer(
-                l10n, node: $0.node, quorum: world.node($0.node)?.peer.raft.quorum ?? world.quorum
+                l10n, node: $0.node,
+                quorum: world.node($0.node) == nil ? world.quorum : world.quorum(of: $0.node)
             ).step($0.fact)
         }
         // Leave out a decision that only repeats the row's own sentence.
