@@ -19,7 +19,7 @@ struct AttachedWhatIfTests {
     @Test("w leads to the isolation, and without it the candidate wins")
     func withoutIsolation() throws {
         let screen = try lostElection()
-        screen.press(":filter denies\nwwww")
+        screen.press(":filter refuses\nwwww")
         #expect(screen.model.selectedEntry.map(screen.model.text) == "isolate n3", "\(screen.text)")
         screen.press("-")
         finish(screen)

@@ -65,7 +65,7 @@ struct SourcePaneTests {
     func breakpoints(name: String) throws {
         let screen = try screen()
         let wanted = name == "vote" ? 20 : 30
-        screen.type("break " + name)
+        screen.type("breakpoint " + name)
         screen.press("C")
         #expect(line(screen.model) == 30 && !screen.model.history.isAtTip)
         screen.press("ggc")
@@ -74,7 +74,7 @@ struct SourcePaneTests {
         screen.press("gg")
         screen.play(seconds: 600)
         #expect(screen.model.history.stepCount == step)
-        screen.type("break nothing")
+        screen.type("breakpoint nothing")
         #expect(screen.notice.contains("neither a place"))
     }
 

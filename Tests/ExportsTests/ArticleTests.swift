@@ -105,7 +105,8 @@ struct ArticleTests {
     @Test("a compared branch adds the outcome and steps through both branches")
     func compared() throws {
         var script = try ExportSourceTests.script(
-            "cluster nodes=3\nrun 1s\nbranch \"other\" from \"main\" at 0\ncrash n1\ncrash n2\nrun 1s"
+            "cluster nodes=3\nrun 1s\nbranch \"other\" from \"main\" at 0\n"
+                + "crash n1\ncrash n2\nrun 1s"
         )
         #expect(throws: ExportError.self) { try script.compare(with: "mian") }
         try script.compare(with: "main")

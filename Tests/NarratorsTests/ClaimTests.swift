@@ -296,7 +296,12 @@ private struct Audit {
             let isDue = before.timer(of: timer.node).map { before.now + $0.left } == timer.expiry
             return (hasExpired || isDue) && leader.map { truth.isCut($0, timer.node) } ?? true
         }
-        let isCut = leader.map { truth.isCut($0, event.node) } ?? false
+        // A stale leader would not have reset the timer, so its link is not the reason.
+        let term = before.state(of: event.node).term ?? 0
+        let isCut =
+            leader.map {
+                truth.isCut($0, event.node) && truth.world.state(of: $0).term ?? 0 >= term
+            } ?? false
         let isOrdered =
             race.lengths.map { $0.dropFirst().sorted() == Array($0.dropFirst()) } ?? true
         let text = "\(ElectionExplainer(l10n).steps(race))"

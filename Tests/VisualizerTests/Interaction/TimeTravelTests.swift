@@ -158,7 +158,7 @@ struct TimeTravelTests {
             for node in model.world.nodes {
                 let y = try #require(table.point(of: node.id)).y
                 let digit = try #require((0..<end).last { !screen[$0, y].isBlank })
-                let isChanged = changes.didChange(\.commit, of: NodeStatus(node))
+                let isChanged = changes.didChange(\.commit, of: NodeState(node))
                 #expect(screen[digit, y].modifiers.contains(.bold) == isChanged, "\(node.id)")
                 changed += isChanged ? 1 : 0
             }

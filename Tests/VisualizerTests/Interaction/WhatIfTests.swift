@@ -57,6 +57,7 @@ struct WhatIfTests {
     @Test("three keys show the lost election beside the one without the isolation")
     func withoutIsolation() throws {
         var model = recorded(Self.lostElection)
+        model.clearNotice()
         #expect(screen(of: model).text.contains("= what if"))
         press("=j-", on: &model)
         let text = screen(of: model).text
@@ -126,7 +127,7 @@ struct WhatIfTests {
 
     @Test("an action that no longer applies is skipped and listed")
     func skipped() throws {
-        var model = recorded("run 1ms\ncampaign n1\nrun until sent vote\ndrop m1\ncrash n4")
+        var model = recorded("run 1ms\ncampaign n1\nrun until sent MsgVote\ndrop m1\ncrash n4")
         try change("campaign n1", to: "crash n4", in: &model)
         let notes = try #require(model.input.whatIfNotes[model.history.current])
         #expect(notes.count == 3 && model.history.journal.count == 1)
@@ -136,7 +137,7 @@ struct WhatIfTests {
 
     @Test("a message with the same number but other contents is left alone")
     func otherMessage() throws {
-        var model = recorded("campaign n1\nrun until sent vote\ndrop m1\nrun 1ms")
+        var model = recorded("campaign n1\nrun until sent MsgVote\ndrop m1\nrun 1ms")
         try change("campaign n1", to: "campaign n2", in: &model)
         #expect(model.history.journal.count == 1 && model.world.network.flight(1) != nil)
     }
@@ -228,7 +229,8 @@ struct WhatIfTests {
         press(":why leader\nwwwwww", on: &model)
         #expect(model.selectedEntry.map(model.text) == "crash n1")
         model = modelAfter(
-            "campaign n1\nrun 40ms\npartition n1 n2 | n3..n5\npropose n1 put x 1\nrun 20ms\nlook log 2"
+            "campaign n1\nrun 40ms\npartition n1 n2 | n3..n5\n"
+                + "propose n1 put x 1\nrun 20ms\nlook log 2"
         )
         press("www", on: &model)
         #expect(model.selectedEntry.map(model.text)?.hasPrefix("partition") == true)

@@ -412,7 +412,7 @@ private final class EchoingSource: SourcePane {
     let isOpen = false
     func toggleBreakpoint(_ name: String?, in model: inout Model) {}
     func stopsPlayback(in model: inout Model) -> Bool { false }
-    func listing(in model: Model) -> SourceListing { SourceListing(note: "") }
+    func listing(in model: Model) -> SourceListing { SourceListing(note: "No lines.") }
     func fields(of node: NodeID, in model: Model) -> [(text: String, isChanged: Bool)] { [] }
     func fields(ofMessage number: Int, in model: Model) -> [(name: String, value: String)] { [] }
 

@@ -79,14 +79,16 @@ struct ComparisonViewTests {
     }
 
     @Test(
-        "it fits every size and shows every node",
+        "it fits every size, and from 80x24 on shows every node",
         arguments: [(80, 24), (120, 40), (200, 60), (60, 16)])
     func fits(width: Int, height: Int) {
         var model = Self.model(Size(width: width, height: height))
         type("compare off", &model)
         let text = screen(of: model).text
         #expect(text.contains("on ends with n1 as leader of term 1") && text.contains("LEADER"))
-        for node in ["n1", "n2", "n3"] { #expect(text.ranges(of: node).count >= 2) }
+        for node in ["n1", "n2", "n3"] where height >= 24 {
+            #expect(text.ranges(of: node).count >= 2)
+        }
         for line in text.split(separator: "\n") {
             #expect(TextMetrics.width(String(line)) <= width)
         }

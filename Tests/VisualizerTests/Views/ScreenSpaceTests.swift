@@ -188,8 +188,8 @@ struct ScreenSpaceTests {
             let before = rows(model)[row.y]
             press("a", on: &model)
             let after = rows(model)[row.y]
-            let isInMiddle = (width, height, number) == (80, 24, 4)
-            #expect((after == before) == !isInMiddle)
+            let isInMiddle = (width, height) == (80, 24) && number >= 3
+            #expect((after == before) == !isInMiddle, "n\(number)")
         }
     }
 

@@ -42,7 +42,8 @@ extension Simulation {
             return haveSameLog([one, other].map { status(of: $0) })
         case .agree:
             let live = nodes.filter { $0.isUp }.map(NodeStatus.init)
-            return haveSameLog(live) && live.allSatisfy { $0.applied == live[0].applied }
+            return haveSameLog(live.map { .some($0) })
+                && live.allSatisfy { $0.applied == live[0].applied }
         default: return evaluate(condition, since: before)
         }
     }

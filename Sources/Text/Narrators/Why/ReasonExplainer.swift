@@ -37,20 +37,25 @@ package struct ReasonExplainer: Localizing {
             guard let ours = log(at: event), let theirs = log(of: leader, at: event),
                 theirs.matches(previous)
             else { return nil }
+            // An older gap in the log only matters if nothing kept this very entry away.
+            let direct = reason(why: event.node, lacks: previous.index, of: theirs, at: event)
+            if direct?.event != nil { return direct }
             let index = (theirs.base.index..<previous.index).partitioningIndex {
                 $0 > ours.base.index && ours.term(at: $0) != theirs.term(at: $0)
             }
             return reason(why: event.node, lacks: index, of: theirs, at: event)
         case .fact(.election(.voteRefused(_, _, let term, _, _, .alreadyVoted, false))):
-            return reason("why.reason.voted", for: event) { $0.castsVote(at: event.node, in: term) }
+            return reason(say("why.reason.voted", ["node": event.node]), for: event) {
+                $0.castsVote(at: event.node, in: term)
+            }
         case .fact(.election(.voteRefused(_, _, let term, _, _, .knowsLeader, false))):
-            return reason("why.reason.knowsLeader", for: event) {
+            return reason(say("why.reason.knowsLeader", ["node": event.node]), for: event) {
                 $0.roleChange.map { $0.to == .leader && $0.term == term } == true
             }
         case .fact(.election(.voteRefused(_, _, _, _, _, .staleTerm, _))),
             .fact(.messageIgnored(_, _, _, _, .staleTerm)),
             .fact(.messageIgnored(_, _, _, _, .staleLeaderTold)):
-            return reason("why.reason.laterTerm", for: event) {
+            return reason(say("why.reason.laterTerm", ["node": event.node]), for: event) {
                 $0.node == event.node && $0.raisesTerm
             }
         case .network(.lost(_, _, _, _, .chance)), .network(.lost(_, _, _, _, .damaged)):
@@ -93,10 +98,9 @@ package struct ReasonExplainer: Localizing {
         return nil
     }
 
-    private func reason(_ key: MessageKey, for event: Event, _ matches: (Event) -> Bool) -> Reason?
-    {
+    private func reason(_ text: String, for event: Event, _ matches: (Event) -> Bool) -> Reason? {
         history.lastEvent(upTo: move(of: event)) { $0.number < event.number && matches($0) }
-            .map { Reason(sentence: say(key, ["node": event.node]), event: $0.event) }
+            .map { Reason(sentence: text, event: $0.event) }
     }
 
     // MARK: Missing entries
@@ -107,9 +111,10 @@ package struct ReasonExplainer: Localizing {
         guard let term = log.term(at: index) else { return nil }
         let entry = Position(index: index, term: term)
         let found = obstacle(between: entry, and: node, upTo: move(of: event) - 1)
-        let key: MessageKey = found == nil ? "why.reason.notYet" : "why.reason.lacks"
         return Reason(
-            sentence: say(key, ["node": node, "index": index, "term": term]), event: found)
+            sentence: say(
+                found == nil ? "why.reason.notYet" : "why.reason.lacks",
+                ["node": node, "index": index, "term": term]), event: found)
     }
 
     /// The event that kept an entry from a node's log, or removed it; nil if there is none.

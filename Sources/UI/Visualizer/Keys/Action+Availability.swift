@@ -69,7 +69,8 @@ private struct Availability: ModelLocalizing {
             return reasonToAdvance
         case .whatIf, .remove, .edit, .insert: return reasonToEdit
         case .rebuild: return model.live == nil ? say("live.notAttached") : nil
-        case .source, .breakpoint, .editor: return model.source == nil ? say("live.notAttached") : nil
+        case .source, .breakpoint, .editor:
+            return model.source == nil ? say("live.notAttached") : nil
         case .lessons:
             return model.lessonState.catalog.groups.isEmpty ? say("disabled.noLessons") : nil
         case .selectLeader: return world.leader == nil ? say("disabled.nobodyLeads") : nil

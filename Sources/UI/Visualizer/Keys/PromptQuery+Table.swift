@@ -22,8 +22,10 @@ extension PromptQuery {
             "back [N] [event|tick] | until CONDITION", example: "back until leader == n2",
             offers: ["until", "event", "tick"]
         ) { $0.goBack($1.words, $1.line) },
-        PromptQuery("break [FILE:LINE | FIELD | off]", example: "break raft.go:61", offers: ["off"])
-        { model, arguments in
+        PromptQuery(
+            "breakpoint [FILE:LINE | FIELD | off]", example: "breakpoint raft.go:61",
+            offers: ["off"]
+        ) { model, arguments in
             if model.source == nil { model.showError(model.l10n.say("live.notAttached")) }
             guard arguments.words.count <= 1 else { return false }
             model.source?.toggleBreakpoint(arguments.words.first, in: &model)

@@ -176,8 +176,13 @@ package struct LinearApp: Sendable {
         // Linear mode has no clipboard, so it prints what would be copied.
         if action == .copy { return LinearPresenter(model).focusedPane() }
         if action == .why { return why() }
+        if action == .source {
+            return PromptQuery.linear(named: "source")?.linearAnswer?.answer(&self, []) ?? []
+        }
+        if action == .editor { return [format.line(.note, l10n.say("linear.noEditor"))] }
         let wasPlaying = model.playback.isPlaying
-        model.update(action)
+        // The Source pane has the breakpoints, at which continuing stops.
+        if model.source?.perform(action, in: &model) != true { model.update(action) }
         return action == .playOrPause ? [] : settle(wasPlaying: wasPlaying)
     }
 

@@ -365,7 +365,8 @@ extension Model {
     /// Opens the comparison of two branches, at their first lasting difference.
     mutating func compare(_ one: BranchID, _ other: BranchID) {
         playback.isPlaying = false
-        guard let sides = ComparisonViewModel(history, one, other) else { return }
+        guard var sides = ComparisonViewModel(history, one, other) else { return }
+        if case .branches = input.overlay { sides.returnsToTree = true }
         input.overlay = .comparison(sides, offset: 0)
     }
 
@@ -393,7 +394,8 @@ extension Model {
         case .home: sides.go(to: .start)
         case .end, .character("G"): sides.go(to: .end)
         case .escape where offset > 0: offset = 0
-        case .escape, .enter, .control("c"), .character("q"): return input.overlay = nil
+        case .escape, .enter, .control("c"), .character("q"):
+            return input.overlay = sides.returnsToTree ? .branches(selected: history.current) : nil
         case .character("B"): return input.overlay = .branches(selected: history.current)
         default:
             guard let new = scrolled(offset, by: key) else { return reject(key) }

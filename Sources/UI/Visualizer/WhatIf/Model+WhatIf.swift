@@ -94,9 +94,13 @@ extension Model {
         let first = entry?.move ?? insertionMove + 1
         // A row may stand for several proposals. All of them are removed, but only one is edited.
         let end = entry.map { line == nil ? $0.moves.upperBound + 1 : first + 1 } ?? first
-        let title = l10n.say(
-            line == nil ? "whatIf.without" : old == nil ? "whatIf.with" : "whatIf.instead",
-            ["old": old?.line.withoutDefaults.prefix(40) ?? "", "new": line?.prefix(40) ?? ""])
+        let (was, new) = (old?.line.withoutDefaults.prefix(40) ?? "", line?.prefix(40) ?? "")
+        let title: String =
+            switch (old, line) {
+            case (_, nil): l10n.say("whatIf.without", ["old": was])
+            case (nil, _): l10n.say("whatIf.with", ["new": new])
+            default: l10n.say("whatIf.instead", ["old": was, "new": new])
+            }
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
         let whatIf = try WhatIf(

@@ -115,7 +115,9 @@ struct WhatIf: Sendable {
             notes.append(l10n.say("whatIf.skipped", ["time": l10n.time(time), "problem": problem]))
         } else if let new = model.history.action(atMove: moves + 1), new.resolved != action.resolved
         {
-            let (line, new) = (action.line.prefix(60), new.resolved.prefix(60))
+            let (line, new) = (
+                action.line.withoutDefaults.prefix(60), new.resolved.withoutDefaults.prefix(60)
+            )
             notes.append(
                 l10n.say("whatIf.redirected", ["time": l10n.time(time), "line": line, "new": new]))
         }

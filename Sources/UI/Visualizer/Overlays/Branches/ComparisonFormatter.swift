@@ -18,9 +18,11 @@ package struct ComparisonFormatter: Localizing {
                 ["one": names.0, "first": first, "other": names.1, "second": second])
         }
         let differences = ComparisonViewModel.differences(sides.one.end, sides.other.end)
-        let nodes = NodeSet(differences.map(\.node))
+        guard !differences.isEmpty else {
+            return say("comparison.sameOutcome", ["leader": one[1], "entries": one[2]])
+        }
         return say(
-            nodes.isEmpty ? "comparison.sameOutcome" : "comparison.similarOutcome",
+            "comparison.similarOutcome",
             ["leader": one[1], "entries": one[2], "differences": list(differences)])
     }
 

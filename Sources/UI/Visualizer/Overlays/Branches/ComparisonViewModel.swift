@@ -17,6 +17,8 @@ package struct ComparisonViewModel: Hashable, Sendable {
 
     package private(set) var one: Side
     package private(set) var other: Side
+    /// Whether closing it goes back to the tree of branches, where it was opened.
+    var returnsToTree = false
     /// The time that both sides show, unless a branch ends earlier.
     package private(set) var time = VirtualTime.start
     /// The time of the last move that the branches share, and that of the later tip.

@@ -78,14 +78,9 @@ struct WhyViewModel: Sendable {
         let decided = WhyViewModel.rules(facts.map(\.fact), first: viewModel.rule)
             .filter { $0 != .probeThenReplicate || !world.follows(.nextOnReply) }
         // After a split vote, a node that tries again was waiting for votes, not for a leader.
-        rules =
-            race?.lostTerm == nil
-            ? decided
-            : [.campaignAgain, .electionTimeoutRandomised]
-                + decided.filter {
-                    ![.campaignAfterSilence, .campaignAgain, .electionTimeoutRandomised]
-                        .contains($0)
-                }
+        let retry: [Rule] = [.campaignAgain, .electionTimeoutRandomised]
+        let others = decided.filter { $0 != .campaignAfterSilence && !retry.contains($0) }
+        rules = race?.lostTerm == nil ? decided : retry + others
         effects = EventEffects(of: row, around, in: model).sentences.map {
             WhyExplainer(l10n).effect($0)
         }
