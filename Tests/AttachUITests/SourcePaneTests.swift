@@ -67,7 +67,7 @@ struct SourcePaneTests {
         let wanted = name == "vote" ? 20 : 30
         screen.type("breakpoint " + name)
         screen.press("C")
-        #expect(line(screen.model) == 30 && !screen.model.history.isAtTip)
+        #expect(line(screen.model) == wanted && !screen.model.history.isAtTip)
         screen.press("ggc")
         #expect(line(screen.model) == wanted && screen.notice.contains("breakpoint"))
         let step = screen.model.history.stepCount

@@ -261,10 +261,8 @@ struct BranchScreenTests {
         #expect(model.history.branch.name == "what-if-1")
         press("Bk=", on: &model)
         let page = screen(of: model).text
-        #expect(page.contains("what-if-1 vs. main"))
-        #expect(page.contains("Identical up to step 20"))
-        #expect(page.contains("n2 crashes"))
-        #expect(page.contains("Differences at this point"))
+        #expect(page.contains("─ what-if-1 ─") && page.contains("─ main ─"))
+        #expect(page.contains("they differ in n2 (role).") && page.contains("* n2 crashed"))
         press("⎋r!\n", on: &model)
         #expect(model.history.branch(0)?.name != "main" || model.history.branch.name.hasSuffix("!"))
         // The current branch and the first branch cannot be deleted.

@@ -27,9 +27,7 @@ package struct HeadlineFormatter: Localizing {
                 text: say("headline.ruleBroken", ["what": what]),
                 more: ViolationNarrator(l10n, violation: violation).details(),
                 isViolation: true)
-        case (.found(let finding, isStopped: true), _):
-            let rule = finding.violatedRule.map { RuleFormatter(l10n).statementWithSource($0) }
-            return Headline(text: finding.says, more: rule ?? "", isViolation: true)
+        case (.found(let finding, isStopped: true), _): return headline(stoppedBy: finding)
         case (_, .attached):
             return AttachedHeadline(world: world, l10n: l10n).headline(after: events)
         case (_, .log): return loggedHeadline(world, events)
@@ -40,6 +38,13 @@ package struct HeadlineFormatter: Localizing {
             return Headline(text: say("headline.whoIsNext"), more: say("headline.whoIsNextMore"))
         }
         return headline(claim)
+    }
+
+    // Inlining this crashes the optimizer of Swift 6.3.
+    @inline(never)
+    private func headline(stoppedBy finding: ObservedMisstep) -> Headline {
+        let rule = finding.violatedRule.map { RuleFormatter(l10n).statementWithSource($0) }
+        return Headline(text: finding.says, more: rule ?? "", isViolation: true)
     }
 
     /// The headline for a log: its last event. A log has no timers or messages pending.

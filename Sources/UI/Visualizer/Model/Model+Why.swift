@@ -105,7 +105,9 @@ extension Model {
         let around = why.context(ofRow: explained, in: player)
         let effect = why.explainedRow(explained, in: around)
         let trigger = history.causeFinder(around: around).cause(of: effect, in: around.events).event
-        let reason = reasons.reason(for: around.events[effect.headline])
+        // The pane explains a step of attached code as a whole, whichever event led to it.
+        let subject = world.source.isAttached ? around.row : effect
+        let reason = reasons.reason(for: around.events[subject.headline])
         guard let event = reason.map(\.event) ?? trigger else {
             let canRemove = Action.remove.disabledReason(in: self) == nil
             return showNotice(

@@ -18,6 +18,8 @@ struct WhatIf: Sendable {
     private(set) var notes: [String]
     private let source: History
     private var original: BranchReader
+    /// When the new branch ends.
+    private var end: VirtualTime
     private var cues: ArraySlice<(after: Int, cue: Cue)>
 
     /// The steps of one slice, which takes a few hundredths of a second.
@@ -33,6 +35,7 @@ struct WhatIf: Sendable {
     ) throws(Notice) {
         let fork = moves.lowerBound - 1
         (source, original, notes) = (session.history, BranchReader(session.history.branch), [title])
+        end = session.history.branch.tip.time
         var runner = session.runner
         do { try runner.fork(afterMove: fork) } catch {
             throw .error(ErrorFormatter(session.l10n).message(error))
@@ -65,10 +68,16 @@ struct WhatIf: Sendable {
             let before = original.world(after: after)
             var (time, action) = (before.now, PastAction?.none)
             if case .action = cue { action = source.action(atMove: after + 1) }
-            if case .end = cue { time = original.branch.tip.time }
+            if case .end = cue { time = end }
             time = action?.time ?? time
             guard run(until: time, steps: before.steps(at: time), &budget) else { break }
             if let action { replay(action, givenIn: before, at: time) }
+            if action != nil, model.world.now > end {
+                // Attached code may take longer to time out. Leave it the time that followed.
+                let done = original.world(after: after + 1).now.microseconds
+                let rest = original.branch.tip.time.microseconds - done
+                end = VirtualTime(microseconds: model.world.now.microseconds + rest)
+            }
             if case .narration(let line) = cue {
                 _ = model.runner.run(SessionLine(.narration(line)))
             }
