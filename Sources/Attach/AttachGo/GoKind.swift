@@ -13,6 +13,8 @@ package struct GoKind: Sendable {
     /// Files that simplify the build, by their absolute paths; nil removes a file. If the package
     /// does not build with them, it is built as it is.
     var substitutes: @Sendable (GoSource) -> [String: String?] = { _ in [:] }
+    /// The package that runs the Raft package, relative to the folder that contains both.
+    var storeFolder: String?
     /// Nil if a standalone test cannot drive this kind of package.
     var binding: (@Sendable (GoSource) -> HostBinding)?
 

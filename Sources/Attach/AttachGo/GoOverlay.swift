@@ -9,6 +9,8 @@ struct GoOverlay {
     static let marker = "zz_raftarium"
 
     let raft: GoPackage
+    /// The package that runs `raft`, if it is attached too.
+    let store: GoPackage?
     /// The user's own packages among `raft` and its dependencies.
     let localPackages: [GoPackage]
     /// The adapter's package that replaces each of these imports in the user's packages.
@@ -19,8 +21,9 @@ struct GoOverlay {
     private(set) var files: [String: String] = [:]
 
     /// - Parameter packages: the dependencies of `raft`, and `raft` itself.
-    init(raft: GoPackage, among packages: [GoPackage], version: GoVersion) {
-        self.raft = raft
+    init(raft: GoPackage, store: GoPackage? = nil, among packages: [GoPackage], version: GoVersion)
+    {
+        (self.raft, self.store) = (raft, store)
         localPackages = packages.filter {
             $0.folder == raft.folder
                 || $0.isInMainModule
@@ -34,6 +37,21 @@ struct GoOverlay {
         guard version.minor >= 22 else { return }
         add("shared/randv2/rand.go", toPackage: "randv2")
         shims["math/rand/v2"] = "randv2"
+    }
+
+    /// The folder to which the names of the user's files are relative.
+    var sourceFolder: String { store == nil ? raft.folder : raft.folder.parentFolder }
+
+    /// The text of each file that the student has written, by its path.
+    var solutionTexts: [String: String] {
+        var texts: [String: String] = [:]
+        for package in store.map({ [raft, $0] }) ?? solutionPackages {
+            for (name, text) in package.source.files
+            where package.folder != store?.folder || !GoOverlay.storeScaffolding.contains(name) {
+                texts[package.folder + "/" + name] = text
+            }
+        }
+        return texts
     }
 
     static func embeddedFile(_ path: String) -> String {
@@ -146,5 +164,5 @@ struct GoOverlay {
 }
 
 extension String {
-    fileprivate var fileName: String { String(split(separator: "/").last ?? "") }
+    var fileName: String { String(split(separator: "/").last ?? "") }
 }

@@ -17,13 +17,14 @@ package struct GoAdapter {
 package struct GoProject: Sendable {
     /// The folder of the Raft package.
     package let folder: String
-    package let kind: GoKind
+    package private(set) var kind: GoKind
 
     /// Finds the Raft package in a folder or below it.
     package init(folder path: String) throws(GoError) {
         guard let resolved = path.resolvedPath else { throw .noFolder(path: path) }
-        let found = GoProject.search(
-            path.hasSuffix(".go") ? resolved.parentFolder : path.resolvingParent)
+        var root = path.hasSuffix(".go") ? resolved.parentFolder : path.resolvingParent
+        if root.hasSuffix("/kv/raftstore") { root = root.parentFolder.parentFolder }
+        let found = GoProject.search(root)
         guard let first = found.first else { throw .noPackage(folder: path) }
         guard found.count == 1 else { throw .severalPackages(folders: found.map(\.folder)) }
         self = first
@@ -38,6 +39,12 @@ package struct GoProject: Sendable {
         (folder, self.kind) = (
             [resolved, path].first(where: source.fitsCheckout) ?? resolved, kind
         )
+    }
+
+    func with(_ kind: GoKind) -> GoProject {
+        var project = self
+        project.kind = kind
+        return project
     }
 
     /// Searches breadth first, and gives up on a folder that is as large as a whole disk.
@@ -89,15 +96,9 @@ package struct GoProject: Sendable {
         let path = scratch.path.resolvedPath ?? scratch.path
         var go = try GoToolchain(in: folder, scratch: path, requiring: kind.minimumVersion)
         try go.substitute(substitutes, scratch: path)
-        guard let packages = try go.packages(), let raft = packages.last else {
-            throw GoProject.classify(try go.build(["."]) ?? "")
-        }
-        let plain = GoOverlay(raft: raft, among: packages, version: go.version)
+        let plain = try overlay(for: go)
         // The user may edit the files before the traced adapter is built.
-        var texts: [String: String] = [:]
-        for package in plain.solutionPackages {
-            for (name, text) in package.source.files { texts[package.folder + "/" + name] = text }
-        }
+        let (raft, texts) = (plain.raft, plain.solutionTexts)
         let instrumented =
             kind.hasPausePoints
             ? try plain.instrumented(texts, pauses: true, traces: false, using: go, in: path) : nil
@@ -111,7 +112,7 @@ package struct GoProject: Sendable {
                 else {
                     WorkingFolder.create(at: path + "/work", like: raft.folder)
                     return GoAdapter(
-                        command: [path + "/adapter"], sourceFolder: raft.folder,
+                        command: [path + "/adapter"], sourceFolder: plain.sourceFolder,
                         temporaryFolder: scratch,
                         lacksPausePoints: kind.hasPausePoints && !hasPoints
                     ) { [go] in
@@ -129,13 +130,30 @@ package struct GoProject: Sendable {
                     }
                 }
                 // Without the overlay, the errors are exactly those of the user's own build.
-                if firstErrors == nil, let own = try go.build(["."]) {
+                if firstErrors == nil, plain.store == nil, let own = try go.build(["."]) {
                     throw GoProject.classify(own)
                 }
                 if firstErrors == nil || trapsExits { firstErrors = errors }
             }
         }
-        throw .incompatible(output: firstErrors ?? "")
+        let errors = firstErrors ?? ""
+        // A store's own build would need the real badger, so the errors have to tell.
+        let isOurs =
+            plain.store == nil || [GoOverlay.marker, "badger."].contains { errors.contains($0) }
+        throw isOurs ? .incompatible(output: errors) : GoProject.classify(errors)
+    }
+
+    private func overlay(for go: GoToolchain) throws(GoError) -> GoOverlay {
+        guard let packages = try go.packages(), let raft = packages.last else {
+            throw GoProject.classify(try go.build(["."]) ?? "")
+        }
+        guard let folder = kind.storeFolder else {
+            return GoOverlay(raft: raft, among: packages, version: go.version)
+        }
+        let path = raft.importPath.parentFolder + "/" + folder
+        guard let all = try go.dependencies(of: path), let store = all.last, !store.name.isEmpty
+        else { throw GoProject.classify(try go.build([path]) ?? "") }
+        return GoOverlay(raft: raft, store: store, among: all, version: go.version)
     }
 
     /// - Returns: Go's messages if the build fails.

@@ -130,7 +130,8 @@ package struct GoTestWriter {
         case .violation(.commit(.olderTerm)): "zzCheckCommitTerm"
         case .violation(.commit): "zzCheckCommit"
         case .violation(.service), .observed(.appliedAfterSnapshot): "zzCheckApplying"
-        case .violation, .observed(.timerNeverExpired), .problem, .stall, .endlessMessages: nil
+        case .violation, .observed(.timerNeverExpired), .problem, .stall, .endlessMessages, .store:
+            nil
         }
     }
 }
@@ -171,7 +172,7 @@ extension ClusterCommand {
         case .stabilize(_, let commits): call("stabilize", "\(commits)")
         case .burst(let node, let count): "burst(\(node?.goNumber ?? "c.leader()"), \(count))"
         // These libraries have no goroutines to pause.
-        case .pause, .resume: "tick(0)"
+        case .pause, .resume, .crashBeforeWrite, .task: "tick(0)"
         case .propose(let node, _): "propose(\(node?.goNumber ?? "c.leader()"))"
         case .message(.hold, let selection): "delay(1<<30, \(selection.goCall))"
         case .message(.release, let selection): "delay(0, \(selection.goCall))"

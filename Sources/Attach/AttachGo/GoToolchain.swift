@@ -95,6 +95,11 @@ struct GoToolchain {
         return try list(["-deps", own.isImportable ? own.importPath : "."])
     }
 
+    /// The package with this path and all that it imports. Some may be missing, as badger may.
+    func dependencies(of importPath: String) throws(GoError) -> [GoPackage]? {
+        try list(["-e", "-deps", importPath])
+    }
+
     private func list(_ arguments: [String]) throws(GoError) -> [GoPackage]? {
         let format = ["-f", GoPackage.listFormat]
         let result = try GoToolchain.run(

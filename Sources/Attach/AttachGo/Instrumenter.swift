@@ -30,7 +30,7 @@ extension GoOverlay {
             try GoOverlay.embeddedFile("instrument/\(name).go")
                 .write(toScratchFile: "\(scratch)/instrument_\(name).go")
         }
-        let job = Job(folder: raft.folder, files: texts, pauses: pauses, traces: traces)
+        let job = Job(folder: sourceFolder, files: texts, pauses: pauses, traces: traces)
         try String(decoding: (try? JSONEncoder().encode(job)) ?? Data(), as: UTF8.self)
             .write(toScratchFile: scratch + "/job.json")
         guard let output = try go.run(program: program, arguments: [scratch + "/job.json"]),

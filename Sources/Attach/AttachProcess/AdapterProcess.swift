@@ -125,11 +125,13 @@ package final class AdapterProcess: Adapter {
     private func checkLimits(_ problem: NodeProblem) throws(AdapterError) {
         guard problem.kind == .panic || problem.kind == .exit else { return }
         // Our adapters give a Raft no files, but another adapter's Raft may keep its log in some.
+        // A store answers for its snapshot files.
         let signs: [(AdapterError.Limit, [String])] = [
             (.sharedChannel, isBuiltIn ? ["synctest"] : []),
             (
                 .workingFolder,
-                isBuiltIn ? ["no such file", "permission denied", "read-only file"] : []
+                isBuiltIn && !(greeting.hasStore && problem.message.contains("snap"))
+                    ? ["no such file", "permission denied", "read-only file"] : []
             ),
             (
                 .machine,

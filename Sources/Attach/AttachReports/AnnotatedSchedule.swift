@@ -46,7 +46,7 @@ struct AnnotatedSchedule: Localizing {
         }
     }
 
-    /// Snapshots and pauses.
+    /// Snapshots, pauses, and crashes between two writes.
     private func rareEffects(of step: NodeStep) -> [String] {
         let node = step.node.description
         var effects: [String] = []
@@ -58,6 +58,9 @@ struct AnnotatedSchedule: Localizing {
             let index = message.index
         {
             effects.append(say("attach.effect.receives", ["node": node, "index": index]))
+        }
+        if step.answer.store?.hasCrashed == true {
+            effects.append(say("attach.effect.crashes", ["node": node]))
         }
         for point in step.answer.paused.compactMap(greeting.point) {
             effects.append(
@@ -91,6 +94,11 @@ struct AnnotatedSchedule: Localizing {
             log.lastIndex != before.lastIndex || log.terms.last ?? 0 > before.terms.last ?? .max
         {
             effects.append(say("attach.effect.logEnds", ["node": node, "index": log.lastIndex]))
+        }
+        if greeting.hasStore, let base = new.log?.base, base != old.log?.base,
+            !step.answer.applied.contains(where: \.isSnapshot)
+        {
+            effects.append(say("attach.effect.truncates", ["node": node, "index": base]))
         }
         if new.role == .leader, let commit = new.commit, commit > old.commit ?? .max {
             effects.append(say("attach.effect.commits", ["node": node, "index": commit]))

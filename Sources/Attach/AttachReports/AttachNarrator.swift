@@ -39,6 +39,8 @@ package struct AttachNarrator: Localizing {
             return text + " " + say("attach.says.harmlessVote")
         case .problem(let problem): return sentence(problem, node)
         case .observed(let violation): return sentence(violation, node)
+        case .store(let violation, let function):
+            return StoreNarrator(l10n).sentences(violation, in: function, by: node)
         case .stall(let stall):
             return StallNarrator(l10n: l10n).sentences(stall).joined(separator: " ")
         case .endlessMessages(let kind):
@@ -55,7 +57,7 @@ package struct AttachNarrator: Localizing {
             RuleFormatter(l10n).statementWithSource(violation.rule, toAuthors: true)
         case .observed(.matchIndexTooHigh): say("attach.matchRule")
         case .observed(.appendWithoutLeading): say("attach.senderRule")
-        case .observed:
+        case .observed, .store:
             finding.rule.map { RuleFormatter(l10n).statementWithSource($0, toAuthors: true) }
         case .stall(let stall): StallNarrator(l10n: l10n).rule(stall)
         case .problem, .endlessMessages: nil
@@ -66,6 +68,10 @@ package struct AttachNarrator: Localizing {
     func lesson(for finding: AttachFinding) -> String? {
         if case .observed(.matchIndexTooHigh) = finding.kind {
             return Rule.acknowledgeWhatMatched.row.lesson
+        }
+        if case .store(let violation, let function) = finding.kind {
+            return StoreNarrator(l10n).lesson(for: violation, in: function)
+                ?? finding.rule?.row.lesson
         }
         // The lesson on that rule is about a crash.
         return finding.rule == .applyInOrder ? nil : finding.rule?.row.lesson

@@ -50,6 +50,12 @@ package struct AttachReport {
         case unfinished
     }
 
+    /// What came of going on from a raft package to its raftstore.
+    package indirect enum StoreOutcome {
+        case tested(AttachReport)
+        case notBuilt(reason: String)
+    }
+
     let greeting: Greeting
     let probe: StageProbe
     /// What is tested and what is not.
@@ -67,6 +73,7 @@ package struct AttachReport {
     package var departure: Int?
     /// For a replay: a sentence for each command that did nothing.
     package var idleCommands: [String] = []
+    package var store: StoreOutcome?
 
     package init(
         greeting: Greeting, probe: StageProbe, notes: [String], ignoring rules: Set<String>,
@@ -81,6 +88,11 @@ package struct AttachReport {
         guard let tally = effort?.tally else { return .none }
         return tally.runCount > tally.unfinishedCount && probe.limit != .cutShort
             ? .none : .unfinished
+    }
+
+    /// This report, and then the raftstore's if there is one.
+    package var layers: [AttachReport] {
+        if case .tested(let next) = store { [self, next] } else { [self] }
     }
 
     /// The rules that are violated earlier in a failure's run.

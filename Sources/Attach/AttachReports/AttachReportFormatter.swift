@@ -127,7 +127,7 @@ package struct AttachReportFormatter: Localizing {
             sentences.append(
                 say("attach.ignored", ["rules": l10n.series(report.ignoredRules.sorted())]))
         }
-        let untried = effort.usesAllFaults ? [] : report.greeting.faults.harshFaults
+        let untried = effort.usesAllFaults ? [] : report.greeting.harshFaults
         if !untried.isEmpty { sentences.append(say("attach.untried", ["faults": list(untried)])) }
         if report.greeting.faults == .mit { sentences.append(say("attach.races")) }
         return sentences
@@ -205,37 +205,56 @@ package struct AttachReportFormatter: Localizing {
     package var json: String {
         var json = JSONText()
         json.object { json in
-            json.field("verdict", report.verdict.rawValue)
-            json.field("name", report.greeting.name)
-            json.field("stage", report.probe.stage.rawValue)
-            json.array(
-                "notes",
-                of: report.notes + report.idleCommands
-            ) { $0.value($1) }
-            if let effort = report.effort {
-                json.field("runs", effort.tally.runCount)
-                json.field("unfinishedRuns", effort.tally.unfinishedCount)
-                json.field("steps", effort.tally.stepCount)
-                json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))
-                json.field("stepsPerSecond", effort.stepsPerSecond)
-            } else {
-                json.field("departsAt", ifKnown: report.departure)
+            json.field("verdict", (report.layers.last ?? report).verdict.rawValue)
+            writeEffort(to: &json)
+            let layers = report.layers.map {
+                AttachReportFormatter($0, l10n: l10n, columns: columns)
             }
-            if let failure = report.failures.first {
-                json.object("failure") { write(failure, to: &$0) }
+            let failures = layers.flatMap { layer in layer.report.failures.map { (layer, $0) } }
+            let warnings = layers.flatMap { layer in layer.report.warnings.map { (layer, $0) } }
+            if let (layer, failure) = failures.first {
+                json.object("failure") { layer.write(failure, to: &$0) }
             } else {
                 json.field("failure", raw: "null")
             }
-            for (name, items) in [("failures", report.failures), ("warnings", report.warnings)] {
-                json.array(name, of: items) { json, item in json.object { write(item, to: &$0) } }
+            for (name, items) in [("failures", failures), ("warnings", warnings)] {
+                json.array(name, of: items) { json, item in
+                    json.object { item.0.write(item.1, to: &$0) }
+                }
+            }
+            switch report.store {
+            case nil: json.field("raftstore", raw: "null")
+            case .notBuilt(let reason): json.object("raftstore") { $0.field("problem", reason) }
+            case .tested(let store):
+                json.object("raftstore") { json in
+                    json.field("verdict", store.verdict.rawValue)
+                    layers.last?.writeEffort(to: &json)
+                }
             }
         }
         return json.text
     }
 
+    /// What was tested in one layer, and how much.
+    private func writeEffort(to json: inout JSONText) {
+        json.field("name", report.greeting.name)
+        json.field("stage", report.probe.stage.rawValue)
+        json.array("notes", of: report.notes + report.idleCommands) { $0.value($1) }
+        guard let effort = report.effort else {
+            return json.field("departsAt", ifKnown: report.departure)
+        }
+        json.field("runs", effort.tally.runCount)
+        json.field("unfinishedRuns", effort.tally.unfinishedCount)
+        json.field("steps", effort.tally.stepCount)
+        json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))
+        json.field("stepsPerSecond", effort.stepsPerSecond)
+    }
+
     private func write(_ item: AttachReport.Case, to json: inout JSONText) {
         let (failing, finding) = (item.failing, item.failing.finding)
         json.field("rule", finding.ruleName)
+        json.field("layer", report.greeting.hasStore ? "raftstore" : "raft")
+        json.text("function", finding.function?.rawValue)
         json.text("statement", narrator.rule(of: finding))
         json.text("node", finding.node?.description)
         json.field("says", narrator.sentence(finding))

@@ -41,6 +41,7 @@ package struct SourceFormatter: Localizing {
         case .start: say("source.starts", ["node": node])
         case _ where request.isRestart: say("source.restarts", ["node": node])
         case .propose: say("source.proposal", ["node": node])
+        case .task: say("source.task", ["node": node])
         case _ where request.isTick: say("source.tick", ["node": node])
         default: say("source.runs", ["node": node])
         }

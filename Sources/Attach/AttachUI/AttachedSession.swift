@@ -56,7 +56,9 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
         _ driver: ClusterDriver, name: String, isCommand: Bool, showsNotes: Bool,
         startBuild: @escaping () -> BackgroundBuild
     ) {
-        arguments = (isCommand ? "--command " : "") + ShellWord.quoted(name)
+        arguments =
+            (isCommand ? "--command " : "") + ShellWord.quoted(name)
+            + (driver.setup.hasStore && !isCommand ? " --layer raftstore" : "")
         (self.driver, self.name, self.startBuild) = (driver, name, startBuild)
         showsIntroduction = showsNotes
     }

@@ -40,7 +40,7 @@ final class ClusterDriver {
 
     init(_ code: AttachedCode, _ setup: AttachSetup, ignoring rules: Set<String>, _ l10n: Localizer)
     {
-        (self.code, self.setup, ignoredRules) = (code, setup, rules)
+        (self.code, self.setup, ignoredRules) = (code, setup.fitting(code.adapter.greeting), rules)
         tree = AnswerTree(code.adapter)
         narrator = AttachNarrator(l10n)
     }

@@ -53,6 +53,13 @@ package struct CommandCheck: Localizing {
             return message(.noLeader)
         case .message(_, let selection) where cluster.network.messages(selection).isEmpty:
             return message(.noSuchMessage)
+        case .propose(_, let text?) where cluster.setup.hasStore && ClientOperation(text) == nil:
+            return say("live.badRequest")
+        case .task where !cluster.setup.hasStore, .crashBeforeWrite where !cluster.setup.hasStore:
+            return say("live.needsStore")
+        case .task(let node):
+            return cluster.tasks(of: node).isEmpty ? say("live.noTask", ["node": node]) : nil
+        case .compact where cluster.setup.hasStore: return say("live.storeCompacts")
         case .compact where cluster.greeting.stage < .snapshots:
             return say("live.notYet", ["command": "compact"])
         case .settle(let group) where !cluster.hasDueMessage(among: group):
@@ -76,7 +83,8 @@ package struct CommandCheck: Localizing {
         case .restart(let node) where cluster[node].hasFailed:
             return say("live.hasFailed", ["node": node, "key": l10n.key(.rebuild)])
         case .propose(let node?, _), .timeout(let node), .tick(let node?, _), .crash(let node),
-            .compact(let node), .pause(let node, _), .burst(let node?, _):
+            .compact(let node), .pause(let node, _), .burst(let node?, _),
+            .crashBeforeWrite(let node, _):
             return cluster[node].isUp ? nil : say("screen.isDown", ["node": node])
         default: return nil
         }

@@ -14,7 +14,7 @@ package struct CommandFile {
 
     private typealias Line = (number: Int, text: Substring, command: AttachedLine)
 
-    private var setup: AttachSetup
+    package private(set) var setup: AttachSetup
     private var lines: [Line] = []
     private var isRecorded = false
 
@@ -70,7 +70,7 @@ package struct CommandFile {
     package func resolve(on adapter: any Adapter, ignoring rules: Set<String>, _ l10n: Localizer)
         -> Result
     {
-        var result = Result(schedule: Schedule(setup))
+        var result = Result(schedule: Schedule(setup.fitting(adapter.greeting)))
         var session = LazySession(
             ClusterDriver(AttachedCode(adapter), setup, ignoring: rules, l10n))
         var sources: [Line] = []

@@ -22,6 +22,7 @@ struct CommandTranslator: Localizing {
             "compact": .snapshots,
             "snapshot": .snapshots,
         ]
+        if greeting.hasStore, stages[name] == .snapshots { return l10n.say("live.storeCompacts") }
         if let stage = stages[name] {
             return stage > greeting.stage ? l10n.say("live.notYet", ["command": name]) : nil
         }
@@ -56,6 +57,10 @@ struct CommandTranslator: Localizing {
         case .run(let span): return run(for: Int(span.microseconds / 1_000))
         case .propose(let reference, let proposed, _):
             let entry = Entry(index: 1, term: 1, payload: proposed.payload)
+            guard !cluster.setup.hasStore else {
+                let words = CommandFormatter(l10n).full(entry.payload).split(separator: " ")
+                return [.propose(try node(reference), text: words.joined(separator: " "))]
+            }
             return [
                 .propose(
                     try node(reference),

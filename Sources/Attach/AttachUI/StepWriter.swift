@@ -34,6 +34,7 @@ struct StepWriter {
     private var shown: [NodeID: (state: ReportedState?, applied: Int)] = [:]
     /// The last `PEERS` line of each node that leads, with its term.
     private var shownIndexes: [NodeID: (term: Int, line: String)] = [:]
+    private var store: StoreLines
     private var progress = 0
     /// Whether the last step has only the command's own lines so far.
     private var isEmpty = true
@@ -46,6 +47,7 @@ struct StepWriter {
         _ narrator: AttachNarrator
     ) {
         (self.before, self.after, self.narrator) = (before, after, narrator)
+        store = StoreLines(after: before, narrator.l10n)
         for node in after.allNodes {
             shown[node] = before.map { ($0[node].state?.withoutProgress, $0.applied(at: node)) }
             if before?[node].isUp == true { _ = noteIndexes(of: node, before?[node].state) }
@@ -168,13 +170,16 @@ struct StepWriter {
         let old = shown[node]
         let state = step.answer.state?.withoutProgress ?? old?.state
         shown[node] = (state, applied)
-        var lines = trigger(of: step, state).map { [$0] } ?? []
+        let stored = store.lines(for: step)
+        var lines = stored.request + (trigger(of: step, state).map { [$0] } ?? []) + stored.writes
         if let state, state != old?.state || applied != old?.applied {
             lines += entries(in: state.log, after: old?.state?.log)
             lines.append("STAT \(name)" + StepWriter.fields(of: state) + " applied=\(applied)")
         }
+        lines += stored.replies
         if step.request.action == .restart { lines.append("BOOT \(name)") }
-        if step.request.action == .crash || step.answer.isFatal { lines.append("KILL \(name)") }
+        let hasCrashed = step.request.action == .crash || step.answer.store?.hasCrashed == true
+        if hasCrashed || step.answer.isFatal { lines.append("KILL \(name)") }
         let pauses = step.answer.paused.compactMap(after.greeting.point).map {
             PrintedOutput.line(narrator.note(onWaitingAt: $0), limit: 240)
         }
@@ -208,7 +213,7 @@ struct StepWriter {
     private func trigger(of step: NodeStep, _ state: ReportedState?) -> String? {
         if let flight = step.delivered { return "deliver m\(flight.number)" }
         switch step.request.action {
-        case .propose(let command):
+        case .propose(let command, _):
             return step.answer.accepted.map {
                 "START \(step.node.traceName) index=\($0)" + StepWriter.field("term", state?.term)
                     + " cmd=\(label(of: command))"
@@ -232,7 +237,9 @@ struct StepWriter {
     }
 
     private func label(of command: Int) -> String {
-        after.text(ofCommand: command).map(PrintedOutput.word) ?? "#\(command)"
+        let text = after.text(ofCommand: command)
+        if after.setup.hasStore { return PrintedOutput.word(StoreLines.label(of: text)) }
+        return text.map(PrintedOutput.word) ?? "#\(command)"
     }
 
     private static func fields(of state: ReportedState) -> String {
@@ -254,7 +261,7 @@ struct StepWriter {
 }
 
 extension NodeID {
-    fileprivate var traceName: String { "S\(rawValue)" }
+    var traceName: String { "S\(rawValue)" }
 }
 
 extension NodeMessage.Kind {

@@ -187,7 +187,12 @@ private struct GridReader {
             "the columns do not cover each index once")
         let wires = layout.parts == .all ? NodeTableColumns.wires(in: buffer.size.width).usual : 0
         let room = buffer.size.width - wires - axis.start - 1
-        expect(axis.end - 1 - axis.start <= room, "the grid is too wide")
+        // The wires give up more, if every entry then keeps a cell of three columns.
+        let least = layout.parts == .all ? NodeTableColumns.wires(in: buffer.size.width).minimum : 0
+        let isNarrow = axis.columns.allSatisfy { $0.kind != .entries || $0.width == 3 }
+        expect(
+            axis.end - 1 - axis.start <= room + (isNarrow ? wires - least : 0),
+            "the grid is too wide")
         let shown = table.layout.nodes.map { logs[$0.id.arrayIndex].log }
         let held = (1..<axis.last + 1).count { index in
             shown.contains { $0.firstIndex <= index && index <= $0.lastIndex }

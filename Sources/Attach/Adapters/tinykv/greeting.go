@@ -9,8 +9,6 @@ func zzGreeting() zzprotocol.Greeting {
 			"RawNode (part 2AC) is unfinished or its Ready has no Messages, so Raft runs without it.",
 		}
 	}
-	greeting.Notes = append(greeting.Notes,
-		"Only the raft package runs. The raftstore (parts 2B and 3B), membership changes, and "+
-			"leadership transfer aren't tested.")
+	greeting.Notes = append(greeting.Notes, "Membership changes and leadership transfer aren't tested.")
 	return greeting
 }

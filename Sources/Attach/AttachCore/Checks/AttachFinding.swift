@@ -8,6 +8,7 @@ package struct AttachFinding: Hashable, Sendable {
         case violation(LogViolation)
         case problem(NodeProblem)
         case observed(AttachViolation)
+        case store(StoreViolation, LabFunction)
         case stall(Stall)
         /// Nodes kept answering each other although no time passed.
         case endlessMessages(NodeMessage.Kind)
@@ -26,6 +27,7 @@ package struct AttachFinding: Hashable, Sendable {
     package static let ruleNames: [String] =
         Rule.allCases.map(\.name) + NodeProblem.Kind.allCases.map(\.rawValue)
         + ["progress", "deadline", "endlessMessages", "matchIndex", "onlyLeaderAppends"]
+        + ["truncatedIndex", "response"]
 
     init(_ kind: Kind, node: NodeID? = nil, isWarning: Bool = false) {
         (self.kind, self.node, self.isWarning) = (kind, node, isWarning)
@@ -37,6 +39,7 @@ package struct AttachFinding: Hashable, Sendable {
         case .violation(let violation): violation.rule.name
         case .problem(let problem): problem.kind.rawValue
         case .observed(let violation): violation.ruleName
+        case .store(let violation, _): violation.ruleName
         case .stall(let stall): stall.labTest == nil ? "progress" : "deadline"
         case .endlessMessages: "endlessMessages"
         }
@@ -47,6 +50,7 @@ package struct AttachFinding: Hashable, Sendable {
         switch kind {
         case .violation(let violation): violation.rule
         case .observed(let violation): violation.rule
+        case .store(let violation, _): violation.rule
         case .stall(let stall): stall.rule
         case .problem, .endlessMessages: nil
         }
@@ -56,6 +60,9 @@ package struct AttachFinding: Hashable, Sendable {
     package var problem: NodeProblem? {
         if case .problem(let problem) = kind { problem } else { nil }
     }
+
+    /// The part of the store that is responsible, if the finding is about one.
+    package var function: LabFunction? { if case .store(_, let name) = kind { name } else { nil } }
 
     /// Where in the code it happened, innermost first; empty if that is unknown.
     package var locations: [String] { problem?.locations ?? [] }
@@ -73,6 +80,7 @@ package struct AttachFinding: Hashable, Sendable {
             return one.labTest == two.labTest && (one.goal == .election) == (two.goal == .election)
         }
         return ruleName == other.ruleName && isWarning == other.isWarning
+            && function == other.function
     }
 }
 

@@ -14,7 +14,7 @@ struct ElectionTimer {
         case .tick: ticks += 1
         case .pause: isPaused = true
         case .resume, .crash, .restart: self = ElectionTimer()
-        case .start, .deliver, .fail, .propose, .compact: break
+        case .start, .deliver, .fail, .propose, .compact, .task, .arm: break
         }
         var mayReset = isPaused || step.answer.isBusy
         if let kind = step.delivered?.message.kind, kind != .vote, kind != .preVote {

@@ -51,11 +51,13 @@ extension AttachedCluster {
         case .propose(let node, let text): if let node = node ?? leader { propose(text, at: node) }
         case .message(let action, let selection): apply(action, to: network.messages(selection))
         case .crash(let node): crash(node)
+        case .crashBeforeWrite(let node, let count): arm(node, writes: count)
+        case .task(let node): if !tasks(of: node).isEmpty { ask(node, .task) }
         case .restart(let node):
             crash(node)
             restart(node)
         case .compact(let node):
-            guard self[node].isUp else { return }
+            guard self[node].isUp, !setup.hasStore else { return }
             note(.unplannedSnapshots)
             ask(node, .compact)
         case .partition(let groups):
@@ -70,14 +72,31 @@ extension AttachedCluster {
 
     mutating func propose(_ text: String?, at node: NodeID) {
         guard self[node].isUp else { return }
-        proposals.append(text)
-        ask(node, .propose(command: proposals.count))
+        let number = proposals.count + 1
+        let operation: ClientOperation? =
+            setup.hasStore
+            ? text.flatMap(ClientOperation.init) ?? .put("n", value: "\(number)") : nil
+        proposals.append(operation?.description ?? text)
+        ask(node, .propose(command: number, operation))
     }
 
+    /// A store stops as in TinyKV's tests, where its workers finish their tasks first.
     private mutating func crash(_ node: NodeID) {
+        runTasks(of: node)
         guard self[node].isUp else { return }
         ask(node, .crash)
         takeDown(node)
+    }
+
+    /// The order ends like a pause.
+    private mutating func arm(_ node: NodeID, writes: Int) {
+        guard self[node].isUp, setup.hasStore else { return }
+        nodes[node.arrayIndex].hasPause = true
+        ask(node, .arm(writes: writes))
+    }
+
+    private mutating func runTasks(of node: NodeID) {
+        while isRunning, !tasks(of: node).isEmpty { ask(node, .task) }
     }
 
     mutating func restart(_ node: NodeID) {
@@ -124,6 +143,7 @@ extension AttachedCluster {
     /// Advances one node's clock, or all clocks.
     mutating func tick(only node: NodeID?) {
         if node != nil { note(.clockDrift) }
+        if setup.hasStore { for node in node.map({ [$0] }) ?? allNodes { runTasks(of: node) } }
         if greeting.faults == .mit, !setup.usesAllFaults {
             loseMessages { [ticks, tick = greeting.tick] in $0.isOverdue(at: ticks + 1, tick) }
         }

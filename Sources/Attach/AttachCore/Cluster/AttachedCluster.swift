@@ -44,6 +44,8 @@ package struct AttachedCluster {
     /// The last message that arrived and was not a reply.
     private(set) var lastRequest: MessageInFlight?
     var checker: StepChecker
+    /// Nil unless the nodes have stores.
+    private var storeChecker: StoreChecker?
     var ticks = 0
     /// Whether random timeouts also depend on the time. See `draw(for:)`.
     var drawsByTime = false
@@ -62,8 +64,10 @@ package struct AttachedCluster {
         _ setup: AttachSetup, on tree: AnswerTree, ignoring rules: Set<String> = [],
         recordsEvents: Bool = false
     ) {
-        (self.setup, self.tree, ignoredRules) = (setup, tree, rules)
         greeting = tree.adapter.greeting
+        let setup = setup.fitting(greeting)
+        (self.setup, self.tree, ignoredRules) = (setup, tree, rules)
+        storeChecker = setup.hasStore ? StoreChecker(setup) : nil
         nodes = Array(repeating: Node(), count: setup.nodeCount)
         network = AttachedNetwork(nodeCount: setup.nodeCount)
         checker = StepChecker(setup, greeting)
@@ -107,6 +111,11 @@ package struct AttachedCluster {
     /// The last index that a node's state machine has reached.
     package func applied(at node: NodeID) -> Int { checker[node].applied }
 
+    /// The background tasks of a node's store that wait.
+    package func tasks(of node: NodeID) -> [String] {
+        self[node].isUp ? storeChecker?.nodes[node.arrayIndex].tasks ?? [] : []
+    }
+
     /// The text that a command was proposed with; nil if it had none.
     package func text(ofCommand number: Int) -> String? {
         proposals.indices.contains(number - 1) ? proposals[number - 1] : nil
@@ -147,7 +156,8 @@ package struct AttachedCluster {
         }
         let step = NodeStep(request: request, delivered: incoming, answer: answer, sent: sent)
         adapterFault = adapterFault ?? AdapterFault(in: step, after: checker[node].state, of: self)
-        let findings = checker.check(step)
+        var findings = checker.check(step)
+        findings = storeChecker?.check(step, checker, after: findings) ?? findings
         if traffic != nil {
             for flight in sent {
                 traffic?.append(SentMessage(flight: flight, sender: checker[node].state))
@@ -155,11 +165,11 @@ package struct AttachedCluster {
         }
         if events != nil { record(.step(step, applied: applied(at: node))) }
         for flight in sent { send(flight) }
-        if answer.isFatal {
-            nodes[node.arrayIndex].hasFailed = true
-            takeDown(node)
-        }
+        if answer.isFatal { nodes[node.arrayIndex].hasFailed = true }
+        if answer.store?.hasCrashed == true { note(.crashesBetweenWrites) }
+        if answer.isFatal || answer.store?.hasCrashed == true { takeDown(node) }
         for finding in findings { report(finding) }
+        if answer.store?.waits == true { ask(node, .task) }
     }
 
     /// Call this before all nodes get a tick and nothing else.
@@ -253,7 +263,7 @@ package struct AttachedCluster {
     }
 
     mutating func note(_ fault: HarshFault) {
-        if greeting.faults.harshFaults.contains(fault) { harshFaults.insert(fault) }
+        if greeting.harshFaults.contains(fault) { harshFaults.insert(fault) }
     }
 
     mutating func record(_ event: ClusterEvent.Kind) {

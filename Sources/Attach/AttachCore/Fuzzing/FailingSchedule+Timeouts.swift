@@ -41,7 +41,8 @@ extension ClusterEvent {
             case .tick where !step.sent.isEmpty || step.answer.isFatal: [.timeout(step.node)]
             case .deliver(let from, _, _):
                 [.message(.deliver, .one(from: from, to: step.node, position: 0))]
-            case .propose: [.propose(step.node, text: nil)]
+            case .propose(_, let operation): [.propose(step.node, text: operation?.description)]
+            case .task: [.task(step.node)]
             case .restart: [.restart(step.node)]
             default: []
             }

@@ -57,7 +57,8 @@ enum RunPlan {
             if stage == .snapshots { setup.snapshotEvery = random.pick([0, 0, 2, 10]) }
         case .fallingBehind, .overtakenBySnapshot, .lossDuringCompaction:
             setup.snapshotEvery = random.pick([2, 3])
-        case .unheardFollower: setup.snapshotEvery = greeting.faults == .mit ? 2 : 0
+        case .unheardFollower:
+            setup.snapshotEvery = greeting.faults == .mit || setup.hasStore ? 2 : 0
         case .returningLeader: setup.nodeCount = random.pick([3, 5, 5])
         // The lab's test delays most replies by far more.
         case .longDivergence: (setup.nodeCount, setup.replyDelay) = (3, 50)

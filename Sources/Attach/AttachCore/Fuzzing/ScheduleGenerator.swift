@@ -8,6 +8,7 @@ struct ScheduleGenerator {
     enum Move {
         case deliver, reorder, drop, duplicate, batch, dropAll, hold, settle
         case timeout, heartbeat, run, tickUntilSent, propose, restart, compact, partition
+        case task, crashBeforeWrite
     }
 
     let setup: AttachSetup
@@ -25,6 +26,7 @@ struct ScheduleGenerator {
     private var endsWithLostReplies = false
     /// The points at which this run pauses goroutines at random.
     private var points: [String] = []
+    private var valueCount = 0
 
     init(seed: Int, greeting: Greeting, stage: Stage, usesAllFaults: Bool) {
         (self.greeting, self.stage) = (greeting, stage)
@@ -55,9 +57,10 @@ struct ScheduleGenerator {
 
     /// Each run leaves out some moves entirely, so that the others get further.
     private mutating func chooseWeights() {
-        let forbidden = setup.usesAllFaults ? [] : greeting.faults.harshFaults
+        let forbidden = setup.usesAllFaults ? [] : greeting.harshFaults
         let hasCalls = greeting.faults == .mit
         let drifts = !forbidden.contains(.clockDrift)
+        let compactsOnOrder = !forbidden.contains(.unplannedSnapshots) && !setup.hasStore
         let choices: [(Move, [Int], isAllowed: Bool)] = [
             (.deliver, [30], true), (.settle, [2, 8], true), (.drop, [0, 4], true),
             (.reorder, [8], !forbidden.contains(.reordering)),
@@ -67,9 +70,16 @@ struct ScheduleGenerator {
             (.hold, [2, 8], hasCalls),
             (.timeout, [2, 6], drifts), (.heartbeat, [4], drifts),
             (.run, hasCalls ? [8] : [0, 1], true), (.tickUntilSent, [12], hasCalls),
-            (.propose, hasCalls ? [14] : [3, 8], stage >= .replication),
+            (
+                .propose, hasCalls ? [14] : setup.hasStore ? [8, 20] : [3, 8], stage >= .replication
+            ),
             (.restart, [0, 2, 5], stage >= .persistence),
-            (.compact, [0, 2], stage == .snapshots && !forbidden.contains(.unplannedSnapshots)),
+            (.compact, [0, 2], stage == .snapshots && compactsOnOrder),
+            (.task, [0, 3], setup.hasStore),
+            (
+                .crashBeforeWrite, [0, 3, 8],
+                setup.hasStore && stage >= .persistence && setup.usesAllFaults
+            ),
         ]
         for (move, options, isAllowed) in choices where isAllowed {
             weights.append((move, random.pick(options)))
@@ -78,6 +88,24 @@ struct ScheduleGenerator {
 
     /// The next command; nil after the last one, which checks that the cluster makes progress.
     mutating func next(for cluster: AttachedCluster) -> ClusterCommand? {
+        guard setup.hasStore else { return nextMove(for: cluster) }
+        if let node = cluster.allNodes.first(where: { !cluster[$0].isUp && !cluster[$0].hasFailed }
+        ), remaining > 1,
+            random.next(below: 3) == 0
+        {
+            return .restart(node)
+        }
+        let command = nextMove(for: cluster)
+        guard case .propose(let node, nil) = command else { return command }
+        // Few keys make requests meet, and each value is new.
+        let key = random.pick(["x", "x", "y", "z"])
+        valueCount += 1
+        let put = ClientOperation.put(key, value: "\(valueCount)")
+        let operation = random.pick([put, put, put, put, .get(key), .get(key), .delete(key), .scan])
+        return .propose(node, text: operation.description)
+    }
+
+    private mutating func nextMove(for cluster: AttachedCluster) -> ClusterCommand? {
         guard remaining > 1 || planner.style.mustFinish && planner.isUnderWay(plan) else {
             if endsWithLostReplies, let leader = cluster.leader {
                 let sending: [ClusterCommand] = [.propose(leader, text: nil), .tickUntilSent]
@@ -153,6 +181,8 @@ struct ScheduleGenerator {
         case .tickUntilSent: return .tickUntilSent
         case .restart: return .restart(node)
         case .compact: return .compact(node)
+        case .task: return cluster.tasks(of: node).isEmpty ? nil : .task(node)
+        case .crashBeforeWrite: return .crashBeforeWrite(node, count: random.next(in: 1...4))
         case .partition:
             let count = random.next(in: 0...setup.nodeCount / 2)
             let side = random.subset(of: cluster.allNodes, count: count)

@@ -52,7 +52,7 @@ private struct Trial {
 
     /// Starts a cluster, and lets it elect a leader.
     init(on tree: AnswerTree, snapshotEvery: Int) {
-        var setup = AttachSetup()
+        var setup = AttachSetup().fitting(tree.adapter.greeting)
         (setup.snapshotEvery, setup.isStaggered) = (snapshotEvery, tree.adapter.greeting.isMITLab)
         let rules = Set(AttachFinding.ruleNames).subtracting(
             NodeProblem.Kind.allCases.map(\.rawValue) + ["endlessMessages"])

@@ -19,6 +19,8 @@ package struct Greeting: Hashable, Sendable {
     package var points: [PausePoint] = []
     /// Whether it reports the lines that run, when a request asks for them.
     package var canTrace = false
+    /// Whether each node has a key-value store around its Raft, and reports on it.
+    package var hasStore = false
 
     /// The version of the protocol in AttachProtocol.md.
     package static let version = 1
@@ -42,6 +44,7 @@ package struct Greeting: Hashable, Sendable {
             case "error": refusal = try reader.string()
             case "parallel": isParallel = try reader.ifUnderstood { try $0.boolean() } ?? false
             case "trace": canTrace = try reader.ifUnderstood { try $0.boolean() } ?? false
+            case "store": hasStore = try reader.ifUnderstood { try $0.boolean() } ?? false
             case "tester": isMITLab = try reader.ifUnderstood { try $0.string() } == "mit"
             case "options": options = try reader.ifUnderstood { try $0.strings() } ?? []
             case "points": points = try reader.ifUnderstood { try $0.array(PausePoint.init) } ?? []
@@ -50,6 +53,11 @@ package struct Greeting: Hashable, Sendable {
         }
         let spoken = try reader.required(version, "protocol")
         guard spoken == Greeting.version else { throw reader.error(.unsupportedVersion(spoken)) }
+    }
+
+    /// The faults that the implementation's own tests never inject.
+    package var harshFaults: Set<HarshFault> {
+        faults.harshFaults.union(hasStore ? [.crashesBetweenWrites] : [])
     }
 
     /// The pause point with this name or at this location.
@@ -118,4 +126,5 @@ package enum FaultModel: String, CaseIterable, Sendable {
 /// A fault that Raft must tolerate, but that some labs do not test.
 package enum HarshFault: String, CaseIterable, Sendable {
     case reordering, duplication, longDelays, clockDrift, unplannedSnapshots
+    case crashesBetweenWrites
 }

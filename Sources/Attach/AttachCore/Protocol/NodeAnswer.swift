@@ -13,6 +13,8 @@ package struct NodeAnswer: Hashable, Sendable {
     package var problems: [NodeProblem] = []
     /// The names of the points at which goroutines have begun to wait.
     package var paused: [String] = []
+    /// Nil if the node has no store, or if nothing happened in it.
+    package var store: StoreReport?
     /// Why the adapter itself cannot go on.
     package var abortReason: String?
     /// What the node's code printed meanwhile.
@@ -34,6 +36,7 @@ package struct NodeAnswer: Hashable, Sendable {
             case "applied": applied = try reader.array(AppliedEntry.init)
             case "problems": problems = try reader.array(NodeProblem.init)
             case "paused": paused = try reader.ifUnderstood { try $0.strings() } ?? []
+            case "store": store = try reader.ifUnderstood { try StoreReport(&$0) }
             case "trace": trace = try reader.rawValue()
             case "abort": abortReason = try reader.ifUnderstood { try $0.string() }
             default: try reader.skipValue()
@@ -49,7 +52,7 @@ package struct NodeAnswer: Hashable, Sendable {
     /// time of day, or be given only once.
     package func agrees(with other: NodeAnswer) -> Bool {
         state == other.state && sent == other.sent && applied == other.applied
-            && isFatal == other.isFatal
+            && isFatal == other.isFatal && store?.replies == other.store?.replies
     }
 }
 

@@ -8,12 +8,16 @@ package struct NodeRequest: Hashable, Sendable {
         /// - Parameter hasMore: whether another message of the same batch follows.
         case deliver(from: NodeID, NodeMessage, hasMore: Bool)
         case fail(call: Int)
-        case propose(command: Int)
+        case propose(command: Int, ClientOperation? = nil)
         case compact
         case crash
         case restart
         case pause(point: String)
         case resume
+        /// Runs the store's next background task.
+        case task
+        /// Makes the store crash before one of its next writes, counted from 1.
+        case arm(writes: Int)
     }
 
     package var node: NodeID
@@ -48,7 +52,13 @@ package struct NodeRequest: Hashable, Sendable {
             text(#","data":"#)
             line += message.data
         case .fail(let call): number(#"{"do":"fail","call":"#, call)
-        case .propose(let command): number(#"{"do":"propose","command":"#, command)
+        case .propose(let command, let operation):
+            number(#"{"do":"propose","command":"#, command)
+            for (name, word) in zip(["op", "key", "value"], operation?.words ?? []) {
+                line += #","\#(name)":"\#(word)""#.utf8
+            }
+        case .task: text(#"{"do":"task""#)
+        case .arm(let writes): number(#"{"do":"arm","writes":"#, writes)
         case .compact: text(#"{"do":"compact""#)
         case .crash: text(#"{"do":"crash""#)
         case .restart: text(#"{"do":"restart""#)

@@ -34,6 +34,10 @@ package enum ClusterCommand: Hashable, Sendable {
     case propose(NodeID?, text: String?)
     case message(MessageAction, MessageSelection)
     case crash(NodeID)
+    /// Makes a store crash before one of its next writes, counted from 1.
+    case crashBeforeWrite(NodeID, count: Int)
+    /// Runs a store's next background task, which would otherwise wait for its next tick.
+    case task(NodeID)
     /// Crashes the node first if it is up.
     case restart(NodeID)
     case compact(NodeID)
@@ -74,7 +78,7 @@ extension ClusterCommand {
             node.map { [$0] } ?? []
         case .timeout(let node), .crash(let node), .restart(let node), .compact(let node),
             .isolate(let node), .pause(let node, _), .message(_, .to(let node)),
-            .message(_, .from(let node)):
+            .message(_, .from(let node)), .crashBeforeWrite(let node, _), .task(let node):
             [node]
         case .run(_, let group), .elect(let group), .settle(let group), .stabilize(let group, _):
             group
@@ -103,6 +107,8 @@ extension ClusterCommand {
         case .resume(let node): .resume(node.map(new))
         case .burst(let node, let count): .burst(node.map(new), count: count)
         case .crash(let node): .crash(new(node))
+        case .crashBeforeWrite(let node, let count): .crashBeforeWrite(new(node), count: count)
+        case .task(let node): .task(new(node))
         case .restart(let node): .restart(new(node))
         case .compact(let node): .compact(new(node))
         case .partition(let groups): .partition(groups.map(new).filter { !$0.isEmpty })
@@ -143,6 +149,8 @@ extension ClusterCommand: CustomStringConvertible {
             "delay \(selection) \(milliseconds)ms"
         case .message(let action, let selection): "\(action) \(selection)"
         case .crash(let node): "crash \(node)"
+        case .crashBeforeWrite(let node, let count): "crash \(node) before write \(count)"
+        case .task(let node): "task \(node)"
         case .restart(let node): "restart \(node)"
         case .compact(let node): "compact \(node)"
         case .partition(let groups): "partition" + groups.map(names).joined(separator: " |")

@@ -16,6 +16,8 @@ package struct AttachSetup: Hashable, Sendable {
     /// Whether nodes that start together do so one tick after another.
     package var isStaggered = false
     package var libraryOptions: [LibraryOption] = []
+    /// Whether the nodes run with the store around their Raft.
+    package var hasStore = false
 
     package static let nodeCounts: ClosedRange<Int> = 1...9
 
@@ -24,6 +26,14 @@ package struct AttachSetup: Hashable, Sendable {
     /// The setup for an implementation that has reached `stage`.
     package init(for greeting: Greeting, at stage: Stage) {
         base = stage == .snapshots ? greeting.base : 0
+        self = fitting(greeting)
+    }
+
+    /// This setup with what the adapter dictates: a store always starts from its own snapshot.
+    package func fitting(_ greeting: Greeting) -> AttachSetup {
+        var setup = self
+        (setup.hasStore, setup.base) = (greeting.hasStore, greeting.hasStore ? greeting.base : base)
+        return setup
     }
 
     /// This setup with the timing of the implementation's own tester.
@@ -49,7 +59,7 @@ package struct LibraryOption: Hashable, Sendable {
 extension AttachSetup: CustomStringConvertible {
     package var description: String {
         var words = ["cluster", "nodes=\(nodeCount)", "seed=\(seed)"]
-        if base > 0 { words.append("base=\(base)") }
+        if hasStore || base > 0 { words.append(hasStore ? "layer=raftstore" : "base=\(base)") }
         if snapshotEvery > 0 { words.append("snapshot-every=\(snapshotEvery)") }
         if !usesAllFaults { words.append("faults=lab") }
         if blockingTime > 0 { words.append("blocking=\(blockingTime)ms") }

@@ -12,7 +12,7 @@ package struct ScheduleParser {
     package static let commandNames: [String] = [
         "step", "tick", "timeout", "run", "elect", "settle", "recover", "propose", "deliver",
         "drop", "duplicate", "hold", "release", "delay", "crash", "restart", "compact",
-        "partition", "isolate", "cut", "heal", "stabilize", "pause", "resume", "burst",
+        "partition", "isolate", "cut", "heal", "stabilize", "pause", "resume", "burst", "task",
     ]
     /// The most ticks or milliseconds in one command, so that each ends soon.
     package static let longestWait = 60_000
@@ -104,7 +104,12 @@ package struct ScheduleParser {
         case "delay":
             let selection = try selection()
             return .message(.delay(milliseconds: try duration()), selection)
-        case "crash": return .crash(try node())
+        case "crash":
+            let node = try node()
+            guard words.starts(with: ["before", "write"]) else { return .crash(node) }
+            words.removeFirst(2)
+            return .crashBeforeWrite(node, count: try number(in: 1...1_000))
+        case "task": return .task(try node())
         case "restart": return .restart(try node())
         case "compact": return .compact(try node())
         case "partition":
@@ -142,6 +147,8 @@ package struct ScheduleParser {
             case ("snapshot-every", 0...1_000_000): setup.snapshotEvery = value
             case _ where word == "faults=lab": setup.usesAllFaults = false
             case _ where word == "faults=all": setup.usesAllFaults = true
+            case _ where word == "layer=raft": setup.hasStore = false
+            case _ where word == "layer=raftstore": setup.hasStore = true
             default: throw error(.option)
             }
             words.removeFirst()

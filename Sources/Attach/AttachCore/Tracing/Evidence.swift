@@ -29,6 +29,9 @@ package struct Evidence {
         if let (name, distance) = finding.wrongResult {
             add(run.last(before: after) { line, _ in line.function == name }, at: distance)
         }
+        if case .store(let violation, _) = finding.kind {
+            addLines(containing: violation.clues, before: after)
+        }
         let subjects = finding.subjects
         addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
         for (from, to) in [(peer, node), (node, peer)] where peer != nil {
@@ -40,7 +43,8 @@ package struct Evidence {
         let isExplained = candidates.contains { $0.distance == 0 }
         if !isExplained { add(lastDecision(in: own), at: 1) }
         focus = candidates.min { $0.distance < $1.distance }?.place
-        guard let focus, let lines = run.trace(focus.request)?.lines else { return }
+        guard finding.function == nil, let focus, let lines = run.trace(focus.request)?.lines
+        else { return }
         // What else the node wrote on its way there, except its timers and its outbox.
         let chores = ["time", "elapsed", "beat", "elect", "msgs"]
         for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated()
@@ -56,6 +60,25 @@ package struct Evidence {
                 line.writes.contains { run.loss(of: $0, in: restart) != nil }
             }
             add(line.map { Place(restart, $0) }, at: 4)
+        }
+    }
+
+    /// Adds the store's latest lines that use one of these names, from its last two requests.
+    private mutating func addLines(containing clues: [String], before end: Place) {
+        var (before, requests): (Place, Set<Int>) = (end, [])
+        func matches(_ line: Trace.Line, _: Place) -> Bool {
+            !line.file.hasPrefix("raft/") && line.kind != "call"
+                && clues.contains { line.text.contains($0) }
+        }
+        while candidates.count < 60, let place = run.last(before: before, where: matches) {
+            requests.insert(place.request)
+            // A step that has waited for the region worker goes on in the next request.
+            let isSameStep =
+                requests.count == 1
+                || run.requests[place.request].exchange?.answer.store?.waits == true
+            guard requests.count <= 2 else { return }
+            add(place, at: isSameStep ? 0 : 6)
+            before = place
         }
     }
 

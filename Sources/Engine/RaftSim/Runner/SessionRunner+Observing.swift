@@ -86,6 +86,9 @@ extension SessionRunner {
             return nodes.first.map {
                 .indexes($0, indexes.map { FollowerIndexes(match: $0, next: $1) })
             }
+        case "WRITE", "TASKS", "RAN", "REQUEST", "REPLY":
+            guard let node = nodes.first else { return nil }
+            return AttachedStore.Part(keyword, text).map { .store(node, $0) }
         case "STAT", "START", "KILL", "BOOT":
             guard case .event(let event, let command) = lineReader?.read(line, number: 0).meaning
             else { return nil }
@@ -128,6 +131,33 @@ extension MessageFields {
         (term, commit) = (line.numbers("term").first, line.numbers("commit").first)
         (count, isSuccess) = (line.numbers("n").first, line.numbers("ok").first.map { $0 != 0 })
         name = line["kind"].map(String.init)
+    }
+}
+
+extension AttachedStore.Part {
+    fileprivate init?(_ keyword: String, _ text: String) {
+        let (name, rest) = text.splittingFirstWord
+        let fields = LineFields(rest)
+        let numbers = ["at", "keys", "bytes"].flatMap(fields.numbers)
+        switch (keyword, name) {
+        case ("WRITE", _):
+            guard let write = StoreWrite(text) else { return nil }
+            self = .wrote(write)
+        case ("TASKS", _): self = .tasks(text.split(separator: " ").map(String.init))
+        case ("REQUEST", _): self = .request(Int(name) ?? 0, rest)
+        case ("REPLY", _):
+            let (outcome, result) = rest.splittingFirstWord
+            self = .reply(Int(name) ?? 0, isSuccess: outcome == "ok", text: result)
+        case (_, "gc") where numbers.count == 2:
+            self = .ran(.logDeleted(from: numbers[0], through: numbers[1]))
+        case (_, "generate") where numbers.count == 4, (_, "apply") where numbers.count == 4:
+            let position = Position(index: numbers[0], term: numbers[1])
+            self = .ran(
+                name == "apply"
+                    ? .snapshotApplied(position, keys: numbers[2])
+                    : .snapshotGenerated(position, size: numbers[3]))
+        default: return nil
+        }
     }
 }
 

@@ -13,6 +13,9 @@ public struct Branch: Sendable, Identifiable {
     public internal(set) var forkStep: Int
     /// Every input since the start, with its step and time.
     public internal(set) var journal: [JournalEntry] = []
+    /// The command as it was given, by its offset in the journal, where the input alone does not
+    /// tell, as with `crash leader`.
+    package internal(set) var intents: [Int: String] = [:]
     /// The log output of an observed cluster, up to its newest line.
     var watchedLog = WatchedLog()
     public internal(set) var tip: Tip
@@ -56,8 +59,6 @@ public struct JournalEntry: Hashable, Sendable {
     /// The virtual time at which it was applied.
     public let time: VirtualTime
     public let input: Input
-    /// The command as it was given, if the input alone does not tell, as with `crash leader`.
-    package internal(set) var intent: String?
 
     package init(step: Int, time: VirtualTime, input: Input) {
         (self.step, self.time, self.input) = (step, time, input)

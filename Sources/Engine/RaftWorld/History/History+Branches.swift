@@ -98,6 +98,7 @@ extension History {
             tip: Branch.Tip(moves: moves, steps: step, time: time),
             checkpoints: parent.checkpoints.filter { $0.moves <= moves })
         branch.journal = Array(parent.journal.prefix(moves - step))
+        branch.intents = parent.intents.filter { $0.key < moves - step }
         branch.watchedLog = parent.watchedLog.forked(atStep: step)
         branches.append(branch)
         nextID += 1

@@ -129,9 +129,10 @@ public struct History: Sendable {
         if isInThePast {
             fork(named: freeName(), from: branch, moves: here.moves, step: here.step, time: time)
         }
-        var entry = JournalEntry(step: world.steps, time: world.now, input: input)
-        entry.intent = intent
-        branches[branchIndex].journal.append(entry)
+        let offset = branches[branchIndex].journal.count
+        if let intent { branches[branchIndex].intents[offset] = intent }
+        branches[branchIndex].journal.append(
+            JournalEntry(step: world.steps, time: world.now, input: input))
         writtenBytes += input.size * world.nodes.count
         inputs += 1
         recordNewMove()

@@ -27,6 +27,7 @@ struct ObservedClusterState: Sendable {
     var indexes: [[FollowerIndexes]]
     /// The messages that arrived or were lost in the last step of an attached cluster.
     var ended: [Flight] = []
+    var store: AttachedStore?
 
     init(_ setup: ClusterSetup) {
         logs = Array(repeating: nil, count: setup.nodeCount)

@@ -11,6 +11,7 @@ package enum AttachedPart: Sendable {
     /// A leader's matchIndex and nextIndex for each node.
     case indexes(NodeID, [FollowerIndexes])
     case printed(NodeID, String)
+    case store(NodeID, AttachedStore.Part)
     case finding(NodeID, name: String, says: String, isWarning: Bool)
 }
 
@@ -93,7 +94,10 @@ extension Simulation {
         _ part: AttachedPart, answering request: Flight?, into trace: inout [Event]
     ) {
         switch part {
-        case .event(let event, let command): take(event, command, "", into: &trace)
+        case .event(let event, let command):
+            take(event, command, "", into: &trace)
+            if case .state = event.kind {} else { observation?.store?.take(event) }
+        case .store(let node, let part): take(part, at: node, into: &trace)
         case .input(let input): take(input, into: &trace)
         case .sent(let sent):
             let isReply = sent.outline.kind.isResponse && sent.outline.to == request?.message.from
@@ -183,7 +187,7 @@ extension AttachedPart {
     fileprivate var followsChanges: Bool {
         switch self {
         case .sent, .finding: true
-        case .event, .input, .entry, .indexes, .printed: false
+        case .event, .input, .entry, .indexes, .printed, .store: false
         }
     }
 }

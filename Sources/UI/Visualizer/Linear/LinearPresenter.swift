@@ -156,7 +156,8 @@ struct LinearPresenter: ModelLocalizing {
 
     /// A side view, as sentences.
     func sideView(_ side: SideView) -> [String] {
-        side.lacksData(in: model.world) ? [say("seen.paneNotLogged")] : side.pane.spoken(model)
+        side.lacksData(in: model.world)
+            ? [say("seen.paneNotLogged")] : side.pane(in: model.world).spoken(model)
     }
 
     /// Whether an invariant is violated, in a few words.

@@ -233,7 +233,7 @@ extension Model {
     mutating func moveSelection(by change: Int) {
         switch selection.focus {
         case .nodes, .log: selection.moveNode(by: change, in: world)
-        case .messages: selection.side.pane.move(&self, by: change)
+        case .messages: selection.side.pane(in: world).move(&self, by: change)
         case .history, .why, .time: moveRow(by: change)
         case .snapshots:
             selection.snapshotsOffset = scrolled(
@@ -267,7 +267,8 @@ extension Model {
     private func scrolled(_ offset: Int, by change: Int, of view: SideView, in pane: PaneName)
         -> Int
     {
-        let last = inside(of: pane).map { view.pane.init(model: self).lastOffset(in: $0) } ?? 0
+        let last =
+            inside(of: pane).map { view.pane(in: world).init(model: self).lastOffset(in: $0) } ?? 0
         return min(max(0, min(offset, last) + change), last)
     }
 

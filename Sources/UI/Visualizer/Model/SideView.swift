@@ -6,8 +6,12 @@ package enum SideView: String, Sendable, CaseIterable {
     case messages, network, snapshots, loop, disk, request, clients
 
     /// The type that implements this view.
-    var pane: any SidePane.Type {
+    func pane(in world: Simulation) -> any SidePane.Type {
         switch self {
+        case .disk where world.attachedStore != nil: AttachedStoreView<AttachedDiskRows>.self
+        case .snapshots where world.attachedStore != nil: AttachedStoreView<AttachedTaskRows>.self
+        case .request where world.attachedStore != nil, .clients where world.attachedStore != nil:
+            AttachedStoreView<AttachedRequestRows>.self
         case .messages: MessagesView.self
         case .network: NetworkView.self
         case .snapshots: SnapshotsView.self
@@ -26,8 +30,11 @@ package enum SideView: String, Sendable, CaseIterable {
     }
 
     /// Whether this view has no data because the cluster is read from a log: a log says nothing
-    /// about links, disks and ready loops.
-    func lacksData(in world: Simulation) -> Bool { world.isObserved && self != .messages }
+    /// about links, disks and ready loops. An attached store reports on some of them.
+    func lacksData(in world: Simulation) -> Bool {
+        world.isObserved && self != .messages
+            && (world.attachedStore == nil || self == .network || self == .loop)
+    }
 }
 
 /// A view beside the nodes: everything that the screen, the keys and linear mode need from it.

@@ -80,7 +80,11 @@ struct PanesView: ModelLocalizing {
         case .messages where model.selection.side.lacksData(in: model.world),
             .snapshots where SideView.snapshots.lacksData(in: model.world):
             ParagraphView(say("seen.paneNotLogged"), .textDim).render(in: inside, on: &buffer)
-        case .messages: model.selection.side.pane.init(model: model).render(in: inside, on: &buffer)
+        case .messages:
+            model.selection.side.pane(in: model.world).init(model: model).render(
+                in: inside, on: &buffer)
+        case .snapshots where model.world.isObserved:
+            AttachedStoreView<AttachedTaskRows>(model: model).render(in: inside, on: &buffer)
         case .snapshots:
             SnapshotsView(model: model, offset: model.selection.snapshotsOffset).render(
                 in: inside, on: &buffer)
@@ -103,8 +107,8 @@ struct PanesView: ModelLocalizing {
         }
         let note =
             switch pane {
-            case .messages: model.selection.side.pane.note(model)
-            case .snapshots: SnapshotsView.note(model)
+            case .messages: model.selection.side.pane(in: model.world).note(model)
+            case .snapshots: SideView.snapshots.pane(in: model.world).note(model)
             case .history: historyNote
             case .why: why?.sources ?? ""
             case .invariants: say("screen.checkedAfterEveryStep")

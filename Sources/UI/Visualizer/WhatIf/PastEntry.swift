@@ -26,7 +26,7 @@ extension History {
         let step = branch.steps(atMove: move)
         if step == branch.steps(atMove: move - 1) {
             let entry = journal[move - step - 1]
-            let line = entry.intent ?? "\(entry.input)"
+            let line = branch.intents[move - step - 1] ?? "\(entry.input)"
             let resolved = line.hasPrefix("set ") ? line : "\(entry.input)"
             return PastAction(line: line, resolved: resolved, time: entry.time)
         }

@@ -35,7 +35,7 @@ final class AdapterPool: Sendable {
     {
         let errors = Mutex<[(run: Int, error: AdapterError)]>([])
         let tally = Mutex(FuzzTally(runs: search.runs, keepsGoing: search.keepsGoing))
-        let end = search.seconds.map { realMicroseconds() + $0 * 1_000_000 } ?? .max
+        let end = search.microseconds.map { realMicroseconds() + $0 } ?? .max
         forEachAdapter { adapter, isFirst in
             let progress = isFirst ? ProgressLine(after: 300_000) : nil
             var (number, checks, isAbandoned) = (0, 0, false)

@@ -1,8 +1,6 @@
 import ArgumentParser
 import AttachCore
 import AttachGo
-import AttachReports
-import AttachUI
 import Platform
 import RaftCore
 
@@ -13,12 +11,16 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         discussion: say("cli.attach.discussion"))
 
     enum Faults: String, CaseIterable, ExpressibleByArgument { case lab, all }
+    enum Layer: String, CaseIterable, ExpressibleByArgument { case raft, raftstore }
 
     @Argument(help: .say("cli.attach.folder"), completion: .directory)
     var folder: String?
 
     @Option(help: ArgumentHelp(say("cli.attach.command"), valueName: "program"))
     var command: String?
+
+    @Option(help: .say("cli.attach.layer"))
+    var layer: Layer?
 
     @Option(help: .say("cli.attach.nodes"))
     var nodes: Int?
@@ -67,12 +69,12 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
 
     @OptionGroup var appearance: AppearanceOptions
 
-    private var ignoredRules: Set<String> {
+    var ignoredRules: Set<String> {
         Set(ignore.flatMap { $0.split(separator: ",") }.map(String.init))
     }
 
     /// The seconds for fuzzing; nil if they are not limited.
-    private var timeLimit: Int? {
+    var timeLimit: Int? {
         seconds ?? (fuzz && runs == nil ? AttachRun.defaultSeconds : nil)
     }
 
@@ -123,6 +125,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         if nodes != nil, fuzz || replay != nil { throw ValidationError(say("cli.attach.ownNodes")) }
         if seed != nil, replay != nil { throw ValidationError(say("cli.attach.ownSeed")) }
         if command != nil, !field.isEmpty { throw ValidationError(say("cli.attach.noFields")) }
+        if command != nil, layer != nil { throw ValidationError(say("cli.attach.store.noLayers")) }
         if source, save == nil { throw ValidationError(say("cli.attach.needsSave")) }
         if test != nil, test == save { throw ValidationError(say("cli.attach.sameFile")) }
     }
@@ -132,79 +135,40 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         let script = try replay.map(AttachScript.init)
         let isReporting = fuzz || script != nil
         if !isReporting { try appearance.checkTerminal() }
-        let target = try reportingFailure { () throws(AttachTargetError) in
-            try AttachTarget(folder: folder, command: command, fields: fields)
-        }
+        let target = try target(
+            wantsStore: layer.map { $0 == .raftstore } ?? script?.hasStore ?? false)
         if test != nil, target.testWriter == nil { throw reportError(say("cli.attach.noTest")) }
-        showProgress(say("cli.attach.building", ["name": target.name]))
-        let attachment = try reportingFailure { () throws(AttachTargetError) in
-            try target.launch(seconds: timeLimit)
+        let attachment = try reportingFailure { () throws(AttachTargetError) in try launch(target) }
+        let greeting = attachment.adapter.greeting
+        if script?.hasStore == true, !greeting.hasStore {
+            throw reportError(say("cli.attach.store.needed", ["file": replay ?? ""]))
         }
-        showProgress(nil)
         guard isReporting else {
-            var setup = attachment.setup.timed(like: attachment.adapter.greeting)
+            var setup = attachment.setup.timed(like: greeting)
             (setup.nodeCount, setup.seed) = (nodes ?? setup.nodeCount, seed ?? setup.seed)
+            // The limit of the lab's tests for part 2C.
+            if greeting.hasStore, attachment.probe.stage == .snapshots { setup.snapshotEvery = 10 }
             return try AttachScreen(target, attachment, appearance).show(
                 Schedule(setup), ignoring: ignoredRules)
         }
-        try report(on: attachment, of: target, replaying: script)
+        try AttachReporter(self, target, attachment, script).run()
     }
 
-    private func report(
-        on attachment: Attachment, of target: AttachTarget, replaying script: AttachScript?
-    ) throws {
-        let rules = ignoredRules.union(script?.recording?.ignoredRules ?? [])
-        var run = AttachRun(attachment, ignoring: rules)
-        if !json { printOut(formatter(run).introduction + "\n") }
-        flushOutput()
-        if let script {
-            try run.replay(script)
-            run.addEvidence()
-            try printReport(of: run, on: attachment)
-        } else {
-            try Interruption.catching {
-                let search = AttachRun.Search(
-                    seconds: timeLimit, runs: runs,
-                    firstSeed: seed ?? 1, usesAllFaults: faults == .all, keepsGoing: keepGoing,
-                    jobs: jobs)
-                try reportingFailure { () throws(AttachTargetError) in try run.fuzz(search) }
-                run.addEvidence()
-                try printReport(of: run, on: attachment)
-                // A search that was cut short must not look like one that found nothing.
-                if run.report.failures.isEmpty { Interruption.exitIfRequested() }
-            }
+    private func target(wantsStore: Bool) throws -> AttachTarget {
+        let target = try reportingFailure { () throws(AttachTargetError) in
+            try AttachTarget(folder: folder, command: command, fields: fields)
         }
-        if let file = test,
-            let failure = (run.report.failures.first ?? run.report.warnings.first)?.failing,
-            let writer = target.testWriter
-        {
-            let narrator = AttachNarrator(l10n)
-            let summary = [narrator.sentence(failure.finding), narrator.rule(of: failure.finding)]
-            let text = writer.text(
-                for: failure, on: attachment.adapter, path: file,
-                summary: summary.compactMap(\.self))
-            try saveFile(text, to: file, note: say("cli.attach.wroteTest", ["file": file]))
+        guard wantsStore, folder != nil else { return target }
+        guard let store = target.store else {
+            throw reportError(target.storeNote ?? say("cli.attach.store.noLayers"))
         }
-        if let schedule = run.schedule {
-            if let file = save {
-                let traced = source ? TracedRun(on: attachment.tracer.adapter) : nil
-                let text = AttachRecording.text(
-                    of: schedule, on: attachment.adapter, ignoring: rules, source: traced, l10n)
-                if let traced, traced.trace(0) == nil { printError(say("source.notSaved")) }
-                guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
-                try saveFile(text, to: file, note: say("cli.attach.saved", ["file": file]))
-            }
-            if !json, ObservedScreen.canOffer(appearance), ObservedScreen.isWanted() {
-                try AttachScreen(target, attachment, appearance).show(schedule, ignoring: rules)
-            }
-        }
-        if run.report.verdict != .none { throw ExitCode(run.report.verdict == .broken ? 1 : 2) }
+        return store
     }
 
-    private func printReport(of run: AttachRun, on attachment: Attachment) throws {
-        try reportingFailure(attachment.checkAdapter)
-        if let fault = run.adapterFault { throw reportError(AttachNarrator(l10n).message(fault)) }
-        json ? printJSON(formatter(run).json) : printOut(formatter(run).text)
+    func launch(_ target: AttachTarget) throws(AttachTargetError) -> Attachment {
+        showProgress(say("cli.attach.building", ["name": target.name]))
+        defer { showProgress(nil) }
+        return try target.launch(seconds: timeLimit)
     }
 
     /// Fails before the search if its result could not be saved.
@@ -221,16 +185,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         }
     }
 
-    private func formatter(_ run: AttachRun) -> AttachReportFormatter {
-        AttachReportFormatter(run.report, l10n: l10n, columns: TerminalSize.textColumns)
-    }
-
-    private func saveFile(_ text: String, to file: String, note: String) throws {
-        try TextFile.replace(file, with: text)
-        if !json { printOut("\n" + note) }
-    }
-
-    private func reportingFailure<Value>(_ body: () throws(AttachTargetError) -> Value) throws
+    func reportingFailure<Value>(_ body: () throws(AttachTargetError) -> Value) throws
         -> Value
     {
         do { return try body() } catch {

@@ -8,7 +8,7 @@ import RaftSim
 struct AttachRun {
     /// How to fuzz.
     struct Search {
-        var seconds: Int?
+        var microseconds: Int?
         var runs: Int?
         var firstSeed: Int
         var usesAllFaults: Bool
@@ -17,11 +17,11 @@ struct AttachRun {
         var jobs: Int?
     }
 
-    private(set) var report: AttachReport
+    var report: AttachReport
     /// The run that is worth saving or opening: the failure, the replayed script, or a warning.
     private(set) var schedule: Schedule?
 
-    private let attachment: Attachment
+    let attachment: Attachment
     private let ignoredRules: Set<String>
 
     static let defaultSeconds = 20
@@ -125,6 +125,8 @@ struct AttachScript {
     private let text: String
     /// Nil if the file is a list of commands.
     private(set) var recording: AttachRecording?
+    /// Whether its `cluster` line asks for the raftstore.
+    private(set) var hasStore = false
 
     /// - Throws: `ExitCode(2)` after printing the error.
     init(_ path: String) throws {
@@ -135,7 +137,8 @@ struct AttachScript {
         let first = text.split(whereSeparator: \.isNewline).first { !$0.hasPrefix("#") }
         if first?.hasPrefix("raftarium ") == true { recording = try read(bytes) }
         // Report mistakes before the build, which takes a while.
-        if recording == nil { _ = try commands(defaultSetup: AttachSetup()) }
+        hasStore = try (recording?.schedule.setup ?? commands(defaultSetup: AttachSetup()).setup)
+            .hasStore
     }
 
     private func read(_ bytes: [UInt8]) throws -> AttachRecording {

@@ -13,7 +13,7 @@ struct AttachTarget {
 
     /// The folder or the command, as the user typed it.
     let name: String
-    private let source: Source
+    private var source: Source
 
     init(folder: String?, command: String?, fields: [String: String]) throws(AttachTargetError) {
         name = folder ?? command ?? ""
@@ -23,6 +23,26 @@ struct AttachTarget {
                 ? .shellCommand(name) : .go(try GoProject(folder: name), fields: fields)
         } catch {
             throw AttachTargetError(error)
+        }
+    }
+
+    /// The raftstore of the same checkout; nil unless it has been written.
+    var store: AttachTarget? {
+        guard case .go(let project, let fields) = source, case .written(let store) = project.store
+        else { return nil }
+        var target = self
+        target.source = .go(store, fields: fields)
+        return target
+    }
+
+    /// Why the raftstore does not run with this target, or how it would; nil unless it is TinyKV's.
+    var storeNote: String? {
+        guard case .go(let project, _) = source else { return nil }
+        return switch project.store {
+        case nil: nil
+        case .absent: say("cli.attach.store.absent")
+        case .unwritten: say("cli.attach.store.unwritten")
+        case .written: say("cli.attach.store.separate")
         }
     }
 
@@ -55,6 +75,7 @@ struct AttachTarget {
         let end = seconds.map { realMicroseconds() + max($0, 10) * 1_000_000 } ?? .max
         let probe = StageProbe(adapter) { realMicroseconds() > end || Task.isCancelled }
         let attachment = Attachment(adapter: adapter, probe: probe, built: built)
+        attachment.storeNote = storeNote
         try attachment.checkAdapter()
         return attachment
     }
@@ -84,6 +105,8 @@ struct AttachTarget {
 final class Attachment {
     let adapter: AdapterProcess
     let probe: StageProbe
+    /// How what is tested relates to TinyKV's raftstore.
+    var storeNote: String?
     /// Keeps the adapter's program on disk, so that it can be started again.
     fileprivate let built: GoAdapter?
 
@@ -113,7 +136,7 @@ final class Attachment {
 
     /// What is tested and what is not.
     var notes: [String] {
-        AttachNarrator(l10n).notes(adapter.greeting, probe)
+        AttachNarrator(l10n).notes(adapter.greeting, probe) + (storeNote.map { [$0] } ?? [])
             + (built?.lacksPausePoints == true ? [say("cli.attach.noPauses")] : [])
     }
 

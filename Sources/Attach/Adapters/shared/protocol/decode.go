@@ -43,6 +43,12 @@ func (r *Request) setText(name, text []byte) (err error) {
 		r.Do = string(text)
 	case "point":
 		r.Point = string(text)
+	case "op":
+		r.Op = string(text)
+	case "key":
+		r.Key = string(text)
+	case "value":
+		r.Value = string(text)
 	case "data":
 		r.Data, err = base64.StdEncoding.DecodeString(string(text))
 	}
@@ -69,6 +75,8 @@ func (r *Request) setNumber(name []byte, number int64) {
 		r.Last = true
 	case "command":
 		r.Command = number
+	case "writes":
+		r.Writes = int(number)
 	case "nodes":
 		r.Nodes = int(number)
 	case "base":

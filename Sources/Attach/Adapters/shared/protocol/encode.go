@@ -164,6 +164,10 @@ func (e *encoder) effects(answer *Answer) {
 		e.key("paused")
 		e.reflected(answer.Paused)
 	}
+	if answer.Store != nil {
+		e.key("store")
+		e.reflected(answer.Store)
+	}
 	if answer.trace != nil {
 		e.key("trace")
 		e.reflected(answer.trace)

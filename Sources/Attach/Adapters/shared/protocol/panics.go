@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"fmt"
+	"path/filepath"
 	"runtime"
 	"strings"
 )
@@ -17,6 +18,9 @@ var sourceFolder = func() string {
 	}
 	return file
 }()
+
+// IncludeNeighbors makes the packages beside the Raft package count as the user's code.
+func IncludeNeighbors() { sourceFolder = filepath.Dir(filepath.Dir(sourceFolder)) + "/" }
 
 // Try calls a function and returns its panic, if any.
 func Try(function func()) (problem *Problem) {
@@ -54,9 +58,10 @@ func Where() (lines []string) {
 }
 
 // UserFile returns a path relative to the user's Raft package, if the file is the user's.
+// TinyKV's logger is not, because it only passes a panic on.
 func UserFile(path string) (string, bool) {
 	name := strings.TrimPrefix(path, sourceFolder)
-	return name, name != path && !strings.Contains(name, marker)
+	return name, name != path && !strings.Contains(name, marker) && name != "log/log.go"
 }
 
 // The build turns a call such as log.Fatalf(...) into Fatalf(log.Fatalf)(...). The result panics

@@ -19,6 +19,7 @@ type Greeting struct {
 	Options  []string `json:"options,omitempty"`
 	Points   []Point  `json:"points,omitempty"`
 	Trace    bool     `json:"trace,omitempty"` // Serve sets it.
+	Store    bool     `json:"store,omitempty"`
 }
 
 // Point is a place in the code at which a goroutine can be paused.
@@ -31,19 +32,21 @@ type Point struct {
 
 // Request is one line from Raftarium.
 type Request struct {
-	Do            string
-	Node          int
-	Draw          int64
-	Nodes         int
-	Base          int
-	SnapshotEvery int
-	From          int
-	Data          []byte
-	Call, Reply   int64
-	More          bool
-	Command       int64
-	Point         string
-	Trace, Last   bool
+	Do             string
+	Node           int
+	Draw           int64
+	Nodes          int
+	Base           int
+	SnapshotEvery  int
+	From           int
+	Data           []byte
+	Call, Reply    int64
+	More           bool
+	Command        int64
+	Point          string
+	Trace, Last    bool
+	Op, Key, Value string
+	Writes         int
 
 	// The cluster's options for the library. Zero stands for the default.
 	MaxInflight, MaxMessageBytes int
@@ -116,6 +119,35 @@ type Problem struct {
 	Where   []string `json:"where,omitempty"`
 }
 
+// Store is what a request did to the store around a Raft.
+type Store struct {
+	Writes  []string `json:"writes,omitempty"`
+	Replies []Reply  `json:"replies,omitempty"`
+	Tasks   []string `json:"tasks,omitempty"` // those that wait, in the order in which they will run
+	Ran     *Task    `json:"ran,omitempty"`
+	Last    uint64   `json:"last"` // the last index of the log in memory
+	Waits   bool     `json:"waits,omitempty"`
+	Crashed bool     `json:"crashed,omitempty"`
+}
+
+// Reply is the answer to a client's request.
+type Reply struct {
+	Command int64    `json:"command"`
+	Error   string   `json:"error,omitempty"`
+	Op      string   `json:"op,omitempty"`    // what it says that it answers
+	Pairs   []string `json:"pairs,omitempty"` // the keys that were read, each followed by its value
+	Lacks   string   `json:"lacks,omitempty"`
+}
+
+// Task is a task of a background worker. The numbers describe its snapshot.
+type Task struct {
+	Name  string `json:"name"`
+	Index uint64 `json:"index"`
+	Term  uint64 `json:"term"`
+	Keys  int    `json:"keys"`
+	Bytes int    `json:"bytes"`
+}
+
 // Answer is what a request caused. Always set State if it can be read: Serve omits it if it is
 // unchanged.
 type Answer struct {
@@ -126,6 +158,7 @@ type Answer struct {
 	Applied            []Applied
 	Problems           []Problem
 	Paused             []string // the points at which goroutines have begun to wait
-	Error              string   // why the adapter itself can't go on
+	Store              *Store
+	Error              string // why the adapter itself can't go on
 	trace              interface{}
 }

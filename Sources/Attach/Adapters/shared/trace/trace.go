@@ -75,7 +75,7 @@ var (
 	lines   []*line
 	threads map[string]int
 	isCut   bool
-	probe   = regexp.MustCompile(`\.(zzRawNode\.(status|progress|termInMemory)|\(\*Monitor\)\.Probe)\(`)
+	probe   = regexp.MustCompile(`\.(zzRawNode\.(status|progress|termInMemory|lastIndex)|\(\*Monitor\)\.Probe)\(`)
 	stack   = make([]byte, 16<<10)
 )
 

@@ -15,7 +15,7 @@ const mostElements = 9
 
 // A node is what is known of the user's structs for one server.
 type node struct {
-	roots          [2]reflect.Value // the Raft, and the RawNode around it
+	roots          [3]reflect.Value // the Raft, the RawNode around it, and a raftstore's PeerStorage
 	fields         []value
 	paths          map[pointer]string
 	calls, skipped int
@@ -29,7 +29,7 @@ type pointer struct {
 // adopt recognizes the node's struct as soon as its constructor has it in a variable.
 func (n *node) adopt(v reflect.Value) {
 	if (request.Do == "start" || request.Do == "restart") && v.Kind() == reflect.Ptr && !v.IsNil() {
-		if index, ok := map[string]int{"Raft": 0, "raft": 0, "RawNode": 1}[v.Type().Elem().Name()]; ok {
+		if index, ok := map[string]int{"Raft": 0, "raft": 0, "RawNode": 1, "PeerStorage": 2}[v.Type().Elem().Name()]; ok {
 			n.roots[index] = v
 		}
 	}

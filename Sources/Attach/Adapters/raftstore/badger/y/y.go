@@ -1,0 +1,14 @@
+// Package y has the helpers of badger that TinyKV uses.
+package y
+
+import "fmt"
+
+type ValueStruct struct{ Value []byte }
+
+func Assert(holds bool) { AssertTruef(holds, "Assert failed") }
+
+func AssertTruef(holds bool, format string, arguments ...interface{}) {
+	if !holds {
+		panic(fmt.Sprintf(format, arguments...))
+	}
+}

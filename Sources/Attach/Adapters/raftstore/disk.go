@@ -1,0 +1,127 @@
+package raftstore
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"strconv"
+	"strings"
+
+	zzbadger "raftarium/badger"
+	zzengine "raftarium/engine_util"
+	zzmeta "raftarium/meta"
+	zzpb "raftarium/pb"
+	zzprotocol "raftarium/protocol"
+	zzserverpb "raftarium/raft_serverpb"
+)
+
+type zzPosition struct{ index, term uint64 }
+
+// zzOwnCommand stands for an entry that the store has proposed by itself, which is CompactLog.
+const zzOwnCommand = -1
+
+// zzDisk follows the writes to both engines.
+type zzDisk struct {
+	local zzserverpb.RaftLocalState
+	apply zzserverpb.RaftApplyState
+	terms map[uint64]uint64 // of the entries, by their indexes
+}
+
+var (
+	zzLogKey     = zzmeta.RaftLogKey(zzRegion, 0)
+	zzLocalKey   = zzmeta.RaftStateKey(zzRegion)
+	zzApplyKey   = zzmeta.ApplyStateKey(zzRegion)
+	zzRegionKey  = zzmeta.RegionStateKey(zzRegion)
+	zzDataPrefix = []byte(zzengine.CfDefault + "_")
+)
+
+// take notes one write, and describes its key and its value as the protocol does.
+func (d *zzDisk) take(engine string, item *zzbadger.Item) string {
+	key := item.Key()
+	data, _ := item.Value()
+	var name, value string
+	switch prefix := len(zzLogKey) - 8; {
+	case len(key) == len(zzLogKey) && bytes.HasPrefix(key, zzLogKey[:prefix]):
+		var entry zzpb.Entry
+		entry.Unmarshal(data)
+		index := binary.BigEndian.Uint64(key[prefix:])
+		if engine == "raft" && item.IsDeleted() {
+			delete(d.terms, index)
+		} else if engine == "raft" {
+			d.terms[index] = entry.Term
+		}
+		name, value = "entry:"+zzNumbers(index), zzNumbers(entry.Term)
+	case bytes.Equal(key, zzLocalKey):
+		var state zzserverpb.RaftLocalState
+		if state.Unmarshal(data); engine == "raft" {
+			d.local = state
+		}
+		hard := state.HardState
+		name = "RaftLocalState"
+		value = zzNumbers(hard.GetTerm(), hard.GetVote(), hard.GetCommit(), state.LastIndex, state.LastTerm)
+	case bytes.Equal(key, zzApplyKey):
+		var state zzserverpb.RaftApplyState
+		if state.Unmarshal(data); engine == "kv" {
+			d.apply = state
+		}
+		name = "RaftApplyState"
+		value = zzNumbers(state.AppliedIndex, state.TruncatedState.GetIndex(), state.TruncatedState.GetTerm())
+	case bytes.Equal(key, zzRegionKey):
+		name, value = "RegionLocalState", zzNumbers(uint64(len(data)))
+	case bytes.HasPrefix(key, zzDataPrefix):
+		name, value = "data:"+zzWord(key[len(zzDataPrefix):]), zzWord(data)
+	default:
+		name, value = fmt.Sprintf("other:%x", key), zzNumbers(uint64(len(data)))
+	}
+	if item.IsDeleted() {
+		return name
+	}
+	return name + " " + value
+}
+
+func (d *zzDisk) term(index uint64) uint64 {
+	if index == d.apply.TruncatedState.GetIndex() {
+		return d.apply.TruncatedState.GetTerm()
+	}
+	return d.terms[index]
+}
+
+// log returns what a restart would load, up to the first entry that is missing.
+func (d *zzDisk) log(commands map[zzPosition]int64) *zzprotocol.Log {
+	base := d.apply.TruncatedState.GetIndex()
+	log := &zzprotocol.Log{Base: int64(base), BaseTerm: zzprotocol.Known(int64(d.term(base)))}
+	for index := base + 1; index <= d.local.LastIndex && d.terms[index] != 0; index++ {
+		log.Terms = append(log.Terms, int64(d.terms[index]))
+		log.Commands = append(log.Commands, commands[zzPosition{index, d.terms[index]}])
+	}
+	return log
+}
+
+// zzNumbers shows an unsigned number that has underflowed as a negative one.
+func zzNumbers(numbers ...uint64) string {
+	var text []byte
+	for _, number := range numbers {
+		text = strconv.AppendInt(append(text, ','), int64(number), 10)
+	}
+	return string(text[1:])
+}
+
+// zzWord makes a key or a value one word of ASCII.
+func zzWord(data []byte) string {
+	quoted := strconv.QuoteToASCII(string(data))
+	if len(data) > 0 {
+		quoted = quoted[1 : len(quoted)-1]
+	}
+	return strings.ReplaceAll(quoted, " ", `\x20`)
+}
+
+// zzReadAll returns the clients' keys, each followed by its value.
+func zzReadAll(txn *zzbadger.Txn) (pairs []string) {
+	keys := zzengine.NewCFIterator(zzengine.CfDefault, txn)
+	defer keys.Close()
+	for keys.Seek(nil); keys.Valid(); keys.Next() {
+		value, _ := keys.Item().Value()
+		pairs = append(pairs, zzWord(keys.Item().Key()), zzWord(value))
+	}
+	return pairs
+}

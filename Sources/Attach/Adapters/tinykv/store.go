@@ -1,0 +1,28 @@
+package raft
+
+// What the adapter for the raftstore needs from inside the raft package.
+
+import (
+	pb "raftarium/pb"
+	zzprotocol "raftarium/protocol"
+)
+
+// ZZStatus returns a node's state without its log, its last index, and what it has handed over.
+func ZZStatus(node *RawNode, nodes int) (state *zzprotocol.State, last, applied uint64) {
+	n := zzRawNode{node: node}
+	role, hard := n.status()
+	state = &zzprotocol.State{
+		Role: role, Term: int64(hard.term), Vote: zzKnown(hard.vote), Commit: zzKnown(hard.commit),
+	}
+	if role == "leader" {
+		state.Match, state.Next = n.progress(nodes)
+	}
+	return state, n.lastIndex(), node.Raft.RaftLog.applied
+}
+
+func (n zzRawNode) lastIndex() uint64 { return n.node.Raft.RaftLog.LastIndex() }
+
+// ZZDescribe returns the fields of a message.
+func ZZDescribe(message *pb.Message) zzprotocol.Message {
+	return zzMessages([]pb.Message{*message})[0].describe()
+}

@@ -1,0 +1,81 @@
+import RaftCore
+
+/// Something that the store around a Raft did wrong, as its disk or its clients show.
+package enum StoreViolation: Hashable, Sendable {
+    case recordMissing(name: String, isInOtherEngine: Bool)
+    case entryMissing(index: Int, truncated: Int, last: Int)
+    case wrongLastTerm(index: Int, saved: Int, actual: Int)
+    case staleTail(saved: Int, actual: Int)
+    case appliedBeyondLast(applied: Int, last: Int)
+    case truncatedBeyondApplied(truncated: Int, applied: Int)
+    case truncatedWentBack(from: Int, to: Int)
+    case wrongTruncatedTerm(index: Int, saved: Int, actual: Int)
+    /// The node has told another one something that is not on its disk.
+    case entriesNotSaved(index: Int, last: Int)
+    case termNotSaved(term: Int, saved: Int)
+    case voteNotSaved(candidate: NodeID, term: Int)
+    /// A nil value stands for a key that does not exist.
+    case wrongData(applied: Int, key: String, stored: String?, expected: String?)
+    case appliedNotSaved(index: Int, saved: Int)
+    /// - Parameter index: nil if the request has no entry.
+    case successWithoutCommit(ClientOperation, index: Int?, isReplaced: Bool)
+    case answerToAnother(ClientOperation, kind: String)
+    case incompleteAnswer(ClientOperation, lacks: String)
+    /// - Parameter since: the newest index that a client had seen when the read began.
+    case staleRead(ClientOperation, got: [String: String], expected: [String: String], since: Int)
+    case neverAnswered(ClientOperation, index: Int)
+    case answeredTwice(ClientOperation)
+
+    var rule: Rule? {
+        switch self {
+        case .recordMissing, .appliedBeyondLast: .startsFromDisk
+        case .entryMissing, .wrongLastTerm, .staleTail: .diskHoldsLog
+        case .truncatedBeyondApplied: .snapshotCovers
+        case .wrongTruncatedTerm: .snapshotTerm
+        case .entriesNotSaved, .termNotSaved, .voteNotSaved: .persistBeforeSend
+        case .wrongData: .sameData
+        case .appliedNotSaved: .appliedIndexWithData
+        case .successWithoutCommit(_, _, isReplaced: false): .answerAfterApply
+        case .successWithoutCommit, .answerToAnother: .answerMatchesTerm
+        case .staleRead: .readsAreFresh
+        case .neverAnswered, .answeredTwice: .answeredOnce
+        case .truncatedWentBack, .incompleteAnswer: nil
+        }
+    }
+
+    var ruleName: String {
+        if case .truncatedWentBack = self { "truncatedIndex" } else { rule?.name ?? "response" }
+    }
+
+    /// Whether a client or a restart gets over it.
+    var isWarning: Bool { rule == .answeredOnce || rule == .appliedIndexWithData }
+
+    /// What the lines that have to do with it contain. These names are the skeleton's.
+    var clues: [String] {
+        let log = ["SetMeta(", "DeleteMeta(", "LastIndex =", "LastTerm =", "WriteToDB("]
+        let truncation = ["TruncatedState", "ScheduleCompactLog(", "AppliedIndex ="]
+        let data = ["SetCF(", "DeleteCF(", "WriteToDB(", "Reset(", "AppliedIndex =", "<-"]
+        switch self {
+        case .recordMissing: return ["StateKey(", "RegionState(", "clearMeta(", "WriteToDB("]
+        case .entryMissing, .wrongLastTerm, .staleTail, .entriesNotSaved: return log
+        case .appliedBeyondLast: return log + truncation
+        case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm: return truncation
+        case .termNotSaved, .voteNotSaved: return ["HardState", "StateKey(", "WriteToDB(", "Send("]
+        case .wrongData, .appliedNotSaved: return data + ["ApplyStateKey("]
+        case .staleRead: return data + ["GetCF", ".Txn", ".Done("]
+        case .incompleteAnswer: return [".Done(", ".Txn", "Response"]
+        case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice:
+            return [".Done(", "proposals", ".index", ".term"]
+        }
+    }
+}
+
+/// The part of TinyKV's raftstore that is responsible for what went wrong.
+package enum LabFunction: String, Sendable {
+    case append = "Append"
+    case saveReadyState = "SaveReadyState"
+    case applySnapshot = "ApplySnapshot"
+    case handleRaftReady = "HandleRaftReady"
+    case compactLog = "CompactLog"
+    case proposeRaftCommand
+}

@@ -1,0 +1,74 @@
+extension GoKind {
+    /// TinyKV's raftstore, together with the raft package that it runs.
+    static let raftstore = GoKind(
+        name: "raftstore", recognizes: { _ in false },
+        addAdapter: { overlay, _ in overlay.addStoreAdapter() }, storeFolder: "kv/raftstore")
+}
+
+extension GoProject {
+    /// Whether the checkout has a raftstore that can be tested.
+    package enum Store: Sendable {
+        case written(GoProject)
+        /// Its functions, or those of RawNode, are still the skeleton's.
+        case unwritten
+        case absent
+    }
+
+    /// Nil unless this is TinyKV's raft package.
+    package var store: Store? {
+        guard kind.name == GoKind.tinykv.name else { return nil }
+        let source = GoSource(folder: folder.parentFolder + "/kv/raftstore")
+        guard let handler = source.statements(ofFunction: ") HandleRaftReady(") else {
+            return .absent
+        }
+        let isStub = Set(handler).isSubset(of: ["if d.stopped {", "return", "}"])
+        return isStub || kind.binding?(GoSource(folder: folder)).stage != .snapshots
+            ? .unwritten : .written(with(.raftstore))
+    }
+}
+
+extension GoOverlay {
+    /// The packages of TinyKV that the adapter imports.
+    private static let storeImports = [
+        "kv/config", "kv/raftstore/message", "kv/raftstore/meta", "kv/raftstore/runner",
+        "kv/raftstore/snap", "kv/util/engine_util", "kv/util/worker", "proto/pkg/metapb",
+        "proto/pkg/raft_cmdpb", "proto/pkg/raft_serverpb",
+    ]
+    /// The skeleton's files that a student leaves alone, whose lines would only distract.
+    static let storeScaffolding: Set<String> = [
+        "bootstrap.go", "cmd_resp.go", "node.go", "raft_worker.go", "raftstore.go", "router.go",
+        "store_worker.go", "ticker.go",
+    ]
+
+    fileprivate mutating func addStoreAdapter() {
+        guard let store, let binding = GoKind.tinykv.binding?(raft.source) else { return }
+        aliases = binding.aliases.merging(["library": raft.importPath, "raft": store.importPath]) {
+            $1
+        }
+        for path in GoOverlay.storeImports {
+            aliases[path.fileName] = raft.importPath.parentFolder + "/" + path
+        }
+        for path in binding.paths + ["host/serve.go", "host/stage.go"] { add(path, to: raft) }
+        for name in ["greeting", "store"] { add("tinykv/\(name).go", to: raft) }
+        for package in ["badger", "badger/table", "badger/y"] {
+            add("raftstore/\(package)/\(package.fileName).go", toPackage: package)
+            for owner in ["Connor1996", "coocood"] {
+                shims["github.com/\(owner)/\(package)"] = package
+            }
+        }
+        let source = store.source
+        let body = source.statements(ofFunction: ") ApplySnapshot(") ?? []
+        let lacksSnapshots = body.count <= 6 && body.last == "return nil, nil"
+        let isEarlySkeleton = source.contains("type RaftBatchSystem struct")
+        for name in ["serve", "node", "tasks", "thread", "disk", "clients", "transport"] {
+            var text = GoOverlay.embeddedFile("raftstore/\(name).go")
+            if lacksSnapshots {
+                text = text.replacingText("= \"snapshots\"", with: "= \"persistence\"")
+            }
+            if isEarlySkeleton { text = text.replacingText("Raftstore", with: "RaftBatchSystem") }
+            add(text: text, named: name + ".go", to: store)
+        }
+        edit(store) { $0.replacingText("PeerStorage) Snapshot(", with: "PeerStorage) zzSnapshot(") }
+        add("host/main/main.go", toPackage: "main")
+    }
+}
