@@ -133,6 +133,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         guard var walkthrough = completed else { return try modelBeforeFailure(of: script) }
         try script.checkCluster(walkthrough.runner)
         walkthrough.runner.liftLimits()
+        let end = self.end || present && from == nil && walkthrough.isSavedFailure
         var model = Model(walkthrough: walkthrough, startsPresentation: present && !end)
         model.lessonState.lessonName = script.lessonName
         if end {
@@ -171,5 +172,16 @@ extension Model {
                             isTour: scenario.name == Scenario.tourName, text: { scenario.text })
                     })
             })
+    }
+}
+
+extension Walkthrough {
+    /// Whether it ends at a failure of attached code, and has no caption but the one that names it.
+    fileprivate var isSavedFailure: Bool {
+        guard let world = runner.history?.world, world.source.isAttached else { return false }
+        let captions = runner.narration.count {
+            if case .say = $0.narration { true } else { false }
+        }
+        return world.verdict.isStopped && captions == 1
     }
 }

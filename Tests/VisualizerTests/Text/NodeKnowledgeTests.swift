@@ -59,7 +59,7 @@ struct NodeKnowledgeTests {
             .snapshotChosen(peer: NodeID(2), snapshot: .zero, next: 4, truncated: 6))
         #expect(
             FactNarrator(model.l10n, node: NodeID(1)).sentence(chosen).contains(
-                "for n2: it would send entry 4 next"))
+                "because it has already compacted entry 4"))
     }
 
     @Test("an isolated follower times out because of the partition, not because of a race")

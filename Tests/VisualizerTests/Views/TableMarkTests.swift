@@ -69,6 +69,22 @@ struct TableMarkTests {
         #expect(screen(of: model).text.contains("conflicts with committed entries"))
     }
 
+    @Test("entries stay under the committed bracket when the only node that knew it crashes")
+    func forgottenCommit() {
+        let model = model(
+            """
+            cluster nodes=3 rules=paper seed=1 latency=5ms disk=1ms
+            campaign n1
+            run until leader
+            propose n1 put x 1
+            propose n1 put y 1
+            run until n1.commit == 2
+            crash n1
+            """)
+        #expect(model.world.states.allSatisfy { $0.commit == 0 })
+        #expect(screen(of: model).text.contains(/─ committed ─*┤/))
+    }
+
     @Test("with three groups, a wall gives the size of each")
     func walls() {
         let text = screen(of: model("partition n1 | n2 n3 | n4 n5")).text

@@ -53,6 +53,15 @@ struct TimelineTests {
         #expect(row.contains(/terms .*term 1: n1 leads.*term 2: n2 leads/), "\(row)")
     }
 
+    @Test("the terms row says that there is no leader only while that is so")
+    func noLeader() throws {
+        var model = modelAfter("cluster nodes=5\nrun 100ms", size: Size(width: 80, height: 24))
+        model.pin(.rows)
+        #expect(try lanes(model)[0].contains("no leader"))
+        model.perform("run until leader")
+        #expect(try !lanes(model)[0].contains("no leader"))
+    }
+
     @Test("a click jumps backward or forward to that time, and makes no new moves")
     func clicking() throws {
         var model = model()

@@ -77,6 +77,7 @@ package struct EntryNarrator: Localizing {
                     "command": CommandFormatter(l10n).full(lifecycle.payload),
                 ]), "",
         ]
+        lines += commitSentences(isSafe: world.violations.isEmpty)
         if let appended = lifecycle.appended {
             lines.append(
                 say("story.appendedByLeader", ["appended": moment(appended)]) + clientClause(world)
@@ -84,9 +85,6 @@ package struct EntryNarrator: Localizing {
         } else {
             lines.append(
                 say("story.appendedBeforeStepWhere", ["oldestStep": lifecycle.oldestStep]))
-        }
-        if let number = lifecycle.request {
-            lines.append(say("story.itCameWithRequest", ["number": number]))
         }
         if let replaced = lifecycle.replaced {
             lines.append(
@@ -98,7 +96,6 @@ package struct EntryNarrator: Localizing {
                         "source": source(.truncateOnlyConflict),
                     ]))
         }
-        lines += commitSentences(isSafe: world.violations.isEmpty)
         lines += ["", say("story.nodeByNode")]
         lines += nodes.map { fate(on: $0) }
         return TextPage(

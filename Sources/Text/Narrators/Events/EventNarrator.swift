@@ -86,14 +86,10 @@ package struct EventNarrator: Localizing {
 
     /// Describes a split vote: the term that nobody won, and the vote counts.
     private func splitVote(_ tally: VoteTally, in term: Term) -> String {
-        let results = tally.results
-        let isAlike = Set(results.map(\.votes)).count == 1
-        if isAlike, tally.count > 2 {
-            return say("event.termLostAlike", count: results[0].votes, ["term": term])
-        }
-        let votes = results.map { "\($0.votes)" }
-        let rest: [String] = tally.count > results.count ? [say("event.fewer")] : []
-        return say("event.termLost", ["term": term, "votes": l10n.series(votes + rest)])
+        let votes = tally.results.map(\.votes)
+        return tally.count > 1 && Set(votes).count == 1
+            ? say("event.termLostAlike", count: votes[0], ["term": term])
+            : say("event.termLost", count: votes.first ?? 0, ["term": term])
     }
 
     private func persisted(

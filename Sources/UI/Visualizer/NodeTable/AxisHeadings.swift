@@ -29,8 +29,7 @@ struct AxisHeadings {
             canvas.fill(" ", left, right, y, .background)
             canvas.put(label, start, y, .cursor, [.solid, .bold])
         }
-        // An entry is committed as soon as any node knows that it is.
-        let committed = min(axis.last, cluster.statuses.compactMap(\.commit).max() ?? 0)
+        let committed = min(axis.last, cluster.committed)
         if committed > 0 {
             let end = axis.right(of: committed)
             canvas.fill(canvas.glyphs.horizontal, axis.start, end, y + 1, .logBoundary)

@@ -57,10 +57,10 @@ struct EntryCell {
             left + (right - left - canvas.width(top) + (end - x == 3 && !isNarrow ? 1 : 0)) / 2
         canvas.put(top, start, y, style, attributes)
         canvas.put(name, start, y, style, attributes.union(.bold))
-        guard height > 1, end - x > 3, let shortest = captions.last else { return }
+        guard height > 1, end - x > 2, let shortest = captions.last else { return }
         let caption = canvas.fitting(captions, end - x)
         let cut =
-            captions.count > 1
+            captions.count > 1 || end - x < 4
             ? "" : TextMetrics.truncated(shortest, columns: end - x, glyphs: canvas.glyphs)
         canvas.center(caption.isEmpty ? cut : caption, x, end, y + 1, style, attributes)
     }

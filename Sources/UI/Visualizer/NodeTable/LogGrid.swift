@@ -69,7 +69,7 @@ struct LogGrid {
             let first = column.indices.lowerBound
             var cell = cell(at: first, log, on: &canvas)
             guard !column.isCell else {
-                if column.width > 4 { cell.captions = command(at: first, log, &commands) }
+                if column.width + height > 5 { cell.captions = command(at: first, log, &commands) }
                 if column.width > 3 {
                     cell.draw(column.x, column.end, y, height: height, on: &canvas)
                 } else {
@@ -184,6 +184,10 @@ struct LogGrid {
             canvas.fill(canvas.glyphs.compacted, axis.start, end, y + line, .logSnapshot)
         }
         canvas.center(label, axis.start, end, y, .logUncommitted)
+        if height > 1, case let term = log.term(at: log.compacted), term > 0 {
+            let words = [" \(l10n.say("grid.lastTerm", ["term": term])) "]
+            canvas.center(canvas.fitting(words, end - axis.start), axis.start, end, y + 1, .textDim)
+        }
         if canvas.width(label) < canvas.width(name) { canvas.symbols.insert(.compacted) }
         return label.isEmpty ? [name, range] : []
     }

@@ -27,8 +27,11 @@ struct NodeLog {
     /// Whether the newest leader's log is the one that it conflicts with.
     let conflictsWithLeader: Bool
 
-    /// - Parameter furthest: the node that has committed the most.
-    init(_ status: NodeState, _ node: borrowing Node, leader: NodeState?, furthest: NodeState?) {
+    /// - Parameter furthest: a node that has the entries up to `committed`.
+    init(
+        _ status: NodeState, _ node: borrowing Node, leader: NodeState?, furthest: NodeState?,
+        committed: LogIndex
+    ) {
         self.status = status
         let last = status.lastIndex ?? 0
         var (base, applied) = (status.log?.base.index ?? 0, status.applied)
@@ -54,7 +57,7 @@ struct NodeLog {
             withLeader
             ?? furthest.flatMap { other in
                 NodeLog.firstDifference(status, other)
-                    .flatMap { $0 > commit && $0 <= other.commit ?? 0 ? $0 : nil }
+                    .flatMap { $0 > commit && $0 <= max(committed, other.commit ?? 0) ? $0 : nil }
             }
     }
 

@@ -25,7 +25,9 @@ package struct NodeTableViewModel {
     let changes: StepChanges?
     /// The candidates of the newest term, if there are several.
     let rivals: [NodeID]
-    /// The node that has committed the most.
+    /// The highest committed index. A leader may have crashed before it told anyone.
+    let committed: LogIndex
+    /// A node that has all the committed entries.
     private let furthest: NodeID?
 
     #if !hasFeature(Embedded)
@@ -40,10 +42,17 @@ package struct NodeTableViewModel {
         leaders = statuses.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }.map(
             \.id)
         let newest = leaders.first.map { statuses[$0.arrayIndex] }
-        let furthest = statuses.max { $0.commit ?? -1 < $1.commit ?? -1 }
+        let informed = statuses.max { $0.commit ?? -1 < $1.commit ?? -1 }
+        let (known, last) = (informed?.commit ?? 0, world.lastCommitted)
+        let holder =
+            last.index > known ? statuses.first(where: { $0.log?.matches(last) == true }) : nil
+        let (furthest, committed) = (holder ?? informed, holder == nil ? known : last.index)
         self.furthest = furthest?.id
+        self.committed = committed
         logs = statuses.map {
-            NodeLog($0, world.nodes[$0.id.arrayIndex], leader: newest, furthest: furthest)
+            NodeLog(
+                $0, world.nodes[$0.id.arrayIndex], leader: newest, furthest: furthest,
+                committed: committed)
         }
         flights = world.network.flights
         snapshotFlights = flights.filter { $0.carriesSnapshot }
@@ -80,7 +89,7 @@ package struct NodeTableViewModel {
             statuses[id.arrayIndex] = new
             logs[id.arrayIndex] = NodeLog(
                 new, world.nodes[id.arrayIndex], leader: leaders.first.map(status),
-                furthest: furthest.map(status))
+                furthest: furthest.map(status), committed: committed)
         }
         return true
     }

@@ -140,7 +140,7 @@ struct PauseBadge: View, ModelLocalizing {
 
     private var text: String {
         if let presentation = model.lessonState.presentation { return presentation.pageLabel(l10n) }
-        guard !model.playback.isPlaying else { return "" }
+        guard !model.playback.isPlaying, !model.preferences.isExport else { return "" }
         return say(model.lessonState.isAtTourStart ? "rows.ready" : "status.paused")
     }
 }

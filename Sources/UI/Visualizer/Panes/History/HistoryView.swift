@@ -217,8 +217,13 @@ enum HistoryLine: Hashable {
     static func shown(of model: Model, rows: VisibleRows, in height: Int) -> [HistoryLine] {
         guard height > 0 else { return [] }
         let end = min(rows.count, (model.selectedRow.flatMap(rows.offset) ?? rows.count) + height)
-        let hasEntries = height >= minHeight || model.selection.focus == .history
-        let lines = lines(max(0, end - height)..<end, of: rows, model, hasEntries: hasEntries)
+        // An audience sees the events. Actions and captions appear once a line is selected.
+        let isWatched = model.lessonState.presentation != nil || model.preferences.isExport
+        let isFocused =
+            model.selection.focus == .history && (!isWatched || self.selected(in: model) != nil)
+        let lines = lines(
+            max(0, end - height)..<end, of: rows, model,
+            hasEntries: height >= minHeight || isFocused, isFocused: isFocused)
         let selected = selected(in: model).flatMap(lines.lastIndex) ?? lines.count
         return lines.prefix(selected + height).suffix(height)
     }
@@ -234,18 +239,20 @@ enum HistoryLine: Hashable {
         let rows = model.visibleRows
         let here = model.selectedRow.flatMap(rows.offset) ?? rows.count
         let lines = lines(
-            max(0, here - 1)..<min(rows.count, here + 2), of: rows, model, hasEntries: true)
+            max(0, here - 1)..<min(rows.count, here + 2), of: rows, model, hasEntries: true,
+            isFocused: model.selection.focus == .history)
         let next = max(0, (selected(in: model).flatMap(lines.lastIndex) ?? lines.count) + change)
         return next < lines.count ? lines[next] : model.selection.listsEntries ? lines.last : nil
     }
 
     private static func lines(
-        _ range: Range<Int>, of rows: VisibleRows, _ model: Model, hasEntries: Bool
+        _ range: Range<Int>, of rows: VisibleRows, _ model: Model, hasEntries: Bool,
+        isFocused: Bool
     ) -> [HistoryLine] {
         if model.selection.listsEntries { return model.pastEntries().map(HistoryLine.entry) }
-        let isFocused = model.selection.focus == .history && model.filter.isEmpty
-        let entries = (hasEntries ? model.pastEntries(withActions: isFocused) : []).filter {
-            guard case .mark(let name)? = $0.narrated?.narration else { return isFocused }
+        let listsAll = isFocused && model.filter.isEmpty
+        let entries = (hasEntries ? model.pastEntries(withActions: listsAll) : []).filter {
+            guard case .mark(let name)? = $0.narrated?.narration else { return listsAll }
             return model.lessonState.hasBegun(chapter: name)
         }
         guard !entries.isEmpty else { return rows[range].map(HistoryLine.row) }

@@ -85,6 +85,7 @@ struct TimelineView: ModelLocalizing {
     /// Draws one block for each term: solid while it has a leader, and pale while it has none.
     private func drawTerms(_ lanes: [TimelineLane], on canvas: inout Canvas) {
         canvas.put(say("time.terms"), rect.x + 1, rect.y, .textDim)
+        var lastLed: Term = 0
         let slices = (0..<scale.covered).map { column -> TermSlice in
             var newest = TermSlice(term: 0, leader: nil)
             var highest = 0
@@ -95,17 +96,20 @@ struct TimelineView: ModelLocalizing {
                     newest = TermSlice(term: slice.term, leader: lane.node)
                 }
             }
-            // A candidate with a higher term that cannot win does not end a leader's term.
-            let isLed =
-                lanes.count { ($0.slices[column]?.term ?? 0) > newest.term } * 2 < lanes.count
-            return newest.leader != nil && isLed ? newest : TermSlice(term: highest, leader: nil)
+            // A candidate with a higher term does not end a leader's term, but a later leader does.
+            lastLed = max(lastLed, newest.term)
+            return newest.leader != nil && newest.term == lastLed
+                ? newest : TermSlice(term: highest, leader: nil)
         }
+        let now = scale.x(of: scale.now)
         for (columns, slice) in slices.runs {
             let (x, end) = (scale.start + columns.lowerBound, scale.start + columns.upperBound)
             let (style, term) = (StyleRole.term(slice.term), slice.term)
             guard let leader = slice.leader else {
                 canvas.fill(canvas.glyphs.missing, x, end, rect.y, style, .pale)
-                let label = canvas.fitting([" \(say("rows.nobodyLeads")) "], end - x)
+                // On an earlier period, the words would be read as a claim about the present.
+                let words = (x..<end).contains(now) ? [" \(say("rows.nobodyLeads")) "] : []
+                let label = canvas.fitting(words, end - x)
                 canvas.put(label, x, rect.y, style, .pale)
                 if label.isEmpty { canvas.symbols.insert(.noLeader) }
                 continue
@@ -118,7 +122,6 @@ struct TimelineView: ModelLocalizing {
         }
         guard scale.now < scale.last else { return }
         // The "now" marker never hides a term's number or a leader's name.
-        let now = scale.x(of: scale.now)
         let below = Character(canvas.buffer[now, rect.y].scalar)
         let isText = below.isLetter || below.isNumber
         canvas.put(isText ? below : canvas.glyphs.nowMarker, at: now, rect.y, .eventNow, .bold)
