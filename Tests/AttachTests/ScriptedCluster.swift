@@ -6,12 +6,13 @@ import RaftCore
 final class ScriptedAdapter: Adapter {
     var greeting = Greeting()
     private(set) var generation = 0
+    var start = NodeAnswer.state(.follower, term: 0)
     var answers: [NodeAnswer] = []
     private(set) var requests: [NodeRequest] = []
 
     func ask(_ request: NodeRequest) -> NodeAnswer {
         requests.append(request)
-        if case .start = request.action { return .state(.follower, term: 0) }
+        if case .start = request.action { return start }
         return answers.isEmpty ? NodeAnswer() : answers.removeFirst()
     }
 

@@ -49,11 +49,11 @@ final class ToyRaft: Adapter {
             if quirks.contains(.dependsOnPast), starts > count { node.elapsed = 5 }
         case .tick: tick()
         case .deliver(let sender, let message, _): receive(message, from: sender)
-        case .propose(let command): propose(command)
+        case .propose(let command, _): propose(command)
         case .restart:
             (node.state.role, node.commit, node.elapsed) = (.follower, 0, 0)
             if quirks.contains(.forgetsVote) { node.vote = .none }
-        case .fail, .compact, .crash, .pause, .resume: break
+        case .fail, .compact, .crash, .pause, .resume, .task, .arm: break
         }
         nodes[id] = node
         var state = node.state

@@ -11,9 +11,11 @@ package struct StoreNarrator: Localizing {
     func sentences(_ violation: StoreViolation, in function: LabFunction, by node: String) -> String
     {
         let advice =
-            function == .compactLog
-            ? say("attach.store.lookAtCompaction")
-            : say("attach.store.lookAt", ["function": function.rawValue])
+            switch function {
+            case .compactLog: say("attach.store.lookAtCompaction")
+            case .append: say("attach.store.lookAtAppend")
+            default: say("attach.store.lookAt", ["function": function.rawValue])
+            }
         return sentence(violation, node) + " " + advice
     }
 

@@ -29,8 +29,8 @@ package struct Evidence {
         if let (name, distance) = finding.wrongResult {
             add(run.last(before: after) { line, _ in line.function == name }, at: distance)
         }
-        if case .store(let violation, _) = finding.kind {
-            addLines(containing: violation.clues, before: after)
+        if case .store(let violation, let function) = finding.kind {
+            addLines(containing: violation.clues, orDeciding: function, before: after)
         }
         let subjects = finding.subjects
         addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
@@ -63,12 +63,16 @@ package struct Evidence {
         }
     }
 
-    /// Adds the store's latest lines that use one of these names, from its last two requests.
-    private mutating func addLines(containing clues: [String], before end: Place) {
+    /// Adds the store's lines from its last two requests that use one of these names, or at which a
+    /// function has left something out.
+    private mutating func addLines(containing clues: [String], orDeciding function: LabFunction, before end: Place) {
         var (before, requests): (Place, Set<Int>) = (end, [])
         func matches(_ line: Trace.Line, _: Place) -> Bool {
-            !line.file.hasPrefix("raft/") && line.kind != "call"
-                && clues.contains { line.text.contains($0) }
+            guard !line.file.hasPrefix("raft/"), line.kind != "call" else { return false }
+            // A line that is missing shows only in the condition that has skipped it.
+            let skips = line.result == "false" && !line.text.contains("err")
+            return clues.contains { line.text.contains($0) }
+                || skips && function != .handleRaftReady && line.function == function.rawValue
         }
         while candidates.count < 60, let place = run.last(before: before, where: matches) {
             requests.insert(place.request)
@@ -217,9 +221,10 @@ extension Trace.Value {
 }
 
 extension Trace.Line {
-    /// Whether it only selects a handler, or passes a message to one.
+    /// Whether it only selects a handler, passes a message to one, or finds nothing amiss.
     fileprivate var onlyDispatches: Bool {
         if file == "rawnode.go" && function == "Step" { return true }
+        if text == "if err != nil" && result == "false" || text == "if d.stopped" { return true }
         if kind == "branch" { return reads.contains { $0.name.hasSuffix("Type") } }
         return !isCondition && kind != "save" && writes.isEmpty && !text.contains("<-")
             && !text.contains(".Call(") && (result ?? "nil") == "nil"

@@ -206,6 +206,8 @@ func describe(v reflect.Value, path string, depth int) string {
 			seconds = wall << 1 >> 31
 		}
 		return fmt.Sprintf("%02d:%02d.%03d", seconds/60%60, seconds%60, wall&(1<<30-1)/1e6)
+	case kind == reflect.Struct && v.Type().Name() == "WriteBatch" && v.NumField() > 0:
+		return "{writes:" + strings.TrimPrefix(describe(v.Field(0), "", 4), "len ") + "}"
 	case kind == reflect.Struct && !isForeign(v.Type()) && depth > 2:
 		return "{...}"
 	case kind == reflect.Struct && !isForeign(v.Type()):
