@@ -136,7 +136,9 @@ struct WhyProtocolTests {
         model.perform("run 60ms")
         let story = try #require(EntryLifecycle(2, on: NodeID(1), in: model.history))
         #expect(story.committedWith == Position(index: 3, term: 4))
-        #expect(ask("entry 2 n1", &model).contains("it was committed indirectly with entry 3 t4"))
+        #expect(
+            ask("entry 2 n1", &model).contains(
+                "it was committed indirectly with entry 3 from term 4"))
     }
 
     @Test(

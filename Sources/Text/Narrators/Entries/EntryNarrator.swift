@@ -122,7 +122,9 @@ package struct EntryNarrator: Localizing {
             let term = lifecycle.position.term
             return [
                 direct,
-                say("story.committedTogether", ["term": term, "last": last, "source": source]),
+                say(
+                    "story.committedTogether",
+                    ["term": term, "last": l10n.entry(last), "source": source]),
             ]
         }
         if lifecycle.isCommitted {
@@ -136,14 +138,15 @@ package struct EntryNarrator: Localizing {
             return [conflict, CommitExplainer(l10n).survival(of: lifecycle.electableHolders)]
         }
         let copies = say(
-            "story.notCommittedOfHold", count: lifecycle.voters.count,
+            lifecycle.acknowledged.isEmpty ? "story.notAcknowledged" : "story.notCommittedOfHold",
+            count: lifecycle.voters.count,
             [
                 "holding": lifecycle.holders.intersection(lifecycle.voters).count,
                 "votersCount": QuorumFormatter(l10n).needed(lifecycle.quorum),
-                "acknowledged": l10n.list(lifecycle.acknowledged),
+                "acknowledged": l10n.names(lifecycle.acknowledged),
             ])
         guard let awaited = lifecycle.currentTermEntry else { return [copies] }
-        return [copies, CommitExplainer(l10n).olderTerm(for: awaited, lifecycle.position)]
+        return [CommitExplainer(l10n).olderTerm(for: awaited, lifecycle.position), copies]
     }
 
     private func source(_ rule: Rule) -> String { RuleFormatter(l10n).source(rule) }
