@@ -92,3 +92,23 @@ func (b *WriteBatch) MustWriteToDB(db *badger.DB) {
 		panic(err)
 	}
 }
+
+// A CFIterator shows the keys of one column family, without its prefix.
+type CFIterator struct {
+	*badger.Iterator
+	cf string
+}
+
+type CFItem struct {
+	*badger.Item
+	cf string
+}
+
+func NewCFIterator(cf string, txn *badger.Txn) CFIterator {
+	return CFIterator{txn.NewIterator(badger.DefaultIteratorOptions), cf}
+}
+
+func (i CFIterator) Seek(key []byte) { i.Iterator.Seek(KeyWithCF(i.cf, key)) }
+func (i CFIterator) Valid() bool     { return i.ValidForPrefix(KeyWithCF(i.cf, nil)) }
+func (i CFIterator) Item() CFItem    { return CFItem{i.Iterator.Item(), i.cf} }
+func (i CFItem) Key() []byte         { return i.Item.Key()[len(i.cf)+1:] }
