@@ -123,7 +123,8 @@ struct StoreCheckerTests {
         task.state = nil
         try run("tick n1", task, NodeAnswer())
         #expect(adapter.requests.suffix(2).map(\.action) == [.task, .tick])
-        #expect(cluster.failure?.ruleName == "sameData" && cluster.failure?.function == .applySnapshot)
+        #expect(
+            cluster.failure?.ruleName == "sameData" && cluster.failure?.function == .applySnapshot)
     }
 
     @Test("a crash between two writes takes the node down, and counts as a harsh fault")

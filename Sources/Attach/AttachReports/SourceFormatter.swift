@@ -25,7 +25,9 @@ package struct SourceFormatter: Localizing {
         shown.formUnion([line.result ?? ""] + line.writes.map(\.text))
         let reads = line.reads.filter { !$0.text.hasPrefix("{") || shown.insert($0.text).inserted }
         // A struct has changed if one of its fields has.
-        let writes = line.writes.filter { whole in !line.writes.contains { $0.name.hasPrefix(whole.name + ".") } }
+        let writes = line.writes.filter { whole in
+            !line.writes.contains { $0.name.hasPrefix(whole.name + ".") }
+        }
         let all = (writes.prefix(4) + reads.prefix(8)).map { text($0) }
         return [outcome(of: line) ?? "", all.joined(separator: ", ")].filter { !$0.isEmpty }
             .joined(separator: "; ")

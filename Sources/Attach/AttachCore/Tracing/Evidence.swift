@@ -65,7 +65,9 @@ package struct Evidence {
 
     /// Adds the store's lines from its last two requests that use one of these names, or at which a
     /// function has left something out.
-    private mutating func addLines(containing clues: [String], orDeciding function: LabFunction, before end: Place) {
+    private mutating func addLines(
+        containing clues: [String], orDeciding function: LabFunction, before end: Place
+    ) {
         var (before, requests): (Place, Set<Int>) = (end, [])
         func matches(_ line: Trace.Line, _: Place) -> Bool {
             guard !line.file.hasPrefix("raft/"), line.kind != "call" else { return false }
