@@ -1,0 +1,228 @@
+"""`raftarium attach` on ministore, our raftstore with TinyKV's private names."""
+
+import shutil
+import statistics
+from pathlib import Path
+
+import pytest
+from minikv_variants import edit
+from ministore_variants import (
+    CORRECT,
+    copy_skeleton,
+    copy_store,
+    copy_with_variants,
+    copy_without_snapshots,
+)
+from support import ROOT, Pane, quoted, write
+from test_attach_tinykv import attach, contents, go, offline_go, report  # noqa: F401
+
+pytestmark = pytest.mark.cpu
+
+STORE = ["--layer", "raftstore"]
+
+# The twelve most common bugs, each with the rule that it violates first and the function named.
+BUGS = {
+    "answers-in-order": ("answerMatchesTerm", "HandleRaftReady"),
+    "last-index-only-grows": ("diskHoldsLog", "Append"),
+    "snapshot-state-in-wrong-engine": ("startsFromDisk", "ApplySnapshot"),
+    "applied-index-not-saved": ("diskHoldsLog", "CompactLog"),
+    "raft-state-only-with-entries": ("persistBeforeSend", "SaveReadyState"),
+    "old-compaction-obeyed": ("truncatedIndex", "CompactLog"),
+    "scan-without-txn": ("response", "HandleRaftReady"),
+    "append-deletes-last-entry": ("diskHoldsLog", "Append"),
+    "read-skips-log": ("readsAreFresh", "proposeRaftCommand"),
+    "snapshot-not-awaited": ("sameData", "ApplySnapshot"),
+    "region-state-not-rewritten": ("startsFromDisk", "ApplySnapshot"),
+    "batch-not-reset": ("sameData", "HandleRaftReady"),
+}
+
+OTHER_FORMS = {
+    "answers-by-index": "response",
+    "snapshot-state-not-written": "diskHoldsLog",
+    "last-term-of-first-entry": "diskHoldsLog",
+    "truncation-not-saved": "diskHoldsLog",
+    "scan-without-type": "response",
+    "append-deletes-from-first-entry": "diskHoldsLog",
+    "read-misses-batch": "readsAreFresh",
+    "missing-key-panics": "panic",
+    "nil-notifier": "deadlock",
+}
+
+# These do harm only if a node crashes between two writes.
+CRASH_BUGS = {
+    "applied-index-of-whole-ready": "sameData",
+    "applied-index-before-data": "sameData",
+    "sends-before-saving": "persistBeforeSend",
+}
+
+
+@pytest.fixture(scope="module")
+def variants(module_folder):
+    """A checkout that obeys MINISTORE_BUG. The tests share it, and so Go's build cache."""
+    return copy_with_variants(module_folder / "variants").parents[1]
+
+
+def fuzz(program, checkout, *arguments, bug="", code=0):
+    __tracebackhide__ = True
+    arguments = [checkout, "--fuzz", "--jobs", 1, *STORE, *arguments]
+    return report(program, *arguments, code=code, MINISTORE_BUG=bug)
+
+
+def test_the_stand_in_for_badger_behaves_like_a_map(folder):
+    package = shutil.copytree(ROOT / "Sources/Attach/Adapters/raftstore/badger", folder / "badger")
+    shutil.copy(Path(__file__).with_name("badger_checks") / "badger_test.go", package)
+    write(folder / "go.mod", "module raftarium\n\ngo 1.19\n")
+    result = go("test", "-vet=off", "-v", "./badger", cwd=folder)
+    assert result.returncode == 0 and "--- PASS" in result.stdout, result.stdout + result.stderr
+
+
+# Correct code
+
+
+def test_both_layers_are_tested_and_nothing_is_written(program, folder):
+    checkout = copy_store(folder / "store").parents[1]
+    before = contents(checkout)
+    result = report(program, checkout, "--fuzz", "--runs", 20)
+    assert (result["name"], result["runs"], result["verdict"]) == ("TinyKV", 20, "none")
+    store = result["raftstore"]
+    assert (store["stage"], store["runs"], store["verdict"]) == ("snapshots", 20, "none")
+    assert any("project 3" in note for note in store["notes"])
+    assert contents(checkout) == before
+
+
+@pytest.mark.parametrize("faults", ["lab", "all"])
+def test_ministore_is_never_accused(program, variants, scaled, faults):
+    runs = scaled(2000)
+    result = fuzz(program, variants, "--runs", runs, "--faults", faults)
+    assert (result["runs"], result["failure"], result["warnings"]) == (runs, None, [])
+
+
+def test_other_correct_designs_are_not_accused(program, variants, scaled):
+    designs = ",".join(CORRECT)
+    result = fuzz(program, variants, "--runs", scaled(800), "--faults", "all", bug=designs)
+    assert (result["stage"], result["failure"], result["warnings"]) == ("snapshots", None, [])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("design", CORRECT)
+def test_no_correct_design_is_accused_on_its_own(program, variants, design):
+    result = fuzz(program, variants, "--runs", 300, "--faults", "all", bug=design)
+    assert (result["failure"], result["warnings"]) == (None, [])
+
+
+# Unfinished code
+
+
+def test_a_solution_to_part_2b_gets_no_snapshots(program, folder):
+    result = fuzz(program, copy_without_snapshots(folder / "store").parents[1], "--runs", 15)
+    assert (result["stage"], result["failure"]) == ("persistence", None)
+
+
+def test_the_skeleton_is_not_tested(program, folder):
+    checkout = copy_skeleton(folder / "store").parents[1]
+    result = report(program, checkout, "--fuzz", "--runs", 2)
+    assert result["raftstore"] is None and "still the skeleton's" in " ".join(result["notes"])
+    assert "not tested yet" in attach(program, checkout, "--fuzz", *STORE, code=2).stderr
+
+
+def test_the_raft_packages_result_stands_if_the_store_does_not_build(program, folder):
+    package = copy_store(folder / "store")
+    edit(package / "peer_storage.go", "last := entries[len(entries)-1]", "last := unknown")
+    result = report(program, package.parents[1], "--fuzz", "--runs", 2)
+    assert (result["verdict"], result["runs"]) == ("none", 2)
+    assert "peer_storage.go" in result["raftstore"]["problem"]
+
+
+# Bugs
+
+
+def test_the_twelve_most_common_bugs_are_found_and_shrunk(program, variants):
+    results = {bug: fuzz(program, variants, "--runs", 200, bug=bug, code=1) for bug in BUGS}
+    failures = {bug: result["failure"] for bug, result in results.items()}
+    assert {bug: (f["rule"], f["function"]) for bug, f in failures.items()} == BUGS
+    assert all(result["cpuSeconds"] < 20 for result in results.values())
+    assert statistics.median(len(failure["commands"]) for failure in failures.values()) <= 12
+    assert all(f["layer"] == "raftstore" and f["repeatable"] for f in failures.values())
+    lessons = {failure["lesson"] for failure in failures.values()} - {None}
+    assert lessons and lessons <= set(program.lessons())
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("bug", OTHER_FORMS)
+def test_their_other_forms_are_found(program, variants, bug):
+    result = fuzz(program, variants, "--runs", 200, bug=bug, code=1)
+    assert result["failure"]["rule"] == OTHER_FORMS[bug]
+
+
+def test_the_labs_faults_have_no_crash_between_writes(program, variants):
+    bugs = "applied-index-before-data,sends-before-saving"
+    assert fuzz(program, variants, "--runs", 30, bug=bugs)["failure"] is None
+
+
+@pytest.mark.parametrize("bug", CRASH_BUGS)
+def test_all_faults_have_one(program, variants, bug):
+    failure = fuzz(program, variants, "--runs", 200, "--faults", "all", bug=bug, code=1)["failure"]
+    assert failure["rule"] == CRASH_BUGS[bug]
+    assert any("before write" in command for command in failure["commands"])
+
+
+def test_a_request_that_is_never_answered_is_a_warning(program, variants):
+    result = fuzz(program, variants, "--runs", 10, bug="gets-unanswered")
+    assert [warning["rule"] for warning in result["warnings"]] == ["answeredOnce"]
+
+
+def test_keep_going_finds_a_second_bug(program, variants):
+    bugs = "scan-without-txn,last-term-of-first-entry"
+    result = fuzz(program, variants, "--runs", 10, "--keep-going", bug=bugs, code=1)
+    assert {"response", "diskHoldsLog"} <= {failure["rule"] for failure in result["failures"]}
+
+
+def test_a_failure_of_the_raft_package_comes_first(program, variants):
+    bugs = {"MINIKV_BUG": "follower-clears-vote", "MINISTORE_BUG": "scan-without-txn"}
+    result = report(program, variants, "--fuzz", "--runs", 200, code=1, **bugs)
+    assert (result["failure"]["layer"], result["raftstore"]) == ("raft", None)
+
+
+def test_a_saved_failure_opens_without_go_and_is_gone_after_a_fix(program, variants, folder):
+    saved, test = folder / "failure.raft", folder / "failure_test.go"
+    arguments = [variants, "--fuzz", "--runs", 10, "--save", saved, "--test", test]
+    result = attach(program, *arguments, code=1, MINISTORE_BUG="last-index-only-grows")
+    text = " ".join((result.stdout + result.stderr).split())
+    assert "Look at Append" in text and "raftarium stale-tail" in text and " in Append " in text
+    assert "--test writes no test" in text and not test.exists()
+    program.output("verify", saved, PATH="/nonexistent")
+    attach(program, variants, "--replay", saved, code=1, MINISTORE_BUG="last-index-only-grows")
+    attach(program, variants, "--replay", saved)
+
+
+# The screen
+
+
+def type_commands(pane, *commands):
+    for command in commands:
+        pane.press(":")
+        pane.enter(command)
+
+
+@pytest.mark.screen
+def test_the_screen_shows_the_store_and_a_fix(program, folder):
+    package = copy_store(folder / "store")
+    correct = (package / "peer_storage.go").read_text()
+    edit(package / "peer_storage.go", "index := last.Index + 1;", "index := last.Index;")
+    with Pane(160, 50, folder) as pane:
+        pane.run(quoted(program, "attach", package.parents[1], *STORE))
+        pane.until("The nodes run", seconds=120)
+        type_commands(pane, "timeout n1", "deliver n1 -> n2", "timeout n2", "settle")
+        pane.until("Entry 6 is missing")
+        pane.until(r"peer_storage\.go")
+        write(package / "peer_storage.go", correct)
+        pane.press("U")
+        pane.until("The finding is gone", seconds=120)
+        type_commands(pane, "cluster snapshot-every=2", "partition n3", "elect n1 n2")
+        type_commands(pane, "propose leader put x 1", "propose leader get x", "settle", "clients")
+        pane.until("get x.*x=1")
+        type_commands(pane, "run 200ms n1 n2", "disk n1")
+        pane.until("(?s)RaftLocalState.*last write")
+        pane.until("RaftApplyState")
+        type_commands(pane, "heal", "run 200ms")
+        pane.until("n3 (installs|applies|loads).*snapshot")
