@@ -99,7 +99,8 @@ EDITS = {
             }
             @""",
         "d.applyEntry(&ready.CommittedEntries[i], kvWB)": """
-            d.applyEntry(&ready.CommittedEntries[i], kvWB, ready.CommittedEntries[len(ready.CommittedEntries)-1].Index)""",
+            last := ready.CommittedEntries[len(ready.CommittedEntries)-1]
+            d.applyEntry(&ready.CommittedEntries[i], kvWB, last.Index)""",
         "d.RaftGroup.Advance(ready)": """if has("one-batch-per-ready") || has("read-misses-batch") {
                 d.write(kvWB)
             }
