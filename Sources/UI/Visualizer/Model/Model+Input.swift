@@ -27,7 +27,10 @@ extension Model {
         if case .paste(let text) = key { return paste(text) }
         if case .burst(let text) = key { return handle(burst: text) }
         if input.prompt != nil { return handlePrompt(key) }
-        if input.overlay != nil { return handleOverlay(key) }
+        if input.overlay != nil {
+            handleOverlay(key)
+            return updateForecast()
+        }
         let key = preferences.keyMap.isBound(key) ? key : key.onLatinKeyboard
         if let first = input.pendingKey.take() {
             if key == .escape { return }
