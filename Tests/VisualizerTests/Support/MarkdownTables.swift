@@ -22,6 +22,21 @@ extension Localizer {
             .joined()
     }
 
+    var promptAsMarkdown: String {
+        "| command | description | example |\n|---|---|---|\n"
+            + PromptQuery.screenQueries.map { query in
+                let help = HelpFormatter(self).help(query)
+                return "| `:\(query.usage.inCell)` | \(help) | `:\(query.example)` |\n"
+            }.joined()
+    }
+
+    var queriesAsMarkdown: String {
+        "| query | description |\n|---|---|\n"
+            + PromptQuery.linearQueries.map {
+                "| `\($0.usage.inCell)` | \(HelpFormatter(self).linearHelp($0)) |\n"
+            }.joined()
+    }
+
     var conditionsAsMarkdown: String {
         "| \(say("help.table.condition")) | \(say("help.table.holdsWhen")) |\n|---|---|\n"
             + ConditionRow.table.map {
@@ -56,7 +71,7 @@ extension Localizer {
                     topics.text($0, of: point) ?? ""
                 }
                 let switches = point.switches.map {
-                    "\($0) (`\(topics.ruleSets(of: $0))`): \(topics.text(of: $0))"
+                    "`\(topics.ruleSets(of: $0))`: \(topics.text(of: $0))"
                 }
                 let row = [topics.subject(of: point)] + cells + [switches.joined(separator: "; ")]
                 return "| \(row.joined(separator: " | ")) |\n"
@@ -64,14 +79,13 @@ extension Localizer {
     }
 
     var ruleSetsAsMarkdown: String {
-        "| rule set | options | switches |\n|---|---|---|\n"
+        "| rule set | follows | options |\n|---|---|---|\n"
             + RuleSet.allCases.map { rules in
                 let preset = Options(rules: rules)
                 let options = OptionRow.table.filter { $0.text(in: preset) != $0.defaultText }
                     .map { "`\($0.name)=\($0.text(in: preset))`" }
-                let switches = RuleSwitch.allCases.filter(rules.switches.contains).map { "\($0)" }
-                return "| `\(rules.rawValue)` | \(options.joined(separator: " ")) "
-                    + "| \(switches.joined(separator: ", ")) |\n"
+                let summary = say(.member(rules.rawValue, of: "ruleSet.summary"))
+                return "| `\(rules.rawValue)` | \(summary) | \(options.joined(separator: " ")) |\n"
             }.joined()
     }
 }

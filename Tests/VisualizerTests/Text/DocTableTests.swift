@@ -18,6 +18,8 @@ struct DocTableTests {
         let words = Localizer()
         return [
             list("keys", "Keys", words.actionsAsMarkdown),
+            list("prompt", "Prompt", words.promptAsMarkdown),
+            list("queries", "LinearMode", words.queriesAsMarkdown),
             list("commands", "Scripts", words.commandsAsMarkdown),
             list("conditions", "Scripts", words.conditionsAsMarkdown),
             list("options", "Scripts", words.optionsAsMarkdown),
