@@ -24,7 +24,11 @@ package struct SourceFormatter: Localizing {
     func values(of line: Trace.Line, shown: inout Set<String>) -> String {
         shown.formUnion([line.result ?? ""] + line.writes.map(\.text))
         let reads = line.reads.filter { !$0.text.hasPrefix("{") || shown.insert($0.text).inserted }
-        let all = (line.writes.prefix(4) + reads.prefix(8)).map { text($0) }
+        // A struct has changed if one of its fields has.
+        let writes = line.writes.filter { whole in
+            !line.writes.contains { $0.name.hasPrefix(whole.name + ".") }
+        }
+        let all = (writes.prefix(4) + reads.prefix(8)).map { text($0) }
         return [outcome(of: line) ?? "", all.joined(separator: ", ")].filter { !$0.isEmpty }
             .joined(separator: "; ")
     }
@@ -41,6 +45,7 @@ package struct SourceFormatter: Localizing {
         case .start: say("source.starts", ["node": node])
         case _ where request.isRestart: say("source.restarts", ["node": node])
         case .propose: say("source.proposal", ["node": node])
+        case .task: say("source.task", ["node": node])
         case _ where request.isTick: say("source.tick", ["node": node])
         default: say("source.runs", ["node": node])
         }

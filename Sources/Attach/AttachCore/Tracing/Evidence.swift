@@ -29,6 +29,9 @@ package struct Evidence {
         if let (name, distance) = finding.wrongResult {
             add(run.last(before: after) { line, _ in line.function == name }, at: distance)
         }
+        if case .store(let violation, let function) = finding.kind {
+            addLines(containing: violation.clues, orDeciding: function, before: after)
+        }
         let subjects = finding.subjects
         addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
         for (from, to) in [(peer, node), (node, peer)] where peer != nil {
@@ -40,7 +43,8 @@ package struct Evidence {
         let isExplained = candidates.contains { $0.distance == 0 }
         if !isExplained { add(lastDecision(in: own), at: 1) }
         focus = candidates.min { $0.distance < $1.distance }?.place
-        guard let focus, let lines = run.trace(focus.request)?.lines else { return }
+        guard finding.function == nil, let focus, let lines = run.trace(focus.request)?.lines
+        else { return }
         // What else the node wrote on its way there, except its timers and its outbox.
         let chores = ["time", "elapsed", "beat", "elect", "msgs"]
         for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated()
@@ -56,6 +60,31 @@ package struct Evidence {
                 line.writes.contains { run.loss(of: $0, in: restart) != nil }
             }
             add(line.map { Place(restart, $0) }, at: 4)
+        }
+    }
+
+    /// Adds the store's lines from its last two requests that use one of these names, or at which a
+    /// function has left something out.
+    private mutating func addLines(
+        containing clues: [String], orDeciding function: LabFunction, before end: Place
+    ) {
+        var (before, requests): (Place, Set<Int>) = (end, [])
+        func matches(_ line: Trace.Line, _: Place) -> Bool {
+            guard !line.file.hasPrefix("raft/"), line.kind != "call" else { return false }
+            // A line that is missing shows only in the condition that has skipped it.
+            let skips = line.result == "false" && !line.text.contains("err")
+            return clues.contains { line.text.contains($0) }
+                || skips && function != .handleRaftReady && line.function == function.rawValue
+        }
+        while candidates.count < 60, let place = run.last(before: before, where: matches) {
+            requests.insert(place.request)
+            // A step that has waited for the region worker goes on in the next request.
+            let isSameStep =
+                requests.count == 1
+                || run.requests[place.request].exchange?.answer.store?.waits == true
+            guard requests.count <= 2 else { return }
+            add(place, at: isSameStep ? 0 : 6)
+            before = place
         }
     }
 
@@ -194,9 +223,10 @@ extension Trace.Value {
 }
 
 extension Trace.Line {
-    /// Whether it only selects a handler, or passes a message to one.
+    /// Whether it only selects a handler, passes a message to one, or finds nothing amiss.
     fileprivate var onlyDispatches: Bool {
         if file == "rawnode.go" && function == "Step" { return true }
+        if text == "if err != nil" && result == "false" || text == "if d.stopped" { return true }
         if kind == "branch" { return reads.contains { $0.name.hasSuffix("Type") } }
         return !isCondition && kind != "save" && writes.isEmpty && !text.contains("<-")
             && !text.contains(".Call(") && (result ?? "nil") == "nil"
