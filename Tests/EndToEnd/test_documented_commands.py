@@ -231,6 +231,16 @@ def test_documented_command_works(program, interface, samples, folder, request, 
     assert code in expected, f"{snippet.location}: `{snippet.text}`, run as `{line}`:\n{output}"
 
 
+def test_documented_prompt_commands_exist(program):
+    prompt = (ROOT / "Sources/Documentation/Guide/Prompt.md").read_text(encoding="utf-8")
+    known = set(re.findall(r"^\| `:(\w+)", prompt, re.M))
+    known |= {"help", *re.findall(r"^\w+", program.output("help", "commands"), re.M)}
+    snippets = itertools.chain.from_iterable(map(code_snippets, DOCS))
+    used = {match[1] for s in snippets if (match := re.match(r":([a-z]+)", s.text))}
+    assert len(used) > 20
+    assert used <= known
+
+
 def test_commands_are_found_in_the_docs():
     assert len(list(command_lines())) > 40
 

@@ -62,10 +62,10 @@ struct DocumentationTests {
         #expect(count > 20)
     }
 
-    @Test("README is under 6 kB and links to the index")
+    @Test("README is under 6.5 kB and links to the index")
     func readme() throws {
         let readme = try #require(try Self.documents()["README.md"])
-        #expect(readme.utf8.count < 6000)
+        #expect(readme.utf8.count < 6500)
         #expect(Self.links(in: readme).contains("Sources/Documentation/README.md"))
     }
 

@@ -7,7 +7,8 @@ import HelpSearch
 package enum ManualParagraphs {
     static let pages = [
         "CommandLine", "CheckingYourLogs", "RealClusters", "RecordingsAndExports", "Screen",
-        "Configuration", "LinearMode", "Scripts", "TryingSettings", "Attach",
+        "Configuration", "LinearMode", "Scripts", "TryingSettings", "Attach", "LogFormat",
+        "Debugger",
     ]
 
     package static var entries: [HelpEntry] { pages.flatMap(entries) }

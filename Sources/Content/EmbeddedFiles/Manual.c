@@ -22,5 +22,9 @@ const struct EmbeddedFile embedded_manual[] = {
 #include "File.h"
 #define PATH "../../Documentation/Guide/Attach.md"
 #include "File.h"
+#define PATH "../../Documentation/Guide/LogFormat.md"
+#include "File.h"
+#define PATH "../../Documentation/Guide/Debugger.md"
+#include "File.h"
     {0},
 };
