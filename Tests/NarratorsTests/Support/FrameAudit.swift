@@ -29,7 +29,8 @@ struct FrameAudit {
             if let forecast, let next = forecast.rows.first,
                 events.first != forecast.events[next.headline]
             {
-                wrong.append("the step does not go to \(forecast.events[next.headline])")
+                let end = "\(events.first.map { "\($0)" } ?? "no row") at step \(model.world.steps)"
+                wrong.append("\(forecast.events[next.headline]) is next, but it shows \(end)")
             }
             if let event = events.last { check(event) }
         }

@@ -50,7 +50,7 @@ struct FirstMinuteTests {
         let first = try #require(model.world.leader)
         press("p", on: &model)
         #expect(model.input.prompt?.kind == .propose(first), "p opens its usual prompt")
-        #expect(model.world.requests.count == 0 && caption(model).contains("Press enter"))
+        #expect(model.world.requests.count == 0 && caption(model).contains("then enter"))
         press("\n", on: &model)
         #expect(caption(model).contains("not committed yet"))
         #expect(model.world.node(first).map(NodeStatus.init)?.log.lastIndex == 2)

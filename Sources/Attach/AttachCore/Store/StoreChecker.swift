@@ -23,6 +23,8 @@ struct StoreChecker {
     private(set) var nodes: [Node]
     private var clients: ClientChecker
     private let base: Int
+    /// The first violation of Raft's own rules. It may cause what the store does later.
+    private var raftViolation: AttachFinding?
 
     init(_ setup: AttachSetup) {
         nodes = Array(repeating: Node(), count: setup.nodeCount)
@@ -69,7 +71,15 @@ struct StoreChecker {
         func finding(_ item: (StoreViolation, LabFunction)) -> AttachFinding {
             AttachFinding(.store(item.0, item.1), node: step.node, isWarning: item.0.isWarning)
         }
-        return disk.map(finding) + found.filter(\.concernsStore) + rest.map(finding)
+        // Raft's rules are checked on the disk, so in one step, the store is the likelier cause,
+        // unless the log in memory has lost applied entries too.
+        let (earlier, now) = (raftViolation, found.first { !$0.isWarning })
+        let hasLostEntries = nodes[server].lastIndex < nodes[server].disk.applyState?.applied ?? 0
+        let isFailure = (disk + rest).contains { !$0.0.isWarning }
+        let cause = isFailure ? earlier ?? (hasLostEntries ? now : nil) : nil
+        if !isFailure { raftViolation = earlier ?? now }
+        return (cause.map { [$0] } ?? []) + disk.map(finding) + found.filter(\.concernsStore)
+            + rest.map(finding)
     }
 
     private func take(_ step: NodeStep, into node: inout Node) {
@@ -77,6 +87,9 @@ struct StoreChecker {
         if step.request.action == .crash { node.tasks = [] }
         if !step.answer.applied.isEmpty { node.hasChanged = true }
         for flight in step.sent where flight.message.isSuccess == true {
+            // A vote that Raft itself has forgotten is not the store's to save.
+            let vote = step.answer.state?.vote ?? flight.to
+            if flight.message.kind == .voteReply, vote != flight.to { continue }
             guard [.voteReply, .appendReply].contains(flight.message.kind) else { continue }
             node.promises.append(flight.message)
             node.hasChanged = true

@@ -20,7 +20,7 @@ extension GoSource {
             "RawNode) HasReady(": ["return false"], "RawNode) Advance(": [],
         ]
         // The tests of part 2AC pass without this.
-        let sends = ["Messages:", "Messages =", "Messages="].contains { contains($0) }
+        let sends = ["Messages:", "Messages =", "Messages=", ".Messages,"].contains { contains($0) }
         if sends, stubs.allSatisfy({ statements(ofFunction: $0.key) ?? $0.value != $0.value }) {
             return .snapshots
         }

@@ -137,14 +137,17 @@ package struct EntryNarrator: Localizing {
             guard !lifecycle.electableHolders.isEmpty else { return [conflict] }
             return [conflict, CommitExplainer(l10n).survival(of: lifecycle.electableHolders)]
         }
-        let copies = say(
-            lifecycle.acknowledged.isEmpty ? "story.notAcknowledged" : "story.notCommittedOfHold",
-            count: lifecycle.voters.count,
-            [
-                "holding": lifecycle.holders.intersection(lifecycle.voters).count,
-                "votersCount": QuorumFormatter(l10n).needed(lifecycle.quorum),
-                "acknowledged": l10n.names(lifecycle.acknowledged),
-            ])
+        let holding = lifecycle.holders.intersection(lifecycle.voters).count
+        let copies =
+            lifecycle.acknowledged.isEmpty
+            ? say("story.notAcknowledged", count: lifecycle.voters.count, ["holding": holding])
+            : say(
+                "story.notCommittedOfHold", count: lifecycle.voters.count,
+                [
+                    "holding": holding,
+                    "votersCount": QuorumFormatter(l10n).needed(lifecycle.quorum),
+                    "acknowledged": l10n.names(lifecycle.acknowledged),
+                ])
         guard let awaited = lifecycle.currentTermEntry else { return [copies] }
         return [CommitExplainer(l10n).olderTerm(for: awaited, lifecycle.position), copies]
     }

@@ -218,7 +218,7 @@ package struct FactNarrator: Localizing {
                 ? say("fact.role.higherTerm", ["node": node, "term": asked, "cause": change.cause])
                 : say(
                     "fact.role.higherTermLeader",
-                    ["node": node, "term": asked, "cause": change.cause, "leader": change.leader])
+                    ["node": node, "term": asked, "leader": change.leader])
         case .leaderInTerm:
             return say(
                 "fact.role.leaderInTerm", ["node": node, "leader": change.leader, "term": asked])

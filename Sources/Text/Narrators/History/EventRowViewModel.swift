@@ -140,6 +140,10 @@ extension EventRowViewModel.Call {
     /// The client request that an event is about; nil for other events.
     package init?(_ event: Event, _ l10n: Localizer) {
         switch event.kind {
+        // The label of a read or a deletion, as its log cell shows it.
+        case .observed(.tookCommand(_, let command?))
+        where command.hasPrefix("?") || command.hasPrefix("-"):
+            self.init(label: command, node: event.node, isAnswer: false)
         case .order(.proposed), .observed(.tookCommand):
             self.init(label: l10n.say("screen.put"), node: event.node, isAnswer: false)
         case .client(.clientSent(let client, _, let node, _)):

@@ -69,7 +69,7 @@ struct AttachReporter {
         try conclude(&run)
     }
 
-    /// Tests the raftstore, unless the raft package has left a doubt or the raftstore can't be built.
+    /// Tests the raftstore, unless the raft package has left a doubt or the build fails.
     private func goOn(after raft: inout AttachRun) throws -> Layer? {
         guard let next, raft.report.verdict == .none, !Interruption.isRequested else { return nil }
         if !options.json { printOut("") }
