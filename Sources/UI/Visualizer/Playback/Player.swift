@@ -319,7 +319,8 @@ struct Player: Sendable {
         guard reaches(target, or: isAwaited, by: deadline) else { return idleFailure(l10n) }
         var unseen = latest.rows.endIndex
         stepOrigins.append(history.moves)
-        while let due = runner.history?.nextStepTime(), due <= deadline || !history.isAtTip {
+        // A recorded input may follow even if nothing is due, as when all nodes are down.
+        while !history.isAtTip || runner.history?.nextStepTime().map({ $0 <= deadline }) == true {
             guard runner.history?.stepForward() == true else { break }
             updateRows(l10n)
             if target.isAmong(latest, from: unseen, history.events) {
