@@ -103,7 +103,11 @@ package struct ScheduleShrinker {
 
     private mutating func simplifySetup() {
         let removals: [(inout AttachSetup) -> Void] =
-            [{ $0.snapshotEvery = 0 }, { $0.blockingTime = 0 }, { $0.isStaggered = false }]
+            [
+                { $0.snapshotEvery = 0 }, { $0.blockingTime = 0 }, { $0.isStaggered = false },
+                // A store compacts only by itself, and with this limit it needs fewer requests.
+                { if $0.hasStore { $0.snapshotEvery = min($0.snapshotEvery, 2) } },
+            ]
             + best.schedule.setup.libraryOptions.map { option in
                 { $0.libraryOptions.removeAll { $0 == option } }
             }

@@ -34,7 +34,7 @@ package struct ObservedNarrator: Localizing {
             return node == .none ? text : say("seen.printed", ["node": node, "text": text])
         case .misstep(let finding): return finding.says
         case .logGrew(let end, let count):
-            return say("seen.logGrew", count: count, ["node": node, "end": end])
+            return say("seen.logGrew", count: count, ["node": node, "end": l10n.entry(end)])
         case .logCut(let from, let through):
             return say(
                 "seen.logCut", count: through - from + 1,
