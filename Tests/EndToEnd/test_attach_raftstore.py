@@ -205,6 +205,16 @@ def type_commands(pane, *commands):
 
 
 @pytest.mark.screen
+def test_a_saved_failure_opens_at_the_whole_finding(program, variants, folder):
+    saved = folder / "failure.raft"
+    arguments = [variants, "--fuzz", *STORE, "--runs", 10, "--save", saved]
+    attach(program, *arguments, code=1, MINISTORE_BUG="last-index-only-grows")
+    with Pane(100, 30, folder) as pane:
+        pane.run(quoted(program, saved))
+        pane.until(r"(?s)its\s+caller\s+SaveReadyState.*RULE VIOLATED")
+
+
+@pytest.mark.screen
 def test_the_screen_shows_the_store_and_a_fix(program, folder):
     package = copy_store(folder / "store")
     correct = (package / "peer_storage.go").read_text()
@@ -222,7 +232,7 @@ def test_the_screen_shows_the_store_and_a_fix(program, folder):
         pane.until("The finding is gone", seconds=120)
         type_commands(pane, "cluster snapshot-every=2", "partition n3", "elect n1 n2")
         type_commands(pane, "propose leader put x 1", "propose leader get x", "settle")
-        for _ in range(5):
+        for _ in range(3):
             pane.press("r")
         pane.until("(?s)RaftApplyState.*data x +1.*RaftLocalState.*last write")
         pane.press("r")

@@ -117,10 +117,12 @@ struct ActionFixture: Sendable {
             ActionFixture(holds: { $0.selection.focus != $1.selection.focus })
         case .nextView:
             ActionFixture(
-                before: keys("r"), holds: { $1.selection.side == $0.selection.side.moved(by: 1) })
+                before: keys("r"),
+                holds: { $1.selection.side == $0.selection.side.moved(by: 1, in: $0.world) })
         case .previousView:
             ActionFixture(
-                before: keys("r"), holds: { $1.selection.side == $0.selection.side.moved(by: -1) })
+                before: keys("r"),
+                holds: { $1.selection.side == $0.selection.side.moved(by: -1, in: $0.world) })
         case .zoom: ActionFixture(holds: { !$0.selection.isZoomed && $1.selection.isZoomed })
         case .up: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(2) })
         case .down: ActionFixture(before: keys("3"), holds: { $1.selectedNode == NodeID(4) })

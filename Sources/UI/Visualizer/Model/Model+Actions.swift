@@ -194,7 +194,7 @@ extension Model {
             selection.moveFocus(by: action == .nextPane ? 1 : -1, among: panes, in: world)
         case .nextView, .previousView:
             let isHidden = layout?.rect(of: .messages) == nil
-            selection.cycleSide(by: action == .nextView ? 1 : -1, isHidden: isHidden)
+            selection.cycleSide(by: action == .nextView ? 1 : -1, isHidden: isHidden, in: world)
         case .zoom: selection.isZoomed.toggle()
         case .up: moveSelection(by: -1)
         case .down: moveSelection(by: 1)

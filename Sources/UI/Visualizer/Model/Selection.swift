@@ -68,9 +68,9 @@ package struct Selection: Equatable, Sendable {
 
     /// Shows the next or previous side view. If the side pane is hidden, first brings back the view
     /// that was shown last.
-    mutating func cycleSide(by change: Int, isHidden: Bool) {
+    mutating func cycleSide(by change: Int, isHidden: Bool, in world: Simulation) {
         if isHidden { focus = .messages }
-        side = side.moved(by: isHidden ? 0 : change)
+        side = isHidden ? side : side.moved(by: change, in: world)
         sideOffset = 0
     }
 

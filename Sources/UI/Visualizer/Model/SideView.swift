@@ -23,8 +23,10 @@ package enum SideView: String, Sendable, CaseIterable {
     }
 
     /// The view that comes `step` positions after this one.
-    func moved(by step: Int) -> SideView {
-        let all = SideView.allCases
+    func moved(by step: Int, in world: Simulation) -> SideView {
+        let all: [SideView] =
+            world.attachedStore == nil
+            ? SideView.allCases : [.messages, .snapshots, .disk, .clients]
         let index = all.firstIndex(of: self) ?? 0
         return all[(index + step + all.count) % all.count]
     }

@@ -21,7 +21,16 @@ struct HeadlineView: View {
         let headline = HeadlineFormatter(model.l10n).headline(
             of: model.world, model.history.events, tellsNext: model.playback.revealsNextElection)
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text
-        for (index, line) in [headline.text, headline.more].prefix(rect.height).enumerated() {
+        var lines = [headline.text, headline.more]
+        // A finding in attached code ends with where to look, which matters more than its rule.
+        if headline.isViolation, model.world.source.isAttached, rect.height > 1 {
+            let parts = TextMetrics.wrap(
+                headline.text, columns: rect.width - 2 - badge, glyphs: buffer.glyphs)
+            if parts.count > 1 {
+                lines = [parts[0], parts.dropFirst().joined(separator: " "), headline.more]
+            }
+        }
+        for (index, line) in lines.prefix(rect.height).enumerated() {
             let room = rect.width - 2 - (index == 0 ? badge : width)
             let text = TextMetrics.truncated(line, columns: room, glyphs: buffer.glyphs)
             buffer.write(" \(text)", style, index == 0 ? .bold : [], in: rect.row(index))
