@@ -25,6 +25,24 @@ struct TableMarkTests {
         #expect(model.input.notice?.text == "crash \(node)")
     }
 
+    @Test("a card that is too small ends with a whole sentence, and without a part of its list")
+    func card() {
+        let text = ["Entry 2", "It is committed. Every later leader has it.", "Nodes:", "n1", "n2"]
+        func lines(_ height: Int) -> [String] {
+            CardView.fitting(text, in: Size(width: 30, height: height), .unicode)
+        }
+        #expect(lines(2) == ["Entry 2", "It is committed."])
+        #expect(lines(5) == lines(3) && lines(3).last == "leader has it.")
+        #expect(lines(6).last == "n2")
+    }
+
+    @Test("a leader that has stepped down has no double wire")
+    func formerLeader() throws {
+        let script = "campaign n1\nrun 100ms\ncampaign n2\nrun until n1.role == follower"
+        let model = model(script)
+        for line in 0...1 { #expect(try !self.line(of: 1, line, in: model).contains("═")) }
+    }
+
     @Test("the cursor changes neither the fill nor the color of a cell or a name")
     func cursor() throws {
         var model = model("campaign n1\nrun 100ms\nisolate n1\npropose n1 put x 1\nrun 10ms")

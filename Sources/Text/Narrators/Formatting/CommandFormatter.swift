@@ -47,7 +47,8 @@ package struct CommandFormatter: Localizing {
 
     /// An entry's command, as its log cell shows it.
     package func cell(_ entry: Entry) -> String {
-        entry.isNoOp ? say("rows.emptyEntry") : summary(entry)
+        if entry.change?.isLeave == true { return say("rows.jointEnds") }
+        return entry.isNoOp ? say("rows.emptyEntry") : summary(entry)
     }
 
     /// A key with its value, such as `x=1`.

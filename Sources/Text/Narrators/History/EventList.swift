@@ -206,9 +206,19 @@ extension Event.Kind {
         }
     }
 
-    /// Whether both events refuse the same kind of message.
-    fileprivate func refusesLike(_ other: Event.Kind) -> Bool {
+    /// Whether one row can stand for this event and for those like it.
+    fileprivate var isRepetitive: Bool {
+        if case .fact(.leader(.commitHeldBack)) = self { true } else { isHarmlessRefusal }
+    }
+
+    /// Whether both events refuse the same kind of message, or hold back the same entry.
+    fileprivate func isLike(_ other: Event.Kind) -> Bool {
         switch (self, other) {
+        case (
+            .fact(.leader(.commitHeldBack(let one, let first, _))),
+            .fact(.leader(.commitHeldBack(let two, let second, _)))
+        ):
+            one == two && first == second
         case (.fact(.follower(.appendRejected)), .fact(.follower(.appendRejected))),
             (.fact(.election(.voteRefused)), .fact(.election(.voteRefused))):
             true
@@ -297,16 +307,16 @@ extension Window<EventRow> {
     /// How long, in virtual time, one row stands for all harmless rejections of its kind.
     private static var mergeInterval: Duration { .milliseconds(200) }
 
-    /// Whether the last row repeats an earlier row: a similar harmless refusal came shortly before.
+    /// Whether the last row repeats one that came shortly before.
     package func lastIsRedundant(in events: Window<Event>) -> Bool {
         guard let last else { return false }
-        guard events[last.headline].kind.isHarmlessRefusal else { return false }
+        guard events[last.headline].kind.isRepetitive else { return false }
         // A large cluster has thousands of rows in that time, so look up only the story's events.
         for index in (startIndex..<endIndex - 1).reversed() {
             guard self[index].time + Self.mergeInterval >= last.time else { return false }
             guard self[index].level == .story else { continue }
             let kind = events[self[index].headline].kind
-            if kind.isHarmlessRefusal, kind.refusesLike(events[last.headline].kind) { return true }
+            if kind.isRepetitive, kind.isLike(events[last.headline].kind) { return true }
         }
         return false
     }

@@ -35,17 +35,39 @@ struct CardView: View {
         }
     }
 
+    /// The lines that fit, which end with a whole sentence and hold no part of a list.
+    static func fitting(_ paragraphs: [String], in size: Size, _ glyphs: Glyphs) -> [String] {
+        func wrap(_ text: String) -> [String] {
+            TextMetrics.wrap(text, columns: size.width, glyphs: glyphs).filter { !$0.isEmpty }
+        }
+        var lines: [String] = []
+        for paragraph in paragraphs {
+            let room = size.height - lines.count
+            if case let whole = wrap(paragraph), whole.count <= room {
+                lines += whole
+                continue
+            }
+            let sentences = paragraph.split(separator: ". ")
+            let starts = sentences.indices.dropFirst().reversed().lazy.map {
+                wrap(sentences[..<$0].joined(separator: ". ") + ".")
+            }
+            if let heading = lines.lastIndex(where: { $0.hasSuffix(":") }), heading > 0 {
+                return Array(lines[..<heading])
+            }
+            let start = starts.first { $0.count <= room }
+            return lines + (start ?? (lines.isEmpty ? Array(wrap(paragraph).prefix(room)) : []))
+        }
+        return lines
+    }
+
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        let lines = page.lines.flatMap { line in
-            TextMetrics.wrap(line, columns: rect.width - 3, glyphs: buffer.glyphs)
-        }.filter { !$0.isEmpty }
-        // Use two columns if the lines do not fit in one.
+        // Use two columns if the lines are short.
         let half = rect.width / 2
-        let isWide =
-            lines.count > rect.height && lines.allSatisfy { TextMetrics.width($0) < half - 3 }
+        let isWide = page.lines.allSatisfy { TextMetrics.width($0) < half - 3 }
         // Lines that do not fit are left to the full page.
         let rows = max(1, rect.height)
-        for (index, line) in lines.prefix(isWide ? 2 * rows : rows).enumerated() {
+        let size = Size(width: rect.width - 3, height: isWide ? 2 * rows : rows)
+        for (index, line) in CardView.fitting(page.lines, in: size, buffer.glyphs).enumerated() {
             buffer.write(
                 line, line.hasSuffix(":") ? .textDim : .text,
                 in: rect.row(index % rows).dropFirst(columns: index / rows * half + 2))

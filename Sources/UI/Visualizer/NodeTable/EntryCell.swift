@@ -27,7 +27,7 @@ struct EntryCell {
         case .committed: nil
         case .memory: ("(", ")")
         case .stored: isPlain ? ("[", "]") : nil
-        case .conflicting: (isPlain ? "[" : " ", "!")
+        case .conflicting: (isPlain && !isNarrow ? "[" : " ", "!")
         }
     }
 
@@ -40,7 +40,8 @@ struct EntryCell {
             // Where both brackets do not fit beside the term, the closing one is enough.
             if end - x >= number.count + 2 {
                 canvas.put(open, at: x, y, style, attributes)
-                left += open == " " && end - x < 5 && !isNarrow ? 0 : 1
+                let needsRoom = end - x < 5 || height == 1 && !captions.isEmpty
+                left += open == " " && needsRoom && !isNarrow ? 0 : 1
             }
             right -= 1
             canvas.put(close, at: right, y, style, attributes)

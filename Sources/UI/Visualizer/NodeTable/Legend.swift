@@ -51,13 +51,16 @@ enum LegendSymbol: String, CaseIterable {
             let block = StyledLine.Span(head, style, [.solid, .bold])
             return isOutbound ? [tip, block] : [block, tip]
         }
+        func reply(_ yes: String) -> [StyledLine.Span] {
+            packet("\(yes)/\(l10n.say("rows.no"))", isOutbound: false)
+        }
         return switch self {
         case .appendEntries: packet("x=1")
         case .installSnapshot:
             [StyledLine.Span("\(glyphs.arrowLeft)\(glyphs.boxFull)", .messageSnapshot)]
         case .requestVote: packet("n1?")
-        case .appendReply: packet(l10n.say("wire.ok"), isOutbound: false)
-        case .voteReply: packet(l10n.say("rows.yes"), isOutbound: false)
+        case .appendReply: reply(l10n.say("wire.ok"))
+        case .voteReply: reply(l10n.say("rows.yes"))
         case .snapshotReply:
             [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", .messageSnapshot)]
         case .heartbeatReply: [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", style)]

@@ -65,10 +65,8 @@ struct NodeLogNote {
         }
         let written = peer.disk.raft.durable.local.hardState
         let own = peer.raft.hardState
-        if own.vote != .none, own.vote != node.id,
-            (written.term, written.vote) != (own.term, own.vote)
-        {
-            return l10n.forms("rows.writesVote")
+        if own.vote != .none, (written.term, written.vote) != (own.term, own.vote) {
+            return l10n.forms(own.vote == node.id ? "rows.writesOwnVote" : "rows.writesVote")
         }
         if peer.raft.transferee != .none {
             return l10n.forms("grid.transfersTo", ["node": peer.raft.transferee])

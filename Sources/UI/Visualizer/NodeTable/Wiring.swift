@@ -120,9 +120,11 @@ struct Wiring {
         for wire in wires { wire.draw(chosen: chosen, on: &canvas) }
     }
 
-    /// A trunk has the color of its term, unless it must be told apart from a rival's.
+    /// A trunk has the color of its term, unless it must be told apart from a rival's. It is gray
+    /// once its node has stepped down.
     private func style(of hub: NodeID, _ glyphs: Glyphs) -> StyleRole {
-        cluster.mark(of: hub, glyphs)?.style ?? .term(cluster.status(of: hub).term ?? 0)
+        guard cluster.hubs.contains(hub) else { return .border }
+        return cluster.mark(of: hub, glyphs)?.style ?? .term(cluster.status(of: hub).term ?? 0)
     }
 
     private func x(of trunk: Trunk) -> Int { edge - 1 - 2 * trunk.line }
@@ -134,7 +136,8 @@ struct Wiring {
             let y = top + trunk.line
             guard node != trunk.hub else {
                 let status = cluster.status(of: node)
-                canvas.fill(glyphs.trunk, start, x, y, style(of: node, glyphs))
+                let line = cluster.hubs.contains(node) ? glyphs.trunk : glyphs.wire
+                canvas.fill(line, start, x, y, style(of: node, glyphs))
                 if !busy.contains(y) { drawLabel(of: status, end, y, on: &canvas) }
                 continue
             }
@@ -180,7 +183,8 @@ struct Wiring {
             // The wire of an outer trunk passes over this one.
             guard isJoint || canvas.buffer[x(of: trunk), y].isBlank else { continue }
             let index = y == first ? 0 : y == last ? 2 : 1
-            let joints = isOwn ? glyphs.trunkJoints : glyphs.wireJoints
+            let isDouble = isOwn && cluster.hubs.contains(trunk.hub)
+            let joints = isDouble ? glyphs.trunkJoints : glyphs.wireJoints
             canvas.put(isJoint ? joints[index] : glyphs.trunkDown, at: x(of: trunk), y, style)
         }
     }
