@@ -36,7 +36,8 @@ struct StoreCheckerTests {
             {"state":{"role":"leader","term":6,"commit":\(applied ?? 6),"log":{"base":5,\
             "terms":\(log.map { _ in 6 }),"commands":\(log)}},\(entry ?? "")\
             \(accepted.map { #""accepted":\#($0),"# } ?? "")\
-            "store":{\(store)"writes":\(writes),"last":\(5 + log.count)}}
+            "store":{\(store)"writes":\(writes),\
+            "term":6,"vote":1,"last":\(5 + log.count),"lastTerm":6}}
             """
         return try Array(json.utf8).withUnsafeBufferPointer { try NodeAnswer(json: $0) }
     }
@@ -70,6 +71,10 @@ struct StoreCheckerTests {
             (["raft RaftLocalState 6,1,7,7,5"], .wrongLastTerm(index: 7, saved: 5, actual: 6)),
             (["raft RaftLocalState 6,1,7,9,6"], .staleTail(saved: 9, actual: 7)),
             (["raft RaftLocalState 6,1,6,6,6"], .appliedBeyondLast(applied: 7, last: 6)),
+            (
+                ["raft entry:7 5", "raft RaftLocalState 6,1,7,7,5"],
+                .entryNotWritten(index: 7, term: 6)
+            ),
             (["kv RaftApplyState 7,4,5"], .truncatedWentBack(from: 5, to: 4)),
             (["kv RaftApplyState 7,6,5"], .wrongTruncatedTerm(index: 6, saved: 5, actual: 6)),
             (
@@ -93,6 +98,14 @@ struct StoreCheckerTests {
         try put(writes: Self.saved + ["kv data:x 1"], store: "")
         #expect(cluster.failure == nil)
         #expect(cluster.warnings.map(\.ruleName) == ["appliedIndexWithData", "answeredOnce"])
+    }
+
+    @Test("an error for a request that the leader has applied is a warning")
+    mutating func errorAfterApply() throws {
+        try put(store: #""replies":[{"command":1,"error":"StaleCommand"}],"#)
+        let violation = StoreViolation.errorAfterApply(.put("x", value: "1"), error: "StaleCommand")
+        #expect(cluster.failure == nil)
+        #expect(cluster.warnings.map(\.kind) == [.store(violation, .handleRaftReady)])
     }
 
     @Test("a write may not succeed before its entry is committed")

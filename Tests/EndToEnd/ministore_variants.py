@@ -37,6 +37,10 @@ CORRECT = [
 # For each file, lines of ministore and their replacements, in which @ stands for the original.
 EDITS = {
     "peer_storage.go": {
+        "last := entries[len(entries)-1]": """@
+            if has("append-never-overwrites") && last.Index <= ps.raftState.LastIndex {
+                return nil
+            }""",
         "for index := last.Index + 1; index <= ps.raftState.LastIndex; index++ {": """
             from := last.Index + 1
             if has("append-deletes-last-entry") {
@@ -69,6 +73,9 @@ EDITS = {
             }""",
         "\t<-done": """if !has("snapshot-not-awaited") && done != nil { @ }""",
         "raftWB.SetMeta(meta.RaftStateKey(ps.region.Id), ps.raftState)": """
+            if has("clears-without-snapshot") {
+                kvWB.DeleteMeta(meta.ApplyStateKey(ps.region.Id))
+            }
             if !has("raft-state-only-with-entries") || result != nil || len(ready.Entries) > 0 { @ }""",
         "raftWB.MustWriteToDB(ps.Engines.Raft)": """if has("kv-engine-first") {
                 kvWB.MustWriteToDB(ps.Engines.Kv)

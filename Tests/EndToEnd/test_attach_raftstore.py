@@ -46,6 +46,7 @@ OTHER_FORMS = {
     "read-misses-batch": "readsAreFresh",
     "missing-key-panics": "panic",
     "nil-notifier": "deadlock",
+    "append-never-overwrites": "diskHoldsLog",
 }
 
 # These do harm only if a node crashes between two writes.
@@ -54,6 +55,9 @@ CRASH_BUGS = {
     "applied-index-before-data": "sameData",
     "sends-before-saving": "persistBeforeSend",
 }
+
+# Values of MINIKV_BUG that leave a wrong disk although the store saves all that it gets.
+RAFT_BUGS = ["overwrite-not-saved", "snapshot-not-in-ready", "stale-term-adopted"]
 
 
 @pytest.fixture(scope="module")
@@ -181,6 +185,18 @@ def test_a_failure_of_the_raft_package_comes_first(program, variants):
     bugs = {"MINIKV_BUG": "follower-clears-vote", "MINISTORE_BUG": "scan-without-txn"}
     result = report(program, variants, "--fuzz", "--runs", 200, code=1, **bugs)
     assert (result["failure"]["layer"], result["raftstore"]) == ("raft", None)
+
+
+@pytest.mark.parametrize("bug", RAFT_BUGS)
+def test_a_correct_store_is_not_blamed_for_its_raft_package(program, variants, bug):
+    arguments = [variants, "--fuzz", "--jobs", 1, *STORE, "--runs", 200]
+    failure = report(program, *arguments, code=1, MINIKV_BUG=bug)["failure"]
+    assert failure["function"] is None and failure["repeatable"], failure["says"]
+
+
+def test_a_missing_apply_state_is_blamed_on_what_deletes_it(program, variants):
+    failure = fuzz(program, variants, "--runs", 5, bug="clears-without-snapshot", code=1)["failure"]
+    assert (failure["rule"], failure["function"]) == ("startsFromDisk", "ApplySnapshot")
 
 
 def test_a_saved_failure_opens_without_go_and_is_gone_after_a_fix(program, variants, folder):

@@ -24,6 +24,7 @@ package struct StoreNarrator: Localizing {
         case (.applySnapshot, .wrongData): "snapshot-awaited"
         case (.applySnapshot, _): "snapshot-life"
         case (.compactLog, _): "log-gc"
+        case (_, .incompleteAnswer): "tinykv-2b-basic"
         default: nil
         }
     }
@@ -52,6 +53,8 @@ package struct StoreNarrator: Localizing {
                 ["node": node, "index": index, "saved": saved, "term": actual])
         case .staleTail(let saved, let actual):
             say("attach.store.staleTail", ["node": node, "saved": saved, "last": actual])
+        case .entryNotWritten(let index, let term):
+            say("attach.store.entryNotWritten", ["node": node, "index": index, "term": term])
         case .appliedBeyondLast(let applied, let last):
             say("attach.store.appliedBeyondLast", ["node": node, "index": applied, "last": last])
         case .truncatedBeyondApplied(let truncated, let applied):
@@ -82,7 +85,7 @@ package struct StoreNarrator: Localizing {
         case .appliedNotSaved(let index, let saved):
             say("attach.store.appliedNotSaved", ["node": node, "index": index, "saved": saved])
         case .successWithoutCommit, .answerToAnother, .incompleteAnswer, .staleRead, .neverAnswered,
-            .answeredTwice:
+            .answeredTwice, .errorAfterApply:
             sentence(aboutClient: violation, node)
         }
     }
@@ -122,6 +125,13 @@ package struct StoreNarrator: Localizing {
                 ["node": node, "request": "\(request)", "index": index])
         case .answeredTwice(let request):
             say("attach.store.answeredTwice", ["node": node, "request": "\(request)"])
+        case .errorAfterApply(let request, let error):
+            say(
+                "attach.store.errorAfterApply",
+                [
+                    "node": node, "request": "\(request)",
+                    "error": PrintedOutput.line(error, limit: 120),
+                ])
         default: ""
         }
     }

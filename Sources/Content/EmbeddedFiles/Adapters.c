@@ -104,6 +104,8 @@ const struct EmbeddedFile embedded_adapters[] = {
 #include "File.h"
 #define PATH "../../Attach/Adapters/raftstore/node.go"
 #include "File.h"
+#define PATH "../../Attach/Adapters/raftstore/ready.go"
+#include "File.h"
 #define PATH "../../Attach/Adapters/raftstore/serve.go"
 #include "File.h"
 #define PATH "../../Attach/Adapters/raftstore/tasks.go"

@@ -40,6 +40,8 @@ type zzLife struct {
 	hasSnapshot bool   // whether that batch has one
 	received    uint64 // the index of the last snapshot that the region worker was given
 	applied     uint64
+	last        uint64 // of the log in memory
+	handed      zzHanded
 	wasLeader   bool
 	crashIn     int // which of the next writes does not happen; 0 for none
 	calls       []zzCall
@@ -93,6 +95,7 @@ func (n *zzNode) boot(isNew bool) {
 		if isNew {
 			n.bootstrap()
 		}
+		n.handed = n.disk.handed()
 		peers, err := n.store.loadPeers()
 		if zzMust(err); len(peers) != 1 {
 			n.fail("invalid", fmt.Sprint("loadPeers finds ", len(peers), " regions in the kv engine"), nil)

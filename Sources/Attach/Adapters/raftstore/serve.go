@@ -96,19 +96,20 @@ func (n *zzNode) describe(command int64) {
 	report.Waits, report.Crashed = n.isWaiting(), n.isDown
 	answer.Busy = n.isInBatch || n.isDown
 	state, last, applied := zzraft.ZZStatus(n.peer.RaftGroup, n.count)
-	if command != 0 && n.wasLeader && state.Role == zzprotocol.Leader && last > n.reported.Last {
+	if command != 0 && n.wasLeader && state.Role == zzprotocol.Leader && last > n.last {
 		n.commands[zzPosition{last, uint64(state.Term)}] = command
 		if command != zzOwnCommand {
 			answer.Accepted = zzprotocol.Known(int64(last))
 		}
 	}
-	n.wasLeader, report.Last = state.Role == zzprotocol.Leader, last
+	n.wasLeader, n.last, report.Handed = state.Role == zzprotocol.Leader, last, n.handed.Handed
 	for _, envelope := range n.outbox {
 		answer.Send = append(answer.Send, n.seal(envelope))
 	}
 	if !answer.Busy {
 		state.Log = n.disk.log(n.commands)
 		answer.State, answer.Applied = state, n.newlyApplied(applied)
+		n.handed.advanced = applied
 		n.collectReplies()
 	}
 	if n.isDown {
@@ -116,7 +117,7 @@ func (n *zzNode) describe(command int64) {
 	} else {
 		report.Tasks = n.taskNames()
 	}
-	quiet := zzprotocol.Store{Tasks: n.reported.Tasks, Last: n.reported.Last}
+	quiet := zzprotocol.Store{Tasks: n.reported.Tasks, Handed: n.reported.Handed}
 	if report.Writes != nil || !reflect.DeepEqual(*report, quiet) {
 		n.reported, answer.Store = *report, report
 	}

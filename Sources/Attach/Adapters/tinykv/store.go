@@ -22,6 +22,16 @@ func ZZStatus(node *RawNode, nodes int) (state *zzprotocol.State, last, applied 
 
 func (n zzRawNode) lastIndex() uint64 { return n.node.Raft.RaftLog.LastIndex() }
 
+// ZZOnReady sees each Ready that the raftstore takes.
+var ZZOnReady func(Ready)
+
+// ZZReady is what the build makes the raftstore call instead of Ready.
+func (node *RawNode) ZZReady() Ready {
+	ready := node.Ready()
+	ZZOnReady(ready)
+	return ready
+}
+
 // ZZDescribe returns the fields of a message.
 func ZZDescribe(message *pb.Message) zzprotocol.Message {
 	return zzMessages([]pb.Message{*message})[0].describe()

@@ -73,7 +73,8 @@ struct ClientChecker {
         -> [(StoreViolation, LabFunction)]
     {
         var found: [(StoreViolation, LabFunction)] = []
-        for reply in step.answer.store?.replies ?? [] {
+        let replies = step.answer.store?.replies ?? []
+        for reply in replies {
             guard let request = requests[reply.command] else { continue }
             requests[reply.command]?.isAnswered = true
             let isAtOnce =
@@ -86,15 +87,20 @@ struct ClientChecker {
             }
         }
         for entry in step.answer.applied where open.contains(entry.command) {
-            guard let request = requests[entry.command], request.node == step.node,
-                !request.isAnswered
-            else { continue }
-            found.append((.neverAnswered(request.operation, index: entry.index), .handleRaftReady))
+            guard let request = requests[entry.command], request.node == step.node else { continue }
+            let (operation, state) = (request.operation, raft[step.node].state)
+            if !request.isAnswered {
+                found.append((.neverAnswered(operation, index: entry.index), .handleRaftReady))
+            } else if state?.role == .leader, state?.term == raft.committed.term(at: entry.index),
+                let error = replies.first(where: { $0.command == entry.command })?.error
+            {
+                found.append((.errorAfterApply(operation, error: error), .handleRaftReady))
+            }
         }
         return found
     }
 
-    /// An error is always allowed, because the client tries again.
+    /// An error is never a failure, because the client tries again.
     private mutating func check(
         _ reply: StoreReport.Reply, to request: Request, _ raft: StepChecker
     )

@@ -4,11 +4,11 @@ import RaftCore
 /// Checks the store around each node's Raft: its disk here, and its clients in `ClientChecker`.
 ///
 /// A disk is judged only when its node is between two Readys and has no snapshot left to apply, so
-/// the order of the writes is free.
+/// the order of the writes is free. What no Ready has handed over is not the store's to save.
 struct StoreChecker {
     struct Node {
         var disk = ReportedDisk()
-        var lastIndex = 0
+        var handed = StoreReport.Handed()
         var tasks: [String] = []
         var waits = false
         /// The truncated index at the last check.
@@ -23,8 +23,6 @@ struct StoreChecker {
     private(set) var nodes: [Node]
     private var clients: ClientChecker
     private let base: Int
-    /// The first violation of Raft's own rules. It may cause what the store does later.
-    private var raftViolation: AttachFinding?
 
     init(_ setup: AttachSetup) {
         nodes = Array(repeating: Node(), count: setup.nodeCount)
@@ -71,15 +69,8 @@ struct StoreChecker {
         func finding(_ item: (StoreViolation, LabFunction)) -> AttachFinding {
             AttachFinding(.store(item.0, item.1), node: step.node, isWarning: item.0.isWarning)
         }
-        // Raft's rules are checked on the disk, so in one step, the store is the likelier cause,
-        // unless the log in memory has lost applied entries too.
-        let (earlier, now) = (raftViolation, found.first { !$0.isWarning })
-        let hasLostEntries = nodes[server].lastIndex < nodes[server].disk.applyState?.applied ?? 0
-        let isFailure = (disk + rest).contains { !$0.0.isWarning }
-        let cause = isFailure ? earlier ?? (hasLostEntries ? now : nil) : nil
-        if !isFailure { raftViolation = earlier ?? now }
-        return (cause.map { [$0] } ?? []) + disk.map(finding) + found.filter(\.concernsStore)
-            + rest.map(finding)
+        // Raft's rules are checked on the disk, so a wrong disk comes first.
+        return disk.map(finding) + found.filter(\.concernsStore) + rest.map(finding)
     }
 
     private func take(_ step: NodeStep, into node: inout Node) {
@@ -87,27 +78,21 @@ struct StoreChecker {
         if step.request.action == .crash { node.tasks = [] }
         if !step.answer.applied.isEmpty { node.hasChanged = true }
         for flight in step.sent where flight.message.isSuccess == true {
-            // A vote that Raft itself has forgotten is not the store's to save.
-            let vote = step.answer.state?.vote ?? flight.to
-            if flight.message.kind == .voteReply, vote != flight.to { continue }
             guard [.voteReply, .appendReply].contains(flight.message.kind) else { continue }
             node.promises.append(flight.message)
             node.hasChanged = true
         }
         guard let report = step.answer.store else { return }
         for write in report.writes { node.disk.take(write) }
-        let isInstalling =
-            report.tasks.contains("apply")
-            || step.delivered?.message.kind == .snapshot && report.lastIndex != node.lastIndex
-        node.hasSnapshot = node.hasSnapshot || isInstalling
-        (node.lastIndex, node.tasks) = (report.lastIndex, report.tasks)
+        node.hasSnapshot = node.hasSnapshot || report.hasSnapshot || report.tasks.contains("apply")
+        (node.handed, node.tasks) = (report.handed, report.tasks)
         (node.waits, node.hasChanged) = (report.waits, true)
     }
 
     /// Checks that the log, RaftLocalState and RaftApplyState agree.
     private func checkRecords(of node: Node, _ raft: StepChecker) -> (StoreViolation, LabFunction)?
     {
-        let disk = node.disk
+        let (disk, handed) = (node.disk, node.handed)
         guard let local = disk.localState else {
             let isAstray = disk.has(.localState, in: .kv)
             return (
@@ -118,9 +103,10 @@ struct StoreChecker {
             let (name, key): (String, StoreWrite.Key) =
                 disk.applyState == nil
                 ? ("RaftApplyState", .applyState) : ("RegionLocalState", .regionState)
+            // Only clearMeta deletes these.
             return (
                 .recordMissing(name: name, isInOtherEngine: disk.has(key, in: .raft)),
-                .handleRaftReady
+                .applySnapshot
             )
         }
         let (truncated, last) = (apply.truncatedIndex, local.lastIndex)
@@ -133,6 +119,8 @@ struct StoreChecker {
             )
         }
         if apply.applied > last {
+            // Raft itself may have deleted applied entries, which its own rules show.
+            if last == handed.lastIndex, apply.applied <= raft.committed.lastIndex { return nil }
             return (.appliedBeyondLast(applied: apply.applied, last: last), .saveReadyState)
         }
         if let term = raft.committed.term(at: truncated), term != apply.truncatedTerm {
@@ -141,28 +129,37 @@ struct StoreChecker {
                 .compactLog
             )
         }
-        if last > node.lastIndex, node.lastIndex > truncated {
-            return (.staleTail(saved: last, actual: node.lastIndex), .append)
+        if last > handed.lastIndex, handed.lastIndex > truncated {
+            return (.staleTail(saved: last, actual: handed.lastIndex), .append)
         }
         if let hole = (truncated + 1..<last + 1).first(where: { disk.terms[$0] == nil }) {
             return (.entryMissing(index: hole, truncated: truncated, last: last), .append)
         }
         let term = last == truncated ? apply.truncatedTerm : disk.terms[last] ?? 0
         // The skeleton starts a region with LastTerm 0.
-        guard term != local.lastTerm, last != base else { return nil }
-        return (.wrongLastTerm(index: last, saved: local.lastTerm, actual: term), .append)
+        if term != local.lastTerm, last != base {
+            return (.wrongLastTerm(index: last, saved: local.lastTerm, actual: term), .append)
+        }
+        guard last == handed.lastIndex, last > truncated, term != handed.lastTerm else {
+            return nil
+        }
+        return (.entryNotWritten(index: last, term: handed.lastTerm), .append)
     }
 
     /// Checks that a restart would lose no vote and no entry that the node has acknowledged.
     private func checkPromises(of node: Node) -> StoreViolation? {
         guard let local = node.disk.localState else { return nil }
         for reply in node.promises {
-            guard let term = reply.term, term >= local.term else { continue }
+            guard let term = reply.term, term >= local.term, term <= node.handed.term else {
+                continue
+            }
             if term > local.term { return .termNotSaved(term: term, saved: local.term) }
-            if reply.kind == .voteReply, local.vote != Int(reply.to.rawValue) {
+            let candidate = Int(reply.to.rawValue)
+            if reply.kind == .voteReply, node.handed.vote == candidate, local.vote != candidate {
                 return .voteNotSaved(candidate: reply.to, term: term)
             }
-            if let index = reply.index.map({ min($0, node.lastIndex) }), index > local.lastIndex {
+            let index = min(reply.index ?? 0, node.handed.lastIndex)
+            if index > local.lastIndex {
                 return .entriesNotSaved(index: index, last: local.lastIndex)
             }
         }
@@ -178,7 +175,8 @@ extension AttachFinding {
         case .violation(.commit(.differentEntry)), .violation(.commit(.unchecked)),
             .violation(.commit(.withoutMajority)), .violation(.service(.differentCommand)),
             .violation(.log(.differs)), .violation(.log(.leadsWithoutCommitted)),
-            .violation(.log(.replacedCommitted)), .violation(.vote(.secondLeader)), .problem:
+            .violation(.log(.replacedCommitted)), .violation(.log(.truncated(_, _, _, nil))),
+            .violation(.vote(.secondLeader)), .problem:
             true
         default: false
         }

@@ -22,13 +22,19 @@ package struct StoreReport: Hashable, Sendable {
         package var lacks: String?
     }
 
+    /// The HardState and the last entry that Raft has given the store to save.
+    struct Handed: Hashable, Sendable {
+        var (term, vote, lastIndex, lastTerm) = (0, 0, 0, 0)
+    }
+
     package var writes: [StoreWrite] = []
     package var replies: [Reply] = []
     /// The names of the tasks that wait, in the order in which they will run.
     package var tasks: [String] = []
     package var ran: Task?
-    /// The last index of the log in memory.
-    var lastIndex = 0
+    var handed = Handed()
+    /// Whether a Ready had a snapshot.
+    var hasSnapshot = false
     /// Whether the Ready is unfinished, because the node waits for its next task.
     var waits = false
     /// Whether the node has crashed before a write, as it was told to.
@@ -41,7 +47,11 @@ package struct StoreReport: Hashable, Sendable {
             case "replies": replies = try reader.array(Reply.init)
             case "tasks": tasks = try reader.strings()
             case "ran": ran = try Task(&reader)
-            case "last": lastIndex = try reader.integer()
+            case "term": handed.term = try reader.integer()
+            case "vote": handed.vote = try reader.integer()
+            case "last": handed.lastIndex = try reader.integer()
+            case "lastTerm": handed.lastTerm = try reader.integer()
+            case "snapshot": hasSnapshot = try reader.boolean()
             case "waits": waits = try reader.boolean()
             case "crashed": hasCrashed = try reader.boolean()
             default: try reader.skipValue()

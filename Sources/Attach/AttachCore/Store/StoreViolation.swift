@@ -6,6 +6,7 @@ package enum StoreViolation: Hashable, Sendable {
     case entryMissing(index: Int, truncated: Int, last: Int)
     case wrongLastTerm(index: Int, saved: Int, actual: Int)
     case staleTail(saved: Int, actual: Int)
+    case entryNotWritten(index: Int, term: Int)
     case appliedBeyondLast(applied: Int, last: Int)
     case truncatedBeyondApplied(truncated: Int, applied: Int)
     case truncatedWentBack(from: Int, to: Int)
@@ -25,11 +26,13 @@ package enum StoreViolation: Hashable, Sendable {
     case staleRead(ClientOperation, got: [String: String], expected: [String: String], since: Int)
     case neverAnswered(ClientOperation, index: Int)
     case answeredTwice(ClientOperation)
+    /// A leader has applied an entry of its own term, and still answered with an error.
+    case errorAfterApply(ClientOperation, error: String)
 
     var rule: Rule? {
         switch self {
         case .recordMissing, .appliedBeyondLast: .startsFromDisk
-        case .entryMissing, .wrongLastTerm, .staleTail: .diskHoldsLog
+        case .entryMissing, .wrongLastTerm, .staleTail, .entryNotWritten: .diskHoldsLog
         case .truncatedBeyondApplied: .snapshotCovers
         case .wrongTruncatedTerm: .snapshotTerm
         case .entriesNotSaved, .termNotSaved, .voteNotSaved: .persistBeforeSend
@@ -38,7 +41,7 @@ package enum StoreViolation: Hashable, Sendable {
         case .successWithoutCommit(_, _, isReplaced: false): .answerAfterApply
         case .successWithoutCommit, .answerToAnother: .answerMatchesTerm
         case .staleRead: .readsAreFresh
-        case .neverAnswered, .answeredTwice: .answeredOnce
+        case .neverAnswered, .answeredTwice, .errorAfterApply: .answeredOnce
         case .truncatedWentBack, .incompleteAnswer: nil
         }
     }
@@ -57,14 +60,16 @@ package enum StoreViolation: Hashable, Sendable {
         let data = ["SetCF(", "DeleteCF(", "WriteToDB(", "Reset(", "AppliedIndex =", "<-"]
         switch self {
         case .recordMissing: return ["StateKey(", "RegionState(", "clearMeta(", "WriteToDB("]
-        case .entryMissing, .wrongLastTerm, .staleTail, .entriesNotSaved: return log
+        case .entryMissing, .wrongLastTerm, .staleTail, .entryNotWritten, .entriesNotSaved:
+            return log
         case .appliedBeyondLast: return log + truncation
         case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm: return truncation
         case .termNotSaved, .voteNotSaved: return ["HardState", "StateKey(", "WriteToDB(", "Send("]
         case .wrongData, .appliedNotSaved: return data + ["ApplyStateKey("]
         case .staleRead: return data + ["GetCF", ".Txn", ".Done("]
         case .incompleteAnswer: return [".Done(", ".Txn", "Response"]
-        case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice:
+        case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice,
+            .errorAfterApply:
             return [".Done(", "proposals", ".index", ".term"]
         }
     }

@@ -60,7 +60,7 @@ extension GoOverlay {
         let body = source.statements(ofFunction: ") ApplySnapshot(") ?? []
         let lacksSnapshots = body.count <= 6 && body.last == "return nil, nil"
         let isEarlySkeleton = source.contains("type RaftBatchSystem struct")
-        for name in ["serve", "node", "tasks", "thread", "disk", "clients", "transport"] {
+        for name in ["serve", "node", "tasks", "thread", "disk", "ready", "clients", "transport"] {
             var text = GoOverlay.embeddedFile("raftstore/\(name).go")
             if lacksSnapshots {
                 text = text.replacingText("= \"snapshots\"", with: "= \"persistence\"")
@@ -69,6 +69,7 @@ extension GoOverlay {
             add(text: text, named: name + ".go", to: store)
         }
         edit(store) { $0.replacingText("PeerStorage) Snapshot(", with: "PeerStorage) zzSnapshot(") }
+        edit(store) { $0.replacingText(".Ready()", with: ".ZZReady()") }
         add("host/main/main.go", toPackage: "main")
     }
 }

@@ -125,9 +125,18 @@ type Store struct {
 	Replies []Reply  `json:"replies,omitempty"`
 	Tasks   []string `json:"tasks,omitempty"` // those that wait, in the order in which they will run
 	Ran     *Task    `json:"ran,omitempty"`
-	Last    uint64   `json:"last"` // the last index of the log in memory
-	Waits   bool     `json:"waits,omitempty"`
-	Crashed bool     `json:"crashed,omitempty"`
+	Handed
+	Snapshot bool `json:"snapshot,omitempty"` // whether a Ready had one
+	Waits    bool `json:"waits,omitempty"`
+	Crashed  bool `json:"crashed,omitempty"`
+}
+
+// Handed is the HardState and the last entry that Raft has given its store to save.
+type Handed struct {
+	Term     uint64 `json:"term"`
+	Vote     uint64 `json:"vote"`
+	Last     uint64 `json:"last"`
+	LastTerm uint64 `json:"lastTerm"`
 }
 
 // Reply is the answer to a client's request.
