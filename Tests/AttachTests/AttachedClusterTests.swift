@@ -36,6 +36,19 @@ struct AttachedClusterTests {
         #expect(nodes.tree.departures == 1)
     }
 
+    @Test("a store whose tasks never end is in an endless loop", arguments: [true, false])
+    func endlessTasks(waits: Bool) throws {
+        let json = #"{"busy":true,"store":{"tasks":["apply"],"waits":\#(waits),"last":0}}"#
+        let answer = try Array(json.utf8).withUnsafeBufferPointer { try NodeAnswer(json: $0) }
+        let adapter = ScriptedAdapter()
+        adapter.greeting.hasStore = true
+        var cluster = AttachedCluster(AttachSetup(), on: AnswerTree(adapter))
+        adapter.answers = Array(repeating: answer, count: 2 * AttachedCluster.endlessTaskCount)
+        cluster.run(.tick(NodeID(1), count: 2))
+        #expect(cluster.failure?.problem?.kind == .loop)
+        #expect(cluster.failure?.node == NodeID(1))
+    }
+
     @Test("only faults beyond the lab's tests count as harsh")
     func harshFaults() throws {
         var nodes = ScriptedCluster(faults: .tinykv)

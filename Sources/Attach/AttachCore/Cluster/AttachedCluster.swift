@@ -15,6 +15,8 @@ package struct AttachedCluster {
         package internal(set) var (hasPause, isWaiting) = (false, false)
         /// The last command that it accepted.
         var accepted: (index: Int, term: Int?)?
+        /// How many tasks its store has run since any other request.
+        var tasksInARow = 0
     }
 
     package let setup: AttachSetup
@@ -58,6 +60,9 @@ package struct AttachedCluster {
     private var lastEventTime = 0
     /// Nil if events are not recorded.
     private var events: [ClusterEvent]?
+
+    /// After this many tasks in a row, a store is in an endless loop: each task causes another.
+    static let endlessTaskCount = 1_000
 
     /// Starts all nodes.
     package init(
@@ -135,12 +140,24 @@ package struct AttachedCluster {
 
     // MARK: Asking nodes
 
-    /// Sends one request to a node, checks its answer, and sends its messages.
+    /// Sends a request to a node, and then runs the tasks that its store waits for.
     mutating func ask(
         _ node: NodeID, _ action: NodeRequest.Action, delivering incoming: MessageInFlight? = nil
     ) {
-        guard isRunning, !self[node].hasFailed else { return }
-        guard budget > 0, !tree.shouldStop() else { return isCutShort = true }
+        var waits = exchange(with: node, action, delivering: incoming)
+        while waits { waits = exchange(with: node, .task, delivering: nil) }
+    }
+
+    /// Sends one request to a node, checks its answer, and sends its messages.
+    /// - Returns: whether the node waits for its next task.
+    private mutating func exchange(
+        with node: NodeID, _ action: NodeRequest.Action, delivering incoming: MessageInFlight?
+    ) -> Bool {
+        guard isRunning, !self[node].hasFailed else { return false }
+        guard budget > 0, !tree.shouldStop() else {
+            isCutShort = true
+            return false
+        }
         (stepsLeft, budget) = (stepsLeft - 1, budget - 1)
         if let incoming, incoming.request == nil { lastRequest = incoming }
         let request = NodeRequest(node: node, draw: draw(for: node), action: action)
@@ -165,11 +182,15 @@ package struct AttachedCluster {
         }
         if events != nil { record(.step(step, applied: applied(at: node))) }
         for flight in sent { send(flight) }
-        if answer.isFatal { nodes[node.arrayIndex].hasFailed = true }
+        let tasksInARow = action == .task ? self[node].tasksInARow + 1 : 0
+        nodes[node.arrayIndex].tasksInARow = tasksInARow
+        let isEndless = tasksInARow > AttachedCluster.endlessTaskCount
+        if isEndless { findings.append(AttachFinding(.problem(NodeProblem(.loop)), node: node)) }
+        if answer.isFatal || isEndless { nodes[node.arrayIndex].hasFailed = true }
         if answer.store?.hasCrashed == true { note(.crashesBetweenWrites) }
-        if answer.isFatal || answer.store?.hasCrashed == true { takeDown(node) }
+        if self[node].hasFailed || answer.store?.hasCrashed == true { takeDown(node) }
         for finding in findings { report(finding) }
-        if answer.store?.waits == true { ask(node, .task) }
+        return answer.store?.waits == true
     }
 
     /// Call this before all nodes get a tick and nothing else.
