@@ -186,10 +186,14 @@ final class ClusterDriver {
             VirtualTime(microseconds: microseconds), runner.history?.branch.tip.time ?? .start)
         // A line of a script is limited, and quoting may make it several times longer.
         var room = SessionLimits.lineBytes / 4
-        let text = lines.filter { line in
-            let isOptional = ["ENTRY ", "PRINT ", "SOURCE "].contains(where: line.hasPrefix)
-            room -= isOptional ? line.utf8.count : 0
-            return !isOptional || room > 0
+        let text = lines.compactMap { line -> String? in
+            guard ["ENTRY ", "PRINT ", "SOURCE "].contains(where: line.hasPrefix) else {
+                return line
+            }
+            room -= line.utf8.count
+            if room > 0 { return line }
+            // `FOCUS` counts the traces, so one that is too long leaves an empty one.
+            return line.hasPrefix("SOURCE ") ? String(line.prefix { $0 != "{" }) + "{}" : nil
         }.joined(separator: "\n")
         points.append(point)
         let step = Command.observe(line: points.count, "\(WorldReport.milliseconds(time)) \(text)")

@@ -128,22 +128,21 @@ package enum RecordedSource {
     {
         let first = run.requests.count
         run.requests += requests.map { TracedRun.Request($0) }
-        let kept = run.requests.indices.filter { !run.requests[$0].isQuiet }
         let focus = finding.flatMap {
             Evidence(of: $0, in: run, through: run.requests.count - 1).focus
         }
-        return kept.filter { $0 >= first }.compactMap { index in
+        var parts: [String] = []
+        for index in first..<run.requests.count where !run.requests[index].isQuiet {
+            guard let trace = run.trace(index) else { continue }
             let request = run.requests[index]
             let cause: Int = request.isRestart ? -2 : request.isTick ? -1 : request.delivered ?? 0
-            let numbers = [Int(request.node.rawValue), cause] + request.sent
-            return run.trace(index).map {
-                "SOURCE \(numbers.map(String.init).joined(separator: ",")) "
-                    + String(decoding: $0.json, as: UTF8.self)
-            }
+            let numbers: [Int] = [Int(request.node.rawValue), cause] + request.sent
+            let list = numbers.map { "\($0)" }.joined(separator: ",")
+            parts.append("SOURCE \(list) " + String(decoding: trace.json, as: UTF8.self))
         }
-            + (focus.flatMap { place in
-                kept.firstIndex(of: place.request).map { ["FOCUS \($0),\(place.line)"] }
-            } ?? [])
+        guard let focus, !run.requests[focus.request].isQuiet else { return parts }
+        let number = run.requests[..<focus.request].count { !$0.isQuiet }
+        return parts + ["FOCUS \(number),\(focus.line)"]
     }
 
     private static func values(of keyword: String, in text: String) -> [(
