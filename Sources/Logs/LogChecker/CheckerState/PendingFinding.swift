@@ -12,7 +12,6 @@ struct PendingFinding: Sendable {
         case otherCommands
         /// The leader went straight on to commit an entry of its own term.
         case commitsOwnTerm(TermLog?)
-        case majorityHolds(index: Int, term: Int)
         case campaigns(candidate: ServerID, term: Int)
         case votesForItself
         case covers(index: Int)
@@ -50,10 +49,7 @@ extension TraceChecker {
                 open.append(pending)
                 continue
             }
-            if isExcused(pending) {
-                recordEarlyCommit(pending)
-                continue
-            }
+            if isExcused(pending) { continue }
             if event.server == pending.finding.server, let left = pending.linesLeft {
                 pending.linesLeft = left - 1
             }
@@ -82,14 +78,6 @@ extension TraceChecker {
         }
     }
 
-    /// Records that a majority held an entry only after it was committed. Once may be a late line;
-    /// if it keeps happening in a log with no other late line, the leader miscounts.
-    private mutating func recordEarlyCommit(_ pending: PendingFinding) {
-        guard case .majorityHolds = pending.excuse, !isFreeText else { return }
-        earlyDecisions.append(pending.finding)
-        if earlyDecisions.count > 8 { earlyDecisions.removeLast() }
-    }
-
     private func isExcused(_ pending: PendingFinding) -> Bool {
         guard let server = pending.finding.server else { return false }
         let state = servers[server].state
@@ -103,8 +91,6 @@ extension TraceChecker {
         case .commitsOwnTerm(let log):
             guard let commit = state.commit, let log else { return true }
             return state.log == log && log.term(at: commit) == state.term
-        case .majorityHolds(let index, let term):
-            return holders(of: index, term: term, besides: server).count + 1 >= majority
         case .campaigns(let candidate, let term):
             return servers[candidate].last(asCandidateIn: term) != nil
         case .votesForItself: return state.vote == .server(server)
@@ -124,7 +110,6 @@ extension PendingFinding {
     /// Whether it depends on what other servers print.
     fileprivate var dependsOnOthers: Bool {
         switch excuse {
-        case .majorityHolds: true
         case .campaigns(let candidate, _): candidate != finding.server
         default: false
         }

@@ -203,7 +203,7 @@ extension TraceChecker {
         servers[server].state.log != nil || isFreeText && !seen.contains(.snapshots)
     }
 
-    mutating func startEntry(_ position: LoggedPosition, _ command: UInt64?, _ server: ServerID) {
+    mutating func startEntry(_ position: LoggedPosition, _ server: ServerID) {
         if let role = servers[server].state.role, role != .leader,
             servers[server].state.term == position.term
         {

@@ -92,7 +92,7 @@ extension TraceChecker {
         _ server: ServerID, from old: ServerState, to next: ServerState, own: LoggedPosition?
     ) {
         let isFirst = next.term ?? 0 > highestTerm
-        noteNewTerm(of: server, in: next)
+        noteNewTerm(in: next)
         checkTerm(of: server, from: old, to: next)
         checkVote(of: server, from: old, to: next, own: own)
         checkLog(of: server, from: old, to: next)
@@ -112,7 +112,7 @@ extension TraceChecker {
     }
 
     /// Tracks the highest term. Every term begins with a candidate; without one, lines are missing.
-    private mutating func noteNewTerm(of server: ServerID, in next: ServerState) {
+    private mutating func noteNewTerm(in next: ServerState) {
         guard let term = next.term, term > highestTerm else { return }
         let isUnexplained = next.role != .candidate || term > highestTerm + 1
         if isUnexplained, highestTerm > 0, seen.contains(.candidates), !seen.contains(.requests),

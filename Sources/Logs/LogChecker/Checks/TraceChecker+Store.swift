@@ -40,7 +40,7 @@ extension TraceChecker {
         if let persisted = next.persisted {
             compare(persisted.data, after: persisted.index, at: server)
         }
-        if let disk = next.disk, let log = next.log { checkDisk(disk, log, of: server, from: old) }
+        if let disk = next.disk, let log = next.log { checkDisk(disk, log, of: server) }
         checkMembers(of: server, from: old, to: next)
     }
 
@@ -53,9 +53,7 @@ extension TraceChecker {
 
     // MARK: The disk
 
-    private mutating func checkDisk(
-        _ disk: TermLog, _ log: TermLog, of server: ServerID, from old: ServerState
-    ) {
+    private mutating func checkDisk(_ disk: TermLog, _ log: TermLog, of server: ServerID) {
         let isEmpty = log.lastIndex == log.base
         if !isEmpty, disk.base > log.base || disk.lastIndex < log.lastIndex {
             let index = disk.base > log.base ? log.base + 1 : disk.lastIndex + 1

@@ -100,7 +100,7 @@ struct TraceChecker: Sendable {
         case .sent(let message): send(message, server)
         case .received(let message): receive(message, server)
         case .applied(let position, let command): apply(position, command, server)
-        case .started(let position, let command): startEntry(position, command, server)
+        case .started(let position, _): startEntry(position, server)
         case .snapshot(let position):
             seen.insert(.snapshots)
             servers[server].ownSnapshot = max(servers[server].ownSnapshot, position.index)
