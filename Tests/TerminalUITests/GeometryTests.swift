@@ -5,7 +5,7 @@ struct GeometryTests {
     @Test("the parts of a split exactly fill the rectangle", arguments: 0...40)
     func partsFill(width: Int) {
         let rect = Rect(x: 3, y: 1, width: width, height: 4)
-        let parts = rect.columns([.fixed(5), .share(2), .share(1), .fixed(3)])
+        let parts = rect.columns([5, 2, 1, 3])
         #expect(parts.count == 4)
         #expect(parts.reduce(0) { $0 + $1.width } == width)
         var x = rect.x
@@ -19,16 +19,16 @@ struct GeometryTests {
     @Test("too little space gives empty parts inside the rectangle")
     func tooSmall() {
         let rect = Rect(x: 0, y: 0, width: 2, height: 1)
-        let parts = rect.rows([.fixed(3), .share(1), .fixed(2)], gap: 1)
-        #expect(parts.map(\.height) == [0, 0, 0])
-        for part in parts { #expect(part.maxY <= rect.maxY) }
+        let parts = rect.columns([3, 1, 2], gap: 2)
+        #expect(parts.map(\.width) == [0, 0, 0])
+        for part in parts { #expect(part.maxX <= rect.maxX) }
     }
 
-    @Test("a gap of -1 lets neighbors share a border")
-    func sharedBorder() {
-        let parts = Rect(x: 0, y: 0, width: 11, height: 3).columns([.share(1), .share(1)], gap: -1)
-        #expect(parts.map(\.x) == [0, 5])
-        #expect(parts.map(\.maxX) == [6, 11])
+    @Test("a gap stays free between neighbors")
+    func gap() {
+        let parts = Rect(x: 0, y: 0, width: 11, height: 3).columns([1, 1], gap: 1)
+        #expect(parts.map(\.x) == [0, 6])
+        #expect(parts.map(\.maxX) == [5, 11])
     }
 
     @Test(
@@ -58,6 +58,6 @@ struct GeometryTests {
     func extremes() {
         let rect = Rect(x: Int.max, y: Int.min, width: Int.max, height: Int.max)
         #expect(rect.maxX > 0)
-        #expect(rect.rows([.fixed(Int.max), .share(Int.max), .share(Int.max)]).count == 3)
+        #expect(rect.rows([Int.max, Int.max, Int.max]).count == 3)
     }
 }

@@ -193,7 +193,7 @@ struct TextMetricsTests {
     @Test("padding aligns by columns")
     func pad() {
         #expect(TextMetrics.pad("漢", columns: 5, alignment: .right) == "   漢")
-        #expect(TextMetrics.pad("ab", columns: 5, alignment: .center) == " ab  ")
+        #expect(TextMetrics.pad("ab", columns: 5, alignment: .left) == "ab   ")
         #expect(TextMetrics.pad("abcdef", columns: 4, glyphs: .ascii) == "abc~")
     }
 

@@ -65,14 +65,6 @@ package struct Rect: Hashable, Sendable {
     }
 }
 
-/// How much of a row or column one part of a split wants.
-package enum SplitExtent: Hashable, Sendable {
-    /// Exactly this many cells, or fewer if there is no room.
-    case fixed(Int)
-    /// A share of the space that the fixed parts leave, in proportion to its weight.
-    case share(Int)
-}
-
 extension Rect {
     /// The same rectangle without a margin on each side.
     package func inset(columns: Int = 0, rows: Int = 0) -> Rect {
@@ -123,18 +115,16 @@ extension Rect {
         return dropFirst(rows: index).prefix(rows: 1)
     }
 
-    /// Splits the rectangle from top to bottom, into one part for each extent.
-    ///
-    /// `gap` cells stay free between neighbors; a gap of -1 lets joined boxes share a border.
-    package func rows(_ extents: [SplitExtent], gap: Int = 0) -> [Rect] {
-        Self.spans(extents, over: height, gap: gap).map {
+    /// Splits the rectangle from top to bottom, in proportion to the weights.
+    package func rows(_ weights: [Int]) -> [Rect] {
+        Self.spans(weights, over: height, gap: 0).map {
             Rect(x: x, y: y + $0.start, width: width, height: $0.length)
         }
     }
 
-    /// Splits the rectangle from left to right, into one part for each extent; `gap` as for `rows`.
-    package func columns(_ extents: [SplitExtent], gap: Int = 0) -> [Rect] {
-        Self.spans(extents, over: width, gap: gap).map {
+    /// Splits the rectangle from left to right, with `gap` free cells between neighbors.
+    package func columns(_ weights: [Int], gap: Int = 0) -> [Rect] {
+        Self.spans(weights, over: width, gap: gap).map {
             Rect(x: x + $0.start, y: y, width: $0.length, height: height)
         }
     }
@@ -148,39 +138,19 @@ extension Rect {
     }
 
     private static func spans(
-        _ extents: [SplitExtent], over total: Int, gap: Int
+        _ weights: [Int], over total: Int, gap: Int
     ) -> [(start: Int, length: Int)] {
-        let gap = (-1...extentRange.upperBound).clamp(gap)
-        let gaps = gap * max(0, extents.count - 1)
-        var free = max(0, total - gaps)
-        var weights = 0
-        for extent in extents {
-            switch extent {
-            case .fixed(let count): free -= min(free, max(0, count))
-            case .share(let weight): weights += extentRange.clamp(weight)
-            }
-        }
-        // Shares are cut from running sums, so their lengths add up to exactly what is free.
-        var left = max(0, total - gaps)
-        var weightsBefore = 0
-        var start = 0
+        let shares = weights.map { extentRange.clamp($0) }
+        let (sum, gap) = (max(1, shares.reduce(0, +)), extentRange.clamp(gap))
+        let free = max(0, total - gap * max(0, shares.count - 1))
+        // Parts are cut from running sums, so their lengths add up to exactly what is free.
+        var before = 0
         var spans: [(start: Int, length: Int)] = []
-        for extent in extents {
-            let length: Int
-            switch extent {
-            case .fixed(let count):
-                length = min(left, max(0, count))
-            case .share(let weight):
-                let weightsAfter = weightsBefore + extentRange.clamp(weight)
-                length =
-                    weights == 0
-                    ? 0 : free * weightsAfter / weights - free * weightsBefore / weights
-                weightsBefore = weightsAfter
-            }
-            left -= length
-            let placed = (0...total).clamp(start)
-            spans.append((placed, min(length, total - placed)))
-            start += length + gap
+        for share in shares {
+            let (from, to) = (free * before / sum, free * (before + share) / sum)
+            let start = min(from + gap * spans.count, total)
+            spans.append((start, min(to - from, total - start)))
+            before += share
         }
         return spans
     }

@@ -68,8 +68,7 @@ package enum TextMetrics {
         let fitting = truncated(text, columns: columns, glyphs: glyphs)
         let free = columns - width(fitting, glyphs: glyphs)
         guard free > 0 else { return fitting }
-        let before = alignment.offset(in: free)
-        return blanks(before) + fitting + blanks(free - before)
+        return alignment == .left ? fitting + blanks(free) : blanks(free) + fitting
     }
 
     private static func blanks(_ count: Int) -> String { String(repeating: " ", count: count) }
@@ -170,13 +169,5 @@ extension ScalarRendering {
 
 /// How text is aligned in a space that is wider than the text.
 package enum Alignment: Hashable, Sendable {
-    case left, center, right
-
-    func offset(in free: Int) -> Int {
-        switch self {
-        case .left: 0
-        case .center: free / 2
-        case .right: free
-        }
-    }
+    case left, right
 }

@@ -208,15 +208,15 @@ package struct ScreenLayout: Sendable {
     /// Places the history or the focused pane, with others beside it as the arrangement says.
     private mutating func placePanes(in rect: Rect, _ pane: PaneName, isWide: Bool) {
         if arrangement == .large, rect.height >= 2 * ScreenLayout.minPaneHeight {
-            let columns = rect.columns([.share(36), .share(36), .share(28)], gap: 1)
-            let right = columns[2].rows([.share(55), .share(45)])
+            let columns = rect.columns([36, 36, 28], gap: 1)
+            let right = columns[2].rows([55, 45])
             slots += [
                 Slot(pane: .history, rect: columns[0]),
                 Slot(pane: pane == .snapshots ? pane : .messages, rect: columns[1]),
                 Slot(pane: .why, rect: right[0]), Slot(pane: .invariants, rect: right[1]),
             ]
         } else if isWide {
-            let columns = rect.columns([.share(62), .share(38)], gap: 1)
+            let columns = rect.columns([62, 38], gap: 1)
             slots += [
                 Slot(pane: pane == .why ? .history : pane, rect: columns[0]),
                 Slot(pane: .why, rect: columns[1]),

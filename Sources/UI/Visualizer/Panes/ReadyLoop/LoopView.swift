@@ -142,7 +142,7 @@ struct LoopRows {
         let parts: [LoopPhase] = [.logGC, .region]
         let busy = parts.filter { loop.state(of: $0) == .running }
         let shown = rect.width < 60 && !busy.isEmpty ? busy : parts
-        let areas = rect.columns(shown.map { _ in .share(1) }, gap: 1)
+        let areas = rect.columns(shown.map { _ in 1 }, gap: 1)
         for (part, area) in zip(shown, areas) {
             renderWorker(part, in: area, on: &buffer)
         }
