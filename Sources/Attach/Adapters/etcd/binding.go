@@ -14,27 +14,6 @@ const zzEntriesKept = 0
 
 type zzStorage struct{ disk *zzDisk }
 
-func (s zzStorage) FirstIndex() (uint64, error) { return s.disk.base.index + 1, nil }
-func (s zzStorage) LastIndex() (uint64, error)  { return s.disk.lastIndex(), nil }
-
-func (s zzStorage) Term(index uint64) (uint64, error) {
-	if index < s.disk.base.index {
-		return 0, ErrCompacted
-	} else if index > s.disk.lastIndex() {
-		return 0, ErrUnavailable
-	}
-	return s.disk.entry(index).term, nil
-}
-
-func (s zzStorage) entries(low, high uint64) ([]zzEntry, error) {
-	if low <= s.disk.base.index {
-		return nil, ErrCompacted
-	} else if low > high || high > s.disk.lastIndex()+1 {
-		return nil, ErrUnavailable
-	}
-	return s.disk.log[low-s.disk.base.index-1 : high-s.disk.base.index-1], nil
-}
-
 type zzRawNode struct{ node *RawNode }
 
 func zzNewRaft(id uint64, disk *zzDisk, options zzOptions) zzRaft {

@@ -27,32 +27,15 @@ func (s zzStorage) InitialState() (pb.HardState, pb.ConfState, error) {
 	return state, pb.ConfState{Nodes: s.disk.voters()}, nil
 }
 
-func (s zzStorage) FirstIndex() (uint64, error) { return s.disk.base.index + 1, nil }
-func (s zzStorage) LastIndex() (uint64, error)  { return s.disk.lastIndex(), nil }
-
 // AppliedIndex is a method of PeerStorage that some solutions add to Storage.
 func (s zzStorage) AppliedIndex() uint64 { return s.disk.applied }
 
-func (s zzStorage) Term(index uint64) (uint64, error) {
-	if index < s.disk.base.index {
-		return 0, ErrCompacted
-	} else if index > s.disk.lastIndex() {
-		return 0, ErrUnavailable
+func (s zzStorage) Entries(low, high uint64) (result []pb.Entry, err error) {
+	entries, err := s.entries(low, high)
+	for _, entry := range entries {
+		result = append(result, pb.Entry{Index: entry.index, Term: entry.term, Data: entry.bytes()})
 	}
-	return s.disk.entry(index).term, nil
-}
-
-func (s zzStorage) Entries(low, high uint64) (entries []pb.Entry, err error) {
-	if low <= s.disk.base.index {
-		return nil, ErrCompacted
-	} else if low > high || high > s.disk.lastIndex()+1 {
-		return nil, ErrUnavailable
-	}
-	for index := low; index < high; index++ {
-		entry := s.disk.entry(index)
-		entries = append(entries, pb.Entry{Index: index, Term: entry.term, Data: entry.bytes()})
-	}
-	return entries, nil
+	return result, err
 }
 
 func (s zzStorage) Snapshot() (pb.Snapshot, error) {
