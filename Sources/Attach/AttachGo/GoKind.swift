@@ -1,6 +1,6 @@
 /// A family of Raft packages that share an adapter. Each is defined by one file in `Kinds`.
 package struct GoKind: Sendable {
-    /// `tinykv`, `etcd` or `mit`.
+    /// `tinykv`, `raftstore`, `etcd` or `mit`.
     package let name: String
     package var minimumVersion = GoVersion(minor: 19)
     /// The fields of the user's code that the user may point out.

@@ -161,8 +161,6 @@ struct GoPackage {
     /// False outside any module and GOPATH, where only relative imports work.
     var isImportable: Bool { !importPath.hasPrefix("_/") }
 
-    var paths: [String] { fileNames.map { folder + "/" + $0 } }
-
     var source: GoSource { GoSource(folder: folder, names: fileNames) }
 }
 

@@ -19,7 +19,6 @@ struct ScriptOutline {
         /// How many events there were before it.
         let event: Int
         let step: Int
-        let time: VirtualTime
         /// The role of each node at that moment.
         let roles: [Role?]
     }
@@ -107,7 +106,7 @@ struct ScriptOutline {
         _ content: Item.Content, _ world: Simulation, _ observe: (Update, ScriptOutline) -> Void
     ) {
         let item = Item(
-            content: content, event: events.endIndex, step: world.steps, time: world.now,
+            content: content, event: events.endIndex, step: world.steps,
             roles: world.nodes.map { $0.isUp ? NodeState($0).role ?? .follower : nil })
         items.append(item)
         observe(.item(item, world), self)

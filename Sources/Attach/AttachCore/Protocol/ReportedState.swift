@@ -34,9 +34,6 @@ package struct ReportedState: Hashable, Sendable {
         self.term = try reader.required(term, "term")
     }
 
-    package func matchIndex(of node: NodeID) -> Int? {
-        matchIndexes.dropFirst(node.arrayIndex).first
-    }
     package func nextIndex(of node: NodeID) -> Int? { nextIndexes.dropFirst(node.arrayIndex).first }
 
     /// The state without the leader's view of its followers, whose changes are not steps.

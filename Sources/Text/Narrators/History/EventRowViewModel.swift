@@ -65,7 +65,7 @@ package struct EventRowViewModel: Sendable {
         }
         call =
             Call(first, l10n)
-            ?? row.events.lazy.compactMap { Call(answering: events[$0], l10n) }.first
+            ?? row.events.lazy.compactMap { Call(answering: events[$0]) }.first
         let markers = row.events.lazy.compactMap { Marker(events[$0].kind, l10n) }
         marker = first.node == .none ? nil : markers.first
         rule = EventRowViewModel.rule(of: row, events)
@@ -155,7 +155,7 @@ extension EventRowViewModel.Call {
     }
 
     /// The answer that leaves a node.
-    package init?(answering event: Event, _ l10n: Localizer) {
+    package init?(answering event: Event) {
         guard case .client(.answered(let request, _)) = event.kind, event.node != .none else {
             return nil
         }
