@@ -118,7 +118,7 @@ package struct FuzzCase: Hashable, Sendable {
         return FuzzOutcome(
             seed: seed, steps: run.world.steps, plan: run.plan, setup: setup,
             violation: run.world.violation, hasConverged: isAtRest,
-            livenessFailure: isAtRest ? nil : run.livenessFailure,
+            livenessFailure: isAtRest ? nil : run.livenessFailure, world: run.world,
             lastEvents: Array(run.recentEvents.suffix(lastEvents)))
     }
 

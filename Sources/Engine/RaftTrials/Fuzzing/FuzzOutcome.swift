@@ -19,6 +19,8 @@ package struct FuzzOutcome: Sendable {
     package let hasConverged: Bool
     /// What kept it from converging.
     let livenessFailure: LivenessFailure?
+    /// The world at the end.
+    package let world: Simulation
     /// The most recent events, as many as were requested.
     package let lastEvents: [Event]
 

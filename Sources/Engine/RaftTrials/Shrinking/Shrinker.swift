@@ -7,6 +7,8 @@ import RaftSim
 /// cluster, because a random run rarely still fails once a node is removed. Call `advance` as often
 /// as time allows: the result is valid after every call, and the same for the same number of calls.
 package struct Shrinker: Sendable {
+    /// The length of the original run.
+    package let original: (commands: Int, steps: Int)
     package private(set) var rounds = 0
     /// The round that last found something shorter.
     private var improvedIn = 0
@@ -24,6 +26,7 @@ package struct Shrinker: Sendable {
             return nil
         }
         (best, self.failure) = (first, failure)
+        original = (schedule.actions.count, first.steps)
         let kinds = first.schedule.actionKinds
         searches = (0..<4).map { number in
             ShrinkSearch(
