@@ -1,6 +1,5 @@
 import AttachCore
 import Narrators
-import RaftCore
 
 /// What the commands of a failing run do not show: the message that decided the failure, and what
 /// overtook a paused goroutine.

@@ -1,6 +1,5 @@
 import AttachCore
 import Narrators
-import RaftCore
 
 /// Describes the messages of attached nodes under the paper's field names.
 struct MessageDescription: Localizing {

@@ -1,6 +1,5 @@
 import Localization
 import Narrators
-import Visualizer
 
 /// Says why an export cannot be made as requested.
 package struct ExportErrorFormatter: Localizing {

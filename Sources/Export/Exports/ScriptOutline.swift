@@ -1,6 +1,5 @@
 import RaftSim
 import Narrators
-import Visualizer
 
 /// Everything that happened in a part of a script, in order, for exports that are read instead of
 /// watched.

@@ -2,7 +2,6 @@ import ArgumentParser
 import CursesTerminal
 import Platform
 import TerminalUI
-import Visualizer
 
 /// `raftarium info`: shows where its files are, what it detected about the terminal, and why.
 struct InfoCommand: ParsableCommand {

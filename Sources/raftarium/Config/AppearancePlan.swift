@@ -1,4 +1,3 @@
-import CursesTerminal
 import Platform
 import TerminalUI
 import Visualizer

@@ -1,8 +1,6 @@
 import CursesTerminal
-import HelpSearch
 import Narrators
 import Platform
-import RaftSim
 import TerminalUI
 import Visualizer
 

@@ -1,5 +1,3 @@
-import RaftCore
-
 /// An answer that is well formed, but that the protocol does not allow.
 ///
 /// An adapter may get away with it for years, so it is no error by itself. But a failure in the

@@ -1,4 +1,3 @@
-import LogEvents
 import RaftCore
 
 /// A lack of progress among nodes that were up and connected, with what they did instead.

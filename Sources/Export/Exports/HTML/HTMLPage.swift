@@ -1,7 +1,6 @@
 import EmbeddedFiles
 import Localization
 import RaftSim
-import Narrators
 import TerminalUI
 
 /// Exports a script as one HTML page: the author's article beside a picture of the cluster, and a

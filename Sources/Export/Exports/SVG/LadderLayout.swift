@@ -1,6 +1,5 @@
 import RaftSim
 import Narrators
-import Visualizer
 
 /// The contents of a ladder diagram in order, without coordinates. Vertical positions are counted
 /// in half rows from the top.

@@ -1,7 +1,6 @@
 import Narrators
 import RaftSim
 import TerminalUI
-import Visualizer
 
 /// Draws a span of a script as a ladder diagram: one lane per node, time running down, an arrow for
 /// each message, and a description beside each row.

@@ -1,4 +1,3 @@
-import RaftSim
 import TerminalUI
 
 /// Writes indented SVG, element by element. It uses only presentation attributes, which browsers,

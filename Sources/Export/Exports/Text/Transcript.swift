@@ -1,7 +1,6 @@
 import RaftSim
 import Narrators
 import TerminalUI
-import Visualizer
 
 /// A script as plain lines, each with a label: for screen readers, for grading and for comparing
 /// two runs.

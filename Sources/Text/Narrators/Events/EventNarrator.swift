@@ -1,6 +1,5 @@
 import Localization
 import RaftSim
-import TerminalUI
 
 /// Describes an event in one sentence. Most events name their message key in their descriptor; the
 /// rest choose among several keys here.

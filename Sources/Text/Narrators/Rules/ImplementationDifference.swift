@@ -1,4 +1,3 @@
-import Localization
 import RaftSim
 
 /// One point in which the paper, TinyKV and etcd's raft differ, and what Raftarium does.

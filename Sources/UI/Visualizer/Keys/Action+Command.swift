@@ -1,6 +1,5 @@
 import RaftSim
 import Narrators
-import TerminalUI
 
 extension Action {
     /// The script command that the action sends to the cluster; nil if it sends none, or

@@ -1,4 +1,3 @@
-import RaftSim
 import TerminalUI
 
 /// An entry in the list of lessons: a script that teaches something. The program that embeds

@@ -1,6 +1,5 @@
 import RaftSim
 import Narrators
-import TerminalUI
 
 /// A guided tour of the program in which the user presses the real keys. Each step names a key, and
 /// the tour moves on once that key was pressed and the step's goal is reached.

@@ -1,6 +1,5 @@
 import RaftSim
 import Narrators
-import TerminalUI
 
 /// The answers to queries in linear mode.
 extension LinearApp {

@@ -1,5 +1,4 @@
 import Narrators
-import RaftSim
 import TerminalUI
 
 /// Linear mode's help on its commands and keys.

@@ -2,7 +2,6 @@ import Localization
 import Narrators
 import RaftSim
 import RaftTrials
-import TerminalUI
 
 /// Formats the progress and results of the two searches, on the screen and on the command line.
 package struct SearchFormatter: Localizing {

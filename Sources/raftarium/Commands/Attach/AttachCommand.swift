@@ -1,8 +1,6 @@
 import ArgumentParser
 import AttachCore
-import AttachGo
 import Platform
-import RaftCore
 
 /// `raftarium attach`: runs the user's own Raft code as the nodes, on the screen or under a fuzzer.
 struct AttachCommand: ParsableCommand, ValidatedCommand {

@@ -1,6 +1,5 @@
 import AttachCore
 import AttachProcess
-import AttachReports
 import AttachUI
 import Platform
 import Synchronization

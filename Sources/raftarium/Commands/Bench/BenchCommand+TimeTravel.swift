@@ -1,5 +1,4 @@
 import Localization
-import RaftSim
 import RaftTrials
 
 /// The CPU time and memory that it costs to jump to any moment of a long history.

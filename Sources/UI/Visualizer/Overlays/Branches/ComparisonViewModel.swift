@@ -1,4 +1,3 @@
-import Narrators
 import RaftSim
 
 /// Two branches of one history at the same virtual time.
