@@ -246,7 +246,8 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         } else if let name, breakpoints.contains(name) {
             breakpoints.removeAll { $0 == name }
         } else if let name {
-            let fields = run.requests.indices.reversed().lazy.compactMap {
+            // An adapter need not report fields, and tracing backward repeats the run many times.
+            let fields = run.requests.indices.suffix(50).reversed().lazy.compactMap {
                 self.run.trace($0)?.fields
             }.first { !$0.isEmpty }
             guard
