@@ -149,7 +149,7 @@ struct EverySourceTests {
         #expect(
             output("keys W").contains("nothing is missing") == ![.sparseLog, .attachedWithoutLogs]
                 .contains(source))
-        #expect(output("disk").contains("only for a simulated cluster") == (source != .simulated))
+        #expect(output("disk").contains("only for Raftarium") == (source != .simulated))
         #expect(output("json").contains(#""commit":null"#) == (source == .sparseLog))
         let commit = source == .sparseLog ? "not logged" : "1"
         #expect(all["transcript"]?.contains("commit \(commit); applied \(commit)") == true)

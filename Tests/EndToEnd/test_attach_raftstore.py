@@ -208,7 +208,9 @@ def test_a_saved_failure_opens_without_go_and_is_gone_after_a_fix(program, varia
     assert "--test writes no test" in text and not test.exists()
     program.output("verify", saved, PATH="/nonexistent")
     attach(program, variants, "--replay", saved, code=1, MINISTORE_BUG="last-index-only-grows")
-    attach(program, variants, "--replay", saved)
+    assert "recorded one is gone" in " ".join(
+        attach(program, variants, "--replay", saved).stdout.split()
+    )
 
 
 # The screen
@@ -253,5 +255,8 @@ def test_the_screen_shows_the_store_and_a_fix(program, folder):
         pane.until("(?s)RaftApplyState.*data x +1.*RaftLocalState.*last write")
         pane.press("r")
         pane.until("get x +x=1")
+        pane.press("P")
+        type_commands(pane, "settle", "propose leader scan", "settle")
+        pane.until("scan +a=1 b=1")
         type_commands(pane, "run 200ms n1 n2", "heal", "run 200ms")
         pane.until("all logs match")

@@ -71,6 +71,8 @@ package struct AttachReport {
     package var warnings: [Case] = []
     /// For a replay: the number of the first command whose answers differ from the recorded ones.
     package var departure: Int?
+    /// Whether the replayed recording has a failure of a rule that is still checked.
+    package var hadRecordedFailure = false
     /// For a replay: a sentence for each command that did nothing.
     package var idleCommands: [String] = []
     package var store: StoreOutcome?

@@ -141,7 +141,9 @@ package struct AttachReportFormatter: Localizing {
             sentences.append(say("attach.departs", ["command": command]))
         }
         switch report.failures.first?.failing.schedule.commands.count {
-        case nil: return sentences + [say("attach.replayPasses")]
+        case nil:
+            let cured = report.hadRecordedFailure ? [say("attach.replayCured")] : []
+            return sentences + [say("attach.replayPasses")] + cured
         case 0?: return sentences + [say("attach.failsAtStart")]
         case let count?: return sentences + [say("attach.replayFails", count: count)]
         }
@@ -159,7 +161,8 @@ package struct AttachReportFormatter: Localizing {
         var sentences = (account.overtakings + [account.trigger, narrator.sentence(finding)])
             .compactMap { $0.map(indented) }
         sentences += printedLines(of: failure).map { "  > " + $0 }
-        sentences += narrator.rule(of: finding).map { [indented($0)] } ?? []
+        sentences +=
+            narrator.rule(of: finding).map { [indented(say("attach.theRule", ["rule": $0]))] } ?? []
         var advice: [String] = []
         if !account.overtakings.isEmpty { advice.append(say("attach.pause.advice")) }
         if !failing.harshFaults.isEmpty {

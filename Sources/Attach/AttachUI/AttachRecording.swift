@@ -26,6 +26,11 @@ package struct AttachRecording {
         ignoredRules = rules
     }
 
+    /// Whether it shows a failure, apart from those of some rules.
+    package func hasFailure(ignoring rules: Set<String>) -> Bool {
+        branch.findings.contains { !$0.isDoubtful && !rules.contains($0.name) }
+    }
+
     /// Runs the commands up to the first finding, and compares the answers with the recorded ones.
     /// - Returns: how many commands of `schedule` had begun when an answer first differed, which is
     ///   0 if the nodes start differently; nil if none differed.

@@ -40,7 +40,10 @@ extension AttachedSession {
                     line[...], nodeCount: driver.setup.nodeCount, prefersScript: true)
                 if case .script(let script) = parsed { return perform(script, in: &model) }
                 // The model says what is wrong with a client command, as in a simulation.
-                if words.first == "propose", words.dropFirst(2).first.map(isOperation) == true {
+                let isScan = driver.setup.hasStore && words.dropFirst(2) == ["scan"]
+                if words.first == "propose", !isScan,
+                    words.dropFirst(2).first.map(isOperation) == true
+                {
                     return false
                 }
                 act(parsed, line, in: &model)

@@ -107,7 +107,8 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
 
     package func perform(_ action: Action, in model: inout Model) -> Bool {
         let continues = !breakpoints.isEmpty && [.storyForward, .storyBack].contains(action)
-        if action == .whatIf { isOpen = false }  // Its pane needs the same room and keys.
+        // Their panes need the same room and keys.
+        if [.whatIf, .nextView, .previousView].contains(action) { isOpen = false }
         if action == .playOrPause, !breakpoints.isEmpty { follow(model) }
         guard isOpen || continues || [.source, .breakpoint, .editor].contains(action) else {
             return false

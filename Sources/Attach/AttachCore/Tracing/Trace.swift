@@ -12,6 +12,14 @@ package struct Trace {
 
         package var isChange: Bool { field != nil && old != text }
 
+        /// Whether this write of a whole struct has left one of its members as it was.
+        func keeps(_ member: Value) -> Bool {
+            guard let old, let field, let path = member.field, path.hasPrefix(field + "."),
+                let name = path.split(separator: ".").last
+            else { return false }
+            return old.split { " {}".contains($0) }.contains("\(name):\(member.text)")
+        }
+
         /// Whether one of the two is the other or a part of it, as `log[2]` is of `log`.
         func overlaps(_ other: Value) -> Bool {
             guard let one = field ?? local, let two = other.field ?? other.local else {

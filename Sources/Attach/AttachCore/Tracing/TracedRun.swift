@@ -127,7 +127,7 @@ package final class TracedRun {
         var write: Trace.Value?
         let found = last(before: place) { line, at in
             write = line.writes.last {
-                $0.overlaps(value) && ($0.isChange || $0.field == nil)
+                $0.overlaps(value) && ($0.isChange || $0.field == nil) && !$0.keeps(value)
             }
             return write != nil && !(at.request == place.request && waiting.contains(at.line))
         }

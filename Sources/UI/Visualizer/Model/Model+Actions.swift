@@ -133,12 +133,15 @@ extension Model {
     /// Proposes ten values large enough to fill snapshot chunks. One step back undoes all of them.
     private mutating func proposeTen(at node: NodeID) {
         let (keys, start) = (nextBatchKeys, player.checkpoint)
-        for key in keys { performAimed("propose \(node) put \(key) @1KiB") }
+        // An attached store takes only short values.
+        let (value, size) = world.attachedStore == nil ? ("@1KiB", 1_024) : ("1", 1)
+        for key in keys { performAimed("propose \(node) put \(key) \(value)") }
         player.joinSteps(since: start)
         if input.notice?.isError == false {
             showNotice(
                 l10n.say(
-                    "notice.proposedTen", ["node": node, "first": keys[0], "last": keys[9]]))
+                    "notice.proposedTen",
+                    ["node": node, "first": keys[0], "last": keys[9], "size": l10n.size(size)]))
         }
     }
 

@@ -109,6 +109,7 @@ struct AttachRun {
         let schedule = result.schedule
         report.idleCommands = result.notes
         report.departure = script.recording?.departure(on: adapter, ignoring: ignoredRules)
+        report.hadRecordedFailure = script.recording?.hasFailure(ignoring: ignoredRules) == true
         func describe(_ finding: AttachFinding) -> AttachReport.Case {
             let failing = FailingSchedule(schedule, finding, in: cluster)
             return AttachReport.Case(ShrunkFailure(failing, isRepeatable: true), on: adapter)

@@ -2,15 +2,17 @@ import LogEvents
 import Narrators
 import RaftSim
 
-/// The records in both engines of the target node, with what its last writing step has changed.
+/// The records in both engines of one node, with what its last writing step has changed.
 struct AttachedDiskRows: AttachedStoreRows, Localizing {
     let l10n: Localizer
     let note: String
     private let node: AttachedStore.Node
 
     init(_ store: AttachedStore, in model: Model) {
-        (l10n, note) = (model.l10n, model.l10n.name(model.target))
-        node = store.nodes.dropFirst(model.target.arrayIndex).first ?? store.nodes[0]
+        let culprit = model.world.stoppingFinding.flatMap { $0.node == .none ? nil : $0.node }
+        let id = model.selectedNode ?? culprit ?? model.target
+        (l10n, note) = (model.l10n, model.l10n.name(id))
+        node = store.nodes.dropFirst(id.arrayIndex).first ?? store.nodes[0]
     }
 
     var rows: [AttachedStoreRow] {
@@ -55,8 +57,7 @@ struct AttachedDiskRows: AttachedStoreRows, Localizing {
             row.contents = say(
                 "disk.applyState", ["applied": state.applied, "truncated": truncated])
         case .regionState:
-            row = AttachedStoreRow(
-                name: "RegionLocalState", contents: l10n.size(record.numbers.first ?? 0))
+            row = AttachedStoreRow(name: "RegionLocalState", contents: say("disk.present"))
         case .entry(let index): row = entry(index, term: record.value ?? "")
         case .data(let key):
             row = AttachedStoreRow(
