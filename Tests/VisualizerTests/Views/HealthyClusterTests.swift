@@ -66,8 +66,8 @@ struct HealthyClusterTests {
         let before = model.history.place
         press("P", on: &model)
         #expect(
-            model.input.notice?.text == "10 commands proposed at n1: a to j, 1 KiB each"
-                || model.input.notice?.text.contains("a to j, 1 KiB each") == true)
+            model.input.notice?.text == "10 commands proposed at n1: a to j, 1.0 KiB each"
+                || model.input.notice?.text.contains("a to j, 1.0 KiB each") == true)
         press("S", on: &model)
         #expect(model.history.place == before)
         press("P", on: &model)
