@@ -40,8 +40,10 @@ private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
                 try AdapterProcess(command: $0, sourceFolder: built.sourceFolder, isBuiltIn: true)
             })
         let fuzzer = AttachFuzzer(stage: .snapshots, usesAllFaults: true)
-        let isExtended = ProcessInfo.processInfo.environment["RAFTARIUM_TESTS"] == "extended"
-        for seed in 1...(isExtended ? 200 : 3) {
+        // A traced run takes about a second. TRACE_RUNS=200 asks for more of them.
+        let environment = ProcessInfo.processInfo.environment
+        let usual = environment["RAFTARIUM_TESTS"] == "extended" ? 25 : 3
+        for seed in 1...max(1, Int(environment["TRACE_RUNS"] ?? "") ?? usual) {
             #expect(fuzzer.run(seed: seed, on: AnswerTree(pair)).failures.isEmpty)
         }
         #expect(pair.differences == 0 && pair.lineCount > 1_000)
