@@ -20,7 +20,13 @@ struct FailureAccount: Localizing {
     }
 
     static func steps(before finding: AttachFinding, in events: [ClusterEvent]) -> [NodeStep] {
-        let before = events.prefix { if case .finding(finding) = $0.kind { false } else { true } }
+        // A loop is interrupted on another line in each run.
+        let isLoop = finding.problem.map { [.loop, .memory, .flood].contains($0.kind) } == true
+        let before = events.prefix { event in
+            guard case .finding(let other) = event.kind else { return true }
+            return
+                !(isLoop ? other.node == finding.node && other.isLike(finding) : other == finding)
+        }
         // Code that is not repeatable may not have shown the finding this time.
         guard before.count < events.count else { return [] }
         return before.compactMap { if case .step(let step, _) = $0.kind { step } else { nil } }
