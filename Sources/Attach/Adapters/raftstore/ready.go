@@ -1,7 +1,7 @@
 package raftstore
 
-// A store can save and apply only what Ready hands over. Following that tells its bugs from those
-// of the raft package.
+// A store can save and apply only what a Ready contains. The adapter tracks each Ready, so that a
+// bug in package raft is not blamed on the store.
 
 import (
 	"fmt"
