@@ -8,7 +8,7 @@ package enum ManualParagraphs {
     static let pages = [
         "CommandLine", "CheckingYourLogs", "RealClusters", "RecordingsAndExports", "Screen",
         "Configuration", "LinearMode", "Scripts", "TryingSettings", "Attach", "LogFormat",
-        "Debugger",
+        "Debugger", "Source", "AttachRaftstore",
     ]
 
     package static var entries: [HelpEntry] { pages.flatMap(entries) }

@@ -26,5 +26,9 @@ const struct EmbeddedFile embedded_manual[] = {
 #include "File.h"
 #define PATH "../../Documentation/Guide/Debugger.md"
 #include "File.h"
+#define PATH "../../Documentation/Guide/Source.md"
+#include "File.h"
+#define PATH "../../Documentation/Guide/AttachRaftstore.md"
+#include "File.h"
     {0},
 };
