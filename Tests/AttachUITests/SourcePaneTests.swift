@@ -33,7 +33,12 @@ struct SourcePaneTests {
         #expect(!screen.text.contains("secret"))
         screen.press("k\n")
         #expect(line(screen.model) == 10 && screen.text.contains("secret"))
-        screen.press("=")
+    }
+
+    @Test("it makes room for the what-if list and the side views", arguments: ["=", "r", "R"])
+    func makesRoom(key: String) throws {
+        let screen = try screen()
+        screen.press("#" + key)
         #expect(screen.model.source?.isOpen == false)
     }
 

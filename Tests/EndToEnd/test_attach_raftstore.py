@@ -223,13 +223,15 @@ def type_commands(pane, *commands):
 
 
 @pytest.mark.screen
-def test_a_saved_failure_opens_at_the_whole_finding(program, variants, folder):
+def test_a_saved_failure_opens_at_the_whole_finding_and_in_its_function(program, variants, folder):
     saved = folder / "failure.raft"
-    arguments = [variants, "--fuzz", *STORE, "--runs", 10, "--save", saved]
+    arguments = [variants, "--fuzz", *STORE, "--runs", 10, "--save", saved, "--source"]
     attach(program, *arguments, code=1, MINISTORE_BUG="last-index-only-grows")
     with Pane(100, 30, folder) as pane:
         pane.run(quoted(program, saved))
         pane.until(r"(?s)its\s+caller\s+SaveReadyState.*RULE VIOLATED")
+        pane.press("#")
+        pane.until(r'►.*has\("last-index-only-grows"\)')
 
 
 @pytest.mark.screen

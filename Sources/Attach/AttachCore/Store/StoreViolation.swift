@@ -52,27 +52,6 @@ package enum StoreViolation: Hashable, Sendable {
 
     /// Whether a client or a restart gets over it.
     var isWarning: Bool { rule == .answeredOnce || rule == .appliedIndexWithData }
-
-    /// What the lines that have to do with it contain. These names are the skeleton's.
-    var clues: [String] {
-        let log = ["SetMeta(", "DeleteMeta(", "LastIndex =", "LastTerm =", "WriteToDB("]
-        let truncation = ["TruncatedState", "ScheduleCompactLog(", "AppliedIndex ="]
-        let data = ["SetCF(", "DeleteCF(", "WriteToDB(", "Reset(", "AppliedIndex =", "<-"]
-        switch self {
-        case .recordMissing: return ["StateKey(", "RegionState(", "clearMeta(", "WriteToDB("]
-        case .entryMissing, .wrongLastTerm, .staleTail, .entryNotWritten, .entriesNotSaved:
-            return log
-        case .appliedBeyondLast: return log + truncation
-        case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm: return truncation
-        case .termNotSaved, .voteNotSaved: return ["HardState", "StateKey(", "WriteToDB(", "Send("]
-        case .wrongData, .appliedNotSaved: return data + ["ApplyStateKey("]
-        case .staleRead: return data + ["GetCF", ".Txn", ".Done("]
-        case .incompleteAnswer: return [".Done(", ".Txn", "Response"]
-        case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice,
-            .errorAfterApply:
-            return [".Done(", "proposals", ".index", ".term"]
-        }
-    }
 }
 
 /// The part of TinyKV's raftstore that is responsible for what went wrong.

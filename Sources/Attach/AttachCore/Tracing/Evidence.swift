@@ -30,7 +30,7 @@ package struct Evidence {
             add(run.last(before: after) { line, _ in line.function == name }, at: distance)
         }
         if case .store(let violation, let function) = finding.kind {
-            addLines(containing: violation.clues, orDeciding: function, before: after)
+            candidates += StoreEvidence(violation, in: function, run: run).lines(before: after)
         }
         let subjects = finding.subjects
         addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
@@ -60,31 +60,6 @@ package struct Evidence {
                 line.writes.contains { run.loss(of: $0, in: restart) != nil }
             }
             add(line.map { Place(restart, $0) }, at: 4)
-        }
-    }
-
-    /// Adds the store's lines from its last two requests that use one of these names, or at which a
-    /// function has left something out.
-    private mutating func addLines(
-        containing clues: [String], orDeciding function: LabFunction, before end: Place
-    ) {
-        var (before, requests): (Place, Set<Int>) = (end, [])
-        func matches(_ line: Trace.Line, _: Place) -> Bool {
-            guard !line.file.hasPrefix("raft/"), line.kind != "call" else { return false }
-            // A line that is missing shows only in the condition that has skipped it.
-            let skips = line.result == "false" && !line.text.contains("err")
-            return clues.contains { line.text.contains($0) }
-                || skips && function != .handleRaftReady && line.function == function.rawValue
-        }
-        while candidates.count < 60, let place = run.last(before: before, where: matches) {
-            requests.insert(place.request)
-            // A step that has waited for the region worker goes on in the next request.
-            let isSameStep =
-                requests.count == 1
-                || run.requests[place.request].exchange?.answer.store?.waits == true
-            guard requests.count <= 2 else { return }
-            add(place, at: isSameStep ? 0 : 6)
-            before = place
         }
     }
 

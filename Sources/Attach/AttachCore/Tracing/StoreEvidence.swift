@@ -1,0 +1,90 @@
+/// Finds the lines of a store that have to do with a violation, by the skeleton's names in them.
+struct StoreEvidence {
+    typealias Place = TracedRun.Place
+
+    private let function: LabFunction
+    private let clues: [String]
+    private let run: TracedRun
+
+    init(_ violation: StoreViolation, in function: LabFunction, run: TracedRun) {
+        (self.function, self.run) = (function, run)
+        clues = violation.clues + (function == .compactLog ? ["CompactIndex", "CompactLog("] : [])
+    }
+
+    /// The lines with their distances from the finding. Those of the responsible function come
+    /// first, even if a background task has exposed their mistake many steps later.
+    func lines(before end: Place) -> [(place: Place, distance: Int)] {
+        let own = latest(before: end) { isClue($0, at: $1) && isInFunction($1) }
+        return own
+            + latest(before: end, where: isClue).map { ($0, $1 + (own.isEmpty ? 0 : 2)) }
+    }
+
+    /// The matching lines of the last two requests that have any.
+    private func latest(before end: Place, where matches: (Trace.Line, Place) -> Bool)
+        -> [(place: Place, distance: Int)]
+    {
+        var (found, requests): ([(place: Place, distance: Int)], Set<Int>) = ([], [])
+        while found.count < 60,
+            let place = run.last(before: found.last?.place ?? end, where: matches)
+        {
+            requests.insert(place.request)
+            guard requests.count <= 2 else { break }
+            // A step that has waited for the region worker goes on in the next request.
+            let waits = run.requests[place.request].exchange?.answer.store?.waits == true
+            found.append((place, requests.count == 1 || waits ? 0 : 6))
+        }
+        return found
+    }
+
+    private func isClue(_ line: Trace.Line, at place: Place) -> Bool {
+        guard !line.file.hasPrefix("raft/"), line.kind != "call" else { return false }
+        if clues.contains(where: { line.text.contains($0) }) { return true }
+        guard function != .handleRaftReady, line.function == function.rawValue, line.isCondition
+        else { return false }
+        // A line that is missing shows only in the condition that has skipped it.
+        let next = run.trace(place.request)?.lines[(place.line + 1)...].first {
+            $0.start == line.start
+        }
+        return line.result == "false" ? !line.text.contains("err") : next?.kind == "return"
+    }
+
+    private func isInFunction(_ place: Place) -> Bool {
+        guard let trace = run.trace(place.request) else { return false }
+        let stack = ([place.line] + trace.callers(of: place.line)).map { trace.lines[$0] }
+        guard [.handleRaftReady, .compactLog].contains(function) else {
+            return stack.contains { $0.function == function.rawValue }
+        }
+        // The functions that apply entries have the student's own names.
+        let applies = !stack.contains {
+            $0.function == LabFunction.saveReadyState.rawValue || $0.file.hasPrefix("raft/")
+        }
+        return applies
+            && (function == .handleRaftReady
+                || trace.lines.contains {
+                    $0.text.contains("CompactIndex") && !$0.text.contains("CompactIndex:")
+                })
+    }
+}
+
+extension StoreViolation {
+    /// What the lines that have to do with it contain. These names are the skeleton's.
+    fileprivate var clues: [String] {
+        let log = ["SetMeta(", "DeleteMeta(", "LastIndex =", "LastTerm =", "WriteToDB("]
+        let truncation = ["TruncatedState", "ScheduleCompactLog(", "AppliedIndex ="]
+        let data = ["SetCF(", "DeleteCF(", "WriteToDB(", "Reset(", "AppliedIndex =", "<-"]
+        switch self {
+        case .recordMissing: return ["StateKey(", "RegionState(", "clearMeta(", "WriteToDB("]
+        case .entryMissing, .wrongLastTerm, .staleTail, .entryNotWritten, .entriesNotSaved:
+            return log
+        case .appliedBeyondLast: return log + truncation
+        case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm: return truncation
+        case .termNotSaved, .voteNotSaved: return ["HardState", "StateKey(", "WriteToDB(", "Send("]
+        case .wrongData, .appliedNotSaved: return data + ["ApplyStateKey("]
+        case .staleRead: return data + ["GetCF", ".Txn", ".Done("]
+        case .incompleteAnswer: return [".Done(", ".Txn", "Response"]
+        case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice,
+            .errorAfterApply:
+            return [".Done(", "proposals", ".index", ".term"]
+        }
+    }
+}
