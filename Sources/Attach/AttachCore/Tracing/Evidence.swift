@@ -25,6 +25,9 @@ package struct Evidence {
         for location in finding.locations {
             add(run.last(before: after) { line, _ in line.location == location }, at: 0)
         }
+        if let task = finding.failedTask {
+            add(run.last(before: after) { line, _ in line.text.contains(task) }, at: 0)
+        }
         if finding.isAboutLock { addLockHolder(before: after) }
         if let (name, distance) = finding.wrongResult {
             add(run.last(before: after) { line, _ in line.function == name }, at: distance)
@@ -217,6 +220,14 @@ extension AttachFinding {
         let name = problem.message.hasPrefix("Start") ? "Start" : "GetState"
         if problem.kind == .invalid { return ("Ready", 4) }
         return problem.kind == .misreport ? (name, 0) : nil
+    }
+
+    /// How a store's code names the task on which one of the skeleton's workers has failed.
+    fileprivate var failedTask: String? {
+        guard locations.contains(where: { $0.hasPrefix("kv/raftstore/runner/") }) else {
+            return nil
+        }
+        return problem?.kind == .deadlock ? "runner.RegionTaskApply" : "runner.R"
     }
 
     fileprivate var isAboutLock: Bool {
