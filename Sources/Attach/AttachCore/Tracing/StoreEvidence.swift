@@ -16,7 +16,7 @@ struct StoreEvidence {
     func lines(before end: Place) -> [(place: Place, distance: Int)] {
         let own = latest(before: end) { isClue($0, at: $1) && isInFunction($1) }
         return own
-            + latest(before: end, where: isClue).map { ($0, $1 + (own.isEmpty ? 0 : 2)) }
+            + latest(before: end, where: isClue).map { ($0, $1 + (own.isEmpty ? 0 : 1)) }
     }
 
     /// The matching lines of the last two requests that have any.
@@ -31,7 +31,8 @@ struct StoreEvidence {
             guard requests.count <= 2 else { break }
             // A step that has waited for the region worker goes on in the next request.
             let waits = run.requests[place.request].exchange?.answer.store?.waits == true
-            found.append((place, requests.count == 1 || waits ? 0 : 6))
+            let isSkip = run[place]?.result == "false"
+            found.append((place, requests.count > 1 && !waits ? 6 : isSkip ? 1 : 0))
         }
         return found
     }
