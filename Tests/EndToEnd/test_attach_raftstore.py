@@ -13,7 +13,7 @@ from ministore_variants import (
     copy_with_variants,
     copy_without_snapshots,
 )
-from support import ROOT, Pane, quoted, write
+from support import ROOT, Pane, assert_shows_bug, quoted, write
 from test_attach_tinykv import attach, contents, go, offline_go, report  # noqa: F401
 
 pytestmark = pytest.mark.cpu
@@ -36,6 +36,9 @@ BUGS = {
     "batch-not-reset": ("sameData", "HandleRaftReady"),
 }
 
+# The functions in which these bugs leave out a line, so that there is no faulty line to show.
+LACKS_A_LINE = {"applied-index-not-saved": "applyEntry", "batch-not-reset": "write"}
+
 OTHER_FORMS = {
     "answers-by-index": "response",
     "snapshot-state-not-written": "diskHoldsLog",
@@ -45,7 +48,6 @@ OTHER_FORMS = {
     "append-deletes-from-first-entry": "diskHoldsLog",
     "read-misses-batch": "readsAreFresh",
     "missing-key-panics": "panic",
-    "nil-notifier": "deadlock",
     "append-never-overwrites": "diskHoldsLog",
 }
 
@@ -147,6 +149,8 @@ def test_the_twelve_most_common_bugs_are_found_and_shrunk(program, variants):
     assert all(result["cpuSeconds"] < 20 for result in results.values())
     assert statistics.median(len(failure["commands"]) for failure in failures.values()) <= 12
     assert all(f["layer"] == "raftstore" and f["repeatable"] for f in failures.values())
+    for bug, failure in failures.items():
+        assert_shows_bug(failure, variants / "kv/raftstore", bug, LACKS_A_LINE.get(bug))
     lessons = {failure["lesson"] for failure in failures.values()} - {None}
     assert lessons and lessons <= set(program.lessons())
 
@@ -168,6 +172,12 @@ def test_all_faults_have_one(program, variants, bug):
     failure = fuzz(program, variants, "--runs", 200, "--faults", "all", bug=bug, code=1)["failure"]
     assert failure["rule"] == CRASH_BUGS[bug]
     assert any("before write" in command for command in failure["commands"])
+
+
+def test_a_blocked_worker_leads_to_the_line_that_scheduled_its_task(program, variants):
+    failure = fuzz(program, variants, "--runs", 200, bug="nil-notifier", code=1)["failure"]
+    assert failure["rule"] == "deadlock"
+    assert any("RegionTaskApply" in line["code"] for line in failure["source"])
 
 
 def test_a_request_that_is_never_answered_is_a_warning(program, variants):

@@ -38,7 +38,12 @@ struct StoreEvidence {
     }
 
     private func isClue(_ line: Trace.Line, at place: Place) -> Bool {
-        guard !line.file.hasPrefix("raft/"), line.kind != "call" else { return false }
+        // Accessors, Raft's reads of its storage and the skeleton's sending decide nothing.
+        guard line.kind != "call", line.kind != "return" || line.text.contains("("),
+            !stack(at: place).contains(where: {
+                $0.file.hasPrefix("raft/") || $0.function == "Send"
+            })
+        else { return false }
         if clues.contains(where: { line.text.contains($0) }) { return true }
         guard function != .handleRaftReady, line.function == function.rawValue, line.isCondition
         else { return false }
@@ -50,20 +55,22 @@ struct StoreEvidence {
     }
 
     private func isInFunction(_ place: Place) -> Bool {
-        guard let trace = run.trace(place.request) else { return false }
-        let stack = ([place.line] + trace.callers(of: place.line)).map { trace.lines[$0] }
+        let names: [String] = stack(at: place).map(\.function)
         guard [.handleRaftReady, .compactLog].contains(function) else {
-            return stack.contains { $0.function == function.rawValue }
+            return names.contains(function.rawValue)
         }
         // The functions that apply entries have the student's own names.
-        let applies = !stack.contains {
-            $0.function == LabFunction.saveReadyState.rawValue || $0.file.hasPrefix("raft/")
-        }
-        return applies
-            && (function == .handleRaftReady
-                || trace.lines.contains {
-                    $0.text.contains("CompactIndex") && !$0.text.contains("CompactIndex:")
-                })
+        guard !names.contains(LabFunction.saveReadyState.rawValue) else { return false }
+        return function == .handleRaftReady
+            || run.trace(place.request)?.lines.contains {
+                $0.text.contains("CompactIndex") && !$0.text.contains("CompactIndex:")
+            } == true
+    }
+
+    /// A line and the lines that have called it.
+    private func stack(at place: Place) -> [Trace.Line] {
+        guard let trace = run.trace(place.request) else { return [] }
+        return ([place.line] + trace.callers(of: place.line)).map { trace.lines[$0] }
     }
 }
 
