@@ -220,6 +220,12 @@ def test_what_the_labs_tests_demand_is_checked_and_explained(find, bug, rule, wo
     assert failure["harshFaults"] == [] and len(failure["commands"]) <= 8
 
 
+@pytest.mark.long
+def test_both_requests_of_a_livelock_are_named(find):
+    says = find("retry-from-start")["says"]
+    assert "last as InstallSnapshot" in says and "AppendEntries reply (rejected" in says
+
+
 def test_a_deadline_of_the_lab_is_reported_as_such(fuzz):
     failure = fuzz(500, bug="one-entry-per-round-trip", code=1)["failure"]
     assert (failure["rule"], failure["labTest"]) == ("deadline", "TestFigure8Unreliable")

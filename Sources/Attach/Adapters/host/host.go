@@ -252,8 +252,8 @@ func (n *zzNode) checkSaved(after uint64) error {
 		}
 		for _, entry := range n.disk.erased {
 			if entry.index == index && entry.term == term {
-				return fmt.Errorf("it acknowledges entry %d of term %d, but saving Ready.Snapshot erased "+
-					"that entry from the disk, and Ready.Entries didn't have it again", index, term)
+				return fmt.Errorf("it has acknowledged entry %d of term %d, but saving Ready.Snapshot "+
+					"erased that entry from the disk, and Ready.Entries didn't have it again", index, term)
 			}
 		}
 		return fmt.Errorf("it acknowledges entries, but index %d of term %d was never in Ready.Entries",

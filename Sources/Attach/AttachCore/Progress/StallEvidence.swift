@@ -178,7 +178,7 @@ struct StallEvidence {
     {
         guard let state = cluster[leader].state else { return [] }
         let waiting = behind.subtracting([leader])
-        guard let log = state.log else { return waiting.first.flatMap(exchange).map { [$0] } ?? [] }
+        guard let log = state.log else { return waiting.first.map(exchange) ?? [] }
         func common(_ node: NodeID) -> Int? { cluster[node].state?.log?.lastCommonIndex(with: log) }
         let holders = NodeSet(group.filter { common($0) == log.lastIndex })
         if let commit = state.commit, commit < log.lastIndex, log.terms.last == state.term,
@@ -188,7 +188,7 @@ struct StallEvidence {
                 leader: leader, index: log.lastIndex, holders: holders, commit: commit,
                 match: state.matchIndexes)
             return [cause]
-                + (holders.subtracting([leader]).first.flatMap(exchange).map { [$0] } ?? [])
+                + (holders.subtracting([leader]).first.map(exchange) ?? [])
         }
         if let follower = waiting.subtracting(holders).first {
             let position = common(follower).map {
@@ -196,7 +196,7 @@ struct StallEvidence {
                     follower: follower, common: $0, last: log.lastIndex,
                     next: state.nextIndex(of: follower))
             }
-            return [exchange(with: follower), position].compactMap(\.self)
+            return exchange(with: follower) + [position].compactMap(\.self)
         }
         if cluster.proposals.count >= firstCommand, !log.commands.isEmpty || log.lastIndex == 0,
             !log.commands.contains(where: { $0 >= firstCommand }), behind.contains(leader)
@@ -208,23 +208,23 @@ struct StallEvidence {
 
     /// Why a node that has all entries has not applied them.
     private func applyCause(of node: NodeID, leader: ReportedState) -> Stall.Cause? {
-        guard let commit = cluster[node].state?.commit else { return exchange(with: node) }
+        guard let commit = cluster[node].state?.commit else { return exchange(with: node).first }
         if cluster.applied(at: node) < commit {
             return .notApplied(node, commit: commit, applied: cluster.applied(at: node))
         }
         guard let actual = leader.commit, commit < actual else { return nil }
         guard let last = requests(to: node, in: recent(AttachedCluster.patience / 8)).last else {
-            return exchange(with: node)
+            return exchange(with: node).first
         }
         return .commitNotLearned(
             follower: node, commit: commit, leaderCommit: last.message.commit, actual: actual)
     }
 
     /// What has lately gone on between the leader and a follower.
-    private func exchange(with follower: NodeID) -> Stall.Cause? {
-        guard let leader, leader != follower else { return nil }
+    private func exchange(with follower: NodeID) -> [Stall.Cause] {
+        guard let leader, leader != follower else { return [] }
         let window = AttachedCluster.patience / 5
-        if let crawl = crawl(toward: follower, in: window) { return crawl }
+        if let crawl = crawl(toward: follower, in: window) { return [crawl] }
         let (all, latest) = (
             requests(to: follower, in: traffic), requests(to: follower, in: recent(window * 3 / 4))
         )
@@ -232,15 +232,27 @@ struct StallEvidence {
         else {
             let since =
                 all.last?.sentAtTick ?? traffic.first?.flight.sentAtTick ?? cluster.ticks - window
-            return .silent(
+            let silence = Stall.Cause.silent(
                 leader: leader, follower: follower,
                 milliseconds: (cluster.ticks - since) * cluster.greeting.tick,
                 blocker: blocker(of: leader))
+            return [silence]
         }
+        // A snapshot and an AppendEntries can take turns, and the bug can be in handling either.
+        let turns: [MessageInFlight] = [.snapshot, .append].compactMap { (kind: NodeMessage.Kind) in
+            let ofKind = latest.filter { $0.message.kind == kind }
+            return ofKind.count > 1 ? ofKind.last : nil
+        }
+        return (turns.count > 1 ? turns : [request]).map { repetition(of: $0, among: all) }
+    }
+
+    private func repetition(of request: MessageInFlight, among all: [MessageInFlight])
+        -> Stall.Cause
+    {
         func isSame(_ other: NodeMessage?) -> Bool {
             other?.kind == request.message.kind && other?.index == request.message.index
         }
-        let reply = traffic.last { $0.flight.from == follower && isSame($0.flight.request) }
+        let reply = traffic.last { $0.flight.from == request.to && isSame($0.flight.request) }
         return .repeated(
             request, times: all.count { isSame($0.message) }, reply: reply?.flight.message)
     }

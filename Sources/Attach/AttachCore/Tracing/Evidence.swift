@@ -1,4 +1,3 @@
-import LogChecker
 import RaftCore
 
 /// The few lines that have most to do with a finding: where it showed, what decided to go there,
@@ -12,11 +11,20 @@ package struct Evidence {
     /// The lines that may be shown, each with its distance from the finding.
     private var candidates: [(place: Place, distance: Int)] = []
 
+    private let horizon: Int
+    /// Whether the finding is about what a store did with its Readys, whatever Raft put into them.
+    private let isAboutStore: Bool
+
     private static let lineLimit = 15
+    /// How many requests are searched. A livelock can have a hundred thousand.
+    package static let reach = 6_000
 
     /// - Parameter end: the last request before the finding.
     package init(of finding: AttachFinding, in run: TracedRun, through end: Int) {
-        self.run = run
+        (self.run, isAboutStore) = (run, finding.function != nil)
+        horizon = max(0, end - Evidence.reach)
+        run.horizon = horizon
+        defer { run.horizon = 0 }
         let (node, peer) =
             finding.stall?.causes.lazy.compactMap(\.nodes).first ?? (finding.node, nil)
         let own =
@@ -35,25 +43,31 @@ package struct Evidence {
         if case .store(let violation, let function) = finding.kind {
             candidates += StoreEvidence(violation, in: function, run: run).lines(before: after)
         }
+        if finding.isAboutApplying { addSends(before: after, in: own) }
         let subjects = finding.subjects
         addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
         for (from, to) in [(peer, node), (node, peer)] where peer != nil {
-            let request = run.requests[...end].lastIndex {
-                $0.node == to && $0.exchange?.delivered?.from == from
+            // Two requests can take turns, such as a snapshot and a rejected AppendEntries.
+            let requests = (0...end).reversed().lazy.filter {
+                run.requests[$0].node == to && run.requests[$0].exchange?.delivered?.from == from
             }
-            add(request.flatMap(lastDecision), at: to == node ? 1 : 3)
+            for (age, request) in requests.prefix(2).enumerated() {
+                add(lastDecision(in: request), at: (to == node ? 1 : 3) + age)
+            }
         }
         let isExplained = candidates.contains { $0.distance == 0 }
         if !isExplained { add(lastDecision(in: own), at: 1) }
         focus = candidates.min { $0.distance < $1.distance }?.place
-        guard finding.function == nil, let focus, let lines = run.trace(focus.request)?.lines
+        guard !isAboutStore, let focus, let lines = run.trace(focus.request)?.lines
         else { return }
         // What else the node wrote on its way there, except its timers and its outbox.
         let chores = ["time", "elapsed", "beat", "elect", "msgs"]
         for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated()
-        where line.writes.contains(where: {
-            $0.isNamed(subjects) || $0.isChange && !$0.isNamed(chores)
-        }) {
+        where !line.isInStore
+            && line.writes.contains(where: {
+                $0.isNamed(subjects) || $0.isChange && !$0.isNamed(chores)
+            })
+        {
             add(Place(focus.request, index), at: 7)
         }
         // What the latest restarts lost, on any node.
@@ -73,7 +87,8 @@ package struct Evidence {
     ) {
         var (before, distance) = (end, isStall ? 2 : 0)
         func changes(_ line: Trace.Line, _: Place) -> Bool {
-            line.writes.contains { $0.isChange && $0.isNamed(subjects) && $0.old != nil }
+            !line.isInStore
+                && line.writes.contains { $0.isChange && $0.isNamed(subjects) && $0.old != nil }
         }
         while distance < 9, !subjects.isEmpty, let change = run.last(before: before, where: changes)
         {
@@ -92,6 +107,8 @@ package struct Evidence {
     package var places: [Place] {
         var (search, seen): (Evidence, Set<Place>) = (self, [])
         var shown: [Place] = []
+        run.horizon = horizon
+        defer { run.horizon = 0 }
         while shown.count < Evidence.lineLimit, seen.count < 200,
             let next = search.candidates.indices.min(by: {
                 search.candidates[$0].distance < search.candidates[$1].distance
@@ -99,6 +116,7 @@ package struct Evidence {
         {
             let (place, distance) = search.candidates.remove(at: next)
             guard seen.insert(place).inserted, let line = run[place] else { continue }
+            if isAboutStore, !line.isInStore, place != focus { continue }
             // A loop, or a function that ran in many steps, must not take all the room.
             let same = shown.filter { run[$0]?.location == line.location }
             let isRepeated =
@@ -143,6 +161,20 @@ package struct Evidence {
         for loss in line.writes.compactMap({ run.loss(of: $0, in: place.request) }).prefix(2) {
             add(loss.change, at: distance + 1)
             add(loss.save, at: distance + 2)
+        }
+    }
+
+    /// Adds the latest sends to the service, if the step of the finding has one.
+    private mutating func addSends(before end: Place, in own: Int) {
+        func sends(_ line: Trace.Line, _: Place) -> Bool {
+            line.text.contains("<-") && line.text.lowercased().contains("appl")
+        }
+        guard run.trace(own)?.lines.contains(where: { sends($0, end) }) == true else { return }
+        var before = end
+        for distance in 0..<3 {
+            guard let send = run.last(before: before, where: sends) else { return }
+            add(send, at: distance)
+            before = send
         }
     }
 
@@ -192,15 +224,23 @@ extension TracedRun {
 }
 
 extension Trace.Value {
-    /// Whether it is a field whose own name contains one of these words, and not an old copy.
+    /// Whether it is a field whose own name contains one of these words, and not an old copy. A list
+    /// of entries, such as `[t1 t2]` or `[6:t2]`, counts as "log" under any name.
     fileprivate func isNamed(_ words: [String]) -> Bool {
-        let name = field?.split(separator: ".").last?.lowercased() ?? ""
+        let isLog = [text, old ?? ""].contains { list in
+            list.hasPrefix("[") && !list.contains("true")
+                && list.drop { "[:".contains($0) || $0.isNumber }.hasPrefix("t")
+        }
+        let name = isLog ? "log" : field?.split(separator: ".").last?.lowercased() ?? ""
         return words.contains { name.contains($0) } && !name.contains("votes")
             && field?.contains("prev") == false
     }
 }
 
 extension Trace.Line {
+    /// Whether it is in TinyKV's raftstore, and not in the raft package.
+    var isInStore: Bool { file.hasPrefix("kv/") }
+
     /// Whether it only selects a handler, passes a message to one, or finds nothing amiss.
     fileprivate var onlyDispatches: Bool {
         if file == "rawnode.go" && function == "Step" { return true }
@@ -210,69 +250,5 @@ extension Trace.Line {
             && !text.contains(".Call(") && (result ?? "nil") == "nil"
             && (!reads.isEmpty || result != nil)
             && reads.allSatisfy { $0.text.hasPrefix("{") || $0.text == "nil" }
-    }
-}
-
-extension AttachFinding {
-    /// The function that has returned something wrong, and how far that is from the cause.
-    fileprivate var wrongResult: (String, Int)? {
-        guard let problem else { return nil }
-        let name = problem.message.hasPrefix("Start") ? "Start" : "GetState"
-        if problem.kind == .invalid { return ("Ready", 4) }
-        return problem.kind == .misreport ? (name, 0) : nil
-    }
-
-    /// How a store's code names the task on which one of the skeleton's workers has failed.
-    fileprivate var failedTask: String? {
-        guard locations.contains(where: { $0.hasPrefix("kv/raftstore/runner/") }) else {
-            return nil
-        }
-        return problem?.kind == .deadlock ? "runner.RegionTaskApply" : "runner.R"
-    }
-
-    fileprivate var isAboutLock: Bool {
-        if case .busy = stall?.causes.first { true } else { problem?.kind == .deadlock }
-    }
-
-    /// What solutions usually call the variable that the finding is about.
-    fileprivate var subjects: [String] {
-        switch kind {
-        case .violation(.vote(.withoutMajority)), .violation(.vote(.countedStaleVote)),
-            .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
-            .observed(.appendWithoutLeading):
-            ["state", "role", "status"]
-        case .violation(.vote): ["vote"]
-        case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved): ["term"]
-        case .violation(.log), .observed(.acceptedWithoutStoring): ["log", "entries"]
-        case .violation(.commit): ["commit"]
-        case .violation(.service(.differentCommand)): ["log", "entries", "snapshot"]
-        case .violation(.service), .observed(.appliedAfterSnapshot): ["appl"]
-        case .observed(.matchIndexTooHigh): ["match"]
-        case .problem(let problem) where problem.kind == .invalid:
-            ["stable", "snapshot", "entries"]
-        case .stall where rule == .heldIsCommitted: ["match"]
-        default: []
-        }
-    }
-}
-
-extension Stall.Cause {
-    /// The node that did not get on, and the one that it was talking to.
-    fileprivate var nodes: (NodeID?, NodeID?)? {
-        switch self {
-        case .busy(let node), .leadsUnannounced(let node), .notAppended(let node),
-            .notApplied(let node, _, _),
-            .commitNotLearned(let node, _, _, _), .behind(let node, _, _, _):
-            (node, nil)
-        case .neverCampaigned(let nodes): (nodes.first { _ in true }, nil)
-        case .votesIgnored(let node, _, let peers), .notCommitted(let node, _, let peers, _, _):
-            (node, peers.first { $0 != node })
-        case .neverAsked(let node, let peer, _), .silent(let node, let peer, _, _),
-            .crawled(let node, let peer, _, _, _):
-            (node, peer)
-        case .refused(let refusal): (refusal.voter, refusal.candidate)
-        case .repeated(let request, _, _): (request.from, request.to)
-        case .splitVotes, .leadersChanged: nil
-        }
     }
 }

@@ -41,7 +41,7 @@ struct StoreEvidence {
         // Accessors, Raft's reads of its storage and the skeleton's sending decide nothing.
         guard line.kind != "call", line.kind != "return" || line.text.contains("("),
             !stack(at: place).contains(where: {
-                $0.file.hasPrefix("raft/") || $0.function == "Send"
+                !$0.isInStore || $0.function == "Send"
             })
         else { return false }
         if clues.contains(where: { line.text.contains($0) }) { return true }

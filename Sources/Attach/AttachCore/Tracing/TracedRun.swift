@@ -43,6 +43,8 @@ package final class TracedRun {
     package var requests: [Request] = []
     /// Whether a traced replay has answered differently, so that no trace can be trusted.
     package private(set) var hasDeparted = false
+    /// The first request that a search reaches. Each 400 requests back cost a replay of the node.
+    var horizon = 0
     private let adapter: (any Adapter)?
     /// The last request that each of the adapter's nodes has had, and in which of its processes.
     private var hosted: [NodeID: (request: Int, generation: Int)] = [:]
@@ -106,7 +108,7 @@ package final class TracedRun {
 
     /// The node's last line before a place that meets a condition.
     package func last(before place: Place, where matches: (Trace.Line, Place) -> Bool) -> Place? {
-        for request in (0...place.request).reversed()
+        for request in stride(from: place.request, through: horizon, by: -1)
         where requests[request].node == requests[place.request].node {
             let lines = trace(request, window: 400)?.lines ?? []
             let found = lines.indices.prefix(request == place.request ? place.line : .max).last {

@@ -171,6 +171,8 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
 	reply.Term = rf.currentTerm
 	switch previous := args.PrevLogIndex; {
 	case !isCurrent:
+	case previous < rf.baseIndex && bug == "retry-from-start":
+		reply.RetryFrom = 1
 	case previous < rf.baseIndex && bug != "append-below-snapshot":
 		reply.RetryFrom = rf.baseIndex + 1
 	case previous > rf.lastIndex():

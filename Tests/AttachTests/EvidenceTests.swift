@@ -1,0 +1,44 @@
+import RaftCore
+import Testing
+
+@testable import AttachCore
+
+@Suite("Choosing the lines of a finding")
+struct EvidenceTests {
+    private let lostEntries = AttachFinding(
+        .observed(.acceptedWithoutStoring(leader: NodeID(2), match: 2, last: 0)), node: NodeID(1))
+    private let truncation =
+        #"{"line": 7, "writes": [{"field": "r.store.ent", "old": "[3:t1 4:t2]", "value": "[]"}]}"#
+    private let condition = #"{"line": 9, "kind": "condition", "result": "false"}"#
+
+    /// The number of the line at which the finding opens, after requests with these lines.
+    private func focus(of finding: AttachFinding, after requests: [String]) -> Int? {
+        let run = TracedRun(on: nil)
+        run.requests = requests.map { lines in
+            TracedRun.Request(
+                node: NodeID(1), trace: Trace(json: Array(#"{"lines": [\#(lines)]}"#.utf8)))
+        }
+        let evidence = Evidence(of: finding, in: run, through: requests.count - 1)
+        return evidence.focus.flatMap { run[$0]?.number }
+    }
+
+    @Test("a list of entries is the log under any name")
+    func logName() {
+        #expect(focus(of: lostEntries, after: [truncation + "," + condition]) == 7)
+    }
+
+    @Test("only the end of a very long run is searched")
+    func reach() {
+        let idle = [String](repeating: "", count: Evidence.reach)
+        #expect(focus(of: lostEntries, after: [truncation] + idle.dropFirst()) == 7)
+        #expect(focus(of: lostEntries, after: [truncation, ""] + idle) == nil)
+    }
+
+    @Test("a wrongly applied entry leads to the send on applyCh")
+    func send() {
+        let finding = AttachFinding(
+            .observed(.appliedAfterSnapshot(index: 1, snapshot: 2)), node: NodeID(1))
+        let send = #"{"line": 3, "text": "rf.applyCh <- msg"}"#
+        #expect(focus(of: finding, after: [send + "," + condition]) == 3)
+    }
+}
