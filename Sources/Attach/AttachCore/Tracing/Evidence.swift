@@ -224,8 +224,8 @@ extension TracedRun {
 }
 
 extension Trace.Value {
-    /// Whether it is a field whose own name contains one of these words, and not an old copy. A list
-    /// of entries, such as `[t1 t2]` or `[6:t2]`, counts as "log" under any name.
+    /// Whether it is a field whose own name contains one of these words, and not an old copy.
+    /// A list of entries, such as `[t1 t2]` or `[6:t2]`, counts as "log" under any name.
     fileprivate func isNamed(_ words: [String]) -> Bool {
         let isLog = [text, old ?? ""].contains { list in
             list.hasPrefix("[") && !list.contains("true")
