@@ -101,10 +101,18 @@ struct ProductionLectureTests {
             lecture.wait(seconds: 5)
             lecture.expect("INVARIANT VIOLATED", false)
             lecture.type("aL")
-            lecture.expect("INVARIANT VIOLATED: a ReadIndex read is stale")
+            lecture.expect("INVARIANT VIOLATED: a read is stale")
             expectToRead(
                 BigText.capitals("violation"), width < 120 ? .single : .double, lecture.model)
         }
+    }
+
+    @Test("the lease item waits until the leader could serve a read")
+    func leaseNeedsCommit() {
+        var lecture = Self.begun(80, 24, .paper)
+        lecture.type("aL")
+        lecture.expect("needs a commit first")
+        #expect(!lecture.model.world.nodes.contains { $0.isFrozen })
     }
 
     @Test(

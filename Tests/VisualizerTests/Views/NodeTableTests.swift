@@ -90,6 +90,16 @@ struct NodeTableTests {
         #expect(!lines(model).dropFirst(3).joined().contains(pending))
     }
 
+    @Test("a read before the leader's first commit waits for that, and only while it leads")
+    func postponedRead() {
+        var model = rows(
+            "cluster nodes=3 rules=paper\ncampaign n1\nrun 100ms\nread n1 a\nrun 20ms", 120, 40)
+        #expect(lines(model).joined().contains("a read is waiting for a commit"))
+        for line in ["campaign n2", "run 80ms"] { model.perform(line) }
+        #expect(model.world.leader == NodeID(2))
+        #expect(!lines(model).joined().contains("a read is waiting"))
+    }
+
     @Test("joint configurations, learners, frozen nodes and held messages are named")
     func states() {
         var model = rows(

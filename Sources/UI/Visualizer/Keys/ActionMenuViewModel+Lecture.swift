@@ -60,7 +60,12 @@ extension ActionMenuViewModel {
             OptionSetting(named: "reads", .reads(.lease)),
         ])
         let commands = [lease, .isolate(.node(leader)), .freeze(.node(leader))]
-        return item("L", say("screen.freezeOnLease", ["node": leader]), .commands(commands))
+        // A leader serves no read before it has committed an entry of its term.
+        let status = NodeStatus(world.nodes[leader.arrayIndex])
+        let canRead = status.log.term(at: status.commit) == status.term
+        return item(
+            "L", say("screen.freezeOnLease", ["node": leader]), .commands(commands),
+            canRead ? nil : say("screen.noLeaseYet", ["propose": l10n.key(.propose)]))
     }
 
     /// Compacts the entries that a node lacks, and brings it back over slow links.

@@ -26,8 +26,8 @@ struct NodeLogNote {
                     node.isUp ? "rows.deletedSeveral" : "grid.lostSeveral",
                     ["first": first, "last": last])
             style = .noticeError
-        } else if node.isUp, node.waitingReads > 0 {
-            forms = l10n.forms("grid.readsWait", count: node.waitingReads)
+        } else if node.isUp, let waiting = node.waitingReads(l10n) {
+            forms = waiting
             (style, isUrgent) = (.noticeWarning, true)
         } else if let leader = cluster.leaders.first, log.conflictsWithLeader {
             (forms, style) = (l10n.forms("rows.contradicts", ["leader": leader]), .logConflict)
@@ -89,9 +89,14 @@ struct NodeLogNote {
 }
 
 extension Node {
-    /// How many reads wait for a majority to confirm this leader, or to commit its first entry.
-    fileprivate var waitingReads: Int {
-        simulatedPeer.map { $0.raft.reads.waiting.count + $0.raft.postponedReads.count } ?? 0
+    /// What a leader's reads wait for; nil if none waits.
+    fileprivate func waitingReads(_ l10n: Localizer) -> [String]? {
+        guard let raft = simulatedPeer?.raft, raft.role == .leader else { return nil }
+        if !raft.postponedReads.isEmpty {
+            return l10n.forms("grid.readsWaitForCommit", count: raft.postponedReads.count)
+        }
+        let count = raft.reads.waiting.count
+        return count > 0 ? l10n.forms("grid.readsWait", count: count) : nil
     }
 }
 
