@@ -220,9 +220,15 @@ def test_what_the_labs_tests_demand_is_checked_and_explained(find, bug, rule, wo
     assert failure["harshFaults"] == [] and len(failure["commands"]) <= 8
 
 
-@pytest.mark.long
-def test_both_requests_of_a_livelock_are_named(find):
-    says = find("retry-from-start")["says"]
+def test_both_requests_of_a_livelock_are_named(attach, folder):
+    # n2 compacts more than the leader, which has missed its last acknowledgments.
+    commands = write(
+        folder / "commands",
+        "cluster nodes=3; timeout n1; settle; propose n1; run 300ms; compact n1\n"
+        "cut n2 -> n1; propose n1; run 300ms; compact n2; stabilize\n",
+    )
+    result = attach("--replay", commands, "--json", bug="retry-from-start", code=1)
+    says = json.loads(result.stdout)["failure"]["says"]
     assert "last as InstallSnapshot" in says and "AppendEntries reply (rejected" in says
 
 

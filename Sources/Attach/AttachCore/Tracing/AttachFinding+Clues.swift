@@ -17,6 +17,7 @@ extension AttachFinding {
         guard locations.contains(where: { $0.hasPrefix("kv/raftstore/runner/") }) else {
             return nil
         }
+        // "runner.R" begins the names of both the region tasks and the log GC task.
         return problem?.kind == .deadlock ? "runner.RegionTaskApply" : "runner.R"
     }
 
@@ -54,7 +55,7 @@ extension AttachFinding {
 }
 
 extension Stall.Cause {
-    /// The node that did not get on, and the one that it was talking to.
+    /// The node that made no progress, and the one that it was talking to.
     var nodes: (NodeID?, NodeID?)? {
         switch self {
         case .busy(let node), .leadsUnannounced(let node), .notAppended(let node),

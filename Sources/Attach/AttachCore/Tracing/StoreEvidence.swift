@@ -1,4 +1,4 @@
-/// Finds the lines of a store that have to do with a violation, by the skeleton's names in them.
+/// Finds the lines of a store that are relevant to a violation, by the skeleton's names in them.
 struct StoreEvidence {
     typealias Place = TracedRun.Place
 
@@ -29,7 +29,7 @@ struct StoreEvidence {
         {
             requests.insert(place.request)
             guard requests.count <= 2 else { break }
-            // A step that has waited for the region worker goes on in the next request.
+            // A step that has waited for the region worker continues in the next request.
             let waits = run.requests[place.request].exchange?.answer.store?.waits == true
             let isSkip = run[place]?.result == "false"
             found.append((place, requests.count > 1 && !waits ? 6 : isSkip ? 1 : 0))
@@ -75,7 +75,7 @@ struct StoreEvidence {
 }
 
 extension StoreViolation {
-    /// What the lines that have to do with it contain. These names are the skeleton's.
+    /// Names from the skeleton that the relevant lines contain.
     fileprivate var clues: [String] {
         let log = ["SetMeta(", "DeleteMeta(", "LastIndex =", "LastTerm =", "WriteToDB("]
         let truncation = ["TruncatedState", "ScheduleCompactLog(", "AppliedIndex ="]
