@@ -8,13 +8,28 @@ import time
 from pathlib import Path
 
 import pytest
-from support import quoted, write
+from support import quoted, require, write
 
 pytestmark = pytest.mark.cpu
 
 PYTHON_RAFT = Path(__file__).with_name("python_raft.py")
 GREETING = """read -r _; echo '{"protocol":1}'"""
 FOLLOWER = '{"state":{"role":"follower","term":0}}'
+
+# Its main thread waits, and gets any signal that is sent to the whole process.
+LOOP_ON_ANOTHER_THREAD = """package main
+import ("bufio"; "fmt"; "os"; "runtime")
+func init() { runtime.LockOSThread() }
+func spin(turns int) { for { turns++; if turns < 0 { os.Exit(1) } } }
+func main() {
+    bufio.NewReader(os.Stdin).ReadString(10)
+    fmt.Println(`{"protocol":1}`)
+    go func() {
+        spin(0)
+    }()
+    select {}
+}
+"""
 
 
 def attach(program, *arguments, code=0):
@@ -85,6 +100,19 @@ def test_an_interrupted_search_does_not_look_like_a_pass(program):
         time.sleep(0.5)
         process.terminate()
         assert process.wait() == -signal.SIGTERM
+
+
+def test_a_loop_is_located_on_any_thread(program, folder, monkeypatch):
+    require("go")
+    monkeypatch.chdir(folder)
+    write(folder / "adapter.go", LOOP_ON_ANOTHER_THREAD)
+    subprocess.run(["go", "build", "adapter.go"], check=True)
+    # As on a busy machine, Go can't stop the loop before it prints the stacks.
+    command = ["--command", "env GODEBUG=asyncpreemptoff=1 ./adapter"]
+    script = write(folder / "script.txt", "timeout n1\n")
+    result = attach(program, *command, "--replay", script, "--json", code=1)
+    failure = json.loads(result.stdout)["failure"]
+    assert (failure["rule"], failure["where"]) == ("loop", ["adapter.go:4", "adapter.go:9"])
 
 
 def test_a_large_message_to_a_dead_adapter_does_not_hang(program, folder):

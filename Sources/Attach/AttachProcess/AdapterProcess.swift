@@ -218,10 +218,12 @@ package final class AdapterProcess: Adapter {
 
     /// Ends a process that has stopped answering. SIGQUIT makes Go print where each goroutine is.
     private func interrupt(_ child: ChildProcess, for kind: NodeProblem.Kind) -> NodeProblem {
-        child.send(SIGQUIT)
+        let isBusy = kind != .deadlock
+        let thread = isBusy ? RunningThread(of: child.id) : nil
+        if thread?.send(SIGQUIT) != true { child.send(SIGQUIT) }
         let trace = String(decoding: readRemainingErrors(of: child), as: UTF8.self)
         stop()
-        return NodeProblem(kind, locations: stackTraces.locations(inDump: trace))
+        return NodeProblem(kind, locations: stackTraces.locations(inDump: trace, isBusy: isBusy))
     }
 
     private func collectExit(of child: ChildProcess) -> NodeProblem {

@@ -28,9 +28,12 @@ struct GoStackTraces {
     }
 
     /// Where the user's code is in a dump of all goroutines. One that runs is the best guess.
-    func locations(inDump text: String) -> [String] {
-        let all = goroutines(in: text.split(separator: "\n")[...])
-        return (all.first(where: \.isRunning) ?? all.first)?.locations ?? []
+    /// - Parameter isBusy: whether the process computes, allocates or prints without end, which
+    ///   is never the fault of a goroutine that waits.
+    func locations(inDump text: String, isBusy: Bool) -> [String] {
+        let suspects = goroutines(in: text.split(separator: "\n")[...])
+            .filter { !(isBusy && $0.isWaiting) }
+        return (suspects.first(where: \.isRunning) ?? suspects.first)?.locations ?? []
     }
 
     /// The `name.go:12` that a logger put in the last line.
@@ -45,15 +48,20 @@ struct GoStackTraces {
         return []
     }
 
-    /// The goroutines that are in the user's code, each with its innermost three lines there.
-    private func goroutines(in lines: ArraySlice<Substring>) -> [(
-        isRunning: Bool, locations: [String]
-    )] {
-        var found: [(isRunning: Bool, locations: [String])] = []
+    /// The goroutines that are in the user's code.
+    private func goroutines(in lines: ArraySlice<Substring>) -> [Goroutine] {
+        var found: [Goroutine] = []
+        var isInStack = false
         for line in lines {
             if line.hasPrefix("goroutine ") {
-                found.append((line.drop { $0 != "[" }.hasPrefix("[runn"), []))
-            } else if found.last?.locations.count ?? 3 < 3, let location = location(inFrame: line) {
+                found.append(Goroutine(state: line.drop { $0 != "[" }.dropFirst()))
+                isInStack = true
+            } else if line.hasPrefix("created by ") {
+                // That is no caller, and it is all that Go prints of a stack on another thread.
+                isInStack = false
+            } else if isInStack, found[found.count - 1].locations.count < 3,
+                let location = location(inFrame: line)
+            {
                 found[found.count - 1].locations.append(location)
             }
         }
@@ -69,4 +77,17 @@ struct GoStackTraces {
         return String(line[..<colon].dropFirst(sourceFolder.count + 2))
             + line[colon...].prefix { $0 != " " }
     }
+}
+
+private struct Goroutine {
+    /// What follows the bracket in "goroutine 7 [chan receive, 2 minutes]:".
+    let state: Substring
+    /// Its innermost three lines in the user's code.
+    var locations: [String] = []
+
+    var isRunning: Bool { state.hasPrefix("runn") }
+
+    /// Whether it waits for time or for other code. Waiting for the garbage collector or for a
+    /// write is part of being busy.
+    var isWaiting: Bool { ["sleep", "chan ", "select", "sync."].contains(where: state.hasPrefix) }
 }
