@@ -244,8 +244,8 @@ let package = Package(
         testTarget(
             "AttachUITests",
             uses: [
-                "AttachUI", "AttachCore", "Exports", "Visualizer", "Narrators", "TerminalUI",
-                "RaftSim", "RaftCore", "TestSupport",
+                "AttachUI", "AttachReports", "AttachCore", "Exports", "Visualizer", "Narrators",
+                "TerminalUI", "RaftSim", "RaftCore", "TestSupport",
             ]),
         testTarget("LocalizationTests", uses: ["Localization"]),
         testTarget(

@@ -144,6 +144,11 @@ package struct AttachNarrator: Localizing {
             return say(
                 "attach.says.committedUnlikeLeader",
                 ["node": "\(node)", "index": index, "own": own, "theirs": theirs])
+        case .service(.decreased(let reached, let last)):
+            // Only a snapshot causes this. The node's own lastApplied may not have changed.
+            return say(
+                "attach.says.appliedOldSnapshot",
+                ["node": "\(node)", "index": reached, "last": last])
         case .service(.againAfterRestart(let index, let restored)):
             return say(
                 "attach.says.appliedAgain", ["node": "\(node)", "index": index, "last": restored])
@@ -167,7 +172,10 @@ package struct AttachNarrator: Localizing {
         guard !problem.message.isEmpty else {
             return say("attach.problem.plain", ["problem": text])
         }
-        return say("attach.problem.withMessage", ["problem": text, "message": problem.message])
+        text = say("attach.problem.withMessage", ["problem": text, "message": problem.message])
+        // The message of a panic is quoted as it is. These two are the adapter's own words.
+        let isOpen = [.invalid, .misreport].contains(problem.kind) && !text.hasSuffix(".")
+        return isOpen ? say("attach.problem.plain", ["problem": text]) : text
     }
 
     // MARK: Pauses

@@ -1,0 +1,30 @@
+import AttachReports
+import Narrators
+import RaftCore
+import Testing
+
+@testable import AttachCore
+
+@Suite("Sentences about findings in attached code")
+struct FindingSentenceTests {
+    private func sentence(_ kind: AttachFinding.Kind) -> String {
+        AttachNarrator(Localizer()).sentence(AttachFinding(kind, node: NodeID(2)))
+    }
+
+    @Test("an old snapshot is reported as what was seen, and not as a change of a variable")
+    func oldSnapshot() {
+        #expect(
+            sentence(.violation(.service(.decreased(from: 9, to: 4))))
+                == "n2 gave its state machine a snapshot that ends at index 4, although the state "
+                + "machine had already reached index 9.")
+    }
+
+    @Test("an adapter's words end in one period, and a panic's message is left as it is")
+    func finalPeriod() {
+        for message in ["a gap", "a gap."] {
+            let problem = NodeProblem(.invalid, message: message)
+            #expect(sentence(.problem(problem)).hasSuffix(": a gap."))
+        }
+        #expect(sentence(.problem(NodeProblem(.panic, message: "a gap"))).hasSuffix(": a gap"))
+    }
+}
