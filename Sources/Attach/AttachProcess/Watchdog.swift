@@ -1,5 +1,17 @@
 import AttachCore
 
+/// What the watchdog looks at.
+protocol WatchedProcess {
+    var cpuNanoseconds: Int? { get }
+    var residentBytes: Int? { get }
+    /// Whether one of its threads runs or waits for a processor.
+    var isRunnable: Bool { get }
+}
+
+extension ChildProcess: WatchedProcess {
+    var isRunnable: Bool { RunningThread(of: id) != nil }
+}
+
 /// Decides when a request has gone wrong. It measures the adapter's CPU time rather than the time
 /// of day, so that a busy machine does not make correct code look stuck.
 struct Watchdog {
@@ -28,12 +40,12 @@ struct Watchdog {
     /// Whether the adapter has now been idle for as long as any request may take.
     var hasJustBecomeIdle: Bool { idleChecks == 3_000 / Int(Watchdog.interval) }
 
-    static func usesTooMuchMemory(_ child: ChildProcess) -> Bool {
+    static func usesTooMuchMemory(_ child: some WatchedProcess) -> Bool {
         child.residentBytes ?? 0 > memoryLimit
     }
 
     /// Call this at least once in each `interval` while there is no answer.
-    mutating func check(_ child: ChildProcess, printed: Int) -> NodeProblem.Kind? {
+    mutating func check(_ child: some WatchedProcess, printed: Int) -> NodeProblem.Kind? {
         if printed > Watchdog.outputLimit { return .flood }
         let now = ContinuousClock.now
         if lastCheck == nil { lastCheck = now }
@@ -52,6 +64,7 @@ struct Watchdog {
         // Timers and the runtime use a little CPU time even in a blocked process.
         if cpu - idleCPU > 100_000_000 { (idleCPU, idleChecks) = (cpu, 0) }
         idleChecks += 1
-        return idleChecks > idleLimit ? .deadlock : nil
+        // On an overloaded machine, a process can wait for seconds without being blocked.
+        return idleChecks > idleLimit && !child.isRunnable ? .deadlock : nil
     }
 }
