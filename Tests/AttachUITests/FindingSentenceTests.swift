@@ -1,9 +1,9 @@
-import AttachReports
 import Narrators
 import RaftCore
 import Testing
 
 @testable import AttachCore
+@testable import AttachReports
 
 @Suite("Sentences about findings in attached code")
 struct FindingSentenceTests {
@@ -17,6 +17,12 @@ struct FindingSentenceTests {
             sentence(.violation(.service(.decreased(from: 9, to: 4))))
                 == "n2 gave its state machine a snapshot that ends at index 4, although the state "
                 + "machine had already reached index 9.")
+    }
+
+    @Test("an old snapshot leads to a lesson in which one arrives late")
+    func lesson() {
+        let finding = AttachFinding(.violation(.service(.decreased(from: 9, to: 4))))
+        #expect(AttachNarrator(Localizer()).lesson(for: finding) == "tinykv-2c-raft-snapshots")
     }
 
     @Test("an adapter's words end in one period, and a panic's message is left as it is")

@@ -57,7 +57,7 @@ struct GoStackTraces {
                 found.append(Goroutine(state: line.drop { $0 != "[" }.dropFirst()))
                 isInStack = true
             } else if line.hasPrefix("created by ") {
-                // That is no caller, and it is all that Go prints of a stack on another thread.
+                // That isn't a caller, and it is all that Go prints of a stack on another thread.
                 isInStack = false
             } else if isInStack, found[found.count - 1].locations.count < 3,
                 let location = location(inFrame: line)
@@ -87,7 +87,7 @@ private struct Goroutine {
 
     var isRunning: Bool { state.hasPrefix("runn") }
 
-    /// Whether it waits for time or for other code. Waiting for the garbage collector or for a
-    /// write is part of being busy.
+    /// Whether it sleeps or waits for another goroutine. Waiting for the garbage collector or for
+    /// a write is part of being busy.
     var isWaiting: Bool { ["sleep", "chan ", "select", "sync."].contains(where: state.hasPrefix) }
 }

@@ -3,7 +3,7 @@ import Platform
 /// The thread that keeps another process busy.
 ///
 /// Go prints the stack of a running goroutine only if that goroutine's thread gets the signal. A
-/// signal to the whole process often goes to an idle thread, above all on a busy machine.
+/// signal to the whole process often goes to an idle thread, especially on a busy machine.
 struct RunningThread {
     private let process: pid_t
     private let id: pid_t

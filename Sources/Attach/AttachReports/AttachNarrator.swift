@@ -73,7 +73,8 @@ package struct AttachNarrator: Localizing {
             return StoreNarrator(l10n).lesson(for: violation, in: function)
                 ?? finding.rule?.row.lesson
         }
-        // The lesson on that rule is about a crash.
+        // The lessons on these two rules are about a crash. This one has a late snapshot.
+        if finding.rule == .appliedGrows { return "tinykv-2c-raft-snapshots" }
         return finding.rule == .applyInOrder ? nil : finding.rule?.row.lesson
     }
 
@@ -174,8 +175,8 @@ package struct AttachNarrator: Localizing {
         }
         text = say("attach.problem.withMessage", ["problem": text, "message": problem.message])
         // The message of a panic is quoted as it is. These two are the adapter's own words.
-        let isOpen = [.invalid, .misreport].contains(problem.kind) && !text.hasSuffix(".")
-        return isOpen ? say("attach.problem.plain", ["problem": text]) : text
+        let needsPeriod = [.invalid, .misreport].contains(problem.kind) && !text.hasSuffix(".")
+        return needsPeriod ? say("attach.problem.plain", ["problem": text]) : text
     }
 
     // MARK: Pauses
