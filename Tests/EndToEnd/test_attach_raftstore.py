@@ -1,8 +1,6 @@
 """`raftarium attach` on ministore, our raftstore with TinyKV's private names."""
 
-import shutil
 import statistics
-from pathlib import Path
 
 import pytest
 from minikv_variants import edit
@@ -13,8 +11,8 @@ from ministore_variants import (
     copy_with_variants,
     copy_without_snapshots,
 )
-from support import ROOT, Pane, assert_shows_bug, quoted, write
-from test_attach_tinykv import attach, contents, go, offline_go, report  # noqa: F401
+from support import Pane, assert_shows_bug, quoted, write
+from test_attach_tinykv import attach, contents, offline_go, report  # noqa: F401
 
 pytestmark = pytest.mark.cpu
 
@@ -77,14 +75,6 @@ def fuzz(program, checkout, *arguments, bug="", code=0):
     __tracebackhide__ = True
     arguments = [checkout, "--fuzz", "--jobs", 1, *STORE, *arguments]
     return report(program, *arguments, code=code, MINISTORE_BUG=bug)
-
-
-def test_the_stand_in_for_badger_behaves_like_a_map(folder):
-    package = shutil.copytree(ROOT / "Sources/Attach/Adapters/raftstore/badger", folder / "badger")
-    shutil.copy(Path(__file__).with_name("badger_checks") / "badger_test.go", package)
-    write(folder / "go.mod", "module raftarium\n\ngo 1.19\n")
-    result = go("test", "-vet=off", "-v", "./badger", cwd=folder)
-    assert result.returncode == 0 and "--- PASS" in result.stdout, result.stdout + result.stderr
 
 
 # Correct code

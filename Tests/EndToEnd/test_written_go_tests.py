@@ -243,9 +243,9 @@ class BothSides:
 
     def __init__(self, program, root, package, messages, binding):
         self.program, self.root = program, root
-        shutil.copytree(ADAPTERS / "shared/protocol", root / "src/raftarium/protocol")
-        sources = [*ADAPTERS.glob("host/*.go"), *ADAPTERS.glob("gotest/*.go")]
-        sources += [ADAPTERS / name for name in binding]
+        shutil.copytree(ADAPTERS / "shared/protocol", root / "src/raftarium/shared/protocol")
+        sources = [path for path in ADAPTERS.glob("host/*.go") if path.name != "stub.go"]
+        sources += [ADAPTERS / "_intree" / name for name in binding]
         for source in [*sources, Path(__file__).with_name("all_checks") / "all_checks.go"]:
             text = source.read_text().replace("raftarium/pb", messages)
             text = text.replace("raftarium/tracker", str(Path(messages).with_name("tracker")))
@@ -268,9 +268,9 @@ class BothSides:
 
     @staticmethod
     def tables():
-        checks = re.findall(r"^func (\w+)", (ADAPTERS / "gotest/checks.go").read_text(), re.M)
+        checks = re.findall(r"^func (\w+)", (ADAPTERS / "host/gotest_checks.go").read_text(), re.M)
         assert sorted(checks) == sorted(RULES)
-        commands = (ADAPTERS / "gotest/commands.go").read_text()
+        commands = (ADAPTERS / "host/gotest_commands.go").read_text()
         methods = ["leader", *re.findall(r"^func \(c \*zzCluster\) (\w+)", commands, re.M)]
         return f"""package raft
             var zzChecks = map[string]func(*zzCluster, *zzStep){{{", ".join(f'"{c}": {c}' for c in checks)}}}

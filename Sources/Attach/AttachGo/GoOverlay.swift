@@ -1,9 +1,7 @@
-import EmbeddedFiles
-
 /// The files that `go build -overlay` sees in addition to the user's, or in their place.
 ///
-/// The adapter's packages appear in a folder inside the Raft package. In the copies of the user's
-/// files, every line keeps its number.
+/// The adapter's packages appear in a folder inside the Raft package, as soon as something imports
+/// them. In the copies of the user's files, every line keeps its number.
 struct GoOverlay {
     /// Part of every added path. `Adapters/shared/protocol` knows it too.
     static let marker = "zz_raftarium"
@@ -14,11 +12,12 @@ struct GoOverlay {
     /// The user's own packages among `raft` and its dependencies.
     let localPackages: [GoPackage]
     /// The adapter's package that replaces each of these imports in the user's packages.
-    var shims = ["math/rand": "rand"]
+    var shims = ["math/rand": "shared/rand"]
     /// The real import path for each `raftarium/NAME` that is not one of the adapter's packages.
     var aliases: [String: String] = [:]
     /// The text of each added or replaced file, by its absolute path.
     private(set) var files: [String: String] = [:]
+    private var addedPackages: Set<String> = []
 
     /// - Parameter packages: the dependencies of `raft`, and `raft` itself.
     init(raft: GoPackage, store: GoPackage? = nil, among packages: [GoPackage], version: GoVersion)
@@ -30,13 +29,7 @@ struct GoOverlay {
                     ?? (($0.folder + "/").hasPrefix(raft.folder.parentFolder + "/")
                         && !$0.importPath.contains("/vendor/"))
         }
-        for name in ["types", "encode", "decode", "serve", "panics", "random"] {
-            add("shared/protocol/\(name).go", toPackage: "protocol")
-        }
-        add("shared/rand/rand.go", toPackage: "rand")
-        guard version.minor >= 22 else { return }
-        add("shared/randv2/rand.go", toPackage: "randv2")
-        shims["math/rand/v2"] = "randv2"
+        if version.minor >= 22 { shims["math/rand/v2"] = "shared/randv2" }
     }
 
     /// The folder to which the names of the user's files are relative.
@@ -54,15 +47,11 @@ struct GoOverlay {
         return texts
     }
 
-    static func embeddedFile(_ path: String) -> String {
-        String(cString: embeddedText("Attach/Adapters/" + path))
-    }
-
     // MARK: Adding files
 
     /// Adds a file from `Adapters` to one of the adapter's own packages.
     mutating func add(_ path: String, toPackage name: String) {
-        add(text: GoOverlay.embeddedFile(path), named: path.fileName, toPackage: name)
+        add(text: AdapterFiles.text(path), named: path.fileName, toPackage: name)
     }
 
     mutating func add(text: String, named file: String, toPackage name: String) {
@@ -72,7 +61,7 @@ struct GoOverlay {
 
     /// Adds a file from `Adapters` to one of the user's packages.
     mutating func add(_ path: String, to package: GoPackage) {
-        add(text: GoOverlay.embeddedFile(path), named: path.fileName, to: package)
+        add(text: AdapterFiles.text(path), named: path.fileName, to: package)
     }
 
     mutating func add(text: String, named file: String, to package: GoPackage) {
@@ -139,9 +128,14 @@ struct GoOverlay {
         name == "raft" ? raft.folder : "\(raft.folder)/\(GoOverlay.marker)/\(name)"
     }
 
-    /// How the code in a folder imports `raftarium/NAME`, where `raft` is the user's package.
-    func importPath(of name: String, from importer: String) -> String {
+    /// How the code in a folder imports `raftarium/NAME`, where `raft` is the user's package
+    /// and `lab` the folder that contains it. Adds the package if it is one of the adapter's.
+    mutating func importPath(of name: String, from importer: String) -> String {
         if let alias = aliases[name] { return alias }
+        if name.hasPrefix("lab/") { return raft.importPath.parentFolder + name.dropFirst(3) }
+        if addedPackages.insert(name).inserted {
+            for path in AdapterFiles.paths(in: name) { add(path, toPackage: name) }
+        }
         let target = folder(of: name)
         if raft.isImportable { return raft.importPath + target.dropFirst(raft.folder.count) }
         let (from, to) = (importer.split(separator: "/"), target.split(separator: "/"))
@@ -150,7 +144,7 @@ struct GoOverlay {
         return (up + to[shared...].map(String.init)).joined(separator: "/")
     }
 
-    private func resolvingImports(in text: String, from folder: String) -> String {
+    private mutating func resolvingImports(in text: String, from folder: String) -> String {
         var text = text
         while let offset = text.offset(of: "\"raftarium/") {
             let rest = text.utf8.dropFirst(offset + "\"raftarium/".utf8.count)

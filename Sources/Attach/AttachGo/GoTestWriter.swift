@@ -31,8 +31,9 @@ package struct GoTestWriter {
             + "snapshotEvery: \(schedule.setup.snapshotEvery), attempts: \(exact == nil ? 500 : 10)"
             + GoTestWriter.options(of: schedule.setup) + (check.map { ", check: " + $0 } ?? "")
             + (finding.isWarning || finding.rule == .applyBehindSnapshot ? ", isStrict: true" : "")
-        let support = (["runner", "cluster", "commands"].map { "gotest/\($0).go" } + binding.paths)
-            .map { GoFile(GoOverlay.embeddedFile($0)) }
+        let support =
+            (["runner", "cluster", "commands"].map { "host/gotest_\($0).go" } + binding.paths)
+            .map { GoFile(AdapterFiles.text($0)) }
         let name = GoTestWriter.name(ofFile: path)
         let code = [
             "{{Name}}": name, "{{package}}": source.packageName ?? "raft", " {{setup}} ": setup,
@@ -43,7 +44,7 @@ package struct GoTestWriter {
             .joined(separator: "\n"),
             "{{check}}": check.map(GoTestWriter.function) ?? GoTestWriter.builtInCheck,
             "{{support}}": support.map(\.declarations).joined(separator: "\n\n"),
-        ].reduce(GoOverlay.embeddedFile("gotest/test.go.in")) {
+        ].reduce(AdapterFiles.text("host/gotest.go.in")) {
             $0.replacingText($1.key, with: $1.value)
         }
         let comment = summary.flatMap { $0.split(whereSeparator: \.isNewline) }.map { "// " + $0 }
@@ -104,14 +105,14 @@ package struct GoTestWriter {
     private static let builtInCheck =
         "// The cluster itself fails the test if a step panics or hangs, or if progress stops."
 
-    /// A function of `checks.go` with its comment.
+    /// A function of `gotest_checks.go` with its comment.
     private static func function(_ name: String) -> String {
-        let functions = GoOverlay.embeddedFile("gotest/checks.go").split(separator: "\n\n")
+        let functions = AdapterFiles.text("host/gotest_checks.go").split(separator: "\n\n")
         return functions.first { $0.hasPrefix("// \(name) ") }?.split(separator: "\n")
             .joined(separator: "\n") ?? ""
     }
 
-    /// The function of `checks.go` that corresponds to a check of `StepChecker`.
+    /// The function of `gotest_checks.go` that corresponds to a check of `StepChecker`.
     private static func check(for finding: AttachFinding) -> String? {
         switch finding.kind {
         case .observed(.matchIndexTooHigh), .observed(.acceptedWithoutStoring): "zzCheckMatchIndex"
@@ -154,7 +155,7 @@ private struct GoFile {
 }
 
 extension ClusterCommand {
-    /// The call of a method in `commands.go`.
+    /// The call of a method in `gotest_commands.go`.
     fileprivate func goCall(tick: Int) -> String {
         func call(_ method: String, _ arguments: String...) -> String {
             "\(method)(\((arguments + nodes.map(\.goNumber)).joined(separator: ", ")))"

@@ -25,10 +25,10 @@ extension GoOverlay {
         in scratch: String
     ) throws(GoError) -> GoOverlay? {
         var program: [String] = []
-        for name in ["main", "pauses", "lines", "operands"] {
-            program.append("\(scratch)/instrument_\(name).go")
-            try GoOverlay.embeddedFile("instrument/\(name).go")
-                .write(toScratchFile: "\(scratch)/instrument_\(name).go")
+        for path in AdapterFiles.paths(in: "instrument") {
+            let copy = "\(scratch)/instrument_\(path.fileName)"
+            try AdapterFiles.text(path).write(toScratchFile: copy)
+            program.append(copy)
         }
         let job = Job(folder: sourceFolder, files: texts, pauses: pauses, traces: traces)
         try String(decoding: (try? JSONEncoder().encode(job)) ?? Data(), as: UTF8.self)
@@ -39,16 +39,14 @@ extension GoOverlay {
         var overlay = self
         overlay.replace(texts.merging(result.files) { $1 })
         if let points = result.points {
-            let table = GoOverlay.embeddedFile("mit/points/points.go")
+            let table = AdapterFiles.text("mit/points/points.go")
                 .replacingText("Point{}", with: "Point" + points)
             overlay.add(text: table, named: "points.go", to: raft)
         }
         guard let sites = result.sites else { return overlay }
-        for name in ["trace", "values"] {
-            overlay.add("shared/trace/\(name).go", toPackage: "trace")
-        }
         overlay.add(
-            text: "package trace\n\nconst table = \(sites)\n", named: "table.go", toPackage: "trace"
+            text: "package trace\n\nconst table = \(sites)\n", named: "table.go",
+            toPackage: "shared/trace"
         )
         for package in localPackages {
             if let hook = result.hooks?[package.folder] {

@@ -14,7 +14,7 @@ import (
 	"strconv"
 	"testing"
 
-	zzprotocol "raftarium/protocol"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 var zzStepLog, _ = os.OpenFile(os.Getenv("STEP_LOG"), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)

@@ -5,7 +5,7 @@ import (
 	"os"
 	"strings"
 
-	zzprotocol "raftarium/protocol"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 // ZZServe is the adapter's main function.

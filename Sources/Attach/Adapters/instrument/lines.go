@@ -47,7 +47,7 @@ func addTracing(all []*source, folder string) (string, map[string]string) {
 	}
 	hooks := map[string]string{}
 	for path, files := range packages {
-		hooks[path] = "package hook\n\nimport zztrace \"raftarium/trace\"\n\ntype zzList = []interface{}\n\n" +
+		hooks[path] = "package hook\n\nimport zztrace \"raftarium/shared/trace\"\n\ntype zzList = []interface{}\n\n" +
 			"var zzEnter = zztrace.Enter\n\nfunc init() {\n" + nameConstants(files) + "}\n"
 	}
 	table, _ := json.Marshal(map[string]interface{}{"Sites": sites, "Receivers": receivers})

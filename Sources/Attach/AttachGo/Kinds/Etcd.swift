@@ -5,7 +5,7 @@ extension GoKind {
     } binding: { source in
         let passesPointers = source.contains("RawNode) Step(m *pb.Message)")
         return HostBinding(
-            folder: "etcd", files: ["binding", passesPointers ? "pointers" : "values"],
+            folder: "_intree/etcd", files: ["binding", passesPointers ? "pointers" : "values"],
             messages: source.importPath(endingIn: "raftpb") ?? "")
     }
 }

@@ -34,7 +34,7 @@ extension GoKind {
                 for path in binding.paths + ["host/serve.go", binding.folder + "/greeting.go"] {
                     overlay.add(path, to: overlay.raft)
                 }
-                let stage = GoOverlay.embeddedFile("host/stage.go")
+                let stage = AdapterFiles.text("host/stage.go")
                     .replacingText("\"snapshots\"", with: "\"\(binding.stage)\"")
                 overlay.add(text: stage, named: "stage.go", to: overlay.raft)
                 overlay.add("host/main/main.go", toPackage: "main")

@@ -15,22 +15,9 @@ extension GoKind {
 }
 
 extension GoOverlay {
-    private static let labPackages: [String: [String]] = [
-        "host": [
-            "answers", "calm", "fields", "guess", "guess_log", "guess_messages", "guess_progress",
-            "guess_state", "kinds", "lab",
-            "log", "main", "node", "profile", "rpc", "service", "study", "wire",
-        ],
-        "monitor": ["deadlock", "lock", "monitor", "pause", "stack"], "sync": ["sync"],
-        "time": ["time"],
-    ]
-
     fileprivate mutating func addLabAdapter(_ fields: [String: String]) throws(GoError) {
-        for (package, names) in GoOverlay.labPackages {
-            for name in names { add("mit/\(package)/\(name).go", toPackage: package) }
-        }
         let pairs = fields.sorted { $0.key < $1.key }.map { "\(literal($0)): \(literal($1))" }
-        let main = GoOverlay.embeddedFile("mit/main/main.go")
+        let main = AdapterFiles.text("mit/main/main.go")
             .replacingText("string{}", with: "string{\(pairs.joined(separator: ", "))}")
         add(text: main, named: "main.go", toPackage: "main")
         for package in localPackages where package.name == "labrpc" {
@@ -69,7 +56,7 @@ extension GoOverlay {
 
     /// Replaces the imports of `sync` and `time`, which are also common words in other strings.
     private mutating func monitorLocksAndTime(in package: GoPackage) {
-        let paths = ["sync", "time"].map { ($0, importPath(of: $0, from: package.folder)) }
+        let paths = ["sync", "time"].map { ($0, importPath(of: "mit/" + $0, from: package.folder)) }
         edit(package) { text in
             // The adapter itself uses the Persister.
             guard
@@ -105,7 +92,7 @@ extension GoSource {
             }
         for path in unused { substitutes.updateValue(nil, forKey: path) }
         substitutes["\(tester.folder)/\(GoOverlay.marker).go"] =
-            GoOverlay.embeddedFile("mit/tester/annotations.go")
+            AdapterFiles.text("mit/tester/annotations.go")
         return substitutes
     }
 }

@@ -28,12 +28,6 @@ extension GoProject {
 }
 
 extension GoOverlay {
-    /// The packages of TinyKV that the adapter imports.
-    private static let storeImports = [
-        "kv/config", "kv/raftstore/message", "kv/raftstore/meta", "kv/raftstore/runner",
-        "kv/raftstore/snap", "kv/util/engine_util", "kv/util/worker", "proto/pkg/metapb",
-        "proto/pkg/raft_cmdpb", "proto/pkg/raft_serverpb",
-    ]
     /// The skeleton's files that a student leaves alone, whose lines would only distract.
     static let storeScaffolding: Set<String> = [
         "bootstrap.go", "cmd_resp.go", "node.go", "raft_worker.go", "raftstore.go", "router.go",
@@ -45,13 +39,9 @@ extension GoOverlay {
         aliases = binding.aliases.merging(["library": raft.importPath, "raft": store.importPath]) {
             $1
         }
-        for path in GoOverlay.storeImports {
-            aliases[path.fileName] = raft.importPath.parentFolder + "/" + path
-        }
         for path in binding.paths + ["host/serve.go", "host/stage.go"] { add(path, to: raft) }
-        for name in ["greeting", "store"] { add("tinykv/\(name).go", to: raft) }
+        for name in ["greeting", "store"] { add("_intree/tinykv/\(name).go", to: raft) }
         for package in ["badger", "badger/table", "badger/y"] {
-            add("raftstore/\(package)/\(package.fileName).go", toPackage: package)
             for owner in ["Connor1996", "coocood"] {
                 shims["github.com/\(owner)/\(package)"] = package
             }
@@ -60,13 +50,13 @@ extension GoOverlay {
         let body = source.statements(ofFunction: ") ApplySnapshot(") ?? []
         let lacksSnapshots = body.count <= 6 && body.last == "return nil, nil"
         let isEarlySkeleton = source.contains("type RaftBatchSystem struct")
-        for name in ["serve", "node", "tasks", "thread", "disk", "ready", "clients", "transport"] {
-            var text = GoOverlay.embeddedFile("raftstore/\(name).go")
+        for path in AdapterFiles.paths(in: "_intree/raftstore") {
+            var text = AdapterFiles.text(path)
             if lacksSnapshots {
                 text = text.replacingText("= \"snapshots\"", with: "= \"persistence\"")
             }
             if isEarlySkeleton { text = text.replacingText("Raftstore", with: "RaftBatchSystem") }
-            add(text: text, named: name + ".go", to: store)
+            add(text: text, named: path.fileName, to: store)
         }
         edit(store) { $0.replacingText("PeerStorage) Snapshot(", with: "PeerStorage) zzSnapshot(") }
         edit(store) { $0.replacingText(".Ready()", with: ".ZZReady()") }

@@ -7,7 +7,8 @@ extension GoKind {
     } binding: { source in
         let stage = source.lastStage
         return HostBinding(
-            folder: "tinykv", files: ["binding", stage == .snapshots ? "rawnode" : "early"],
+            folder: "_intree/tinykv",
+            files: ["binding", stage == .snapshots ? "rawnode" : "early"],
             messages: source.importPath(endingIn: "eraftpb") ?? "", stage: stage)
     }
 }

@@ -5,7 +5,7 @@ package host
 import (
 	"fmt"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // The lab's tester believes what Start and GetState return. This file checks that those answers

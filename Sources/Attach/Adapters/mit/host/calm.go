@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"raftarium/monitor"
-	"raftarium/protocol"
+	"raftarium/mit/monitor"
+	"raftarium/shared/protocol"
 )
 
 const (

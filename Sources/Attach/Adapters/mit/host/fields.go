@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // A field is a field of one of the user's structs, or of a struct within it.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 var (

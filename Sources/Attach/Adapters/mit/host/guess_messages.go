@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 var (

@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"strings"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // A name may be a path such as "votedFor.candidateId".

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"testing"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // A lab takes the place of the lab's tester: it owns the nodes and their Persisters.

@@ -5,7 +5,7 @@ package host
 import (
 	"reflect"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // A logLayout says where a solution keeps its log, and how positions in that slice map to indexes.

@@ -13,7 +13,7 @@ import (
 	"runtime/metrics"
 	"testing"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // Main serves the attach protocol. The map holds the user's values for the option --field.

@@ -10,8 +10,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"raftarium/monitor"
-	"raftarium/protocol"
+	"raftarium/mit/monitor"
+	"raftarium/shared/protocol"
 )
 
 const (

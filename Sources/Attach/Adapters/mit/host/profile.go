@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"strconv"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // A profile says where a solution keeps Raft's variables. A calm run has verified everything in it,

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/monitor"
-	"raftarium/protocol"
+	"raftarium/mit/monitor"
+	"raftarium/shared/protocol"
 )
 
 // An envelope is a request or a reply that a node has sent.

@@ -10,8 +10,8 @@ import (
 	"reflect"
 	"slices"
 
-	"raftarium/monitor"
-	"raftarium/protocol"
+	"raftarium/mit/monitor"
+	"raftarium/shared/protocol"
 )
 
 // A service is the state machine above a node. Like the lab's tester, it has one goroutine, which

@@ -7,7 +7,7 @@
 package main
 
 import (
-	"raftarium/host"
+	"raftarium/mit/host"
 	raft "raftarium/raft"
 )
 

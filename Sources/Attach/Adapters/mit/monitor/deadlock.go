@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // A goroutine is one entry of a stack dump.

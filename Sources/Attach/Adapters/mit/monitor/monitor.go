@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 const (

@@ -5,7 +5,7 @@ package monitor
 import (
 	"slices"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // Go may delay a goroutine anywhere, but under virtual time each one runs until it blocks. A pause

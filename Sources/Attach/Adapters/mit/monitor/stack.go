@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"runtime"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // A stack holds the program counters of a goroutine, innermost first.

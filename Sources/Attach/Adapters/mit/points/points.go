@@ -5,8 +5,8 @@
 package points
 
 import (
-	zzmonitor "raftarium/monitor"
-	zzprotocol "raftarium/protocol"
+	zzmonitor "raftarium/mit/monitor"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 var zzPause = zzmonitor.AddPoints([]zzprotocol.Point{})

@@ -6,7 +6,7 @@ package sync
 import (
 	"sync"
 
-	"raftarium/monitor"
+	"raftarium/mit/monitor"
 )
 
 type (

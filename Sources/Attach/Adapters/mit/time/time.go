@@ -7,7 +7,7 @@ package time
 import (
 	"time"
 
-	"raftarium/monitor"
+	"raftarium/mit/monitor"
 )
 
 func Now() Time             { return monitor.Now() }

@@ -1,7 +1,4 @@
 // Package protocol is the adapter's side of the attach protocol (Guide/AttachProtocol.md).
-//
-// The adapters are compiled as part of the user's module, whose go.mod may select Go 1.13, so they
-// use no newer language features. The build replaces the prefix "raftarium/" in their imports.
 package protocol
 
 // Greeting is the answer to the first request.

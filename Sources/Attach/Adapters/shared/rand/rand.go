@@ -5,7 +5,7 @@ package rand
 import (
 	"math/rand"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 type (

@@ -7,7 +7,7 @@ package rand
 import (
 	"math/rand/v2"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 type (

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"sync"
 
-	"raftarium/protocol"
+	"raftarium/shared/protocol"
 )
 
 // Beyond this many lines in a request, only those that change a field are kept.

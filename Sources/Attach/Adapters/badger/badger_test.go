@@ -1,4 +1,3 @@
-// The tests of the stand-in for badger. test_attach_raftstore.py copies this file beside it.
 package badger
 
 import (

@@ -6,9 +6,9 @@ import (
 	"os"
 	"reflect"
 
+	zzmessage "raftarium/lab/kv/raftstore/message"
 	zzraft "raftarium/library"
-	zzmessage "raftarium/message"
-	zzprotocol "raftarium/protocol"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 // zzStage is the last stage whose code exists. The build replaces its value.

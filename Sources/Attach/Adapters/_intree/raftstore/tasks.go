@@ -5,9 +5,9 @@ package raftstore
 import (
 	"strings"
 
+	zzrunner "raftarium/lab/kv/raftstore/runner"
 	zzpb "raftarium/pb"
-	zzprotocol "raftarium/protocol"
-	zzrunner "raftarium/runner"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 type zzTasks struct {

@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	zzbadger "raftarium/badger"
-	zzengine "raftarium/engine_util"
-	zzmeta "raftarium/meta"
+	zzmeta "raftarium/lab/kv/raftstore/meta"
+	zzengine "raftarium/lab/kv/util/engine_util"
+	zzserverpb "raftarium/lab/proto/pkg/raft_serverpb"
 	zzpb "raftarium/pb"
-	zzprotocol "raftarium/protocol"
-	zzserverpb "raftarium/raft_serverpb"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 type zzPosition struct{ index, term uint64 }

@@ -4,7 +4,7 @@ package raft
 
 import (
 	pb "raftarium/pb"
-	zzprotocol "raftarium/protocol"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 // ZZStatus returns a node's state without its log, its last index, and what it has handed over.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 
 	zzraft "raftarium/library"
-	zzprotocol "raftarium/protocol"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 // zzHanded is what the disk would hold if every Ready had been saved and applied.

@@ -1,6 +1,6 @@
 package raft
 
-import zzprotocol "raftarium/protocol"
+import zzprotocol "raftarium/shared/protocol"
 
 func zzGreeting() zzprotocol.Greeting {
 	greeting := zzprotocol.Greeting{Name: "TinyKV", Faults: "tinykv", Stage: zzStage, Base: 5}

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"unsafe"
 
-	zzengine "raftarium/engine_util"
-	zzmessage "raftarium/message"
-	zzmetapb "raftarium/metapb"
-	zzprotocol "raftarium/protocol"
-	zzcmdpb "raftarium/raft_cmdpb"
+	zzmessage "raftarium/lab/kv/raftstore/message"
+	zzengine "raftarium/lab/kv/util/engine_util"
+	zzmetapb "raftarium/lab/proto/pkg/metapb"
+	zzcmdpb "raftarium/lab/proto/pkg/raft_cmdpb"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 // zzCall is a client's request.

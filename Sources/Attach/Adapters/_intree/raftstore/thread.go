@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	zzprotocol "raftarium/protocol"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 type zzThread struct {

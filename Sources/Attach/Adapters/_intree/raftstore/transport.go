@@ -8,12 +8,12 @@ import (
 	"io/ioutil"
 	"runtime"
 
+	zzmessage "raftarium/lab/kv/raftstore/message"
+	zzsnap "raftarium/lab/kv/raftstore/snap"
+	zzserverpb "raftarium/lab/proto/pkg/raft_serverpb"
 	zzraft "raftarium/library"
-	zzmessage "raftarium/message"
 	zzpb "raftarium/pb"
-	zzprotocol "raftarium/protocol"
-	zzserverpb "raftarium/raft_serverpb"
-	zzsnap "raftarium/snap"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 type zzTransport struct {

@@ -6,13 +6,13 @@ import (
 	"runtime"
 
 	zzbadger "raftarium/badger"
-	zzconfig "raftarium/config"
-	zzengine "raftarium/engine_util"
-	zzmessage "raftarium/message"
-	zzmetapb "raftarium/metapb"
-	zzprotocol "raftarium/protocol"
-	zzsnap "raftarium/snap"
-	zzworker "raftarium/worker"
+	zzconfig "raftarium/lab/kv/config"
+	zzmessage "raftarium/lab/kv/raftstore/message"
+	zzsnap "raftarium/lab/kv/raftstore/snap"
+	zzengine "raftarium/lab/kv/util/engine_util"
+	zzworker "raftarium/lab/kv/util/worker"
+	zzmetapb "raftarium/lab/proto/pkg/metapb"
+	zzprotocol "raftarium/shared/protocol"
 )
 
 // zzNode is a server. Its own fields survive a restart.

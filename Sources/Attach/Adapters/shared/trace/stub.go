@@ -1,0 +1,4 @@
+package trace
+
+// The build provides the instrumenter's table of lines.
+const table = "{}"
