@@ -25,12 +25,12 @@ struct FindingSentenceTests {
         #expect(AttachNarrator(Localizer()).lesson(for: finding) == "tinykv-2c-raft-snapshots")
     }
 
-    @Test("an adapter's words end in one period, and a panic's message is left as it is")
+    @Test("an adapter's words and a panic's message end in one period")
     func finalPeriod() {
         for message in ["a gap", "a gap."] {
             let problem = NodeProblem(.invalid, message: message)
             #expect(sentence(.problem(problem)).hasSuffix(": a gap."))
         }
-        #expect(sentence(.problem(NodeProblem(.panic, message: "a gap"))).hasSuffix(": a gap"))
+        #expect(sentence(.problem(NodeProblem(.panic, message: "a gap"))).hasSuffix(": a gap."))
     }
 }

@@ -118,6 +118,7 @@ package struct GoTestWriter {
         case .observed(.matchIndexTooHigh), .observed(.acceptedWithoutStoring): "zzCheckMatchIndex"
         case .observed(.appendWithoutLeading): "zzCheckSender"
         case .violation(.term), .observed(.campaignNotSaved): "zzCheckTerm"
+        case .observed(.yieldedToOldTerm): "zzCheckOldTerm"
         case .violation(.vote(.twice)): "zzCheckOneVote"
         case .violation(.vote(.inOldTerm)), .violation(.vote(.forOlderLog)),
             .observed(.misstatedLog):
@@ -162,6 +163,7 @@ extension ClusterCommand {
         }
         return switch self {
         case .step: "step()"
+        case .idle: "idle()"
         case .partial(let command, _): command.goCall(tick: tick)
         case .tick(_, let count): call("tick", "\(count)")
         case .tickUntilSent: "tickUntilSent()"

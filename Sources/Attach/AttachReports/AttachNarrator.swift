@@ -12,19 +12,33 @@ package struct AttachNarrator: Localizing {
 
     /// What is tested, what is not, and the adapter's own notes.
     package func notes(_ greeting: Greeting, _ probe: StageProbe) -> [String] {
-        var notes = [say(.member(probe.stage.rawValue, of: "attach.tested"))]
-        let rest = say(.member(probe.stage.rawValue, of: "attach.remaining"))
-        switch probe.limit {
-        case .adapter: break  // Its own note says why.
-        case .notSeen: notes.append(say(.member(probe.stage.rawValue, of: "attach.untested")))
-        case .noLeader: notes.append(say("attach.limit.noLeader", ["stages": rest]))
-        case .failed: notes.append(say("attach.limit.failed", ["stages": rest]))
-        case .cutShort: notes.append(say("attach.limit.cutShort", ["stages": rest]))
+        var notes = [say("attach.testing", ["stages": tested(probe)])]
+        if let reason = reason(forLimitOf: probe, greeting) {
+            let rest = say(.member(probe.stage.rawValue, of: "attach.remaining"))
+            notes.append(say("attach.notTesting", ["stages": rest, "reason": reason]))
         }
         if probe.limit == .failed, let obstacle = probe.obstacle {
             notes.append(sentence(obstacle.finding))
         }
         return notes + greeting.notes
+    }
+
+    func tested(_ probe: StageProbe) -> String {
+        say(.member(probe.stage.rawValue, of: "attach.tested"))
+    }
+
+    /// Why the later stages are not tested, as a clause; nil if there are none.
+    func reason(forLimitOf probe: StageProbe, _ greeting: Greeting) -> String? {
+        guard probe.stage < .snapshots else { return nil }
+        let isAdaptersStage = probe.stage == min(greeting.written ?? greeting.stage, greeting.stage)
+        if isAdaptersStage, [.adapter, .notSeen].contains(probe.limit),
+            let reason = greeting.untestedReason
+        {
+            return reason
+        }
+        return probe.limit == .notSeen
+            ? say(.member(probe.stage.rawValue, of: "attach.untested"))
+            : say(.member(probe.limit.rawValue, of: "attach.limit"))
     }
 
     // MARK: Findings
@@ -43,7 +57,11 @@ package struct AttachNarrator: Localizing {
             return StoreNarrator(l10n).sentences(violation, in: function, by: node)
         case .stall(let stall):
             return StallNarrator(l10n: l10n).sentences(stall).joined(separator: " ")
-        case .endlessMessages(let kind):
+        case .endlessMessages(let kind, isCycle: true):
+            return say(
+                "attach.says.endlessCycle",
+                ["node": node, "kind": kind.name, "limit": AttachFinding.endlessRepeatCount])
+        case .endlessMessages(let kind, isCycle: false):
             return say(
                 "attach.says.endlessMessages",
                 ["node": node, "kind": kind.name, "limit": AttachFinding.endlessMessageCount])
@@ -97,6 +115,10 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.acceptedWithoutStoring",
                 ["node": node, "other": "\(leader)", "match": match, "last": last])
+        case .yieldedToOldTerm(let kind, let sender, let theirs, let own):
+            say(
+                "attach.says.yieldedToOldTerm",
+                ["node": node, "other": "\(sender)", "kind": kind.name, "old": theirs, "term": own])
         case .keptLeading(let old, let new):
             say("attach.says.keptLeading", ["node": node, "old": old, "term": new])
         case .appliedAfterSnapshot(let index, let snapshot):
@@ -174,8 +196,7 @@ package struct AttachNarrator: Localizing {
             return say("attach.problem.plain", ["problem": text])
         }
         text = say("attach.problem.withMessage", ["problem": text, "message": problem.message])
-        // The message of a panic is quoted as it is. These two are the adapter's own words.
-        let needsPeriod = [.invalid, .misreport].contains(problem.kind) && !text.hasSuffix(".")
+        let needsPeriod = !".!?".contains(text.last ?? " ")
         return needsPeriod ? say("attach.problem.plain", ["problem": text]) : text
     }
 

@@ -9,18 +9,21 @@ package struct AttachReport {
         let isRepeatable: Bool
         /// What happened when it ran for the last time.
         let events: [ClusterEvent]
+        /// Whether no plain delay or loss can stand in for its pause.
+        let needsPause: Bool
         /// The evidence in the user's code, or why there is none.
         var source: [SourceLine] = []
         var sourceProblem: String?
 
         /// Runs the schedule once more to learn what each command did.
-        package init(_ shrunk: ShrunkFailure, on adapter: any Adapter) {
+        package init(_ shrunk: ShrunkFailure, on tree: AnswerTree) {
             (failing, isRepeatable) = (shrunk.failing, shrunk.isRepeatable)
             var cluster = AttachedCluster(
-                failing.schedule.setup, on: AnswerTree(adapter), ignoring: failing.ignoredRules,
+                failing.schedule.setup, on: tree, ignoring: failing.ignoredRules,
                 recordsEvents: true)
             cluster.run(failing.schedule.commands)
             events = cluster.takeEvents()
+            needsPause = failing.needsPause(on: tree)
         }
     }
 
@@ -57,7 +60,7 @@ package struct AttachReport {
     }
 
     let greeting: Greeting
-    let probe: StageProbe
+    package let probe: StageProbe
     /// What is tested and what is not.
     package var notes: [String]
     /// The rules that the user has chosen not to check.
@@ -76,6 +79,10 @@ package struct AttachReport {
     /// For a replay: a sentence for each command that did nothing.
     package var idleCommands: [String] = []
     package var store: StoreOutcome?
+    /// Why TinyKV's raftstore is not tested along with this layer.
+    package var storeNote: String?
+    /// The seconds of the whole command, on the clock and of CPU time.
+    package var duration: (real: Double, cpu: Double)?
 
     package init(
         greeting: Greeting, probe: StageProbe, notes: [String], ignoring rules: Set<String>,
@@ -88,8 +95,14 @@ package struct AttachReport {
     package var verdict: Verdict {
         guard failures.isEmpty else { return .broken }
         guard let tally = effort?.tally else { return .none }
-        return tally.runCount > tally.unfinishedCount && probe.limit != .cutShort
+        return tally.runCount > max(tally.unfinishedCount, tally.abandonedCount / 10)
+            && probe.limit != .cutShort
             ? .none : .unfinished
+    }
+
+    /// The verdict on all layers together.
+    package var overallVerdict: Verdict {
+        [.broken, .unfinished].first(where: layers.map(\.verdict).contains) ?? .none
     }
 
     /// This report, and then the raftstore's if there is one.
@@ -98,7 +111,7 @@ package struct AttachReport {
     }
 
     /// The rules that are violated earlier in a failure's run.
-    func rules(before item: Case) -> [String] {
+    package func rules(before item: Case) -> [String] {
         item.failing.ignoredRules.subtracting(ignoredRules).sorted()
     }
 }

@@ -6,9 +6,9 @@ import RaftSim
 /// An `AttachReport` as text for people and as JSON for programs.
 package struct AttachReportFormatter: Localizing {
     package let l10n: Localizer
-    private let report: AttachReport
+    let report: AttachReport
     /// The width at which paragraphs are wrapped.
-    private let columns: Int
+    let columns: Int
 
     /// How many of the last printed lines are shown with a failure.
     private static let outputLines = 6
@@ -19,9 +19,9 @@ package struct AttachReportFormatter: Localizing {
         (self.report, self.l10n, self.columns) = (report, l10n, columns)
     }
 
-    private var narrator: AttachNarrator { AttachNarrator(l10n) }
+    var narrator: AttachNarrator { AttachNarrator(l10n) }
 
-    private func account(of item: AttachReport.Case) -> FailureAccount {
+    func account(of item: AttachReport.Case) -> FailureAccount {
         FailureAccount(item.failing.finding, events: item.events, report.greeting, l10n)
     }
 
@@ -33,36 +33,79 @@ package struct AttachReportFormatter: Localizing {
         return ([text] + report.notes).joined(separator: " ").wrapped(columns: columns)
     }
 
-    package var text: String {
-        var paragraphs = [summary.joined(separator: " ").wrapped(columns: columns)]
-        let first = report.failures.filter { report.rules(before: $0).isEmpty }
-        for (offset, failure) in first.enumerated() {
-            if report.effort?.keepsGoing == true {
-                let heading = say("attach.numbered", ["number": offset + 1, "total": first.count])
-                paragraphs.append(
-                    (heading + " " + reproduction(of: failure)).wrapped(columns: columns))
-            }
-            paragraphs += describe(failure)
+    /// A failure without its source lines, which take longer to get.
+    /// - Parameter number: its position among the failures, from 1.
+    package func story(of failure: AttachReport.Case, number: Int) -> String {
+        let earlier = report.rules(before: failure)
+        guard earlier.isEmpty else {
+            let finding = narrator.sentence(failure.failing.finding)
+            return brief(
+                say(
+                    "attach.consequence",
+                    ["finding": finding, "rules": earlier.joined(separator: ",")]), failure)
         }
-        for failure in report.failures.dropFirst(first.count) {
-            let sentence = say(
-                "attach.consequence",
-                [
-                    "finding": narrator.sentence(failure.failing.finding),
-                    "rules": report.rules(before: failure).joined(separator: ","),
-                ])
-            paragraphs.append(brief(sentence, failure))
+        let heading: [String] =
+            report.effort.map { [discovery(number, $0), reproduction(of: failure)] }
+            ?? replaySummary
+        return ([paragraph(heading)] + describe(failure)).joined(separator: "\n\n")
+    }
+
+    /// The lines of the user's code, or why there are none.
+    package func evidence(of failure: AttachReport.Case) -> [String] {
+        let listing = SourceFormatter(l10n).listing(failure.source, columns: columns)
+        return [failure.sourceProblem.map(indented), failure.source.isEmpty ? nil : listing]
+            .compactMap(\.self)
+    }
+
+    package func warning(_ item: AttachReport.Case) -> String {
+        brief(say("attach.warning", ["finding": narrator.sentence(item.failing.finding)]), item)
+    }
+
+    /// What follows the failures, or the verdict if there are none.
+    package var conclusion: String? {
+        guard !report.failures.isEmpty else {
+            return paragraph(report.effort.map(summary) ?? replaySummary)
         }
-        for warning in report.warnings {
-            paragraphs.append(
-                brief(
-                    say("attach.warning", ["finding": narrator.sentence(warning.failing.finding)]),
-                    warning))
+        var sentences: [String] = []
+        if let effort = report.effort, effort.keepsGoing {
+            let count = report.failures.count { report.rules(before: $0).isEmpty }
+            sentences.append(
+                say("attach.foundSeveral", count: count, ["runs": effort.tally.runCount]))
         }
-        if report.hasOwnAdapter, !report.failures.isEmpty {
-            paragraphs.append(say("attach.ownAdapter").wrapped(columns: columns))
+        if report.hasOwnAdapter { sentences.append(say("attach.ownAdapter")) }
+        return sentences.isEmpty ? nil : paragraph(sentences)
+    }
+
+    package var duration: String? {
+        report.duration.map {
+            say("attach.duration", ["real": $0.real.fixed(1), "cpu": $0.cpu.fixed(1)])
         }
-        return paragraphs.joined(separator: "\n\n")
+    }
+
+    private func paragraph(_ sentences: [String]) -> String {
+        sentences.joined(separator: " ").wrapped(columns: columns)
+    }
+
+    private func discovery(_ number: Int, _ effort: AttachReport.Effort) -> String {
+        let tally = effort.tally
+        if effort.keepsGoing { return say("attach.numbered", ["number": number]) }
+        return tally.failures.isEmpty && tally.abandonedCount == 0
+            ? say("attach.foundInTrial", count: tally.runCount)
+            : say(
+                "attach.found", count: tally.runCount + tally.unfinishedCount + tally.abandonedCount
+            )
+    }
+
+    /// The verdict of a search without a failure, with what it covers.
+    private func allClear(runs: Int) -> String {
+        let (probe, stages) = (report.probe, narrator.tested(report.probe))
+        guard let reason = narrator.reason(forLimitOf: probe, report.greeting) else {
+            return say("attach.nothingFound", count: runs, ["stages": stages])
+        }
+        let rest = say(.member(probe.stage.rawValue, of: "attach.remaining")).lowercased()
+        return say(
+            "attach.nothingFoundYet", count: runs,
+            ["stages": stages, "rest": rest, "reason": reason])
     }
 
     /// A sentence, and its schedule on one line.
@@ -80,36 +123,29 @@ package struct AttachReportFormatter: Localizing {
         return count == 0 ? say("attach.failsAtStart") : say("attach.shrunk", count: count)
     }
 
-    private var summary: [String] {
-        guard let effort = report.effort else { return replaySummary }
-        let (tally, seconds) = (effort.tally, effort.cpuSeconds.fixed(2))
+    private func summary(_ effort: AttachReport.Effort) -> [String] {
+        let tally = effort.tally
         var sentences: [String] = []
-        if effort.keepsGoing, !report.failures.isEmpty {
-            let count = report.failures.count { report.rules(before: $0).isEmpty }
-            return [
-                say(
-                    "attach.foundSeveral", count: count,
-                    ["runs": tally.runCount, "seconds": seconds])
-            ]
-        } else if let failure = report.failures.first {
-            let run = tally.runCount + tally.unfinishedCount
-            let found =
-                tally.failures.isEmpty
-                ? say("attach.foundInTrial", count: tally.runCount)
-                : say("attach.found", ["run": run, "seconds": seconds])
-            return [found, reproduction(of: failure)]
-        } else if report.verdict == .unfinished {
-            sentences.append(
-                tally.runCount > tally.unfinishedCount
-                    ? say("attach.trialUnfinished")
-                    : tally.runCount == 0
-                        ? say("attach.noRunFinished")
-                        : say("attach.noVerdict", count: tally.runCount))
+        if report.verdict == .none {
+            sentences.append(allClear(runs: tally.runCount))
+            if report.probe.limit == .notSeen,
+                let next = Stage.allCases.first(where: { $0 > report.probe.stage })
+            {
+                sentences.append(say("attach.laterStage", ["stage": next.rawValue]))
+            }
+            sentences += report.storeNote.map { [$0] } ?? []
+        } else if tally.runCount == 0 {
+            sentences.append(say("attach.noRunFinished"))
+        } else if report.probe.limit == .cutShort {
+            sentences.append(say("attach.trialUnfinished"))
         } else {
-            sentences.append(
-                say(
-                    "attach.nothingFound", count: tally.runCount,
-                    ["steps": tally.stepCount, "seconds": seconds, "rate": effort.stepsPerSecond]))
+            sentences.append(say("attach.noVerdict", count: tally.runCount))
+        }
+        if let first = tally.firstAbandoned {
+            sentences += [
+                say("attach.abandoned", count: tally.abandonedCount),
+                narrator.sentence(first.finding),
+            ]
         }
         if effort.wasInterrupted { sentences.append(say("attach.interrupted")) }
         if tally.unfinishedCount > 0 {
@@ -163,8 +199,33 @@ package struct AttachReportFormatter: Localizing {
         sentences += printedLines(of: failure).map { "  > " + $0 }
         sentences +=
             narrator.rule(of: finding).map { [indented(say("attach.theRule", ["rule": $0]))] } ?? []
+        return [schedule.map { "  " + $0 }, sentences, advice(on: failure).map(indented)]
+            .filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
+    }
+
+    private func advice(on failure: AttachReport.Case) -> [String] {
+        let (failing, finding) = (failure.failing, failure.failing.finding)
         var advice: [String] = []
-        if !account.overtakings.isEmpty { advice.append(say("attach.pause.advice")) }
+        if let test = finding.problem?.labTest {
+            advice.append(say("attach.labTest", ["test": test]))
+        }
+        if report.probe.isSilent { advice.append(say("attach.silent")) }
+        if report.effort != nil, let stage = report.probe.unfinishedStage(behind: failing),
+            let earlier = stage.previous
+        {
+            let part = say(.member(earlier.rawValue, of: "attach.next"))
+            advice.append(say("attach.halfWritten", ["part": part, "stage": earlier.rawValue]))
+        }
+        if report.greeting.hasStore, finding.isInRaftPackage {
+            advice.append(say("attach.inRaftPackage"))
+        }
+        if !failing.skippedRules.isEmpty {
+            advice.append(
+                say("attach.afterIgnored", ["rules": l10n.series(failing.skippedRules.sorted())]))
+        }
+        if failure.needsPause, !account(of: failure).overtakings.isEmpty {
+            advice.append(say("attach.pause.advice"))
+        }
         if !failing.harshFaults.isEmpty {
             advice.append(say("attach.needsHarshFaults", ["faults": list(failing.harshFaults)]))
         }
@@ -175,15 +236,11 @@ package struct AttachReportFormatter: Localizing {
         if report.effort?.keepsGoing == false {
             advice.append(say("attach.ignore", ["rule": finding.ruleName]))
         }
-        advice += failure.sourceProblem.map { [$0] } ?? []
-        let source = SourceFormatter(l10n).listing(failure.source, columns: columns)
-        let evidence = failure.source.isEmpty ? [] : [source]
-        return [schedule.map { "  " + $0 }, sentences, advice.map(indented), evidence]
-            .filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }
+        return advice
     }
 
     /// The last lines that the code printed, without Go's stack trace.
-    private func printedLines(of failure: AttachReport.Case) -> [String] {
+    func printedLines(of failure: AttachReport.Case) -> [String] {
         let traceStarts = ["panic: ", "fatal error: ", "goroutine "]
         let lines = account(of: failure).output.split(whereSeparator: \.isNewline).prefix { line in
             !traceStarts.contains(where: line.hasPrefix)
@@ -200,88 +257,5 @@ package struct AttachReportFormatter: Localizing {
 
     private func indented(_ text: String) -> String {
         text.wrapped(columns: columns, indent: "  ", first: "  ")
-    }
-
-    // MARK: JSON
-
-    /// The whole report as one object.
-    package var json: String {
-        var json = JSONText()
-        json.object { json in
-            json.field("verdict", (report.layers.last ?? report).verdict.rawValue)
-            writeEffort(to: &json)
-            let layers = report.layers.map {
-                AttachReportFormatter($0, l10n: l10n, columns: columns)
-            }
-            let failures = layers.flatMap { layer in layer.report.failures.map { (layer, $0) } }
-            let warnings = layers.flatMap { layer in layer.report.warnings.map { (layer, $0) } }
-            if let (layer, failure) = failures.first {
-                json.object("failure") { layer.write(failure, to: &$0) }
-            } else {
-                json.field("failure", raw: "null")
-            }
-            for (name, items) in [("failures", failures), ("warnings", warnings)] {
-                json.array(name, of: items) { json, item in
-                    json.object { item.0.write(item.1, to: &$0) }
-                }
-            }
-            switch report.store {
-            case nil: json.field("raftstore", raw: "null")
-            case .notBuilt(let reason): json.object("raftstore") { $0.field("problem", reason) }
-            case .tested(let store):
-                json.object("raftstore") { json in
-                    json.field("verdict", store.verdict.rawValue)
-                    layers.last?.writeEffort(to: &json)
-                }
-            }
-        }
-        return json.text
-    }
-
-    /// What was tested in one layer, and how much.
-    private func writeEffort(to json: inout JSONText) {
-        json.field("name", report.greeting.name)
-        json.field("stage", report.probe.stage.rawValue)
-        json.array("notes", of: report.notes + report.idleCommands) { $0.value($1) }
-        guard let effort = report.effort else {
-            return json.field("departsAt", ifKnown: report.departure)
-        }
-        json.field("runs", effort.tally.runCount)
-        json.field("unfinishedRuns", effort.tally.unfinishedCount)
-        json.field("steps", effort.tally.stepCount)
-        json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))
-        json.field("stepsPerSecond", effort.stepsPerSecond)
-    }
-
-    private func write(_ item: AttachReport.Case, to json: inout JSONText) {
-        let (failing, finding) = (item.failing, item.failing.finding)
-        json.field("rule", finding.ruleName)
-        json.field("layer", report.greeting.hasStore ? "raftstore" : "raft")
-        json.text("function", finding.function?.rawValue)
-        json.text("statement", narrator.rule(of: finding))
-        json.text("node", finding.node?.description)
-        json.field("says", narrator.sentence(finding))
-        json.array("where", of: finding.locations) { $0.value($1) }
-        json.text("trigger", account(of: item).trigger)
-        json.array("pauses", of: account(of: item).overtakings) { $0.value($1) }
-        json.text("labTest", finding.stall?.labTest)
-        json.array("after", of: report.rules(before: item)) { $0.value($1) }
-        json.text("lesson", narrator.lesson(for: finding))
-        json.field("cluster", failing.schedule.setup.description)
-        json.array("commands", of: failing.schedule.commands) { $0.value($1.description) }
-        json.array("harshFaults", of: failing.harshFaults.map(\.rawValue).sorted()) { $0.value($1) }
-        json.field("repeatable", item.isRepeatable)
-        json.array("output", of: printedLines(of: item)) { $0.value($1) }
-        json.text("sourceProblem", item.sourceProblem)
-        json.array("source", of: item.source) { json, line in
-            json.object { json in
-                json.field("file", line.path)
-                json.field("line", line.number)
-                let texts = [line.function, line.code, line.values, line.node, line.during]
-                for (name, text) in zip(["function", "code", "values", "node", "during"], texts) {
-                    json.field(name, text)
-                }
-            }
-        }
     }
 }

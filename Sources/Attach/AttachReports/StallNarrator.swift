@@ -33,6 +33,8 @@ struct StallNarrator: Localizing {
                 say("attach.stall.newCommand", ["nodes": nodes, "time": time])
             case .pendingEntry:
                 say("attach.stall.pendingEntry", ["index": stall.index, "time": time])
+            case .applying: say("attach.stall.applying", ["nodes": nodes, "time": time])
+            case .stableLeader: say("attach.stall.stableLeader", ["time": time])
             case .heartbeats: say("attach.stall.heartbeats", ["nodes": nodes])
             case .catchUp: say("attach.stall.catchUp", ["nodes": nodes, "time": time])
             }
@@ -65,6 +67,13 @@ struct StallNarrator: Localizing {
                     "time": StallNarrator.seconds(milliseconds),
                 ])
                 + blocked(leader, by: blocker)
+        case .impatient(let follower, let leader, let milliseconds):
+            say(
+                "attach.cause.impatient",
+                [
+                    "node": "\(follower)", "other": "\(leader)",
+                    "time": StallNarrator.seconds(milliseconds),
+                ])
         case .repeated(let request, let times, let reply): repetition(of: request, times, reply)
         case .crawled(let leader, let follower, let from, let to, let requests):
             say(

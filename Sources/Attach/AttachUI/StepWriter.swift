@@ -113,7 +113,7 @@ struct StepWriter {
             .values.sorted { $0[0] < $1[0] }.map { NodeSet($0) }
             return ["\(sides.count > 1 ? ClusterCommand.partition(sides) : .heal(nil))"]
         case .isolate, .link, .heal: return ["\(command)"]
-        case .recover: return reconnecting(before.allNodes, in: before)
+        case .recover, .idle: return reconnecting(before.allNodes, in: before)
         case .stabilize(let group, _):
             return reconnecting(group.isEmpty ? before.allNodes : group, in: before)
         case .message(let action, let selection):

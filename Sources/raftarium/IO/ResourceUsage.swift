@@ -8,6 +8,14 @@ func realMicroseconds() -> Int { nanoseconds(CLOCK_MONOTONIC) / 1_000 }
 /// CPU time of this process so far.
 func cpuNanoseconds() -> Int { nanoseconds(CLOCK_PROCESS_CPUTIME_ID) }
 
+/// The CPU time of this process and of its children that have ended, in seconds.
+func cpuSecondsWithChildren() -> Double {
+    var usage = tms()
+    times(&usage)
+    let ticks = usage.tms_utime + usage.tms_stime + usage.tms_cutime + usage.tms_cstime
+    return Double(ticks) / Double(sysconf(Int32(_SC_CLK_TCK)))
+}
+
 private func nanoseconds(_ clock: clockid_t) -> Int {
     var time = timespec()
     clock_gettime(clock, &time)

@@ -181,6 +181,15 @@ func zzCheckAppend(c *zzCluster, s *zzStep) {
 	}
 }
 
+// zzCheckOldTerm requires that a leader doesn't step down for a request from an earlier term
+// (section 5.1).
+func zzCheckOldTerm(c *zzCluster, s *zzStep) {
+	stepsDown := s.before.role == "leader" && s.after.role != "leader" && s.after.term == s.before.term
+	if stepsDown && len(s.received) == 1 && s.received[0].term > 0 && s.received[0].term < s.before.term {
+		c.failf("n%d leads term %d, but steps down for a message of term %d", s.node, s.before.term, s.received[0].term)
+	}
+}
+
 // zzCheckDeletion requires that a node deletes only entries that conflict with the leader's
 // (section 5.3). A committed entry never does, and neither does one of the current term.
 func zzCheckDeletion(c *zzCluster, s *zzStep) {

@@ -92,6 +92,21 @@ func (c *zzCluster) stabilize(commits bool, group ...uint64) {
 	}
 }
 
+// idle fails if four leaders in a row are deposed although nothing happens.
+func (c *zzCluster) idle() {
+	for deposed := 0; deposed < 4; deposed++ {
+		c.stabilize(false)
+		term := c.states[c.leader()].term
+		for i := 0; c.leader() != 0 && c.states[c.leader()].term == term; i++ {
+			if i == zzPatience/4 {
+				return
+			}
+			c.run(1)
+		}
+	}
+	c.failf("no leader stays in office in a cluster without faults")
+}
+
 // recover is like stabilize, but it proposes a command at once, and has a fixed deadline.
 func (c *zzCluster) recover(commits bool) { c.checkProgress(true, commits, nil) }
 
@@ -117,6 +132,9 @@ func (c *zzCluster) checkProgress(isEager, commits bool, group []uint64) {
 		}
 		// A proposal would hide that a leader has given up on an entry of its term.
 		isPending := !isEager && state.commit < state.lastIndex() && state.termAt(state.lastIndex()) == term
+		for _, id := range c.ids {
+			isPending = isPending || !isEager && zzIncludes(group, id) && c.states[id].applied < c.states[id].commit
+		}
 		if commits && leader != 0 && (proposedIn != term && !isPending || proposedIn == term && i-proposedAt > zzPatience/5) {
 			proposedIn, proposedAt = term, i
 			c.propose(leader)

@@ -11,7 +11,8 @@ package struct AttachFinding: Hashable, Sendable {
         case store(StoreViolation, LabFunction)
         case stall(Stall)
         /// Nodes kept answering each other although no time passed.
-        case endlessMessages(NodeMessage.Kind)
+        /// - Parameter isCycle: whether one message kept arriving in the same state.
+        case endlessMessages(NodeMessage.Kind, isCycle: Bool = false)
     }
 
     package var kind: Kind
@@ -22,6 +23,8 @@ package struct AttachFinding: Hashable, Sendable {
 
     /// How many messages without a tick count as endless.
     package static let endlessMessageCount = 5_000
+    /// How many arrivals of the same message in the same state count as a cycle.
+    package static let endlessRepeatCount = 40
 
     /// Every value of `ruleName`.
     package static let ruleNames: [String] =
@@ -64,6 +67,20 @@ package struct AttachFinding: Hashable, Sendable {
     /// The part of the store that is responsible, if the finding is about one.
     package var function: LabFunction? { if case .store(_, let name) = kind { name } else { nil } }
 
+    /// A test of the lab that demands what is missing here.
+    package var labTest: String? { stall?.labTest ?? problem?.labTest }
+
+    /// In a run of a store, whether it is the Raft package inside that has misbehaved.
+    package var isInRaftPackage: Bool {
+        switch kind {
+        case .violation, .observed, .endlessMessages: true
+        case .problem(let problem):
+            problem.locations.contains { $0.hasPrefix("raft/") }
+                || problem.kind == .invalid && problem.message.hasPrefix("Ready.")
+        case .store, .stall: false
+        }
+    }
+
     /// Where in the code it happened, innermost first; empty if that is unknown.
     package var locations: [String] { problem?.locations ?? [] }
 
@@ -79,7 +96,19 @@ package struct AttachFinding: Hashable, Sendable {
         if let one = stall, let two = other.stall {
             return one.labTest == two.labTest && (one.goal == .election) == (two.goal == .election)
         }
-        return ruleName == other.ruleName && isWarning == other.isWarning
+        // These share a rule, but not a cause.
+        if rule == .answeredOnce, case .store(let one, _) = kind,
+            case .store(let two, _) = other.kind
+        {
+            switch (one, two) {
+            case (.neverAnswered, .neverAnswered), (.answeredTwice, .answeredTwice),
+                (.errorAfterApply, .errorAfterApply):
+                break
+            default: return false
+            }
+        }
+        return ruleName == other.ruleName && labTest == other.labTest
+            && isWarning == other.isWarning
             && function == other.function
     }
 }
@@ -94,6 +123,8 @@ package enum AttachViolation: Hashable, Sendable {
     case acceptedWithoutStoring(leader: NodeID, match: Int, last: Int)
     /// A leader adopted a later term without stepping down.
     case keptLeading(from: Int, to: Int)
+    /// A leader stepped down for a request from an earlier term.
+    case yieldedToOldTerm(NodeMessage.Kind, from: NodeID, theirs: Int, own: Int)
     case appliedAfterSnapshot(index: Int, snapshot: Int)
     case misstatedLog(stated: LoggedPosition, actual: LoggedPosition)
     /// A candidate restarted in an earlier term.
@@ -105,6 +136,7 @@ package enum AttachViolation: Hashable, Sendable {
         case .matchIndexTooHigh, .appendWithoutLeading: nil
         case .acceptedWithoutStoring: .acknowledgeWhatMatched
         case .keptLeading: .higherTermWins
+        case .yieldedToOldTerm: .staleTermIgnored
         case .appliedAfterSnapshot: .applyInOrder
         case .misstatedLog: .requestTellsLast
         case .campaignNotSaved: .termGrows
@@ -117,7 +149,7 @@ package enum AttachViolation: Hashable, Sendable {
         case .matchIndexTooHigh: "matchIndex"
         case .appendWithoutLeading: "onlyLeaderAppends"
         case .acceptedWithoutStoring, .keptLeading, .appliedAfterSnapshot, .misstatedLog,
-            .campaignNotSaved, .timerNeverExpired:
+            .campaignNotSaved, .timerNeverExpired, .yieldedToOldTerm:
             rule?.name ?? ""
         }
     }

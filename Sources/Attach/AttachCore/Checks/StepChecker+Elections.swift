@@ -21,6 +21,7 @@ extension StepChecker {
         guard let old = transition.old, new.term <= old.term else { return }
         let node = transition.node
         guard new.term < old.term else {
+            if old.role == .leader, new.role != .leader { checkStepDown(transition, in: new.term) }
             let hadVote = old.vote.map { $0 != .none } ?? false
             if transition.isRestart, hadVote, new.vote == NodeID.none {
                 self[node].lostVoteTerm = new.term
@@ -42,6 +43,17 @@ extension StepChecker {
             report(violation, by: node, isWarning: true)
             self[node].campaignTerm = new.term
         }
+    }
+
+    /// Checks a leader that has stepped down without learning of a later term.
+    private mutating func checkStepDown(_ transition: Transition, in term: Int) {
+        guard transition.isExact, let flight = transition.step.delivered,
+            [.append, .heartbeat, .snapshot, .vote].contains(flight.message.kind),
+            let theirs = flight.message.term, theirs > 0, theirs < term
+        else { return }
+        report(
+            .yieldedToOldTerm(flight.message.kind, from: flight.from, theirs: theirs, own: term),
+            by: transition.node)
     }
 
     /// Remembers a message that may count as a vote. One of an unknown kind may, too.

@@ -40,6 +40,8 @@ package final class AnswerTree {
 
     /// Abandoned nodes may leak, so a run gets a new process after this many requests.
     private static let requestsPerProcess = 20_000
+    /// How many repeated requests are sent at once, which saves most of their round trips.
+    private static let batchSize = 32
     /// What these cost in steps: a known answer, a new process, and waiting for the watchdog.
     private static let (reusesPerStep, launchCost, hangCost) = (16, 300, 40_000)
 
@@ -97,7 +99,12 @@ package final class AnswerTree {
             path.append(earlier.index)
             earlier = exchanges[earlier.index].edge.parent
         }
-        for index in path.reversed() {
+        path.reverse()
+        for (offset, index) in path.enumerated() {
+            if offset % AnswerTree.batchSize == 0 {
+                adapter.announce(
+                    path[offset...].prefix(AnswerTree.batchSize).map { exchanges[$0].edge.request })
+            }
             let answer = ask(exchanges[index].edge.request)
             if !answer.agrees(with: exchanges[index].answer) { departures += 1 }
             if answer.isFatal { return answer }

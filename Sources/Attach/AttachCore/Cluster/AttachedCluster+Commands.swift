@@ -44,6 +44,7 @@ extension AttachedCluster {
         case .recover(let commits): recover(commits: commits)
         case .stabilize(let group, let commits):
             stabilize(group.isEmpty ? allNodes : group, commits: commits)
+        case .idle: idle()
         case .pause(let node, let point): pause(node, at: point)
         case .resume(let node): resumeGoroutines(of: node.map { [$0] } ?? allNodes)
         case .burst(let node, let count):
@@ -58,7 +59,6 @@ extension AttachedCluster {
             restart(node)
         case .compact(let node):
             guard self[node].isUp, !setup.hasStore else { return }
-            note(.unplannedSnapshots)
             ask(node, .compact)
         case .partition(let groups):
             setLinks { from, to in groups.contains { $0.contains(from) != $0.contains(to) } }
@@ -194,9 +194,10 @@ extension AttachedCluster {
     /// Delivers the messages within a group, oldest first, until none is left.
     /// - Parameter group: empty for all nodes.
     mutating func settle(among group: NodeSet, until isDone: (AttachedCluster) -> Bool) {
-        var count = 0
+        var (count, repeats) = (0, RepeatCounter())
         // Each message that is already waiting may start a short exchange.
-        let limit = AttachFinding.endlessMessageCount + 20 * network.messages.count
+        let (backlog, firstNew) = (20 * network.messages.count, network.sentCount + 1)
+        let limit = AttachFinding.endlessMessageCount + backlog
         while isRunning, !isDone(self),
             let next = nextMessage(among: group.isEmpty ? allNodes : group)
         {
@@ -204,6 +205,26 @@ extension AttachedCluster {
             let flight = network.messages[next]
             // Code with blocking calls may retry until a timer stops it, so it only needs time.
             if count > 200, flight.message.call != nil { return }
+            // Most exchanges are over before it is worth comparing their messages.
+            if setup.isStrict, count > 4 * nodes.count, flight.number >= firstNew,
+                flight.message.reply == nil
+            {
+                let times = repeats.add(flight, in: self)
+                if flight.message.call == nil, times > AttachFinding.endlessRepeatCount + backlog {
+                    return report(
+                        AttachFinding(
+                            .endlessMessages(flight.message.kind, isCycle: true), node: flight.from)
+                    )
+                }
+                // The first cycle gets long enough for code that counts its retries.
+                if flight.message.call != nil,
+                    times > (cycleCount == 0 ? AttachFinding.endlessRepeatCount : 2)
+                {
+                    cycleCount += 1
+                    network.messages[next].dueAtTick = ticks + 1
+                    continue
+                }
+            }
             guard count <= limit else {
                 return report(
                     AttachFinding(.endlessMessages(flight.message.kind), node: flight.from))

@@ -28,6 +28,10 @@ package struct AttachedCluster {
     package private(set) var failure: AttachFinding?
     /// The first warning of each kind.
     package private(set) var warnings: [AttachFinding] = []
+    /// The ignored rules that have been violated.
+    private(set) var skippedRules: Set<String> = []
+    /// Whether a store's Raft has violated one of its own rules before the current step.
+    private(set) var hasRaftViolation = false
     /// The faults so far that the implementation's own tests never inject.
     package private(set) var harshFaults: Set<HarshFault> = []
 
@@ -41,6 +45,10 @@ package struct AttachedCluster {
 
     /// How many more requests the run may make.
     var budget = Int.max
+    /// How many ticks a check of progress gives each leader.
+    var deadline = AttachedCluster.patience
+    /// How many cycles of calls have been interrupted since the last check of progress began.
+    var cycleCount = 0
     /// The messages since the current check of progress began; nil outside such a check.
     var traffic: [SentMessage]?
     /// The last message that arrived and was not a reply.
@@ -80,7 +88,7 @@ package struct AttachedCluster {
         tree.beginRun()
         let start = NodeRequest.Action.start(
             nodes: setup.nodeCount, base: setup.base, snapshotEvery: setup.snapshotEvery,
-            options: setup.libraryOptions)
+            options: setup.libraryOptions, isStrict: setup.isStrict)
         for node in allNodes { ask(node, start) }
         stagger(allNodes)
     }
@@ -174,6 +182,7 @@ package struct AttachedCluster {
         let step = NodeStep(request: request, delivered: incoming, answer: answer, sent: sent)
         adapterFault = adapterFault ?? AdapterFault(in: step, after: checker[node].state, of: self)
         var findings = checker.check(step)
+        let violatesRaft = setup.hasStore && findings.contains { !$0.isWarning }
         findings = storeChecker?.check(step, checker, after: findings) ?? findings
         if traffic != nil {
             for flight in sent {
@@ -190,6 +199,7 @@ package struct AttachedCluster {
         if answer.store?.hasCrashed == true { note(.crashesBetweenWrites) }
         if self[node].hasFailed || answer.store?.hasCrashed == true { takeDown(node) }
         for finding in findings { report(finding) }
+        if violatesRaft, failure == nil { hasRaftViolation = true }
         return answer.store?.waits == true
     }
 
@@ -272,7 +282,11 @@ package struct AttachedCluster {
     // MARK: Recording
 
     mutating func report(_ finding: AttachFinding) {
-        guard failure == nil, !ignoredRules.contains(finding.ruleName) else { return }
+        guard failure == nil else { return }
+        guard !ignoredRules.contains(finding.ruleName) else {
+            if !finding.isWarning { skippedRules.insert(finding.ruleName) }
+            return
+        }
         if !finding.isWarning {
             failure = finding
         } else if warnings.contains(where: finding.isLike) {

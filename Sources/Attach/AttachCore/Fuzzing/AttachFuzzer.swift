@@ -10,10 +10,24 @@ package struct AttachFuzzer: Sendable {
         var warnings: [FailingSchedule] = []
         /// For a run that was cut short, a request of the exchange that was going on.
         var lastRequest: MessageInFlight?
+        /// The failure for which the run was abandoned, because it may not be the store's.
+        var excused: FailingSchedule?
     }
 
+    /// What is known about the Raft package inside a store, whose bugs must not count as the store's.
+    package enum RaftPackage: Sendable {
+        case passed
+        /// - Parameter outdoesStore: whether it gets further than the store in a calm run, so that a
+        ///   lack of progress is the store's fault.
+        case failed(outdoesStore: Bool)
+    }
+
+    /// Nil if every failure counts.
+    package var raftPackage: RaftPackage?
     private let stage: Stage
+    private let base: Int
     private let usesAllFaults: Bool
+    private var usesPauses = true
     private let ignoredRules: Set<String>
 
     /// The most steps in one run, which is about a hundred times what correct code needs.
@@ -21,27 +35,51 @@ package struct AttachFuzzer: Sendable {
     /// How many failures of one run are looked at.
     private static let failuresPerRun = 3
 
-    package init(stage: Stage, usesAllFaults: Bool, ignoring rules: Set<String> = []) {
-        (self.stage, self.usesAllFaults, ignoredRules) = (stage, usesAllFaults, rules)
+    /// - Parameter base: the snapshot from which the code has to start at any stage.
+    package init(stage: Stage, base: Int = 0, usesAllFaults: Bool, ignoring rules: Set<String> = [])
+    {
+        (self.stage, self.base, self.usesAllFaults, ignoredRules) = (
+            stage, base, usesAllFaults, rules
+        )
+    }
+
+    /// Whether a failure of a store may be the fault of its Raft package.
+    package func excuses(_ failure: FailingSchedule) -> Bool {
+        switch raftPackage {
+        case nil: false
+        case .passed: failure.finding.isInRaftPackage
+        case .failed(let outdoesStore):
+            failure.finding.isInRaftPackage || failure.followsRaftViolation
+                || failure.finding.stall != nil && !outdoesStore
+        }
     }
 
     /// - Parameter keepsGoing: whether to look for failures that the first one hides.
     package func run(seed: Int, on tree: AnswerTree, keepsGoing: Bool = false) -> Run {
         var (run, rules) = (Run(), ignoredRules)
         let before = tree.requestCount
+        var greeting = tree.adapter.greeting
+        if !usesPauses { greeting.points = [] }
+        var setup = AttachSetup(for: greeting, at: stage)
+        (setup.seed, setup.base, setup.usesAllFaults) = (seed, max(base, setup.base), usesAllFaults)
         repeat {
-            var generator = ScheduleGenerator(
-                seed: seed, greeting: tree.adapter.greeting, stage: stage,
-                usesAllFaults: usesAllFaults)
+            var generator = ScheduleGenerator(setup, greeting: greeting, stage: stage)
             var schedule = Schedule(generator.setup)
             var cluster = AttachedCluster(generator.setup, on: tree, ignoring: rules)
             cluster.budget = AttachFuzzer.runBudget
             while cluster.isRunning, let command = generator.next(for: cluster) {
-                schedule.commands.append(command)
+                if generator.isStillWaiting,
+                    case .run(let time, let group) = schedule.commands.popLast()
+                {
+                    schedule.commands.append(.run(milliseconds: time + greeting.tick, among: group))
+                } else {
+                    schedule.commands.append(command)
+                }
                 cluster.run(command)
             }
             if run.failures.isEmpty {
                 run.warnings = cluster.warnings.map { FailingSchedule(schedule, $0, in: cluster) }
+                    .filter { !excuses($0) }
                 run.isCutShort = cluster.isCutShort
                 run.lastRequest = cluster.isCutShort ? cluster.lastRequest : nil
             }
@@ -50,7 +88,12 @@ package struct AttachFuzzer: Sendable {
             let exact = failure.problem.flatMap { _ in
                 FailingSchedule(running: schedule, on: tree.adapter, ignoring: rules)
             }
-            run.failures.append(exact ?? FailingSchedule(schedule, failure, in: cluster))
+            let failing = exact ?? FailingSchedule(schedule, failure, in: cluster)
+            guard !excuses(failing) else {
+                if run.failures.isEmpty { (run.excused, run.warnings) = (failing, []) }
+                break
+            }
+            run.failures.append(failing)
             // Nothing comes after a node has failed, or after the final check of progress.
             guard failure.problem == nil, failure.stall == nil else { break }
             rules.insert(failure.ruleName)
@@ -85,24 +128,31 @@ package struct AttachFuzzer: Sendable {
         {
             best = ShrunkFailure(alone, isRepeatable: true)
         }
-        // A loop or a deadlock takes seconds each time.
-        guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic else { return best }
+        // A loop, a deadlock or a long log takes seconds each time.
+        guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic,
+            failure.finding.stall?.goal != .catchUp
+        else { return best }
         var (seed, spare) = (failure.schedule.setup.seed, budget / 4)
-        while best.failing.schedule.commands.count > 5 || !best.isRepeatable, spare > 0,
+        // Whether a bug needs its pause shows in runs that have none.
+        var plain = self
+        plain.usesPauses = false
+        while best.failing.schedule.commands.count > 5 || !best.isRepeatable
+            || best.failing.schedule.hasPause, spare > 0,
             !shouldStop()
         {
             seed &+= 1
             let search = AnswerTree(adapter, reusesAnswers: false, shouldStop: shouldStop)
-            let other = run(seed: seed, on: search).failures.first
+            let other = plain.run(seed: seed, on: search).failures.first
             spare -= max(search.cost, 100)
             guard let other, other.finding.isLike(failure.finding) else { continue }
             let tree = AnswerTree(adapter, shouldStop: shouldStop)
             let shrunk = ScheduleShrinker.shrink(other, on: tree, budget: spare)
             spare -= tree.cost
-            let isShorter =
-                shrunk.failing.schedule.commands.count < best.failing.schedule.commands.count
+            let isSimpler =
+                (shrunk.failing.schedule.commands.count < best.failing.schedule.commands.count
+                    || best.failing.schedule.hasPause)
                 && shrunk.failing.harshFaults.isSubset(of: best.failing.harshFaults)
-            if shrunk.isRepeatable, isShorter || !best.isRepeatable { best = shrunk }
+            if shrunk.isRepeatable, isSimpler || !best.isRepeatable { best = shrunk }
         }
         return best
     }

@@ -7,7 +7,7 @@ extension FailingSchedule {
         switch command {
         case .step, .tick, .tickUntilSent, .run, .elect: false
         // A lack of progress shows only there.
-        case .recover, .stabilize: finding.stall != nil
+        case .recover, .stabilize, .idle: finding.stall != nil
         default: true
         }
     }
@@ -32,7 +32,7 @@ extension ClusterEvent {
     /// The commands that repeat this part of a longer command.
     fileprivate var explicitCommands: [ClusterCommand] {
         switch kind {
-        case .command(.recover): return [.heal(nil)]
+        case .command(.recover), .command(.idle): return [.heal(nil)]
         case .command(.stabilize(let group, _)):
             return [group.isEmpty ? .heal(nil) : .partition([group])]
         case .command, .lost, .finding: return []

@@ -1,3 +1,5 @@
+import RaftCore
+
 /// A schedule, and what went wrong when it ran.
 package struct FailingSchedule: Sendable {
     package var schedule: Schedule
@@ -7,11 +9,16 @@ package struct FailingSchedule: Sendable {
     package var harshFaults: Set<HarshFault>
     /// A violation of the protocol in the same run, which may be the real cause.
     package var adapterFault: AdapterFault?
+    /// The ignored rules that were violated earlier in the run.
+    package var skippedRules: Set<String>
+    /// Whether a store's Raft had violated one of its own rules before.
+    let followsRaftViolation: Bool
 
     package init(_ schedule: Schedule, _ finding: AttachFinding, in cluster: AttachedCluster) {
         (self.schedule, self.finding) = (schedule, finding)
         (ignoredRules, harshFaults) = (cluster.ignoredRules, cluster.harshFaults)
         adapterFault = cluster.adapterFault
+        (skippedRules, followsRaftViolation) = (cluster.skippedRules, cluster.hasRaftViolation)
     }
 
     /// Runs a schedule up to its first failure.
@@ -27,9 +34,11 @@ package struct FailingSchedule: Sendable {
 
     /// Runs another schedule, up to the command that shows the same bug.
     /// - Returns: nil if it does not show that bug.
-    func trying(_ other: Schedule, on tree: AnswerTree) -> FailingSchedule? {
+    func trying(_ other: Schedule, on tree: AnswerTree, deadline: Int = AttachedCluster.patience)
+        -> FailingSchedule?
+    {
         var cluster = AttachedCluster(other.setup, on: tree, ignoring: ignoredRules)
-        cluster.budget = AttachFuzzer.runBudget
+        (cluster.budget, cluster.deadline) = (AttachFuzzer.runBudget, deadline)
         for count in 0...other.commands.count {
             if count > 0 { cluster.run(other.commands[count - 1]) }
             let found = finding.isWarning ? cluster.warnings : cluster.failure.map { [$0] } ?? []
@@ -40,6 +49,43 @@ package struct FailingSchedule: Sendable {
             if !cluster.isRunning { break }
         }
         return nil
+    }
+
+    /// The same failure with a plain delay or loss of messages in place of its pauses.
+    /// - Returns: nil if it has no pause, or needs one.
+    func withoutPauses(on tree: AnswerTree) -> FailingSchedule? {
+        guard schedule.hasPause else { return nil }
+        let faults: [(begin: (NodeID) -> ClusterCommand?, end: (NodeID) -> ClusterCommand?)] = [
+            ({ _ in nil }, { _ in nil }),
+            ({ .message(.hold, .to($0)) }, { .message(.release, .to($0)) }),
+            ({ .message(.hold, .from($0)) }, { .message(.release, .from($0)) }),
+            ({ .message(.drop, .to($0)) }, { _ in nil }),
+            ({ .isolate($0) }, { .heal($0) }),
+        ]
+        for (begin, end) in faults {
+            var paused = NodeSet()
+            let commands: [ClusterCommand] = schedule.commands.flatMap {
+                command -> [ClusterCommand] in
+                switch command {
+                case .pause(let node, _):
+                    paused.insert(node)
+                    return [node].compactMap(begin)
+                case .resume(let node): return paused.filter { $0 == node ?? $0 }.compactMap(end)
+                default: return [command]
+                }
+            }
+            if let plain = trying(Schedule(schedule.setup, commands: commands), on: tree),
+                plain.harshFaults.isSubset(of: harshFaults)
+            {
+                return plain
+            }
+        }
+        return nil
+    }
+
+    /// Whether it has a pause for which no plain delay or loss can stand in.
+    package func needsPause(on tree: AnswerTree) -> Bool {
+        schedule.hasPause && withoutPauses(on: tree) == nil
     }
 
     /// Runs the schedule again in a new process.

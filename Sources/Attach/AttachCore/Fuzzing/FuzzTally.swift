@@ -5,6 +5,9 @@ package struct FuzzTally: Sendable {
     package private(set) var runCount = 0
     /// The runs that have used up their steps instead.
     package private(set) var unfinishedCount = 0
+    /// The runs of a store that were abandoned because of its Raft package, and the first of them.
+    package private(set) var abandonedCount = 0
+    package private(set) var firstAbandoned: FailingSchedule?
     package private(set) var stepCount = 0
     /// The last request of the first unfinished run.
     package private(set) var endlessRequest: MessageInFlight?
@@ -57,7 +60,14 @@ package struct FuzzTally: Sendable {
 
     private mutating func count(_ run: AttachFuzzer.Run) {
         stepCount += run.steps
-        if run.isCutShort { unfinishedCount += 1 } else { runCount += 1 }
+        firstAbandoned = firstAbandoned ?? run.excused
+        if run.excused != nil {
+            abandonedCount += 1
+        } else if run.isCutShort {
+            unfinishedCount += 1
+        } else {
+            runCount += 1
+        }
         endlessRequest = endlessRequest ?? run.lastRequest
         for failure in run.failures { FuzzTally.add(failure, to: &failures) }
         for warning in run.warnings { FuzzTally.add(warning, to: &warnings) }

@@ -6,6 +6,8 @@ package struct ScheduleShrinker {
     private let tree: AnswerTree
     /// The value of the tree's `cost` at which shrinking ends.
     private let costLimit: Int
+    /// The ticks that a leader gets in the checks of progress.
+    private var deadline = AttachedCluster.patience
     /// Whether commands must name each node that times out.
     private var isExplicit = false
     private var tried: Set<Schedule> = []
@@ -22,9 +24,27 @@ package struct ScheduleShrinker {
     static func shrink(_ failure: FailingSchedule, on tree: AnswerTree, budget: Int)
         -> ShrunkFailure
     {
-        var shrinker = ScheduleShrinker(best: failure, tree: tree, costLimit: tree.cost + budget)
+        // Most of a stalled run is the wait for its deadline, so the tries get a short one. If the
+        // result turns out to be merely slow, they are repeated with the real one.
+        if let stall = failure.finding.stall, stall.labTest == nil,
+            case let hasty = shrink(
+                failure, on: tree, budget: budget, deadline: AttachedCluster.patience / 8),
+            hasty.isRepeatable,
+            hasty.failing.schedule != failure.schedule
+        {
+            return hasty
+        }
+        return shrink(failure, on: tree, budget: budget, deadline: AttachedCluster.patience)
+    }
+
+    private static func shrink(
+        _ failure: FailingSchedule, on tree: AnswerTree, budget: Int, deadline: Int
+    ) -> ShrunkFailure {
+        var shrinker = ScheduleShrinker(
+            best: failure, tree: tree, costLimit: tree.cost + budget, deadline: deadline)
         shrinker.simplifySetup()
         shrinker.removeCommands()
+        if let plain = shrinker.best.withoutPauses(on: tree) { shrinker.best = plain }
         var results = [failure, shrinker.best]
         // Named timeouts are easier to follow than `elect`, which is worth a few more commands.
         let explicit = shrinker.explicitResult().flatMap {
@@ -38,7 +58,7 @@ package struct ScheduleShrinker {
         if let explicit, length <= max(6, shrinker.commands.count + 2) { results.append(explicit) }
         for result in results.dropFirst().reversed() {
             if let confirmed = result.repeated(on: tree.adapter) {
-                return ShrunkFailure(confirmed, isRepeatable: true)
+                return ShrunkFailure(confirmed.withoutStrictness(on: tree), isRepeatable: true)
             }
         }
         return ShrunkFailure(failure, isRepeatable: false)
@@ -59,7 +79,7 @@ package struct ScheduleShrinker {
             let start = best.withExplicitTimeouts(on: tree)
         else { return nil }
         var shrinker = ScheduleShrinker(
-            best: start, tree: tree, costLimit: costLimit, isExplicit: true)
+            best: start, tree: tree, costLimit: costLimit, deadline: deadline, isExplicit: true)
         return shrinker.finish().last
     }
 
@@ -86,7 +106,8 @@ package struct ScheduleShrinker {
         guard schedule != best.schedule, !isExplicit || commands.allSatisfy(best.isExplicit),
             tree.cost < costLimit, !tree.shouldStop(),
             tried.insert(schedule).inserted,
-            let result = best.trying(schedule, on: tree),
+            let result = best.trying(schedule, on: tree, deadline: deadline),
+            best.followsRaftViolation || !result.followsRaftViolation,
             result.harshFaults.isSubset(of: best.harshFaults)
         else { return false }
         best = result
@@ -173,6 +194,16 @@ package struct ScheduleShrinker {
     }
 }
 
+extension FailingSchedule {
+    /// Leaves the option out of a story that does not need it. A stall ends sooner with it.
+    fileprivate func withoutStrictness(on tree: AnswerTree) -> FailingSchedule {
+        guard finding.rule != nil, finding.stall == nil else { return self }
+        var plain = schedule
+        plain.setup.isStrict = false
+        return trying(plain, on: tree).flatMap { $0.finding == finding ? $0 : nil } ?? self
+    }
+}
+
 /// A failure after shrinking.
 package struct ShrunkFailure: Sendable {
     package let failing: FailingSchedule
@@ -194,10 +225,11 @@ extension ClusterCommand {
         case .run(let milliseconds, let group):
             [.settle(among: group)]
                 + (milliseconds >= 100 ? [.run(milliseconds: milliseconds / 2, among: group)] : [])
-        case .recover: [.settle(among: []), .elect(among: [])]
+        case .recover, .idle: [.settle(among: []), .elect(among: [])]
         case .stabilize(let group, let commits):
             [.resume(nil), .settle(among: group), .elect(among: group)]
                 + (group.isEmpty ? [] : [.stabilize([], commits: commits)])
+                + (commits ? [.stabilize(group, commits: false)] : [])
         default: []
         }
     }

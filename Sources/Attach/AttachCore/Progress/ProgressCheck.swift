@@ -11,9 +11,19 @@ struct ProgressCheck {
     private var reign: (term: Int?, start: Int)
     private var proposed: (term: Int?, tick: Int) = (nil, 0)
 
-    private static let patience = AttachedCluster.patience
+    /// The ticks that each leader gets.
+    private let patience: Int
+    /// The tick of the last change on a node that is behind, and the cycles of calls until then.
+    private var lastChange: (states: [ReportedState?], tick: Int, cycles: Int) = ([], 0, 0)
+
     /// Election timeouts are random, so elections get this long while the nodes keep trying.
-    private static let longestWait = 4 * patience
+    private var longestWait: Int { 4 * patience }
+    /// How many ticks followers get to catch up before a proposal helps them.
+    private static let catchUpTime = 24
+    /// A cycle of calls that has lasted this long has outlived every timer and another proposal.
+    private static let cycleTime = 100
+    /// An idle cluster may lose this many leaders, each within this many ticks, by bad luck.
+    private static let (unluckyLeaders, idleReign) = (3, 100)
     /// How long the lab's tests wait for a command that they do not retry, and between two.
     private static let (agreementTime, idleTime) = (2_000, 1_000)
 
@@ -26,14 +36,15 @@ struct ProgressCheck {
         let down = NodeSet(group.filter { !cluster[$0].isUp })
         for node in down { cluster.restart(node) }
         cluster.stagger(down)
-        (self.group, self.commits) = (group, commits)
+        (self.group, self.commits, patience) = (group, commits, cluster.deadline)
+        cluster.cycleCount = 0
         (start, firstCommand) = (cluster.ticks, cluster.proposals.count + 1)
         reign = (nil, start)
     }
 
     /// The check of `recover`, whose steps recordings depend on.
     mutating func recover(_ cluster: inout AttachedCluster) {
-        for _ in 0..<ProgressCheck.patience {
+        for _ in 0..<patience {
             cluster.settle(among: group) { _ in false }
             proposeIfDue(&cluster)
             if isDone(cluster) { return }
@@ -47,16 +58,39 @@ struct ProgressCheck {
             cluster.settle(among: group) { _ in false }
             let term = leader(cluster).flatMap { cluster[$0].state?.term }
             if term != reign.term { reign = (term, cluster.ticks) }
-            if pendingIndex(cluster) == nil { proposeIfDue(&cluster) }
+            if openGoal(cluster) == .newCommand, !awaitsFollowers(cluster) {
+                proposeIfDue(&cluster)
+            }
             if isDone(cluster) { break }
+            if isCircling(cluster) { return fail(openGoal(cluster), since: reign.start, &cluster) }
             if let goal = missedGoal(cluster) {
-                return fail(goal, since: term == nil ? start : reign.start, &cluster)
+                let hasReigned = term != nil && cluster.ticks - reign.start >= patience
+                return fail(goal, since: hasReigned ? reign.start : start, &cluster)
             }
             cluster.tick(only: nil)
         }
         guard cluster.greeting.isMITLab, commits, !isOver(cluster) else { return }
         checkAgreement(&cluster)
         if cluster.setup.blockingTime > 0, group != cluster.allNodes { checkHeartbeats(&cluster) }
+    }
+
+    /// Fails if one leader after another is deposed, although nothing happens.
+    mutating func idle(_ cluster: inout AttachedCluster) {
+        let first = start
+        for _ in 0...ProgressCheck.unluckyLeaders {
+            start = cluster.ticks
+            stabilize(&cluster)
+            let end = cluster.ticks + ProgressCheck.idleReign
+            while !isOver(cluster), let leader = leader(cluster),
+                cluster[leader].state?.term == reign.term
+            {
+                guard cluster.ticks < end else { return }
+                cluster.tick(only: nil)
+                cluster.settle(among: group) { _ in false }
+            }
+            if isOver(cluster) || reign.term == nil { return }
+        }
+        fail(.stableLeader, since: first, &cluster)
     }
 
     // MARK: Waiting
@@ -84,7 +118,7 @@ struct ProgressCheck {
 
     private mutating func proposeIfDue(_ cluster: inout AttachedCluster) {
         guard commits, let leader = leader(cluster), case let term = cluster[leader].state?.term,
-            proposed.term != term || cluster.ticks - proposed.tick > ProgressCheck.patience / 5
+            proposed.term != term || cluster.ticks - proposed.tick > AttachedCluster.patience / 5
         else { return }
         proposed = (term, cluster.ticks)
         cluster.propose(nil, at: leader)
@@ -105,21 +139,65 @@ struct ProgressCheck {
         return index.flatMap { $0 > known ? $0 : nil }
     }
 
+    /// The nodes that have not applied a command that they know to be committed, before our first
+    /// proposal in this term. A proposal would wake an applier that has been forgotten.
+    private func unapplied(_ cluster: AttachedCluster) -> NodeSet {
+        guard cluster.setup.isStrict, commits, proposed.term != reign.term else { return [] }
+        return NodeSet(
+            group.filter { node in
+                let (commit, applied) = (
+                    cluster[node].state?.commit ?? 0, cluster.applied(at: node)
+                )
+                return cluster.checker.committed.indices.contains {
+                    $0 > applied && $0 <= commit && cluster.checker.committed[$0]?.command ?? 0 > 0
+                }
+            })
+    }
+
+    /// Whether a follower may still get the leader's entries or snapshot without a proposal.
+    private func awaitsFollowers(_ cluster: AttachedCluster) -> Bool {
+        guard cluster.setup.isStrict, proposed.term != reign.term, let leader = leader(cluster),
+            cluster.ticks - reign.start < ProgressCheck.catchUpTime
+        else { return false }
+        return group.contains { cluster.applied(at: $0) < cluster.applied(at: leader) }
+    }
+
+    /// What a group with a leader has to do next.
+    private func openGoal(_ cluster: AttachedCluster) -> Stall.Goal {
+        pendingIndex(cluster) != nil
+            ? .pendingEntry : unapplied(cluster).isEmpty ? .newCommand : .applying
+    }
+
+    /// Whether calls keep going in circles, and change nothing on the followers that are behind.
+    private mutating func isCircling(_ cluster: AttachedCluster) -> Bool {
+        guard cluster.cycleCount > 0, let leader = leader(cluster) else { return false }
+        let states = behind(cluster).subtracting([leader]).map { cluster[$0].state }
+        if states != lastChange.states || lastChange.tick < reign.start {
+            lastChange = (states, cluster.ticks, cluster.cycleCount)
+        }
+        return !states.isEmpty && states.allSatisfy { $0?.log != nil }
+            && cluster.ticks - lastChange.tick >= ProgressCheck.cycleTime
+            && cluster.cycleCount - lastChange.cycles >= ProgressCheck.cycleTime / 10
+            && !StallEvidence(cluster, group: group, leader: leader).isCatchingUp(
+                behind(cluster), in: ProgressCheck.cycleTime)
+    }
+
     /// What the group has now had enough time for.
     private func missedGoal(_ cluster: AttachedCluster) -> Stall.Goal? {
-        let patience = ProgressCheck.patience
         let waited = cluster.ticks - start
         guard waited >= patience, waited % (patience / 10) == 0 else { return nil }
         let evidence = StallEvidence(cluster, group: group, leader: leader(cluster))
-        let isLate = waited >= ProgressCheck.longestWait
+        let isLate = waited >= longestWait
         guard reign.term != nil, cluster.ticks - reign.start >= patience else {
             let keepsTrying = reign.term != nil || evidence.hasNewTerms(in: patience / 2)
-            return keepsTrying && !isLate ? nil : proposed.term == nil ? .election : .newCommand
+            let hadLeader = reign.term != nil || reign.start > start
+            return keepsTrying && !isLate
+                ? nil : proposed.term != nil ? .newCommand : hadLeader ? .stableLeader : .election
         }
         if evidence.isCatchingUp(behind(cluster), in: patience / 5) {
             return cluster.greeting.isMITLab ? .catchUp : isLate ? .newCommand : nil
         }
-        return pendingIndex(cluster) == nil ? .newCommand : .pendingEntry
+        return openGoal(cluster)
     }
 
     // MARK: The lab's demands
@@ -165,7 +243,8 @@ struct ProgressCheck {
 
     private func stall(_ goal: Stall.Goal, since tick: Int, _ cluster: AttachedCluster) -> Stall {
         Stall(
-            goal: goal, group: group == cluster.allNodes ? [] : group, behind: behind(cluster),
+            goal: goal, group: group == cluster.allNodes ? [] : group,
+            behind: goal == .applying ? unapplied(cluster) : behind(cluster),
             index: goal == .pendingEntry ? pendingIndex(cluster) ?? 0 : 0,
             milliseconds: (cluster.ticks - tick) * cluster.greeting.tick)
     }
@@ -184,6 +263,8 @@ extension AttachedCluster {
     mutating func recover(commits: Bool) {
         checkProgress(among: allNodes, commits: commits) { $0.recover(&$1) }
     }
+
+    mutating func idle() { checkProgress(among: allNodes, commits: false) { $0.idle(&$1) } }
 
     /// Does nothing unless the group is a majority.
     mutating func stabilize(_ group: NodeSet, commits: Bool) {

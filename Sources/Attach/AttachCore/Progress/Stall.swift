@@ -9,6 +9,10 @@ package struct Stall: Hashable, Sendable {
         case newCommand
         /// That the leader commits an entry of its term without a further proposal.
         case pendingEntry
+        /// That every node applies what it has committed, without a further proposal.
+        case applying
+        /// That an idle cluster keeps one of its leaders.
+        case stableLeader
         /// That the leader's heartbeats keep its followers from starting an election.
         case heartbeats
         /// That a follower catches up within the lab's deadline, although it is getting there.
@@ -32,6 +36,8 @@ package struct Stall: Hashable, Sendable {
         case splitVotes(terms: Int)
         case leadersChanged(count: Int)
         case silent(leader: NodeID, follower: NodeID, milliseconds: Int, blocker: NodeID?)
+        /// A follower campaigned this soon after a request from its leader.
+        case impatient(follower: NodeID, leader: NodeID, milliseconds: Int)
         /// - Parameter reply: the last reply to it; nil if none is known.
         case repeated(MessageInFlight, times: Int, reply: NodeMessage?)
         /// The leader's requests moved through the log from one index to another.
@@ -69,7 +75,7 @@ package struct Stall: Hashable, Sendable {
         switch goal {
         case .catchUp: "TestFigure8Unreliable"
         case .promptAgreement: group.isEmpty ? "TestBasicAgree" : "TestFailAgree"
-        case .election, .newCommand, .pendingEntry, .heartbeats: nil
+        case .election, .newCommand, .pendingEntry, .applying, .stableLeader, .heartbeats: nil
         }
     }
 
@@ -86,7 +92,7 @@ package struct Stall: Hashable, Sendable {
                 ? .leaderGoesBack : nil
         case .notCommitted: .heldIsCommitted
         case .commitNotLearned: .commitIsLearned
-        case .busy, .leadsUnannounced, .neverAsked, .refused, .leadersChanged, .behind,
+        case .busy, .impatient, .leadsUnannounced, .neverAsked, .refused, .leadersChanged, .behind,
             .notAppended, .notApplied, nil:
             nil
         }

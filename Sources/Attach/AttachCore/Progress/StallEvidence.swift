@@ -10,6 +10,8 @@ struct StallEvidence {
 
     /// More causes than this would bury the first.
     private static let causeLimit = 3
+    /// The milliseconds in which a leader has missed two heartbeats, at the lab's ten a second.
+    private static let longSilence = 250
 
     init(_ cluster: AttachedCluster, group: NodeSet, leader: NodeID?) {
         (self.cluster, self.group, self.leader) = (cluster, group, leader)
@@ -25,10 +27,15 @@ struct StallEvidence {
             cluster.checker.leaders.isEmpty
         {
             causes.append(.leadsUnannounced(last.flight.from))
-        } else if isDeposed, let longestSilence {
-            causes.append(longestSilence)
+        } else if stall.goal == .applying, let node = stall.behind.first {
+            causes.append(
+                .notApplied(
+                    node, commit: cluster[node].state?.commit ?? 0,
+                    applied: cluster.applied(at: node)))
+        } else if isDeposed, let timeoutCause {
+            causes.append(timeoutCause)
         } else if terms.count > 2 {
-            causes += [.leadersChanged(count: terms.count)] + [longestSilence].compactMap(\.self)
+            causes += [.leadersChanged(count: terms.count)] + [timeoutCause].compactMap(\.self)
         } else if let leader {
             causes += replicationCauses(of: leader, behind: stall.behind, firstCommand)
         } else {
@@ -79,6 +86,7 @@ struct StallEvidence {
         if let last = refusals.last, let request = last.flight.request {
             let ties = Set(refusals.filter(\.isFromRival).map(\.flight.requestTerm)).count
             let elections = Set(own.map(\.flight.message.term)).count
+            // Random timeouts tie now and then, but not in three elections out of four.
             if ties > 2, 4 * ties >= 3 * elections { causes.append(.splitVotes(terms: ties)) }
             let times = refusals.count { $0.flight.from == last.flight.from }
             let refusal = Stall.Refusal(
@@ -114,24 +122,35 @@ struct StallEvidence {
 
     // MARK: Heartbeats
 
-    /// The longest time in which a leader sent nothing to a follower that then campaigned.
-    private var longestSilence: Stall.Cause? {
+    /// Why followers campaigned under a leader: it was silent, or they did not wait for it.
+    private var timeoutCause: Stall.Cause? {
         var lastHeard: [NodeID: MessageInFlight] = [:]
-        var longest: (ticks: Int, last: MessageInFlight)?
+        var timeouts: [(ticks: Int, last: MessageInFlight)] = []
+        // The longest time between two requests of one leader to one follower.
+        var interval = 0
         for message in traffic {
-            if message.isFromLeader { lastHeard[message.flight.to] = message.flight }
-            guard message.kind == .vote,
-                let last = lastHeard.removeValue(forKey: message.flight.from),
-                case let ticks = message.flight.sentAtTick - last.sentAtTick,
-                ticks > longest?.ticks ?? 0
-            else { continue }
-            longest = (ticks, last)
+            let flight = message.flight
+            if message.isFromLeader, group.contains(flight.to),
+                let last = lastHeard.updateValue(flight, forKey: flight.to),
+                last.message.term == flight.message.term
+            {
+                interval = max(interval, flight.sentAtTick - last.sentAtTick)
+            }
+            // A request of another term is no reason to wait.
+            if message.kind == .vote, let last = lastHeard.removeValue(forKey: flight.from),
+                !flight.message.term.differs(from: last.message.term.map { $0 + 1 })
+            {
+                timeouts.append((flight.sentAtTick - last.sentAtTick, last))
+            }
         }
-        return longest.map { ticks, last in
-            .silent(
-                leader: last.from, follower: last.to, milliseconds: ticks * cluster.greeting.tick,
+        guard let (ticks, last) = timeouts.max(by: { $0.ticks < $1.ticks }) else { return nil }
+        let time = ticks * cluster.greeting.tick
+        return ticks <= interval && time < StallEvidence.longSilence
+            ? .impatient(
+                follower: last.to, leader: last.from, milliseconds: time + cluster.greeting.tick)
+            : .silent(
+                leader: last.from, follower: last.to, milliseconds: time,
                 blocker: blocker(of: last.from))
-        }
     }
 
     /// That the leader has sent a follower nothing for as long as any election timeout, and is
@@ -141,8 +160,7 @@ struct StallEvidence {
         let last = traffic.last { $0.flight.from == leader && $0.flight.to == follower }
         let milliseconds =
             (cluster.ticks - (last?.flight.sentAtTick ?? start)) * cluster.greeting.tick
-        // The lab allows ten heartbeats a second.
-        guard milliseconds >= 250 else { return nil }
+        guard milliseconds >= StallEvidence.longSilence else { return nil }
         return .silent(
             leader: leader, follower: follower, milliseconds: milliseconds, blocker: blocker)
     }
@@ -165,7 +183,8 @@ struct StallEvidence {
         let latest = requests(to: follower, in: recent(ticks)).compactMap(\.message.index)
         let all = requests(to: follower, in: traffic).compactMap(\.message.index)
         let earlier = Set(all.dropLast(latest.count))
-        // Our own proposals move the index a little, too.
+        // Our own proposals move the index too, but at most four times before the deadline. A leader
+        // that has been at 50 indexes may be on its way forward through the same ones.
         guard let leader, let first = all.first, let last = all.last,
             Set(latest).count >= 5, !Set(latest).isSubset(of: earlier) || Set(all).count > 50
         else { return nil }

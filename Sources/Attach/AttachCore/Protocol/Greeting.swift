@@ -1,10 +1,17 @@
+import RaftCore
+
 /// An adapter's answer to `hello`: what it hosts, and how that expects to be tested.
 package struct Greeting: Hashable, Sendable {
     package var name = "Raft"
     /// The milliseconds in one tick.
     package var tick = 10
     package var faults = FaultModel.all
+    /// The last stage that the adapter can run.
     package var stage = Stage.snapshots
+    /// The last stage of whose code the adapter has seen a sign.
+    package var written: Stage?
+    /// Why it is not a later stage, as a clause that can follow "because".
+    package var untestedReason: String?
     /// The index and term of the snapshot from which a cluster starts once snapshots work.
     package var base = 0
     package var notes: [String] = []
@@ -39,6 +46,8 @@ package struct Greeting: Hashable, Sendable {
             case "tick": tick = min(max(try reader.integer(), 1), 60_000)
             case "faults": faults = try reader.choice()
             case "stage": stage = try reader.choice()
+            case "written": written = try reader.ifUnderstood { try $0.choice() as Stage }
+            case "untested": untestedReason = try reader.ifUnderstood { try $0.string() }
             case "base": base = max(try reader.integer(), 0)
             case "notes": notes = try reader.strings()
             case "error": refusal = try reader.string()
@@ -78,6 +87,8 @@ package struct PausePoint: Hashable, Sendable {
     package var operation = Operation.lock
     /// How often the fuzzer chooses it, relative to the others.
     var weight = 1
+    /// If the point counts only after a change of the node's role or term, the role after it.
+    var newRole: Role?
 
     init(_ reader: inout JSONReader) throws(ProtocolError) {
         try reader.object { reader, key throws(ProtocolError) in
@@ -85,6 +96,7 @@ package struct PausePoint: Hashable, Sendable {
             case "name": name = try reader.string()
             case "where": location = try reader.string()
             case "before": operation = try reader.choice()
+            case "after": newRole = try reader.ifUnderstood { try Role(&$0) }
             case "weight": weight = min(max(try reader.integer(), 0), 1_000)
             default: try reader.skipValue()
             }
@@ -98,6 +110,8 @@ package struct PausePoint: Hashable, Sendable {
 /// How far an implementation has come. Each stage includes the earlier ones.
 package enum Stage: String, CaseIterable, Comparable, Sendable {
     case elections, replication, persistence, snapshots
+
+    package var previous: Stage? { Stage.allCases.last { $0 < self } }
 
     package static func < (one: Stage, other: Stage) -> Bool {
         allCases.prefix { $0 != other }.contains(one)
@@ -117,7 +131,7 @@ package enum FaultModel: String, CaseIterable, Sendable {
     package var harshFaults: Set<HarshFault> {
         switch self {
         case .tinykv: [.reordering, .duplication]
-        case .mit: [.duplication, .longDelays, .clockDrift, .unplannedSnapshots]
+        case .mit: [.duplication, .longDelays, .clockDrift]
         case .all: []
         }
     }
@@ -125,6 +139,5 @@ package enum FaultModel: String, CaseIterable, Sendable {
 
 /// A fault that Raft must tolerate, but that some labs do not test.
 package enum HarshFault: String, CaseIterable, Sendable {
-    case reordering, duplication, longDelays, clockDrift, unplannedSnapshots
-    case crashesBetweenWrites
+    case reordering, duplication, longDelays, clockDrift, crashesBetweenWrites
 }

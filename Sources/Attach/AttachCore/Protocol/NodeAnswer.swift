@@ -46,7 +46,7 @@ package struct NodeAnswer: Hashable, Sendable {
     }
 
     /// Whether the node cannot take any more requests.
-    package var isFatal: Bool { problems.contains { !$0.kind.isWarning } }
+    package var isFatal: Bool { problems.contains { $0.kind.isFatal } }
 
     /// Whether the node did the same in both. Output and warnings don't count: they may contain the
     /// time of day, or be given only once.
@@ -86,14 +86,19 @@ package struct AppliedEntry: Hashable, Sendable {
 package struct NodeProblem: Hashable, Sendable {
     package enum Kind: String, CaseIterable, Sendable {
         case panic, exit, loop, deadlock, flood, memory, invalid, misreport, polling, sleepWithLock
+        /// Something that only the lab's own tester rejects.
+        case tester
 
         package var isWarning: Bool { self == .polling || self == .sleepWithLock }
+        package var isFatal: Bool { !isWarning && self != .tester }
     }
 
     package var kind = Kind.panic
     package var message = ""
     /// Locations such as `raft.go:214`, innermost first.
     package var locations: [String] = []
+    /// A test of the lab that fails because of it.
+    package var labTest: String?
 
     package init(_ kind: Kind, message: String = "", locations: [String] = []) {
         (self.kind, self.message, self.locations) = (kind, message, locations)
@@ -104,6 +109,7 @@ package struct NodeProblem: Hashable, Sendable {
             switch key {
             case "kind": kind = try reader.choice()
             case "message": message = try reader.string()
+            case "test": labTest = try reader.ifUnderstood { try $0.string() }
             case "where": locations = try reader.strings()
             default: try reader.skipValue()
             }

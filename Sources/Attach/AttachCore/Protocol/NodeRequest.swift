@@ -3,7 +3,9 @@ import RaftCore
 /// One request to a node.
 package struct NodeRequest: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
-        case start(nodes: Int, base: Int, snapshotEvery: Int, options: [LibraryOption] = [])
+        case start(
+            nodes: Int, base: Int, snapshotEvery: Int, options: [LibraryOption] = [],
+            isStrict: Bool = false)
         case tick
         /// - Parameter hasMore: whether another message of the same batch follows.
         case deliver(from: NodeID, NodeMessage, hasMore: Bool)
@@ -36,10 +38,11 @@ package struct NodeRequest: Hashable, Sendable {
             line += String(value).utf8
         }
         switch action {
-        case .start(let nodes, let base, let snapshotEvery, let options):
+        case .start(let nodes, let base, let snapshotEvery, let options, let isStrict):
             number(#"{"do":"start","nodes":"#, nodes)
             number(#","base":"#, base)
             number(#","snapshotEvery":"#, snapshotEvery)
+            if isStrict { text(#","strict":true"#) }
             for option in options { line += #","\#(option.name)":\#(option.value)"#.utf8 }
         case .pause(let point): line += #"{"do":"pause","point":"\#(point)""#.utf8
         case .resume: text(#"{"do":"resume""#)

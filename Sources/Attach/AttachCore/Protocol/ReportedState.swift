@@ -100,7 +100,7 @@ package struct ReportedLog: Hashable, Sendable {
 }
 
 extension Role {
-    fileprivate init(_ reader: inout JSONReader) throws(ProtocolError) {
+    init(_ reader: inout JSONReader) throws(ProtocolError) {
         switch try reader.key() {
         case "follower": self = .follower
         case "precandidate": self = .preCandidate

@@ -24,6 +24,8 @@ package enum ClusterCommand: Hashable, Sendable {
     /// Removes all faults within a majority, cuts off the other nodes, and fails unless that
     /// majority makes progress. It demands more than `recover`, which older recordings contain.
     case stabilize(NodeSet, commits: Bool)
+    /// Removes all faults and proposes nothing. It fails unless a leader is elected and stays.
+    case idle
     /// Makes the next goroutine of a node that reaches a point wait there.
     case pause(NodeID, point: String)
     /// Ends the pauses of one node, or of all nodes for nil.
@@ -72,7 +74,7 @@ extension ClusterCommand {
     /// The nodes that the command names.
     package var nodes: NodeSet {
         switch self {
-        case .step, .tickUntilSent, .recover: []
+        case .step, .tickUntilSent, .recover, .idle: []
         case .tick(let node, _), .propose(let node, _), .heal(let node), .resume(let node),
             .burst(let node, _):
             node.map { [$0] } ?? []
@@ -95,7 +97,7 @@ extension ClusterCommand {
         func new(_ group: NodeSet) -> NodeSet { NodeSet(group.intersection(kept).map(new)) }
         guard nodes.isEmpty || !nodes.intersection(kept).isEmpty else { return nil }
         return switch self {
-        case .step, .tickUntilSent, .recover: self
+        case .step, .tickUntilSent, .recover, .idle: self
         case .tick(let node, let count): .tick(node.map(new), count: count)
         case .timeout(let node): .timeout(new(node))
         case .run(let milliseconds, let group): .run(milliseconds: milliseconds, among: new(group))
@@ -131,6 +133,7 @@ extension ClusterCommand: CustomStringConvertible {
         func names(_ group: NodeSet) -> String { group.map { " \($0)" }.joined() }
         return switch self {
         case .step: "step"
+        case .idle: "idle"
         case .tick(_, let count): "tick" + names(nodes) + (count == 1 ? "" : " \(count)")
         case .tickUntilSent: "tick until sent"
         case .timeout(let node): "timeout \(node)"

@@ -15,6 +15,8 @@ package struct AttachSetup: Hashable, Sendable {
     package var replyDelay = 0
     /// Whether nodes that start together do so one tick after another.
     package var isStaggered = false
+    /// Whether to make the checks that change the course of a run, which older recordings lack.
+    package var isStrict = false
     package var libraryOptions: [LibraryOption] = []
     /// Whether the nodes run with the store around their Raft.
     package var hasStore = false
@@ -36,9 +38,10 @@ package struct AttachSetup: Hashable, Sendable {
         return setup
     }
 
-    /// This setup with the timing of the implementation's own tester.
+    /// This setup with the timing and the checks of the implementation's own tester.
     package func timed(like greeting: Greeting) -> AttachSetup {
         var setup = self
+        setup.isStrict = true
         if greeting.isMITLab { (setup.blockingTime, setup.isStaggered) = (7_000, true) }
         return setup
     }
@@ -65,6 +68,7 @@ extension AttachSetup: CustomStringConvertible {
         if blockingTime > 0 { words.append("blocking=\(blockingTime)ms") }
         if replyDelay > 0 { words.append("reply-delay=\(replyDelay)ms") }
         if isStaggered { words.append("stagger=1") }
+        if isStrict { words.append("strict=1") }
         return (words + libraryOptions.map { "\($0.name)=\($0.value)" }).joined(separator: " ")
     }
 }
@@ -77,6 +81,22 @@ package struct Schedule: Hashable, Sendable {
     package init(_ setup: AttachSetup, commands: [ClusterCommand] = []) {
         (self.setup, self.commands) = (setup, commands)
     }
+
+    /// The latest stage of the lab that it makes use of.
+    package var stage: Stage {
+        let stages: [Stage] = commands.map { command in
+            switch command {
+            case .compact: .snapshots
+            case .restart: .persistence
+            case .propose, .burst, .stabilize(_, commits: true), .recover(commits: true):
+                .replication
+            default: .elections
+            }
+        }
+        return setup.snapshotEvery > 0 ? .snapshots : stages.max() ?? .elections
+    }
+
+    var hasPause: Bool { commands.contains { if case .pause = $0 { true } else { false } } }
 
     /// The schedule as text: the `cluster` line and then the commands.
     package var lines: [String] { [setup.description] + commands.map(\.description) }

@@ -13,6 +13,7 @@ package struct ScheduleParser {
         "step", "tick", "timeout", "run", "elect", "settle", "recover", "propose", "deliver",
         "drop", "duplicate", "hold", "release", "delay", "crash", "restart", "compact",
         "partition", "isolate", "cut", "heal", "stabilize", "pause", "resume", "burst", "task",
+        "idle",
     ]
     /// The most ticks or milliseconds in one command, so that each ends soon.
     package static let longestWait = 60_000
@@ -85,6 +86,7 @@ package struct ScheduleParser {
         case "stabilize":
             let commits = !take("leader")
             return .stabilize(try group(), commits: commits)
+        case "idle": return .idle
         case "pause":
             let node = try node()
             guard let point = words.popFirst() else { throw error(.point) }
@@ -136,6 +138,7 @@ package struct ScheduleParser {
             switch (name, value) {
             case ("blocking", 0...): setup.blockingTime = value
             case ("reply-delay", 0...): setup.replyDelay = value
+            case ("strict", 0...1): setup.isStrict = value == 1
             case ("stagger", 0...1): setup.isStaggered = value == 1
             case (_, 0...1_000_000) where LibraryOption.choices.contains { $0.name == name }:
                 setup.libraryOptions.removeAll { $0.name == name }

@@ -8,6 +8,9 @@ extension AttachFinding {
     var wrongResult: (String, Int)? {
         guard let problem else { return nil }
         let name = problem.message.hasPrefix("Start") ? "Start" : "GetState"
+        if problem.kind == .tester, problem.message.contains("after Snapshot") {
+            return ("Snapshot", 0)
+        }
         if problem.kind == .invalid { return ("Ready", 4) }
         return problem.kind == .misreport ? (name, 0) : nil
     }
@@ -24,6 +27,7 @@ extension AttachFinding {
     var isAboutApplying: Bool {
         switch kind {
         case .violation(.service), .observed(.appliedAfterSnapshot): true
+        case .problem(let problem): problem.kind == .tester && problem.message.contains("ApplyMsg")
         default: false
         }
     }
@@ -37,7 +41,7 @@ extension AttachFinding {
         switch kind {
         case .violation(.vote(.withoutMajority)), .violation(.vote(.countedStaleVote)),
             .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
-            .observed(.appendWithoutLeading):
+            .observed(.appendWithoutLeading), .observed(.yieldedToOldTerm):
             ["state", "role", "status"]
         case .violation(.vote): ["vote"]
         case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved): ["term"]
@@ -66,7 +70,7 @@ extension Stall.Cause {
         case .votesIgnored(let node, _, let peers), .notCommitted(let node, _, let peers, _, _):
             (node, peers.first { $0 != node })
         case .neverAsked(let node, let peer, _), .silent(let node, let peer, _, _),
-            .crawled(let node, let peer, _, _, _):
+            .crawled(let node, let peer, _, _, _), .impatient(let node, let peer, _):
             (node, peer)
         case .refused(let refusal): (refusal.voter, refusal.candidate)
         case .repeated(let request, _, _): (request.from, request.to)

@@ -19,6 +19,9 @@ extension GoOverlay {
         let pairs = fields.sorted { $0.key < $1.key }.map { "\(literal($0)): \(literal($1))" }
         let main = AdapterFiles.text("mit/main/main.go")
             .replacingText("string{}", with: "string{\(pairs.joined(separator: ", "))}")
+            .replacingText(
+                "testerYear = 0",
+                with: "testerYear = \(GoSource(folder: raft.folder).testerYear ?? 0)")
         add(text: main, named: "main.go", toPackage: "main")
         for package in localPackages where package.name == "labrpc" {
             try redirectCalls(in: package)
@@ -74,6 +77,17 @@ extension GoOverlay {
 }
 
 extension GoSource {
+    /// The first year in which the lab's tester behaved like the one in this checkout, if it has one.
+    var testerYear: Int? {
+        let tester = GoSource.names(in: folder.parentFolder + "/tester1")
+        if tester.contains("sockrpc") || !tester.isEmpty && files["proxy.go"] != nil { return 2026 }
+        if !tester.isEmpty { return 2025 }
+        guard let config = files.values.first(where: { $0.offset(of: "func make_config(") != nil })
+        else { return nil }
+        if config.offset(of: "ingestSnap(") == nil { return 2021 }
+        return config.offset(of: ".CondInstallSnapshot(") == nil ? 2023 : 2022
+    }
+
     /// Leaves out what only the lab's tester and the other labs need, so that Go has nothing to
     /// download. Since 2025, the tester is among the Raft package's own dependencies.
     fileprivate var labSubstitutes: [String: String?] {

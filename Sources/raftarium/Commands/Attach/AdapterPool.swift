@@ -24,11 +24,6 @@ final class AdapterPool: Sendable {
         Double(adapters.reduce(cpuNanoseconds()) { $0 + $1.cpuNanoseconds }) / 1e9
     }
 
-    /// - Throws: if an adapter itself has broken, so that its answers mean nothing.
-    func check() throws(AttachTargetError) {
-        if let error = adapters.lazy.compactMap(\.error).first { throw AttachTargetError(error) }
-    }
-
     /// Runs seeds until the tally needs no more, the time is up, or the user interrupts.
     func fuzz(with fuzzer: AttachFuzzer, _ search: AttachRun.Search) throws(AttachTargetError)
         -> FuzzTally
@@ -70,21 +65,6 @@ final class AdapterPool: Sendable {
             throw AttachTargetError(first.error)
         }
         return result
-    }
-
-    /// Transforms each item on whichever adapter is free, and keeps the order.
-    func map<Item: Sendable, Result: Sendable>(
-        _ items: [Item], _ transform: @Sendable (Item, AdapterProcess) -> Result
-    ) -> [Result] {
-        let next = Atomic(0)
-        let results = Mutex([Result?](repeating: nil, count: items.count))
-        forEachAdapter { adapter, _ in
-            while case let offset = next.add(1, ordering: .relaxed).oldValue, offset < items.count {
-                let result = transform(items[offset], adapter)
-                results.withLock { $0[offset] = result }
-            }
-        }
-        return results.withLock { $0.compactMap(\.self) }
     }
 
     private func forEachAdapter(_ work: @Sendable (AdapterProcess, _ isFirst: Bool) -> Void) {

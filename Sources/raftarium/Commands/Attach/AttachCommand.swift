@@ -20,6 +20,9 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.attach.layer"))
     var layer: Layer?
 
+    @Option(help: .say("cli.attach.stage"))
+    var stage: Stage?
+
     @Option(help: .say("cli.attach.nodes"))
     var nodes: Int?
 
@@ -113,7 +116,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         if fuzz, replay != nil { throw ValidationError(say("cli.attach.fuzzOrReplay")) }
         let forFuzzing = [
             ("--seconds", seconds != nil), ("--runs", runs != nil), ("--faults", faults != nil),
-            ("--keep-going", keepGoing), ("--jobs", jobs != nil),
+            ("--keep-going", keepGoing), ("--jobs", jobs != nil), ("--stage", stage != nil),
         ]
         let forReports = [("--json", json), ("--test", test != nil), ("--save", save != nil)]
         let unused = fuzz ? [] : replay == nil ? forFuzzing + forReports : forFuzzing
@@ -129,6 +132,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     }
 
     func run() throws {
+        let start = realMicroseconds()
         try checkOutputFiles()
         let script = try replay.map(AttachScript.init)
         let isReporting = fuzz || script != nil
@@ -149,13 +153,14 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
             return try AttachScreen(target, attachment, appearance).show(
                 Schedule(setup), ignoring: ignoredRules)
         }
-        try AttachReporter(self, target, attachment, script).run()
+        try AttachReporter(self, target, attachment, script).run(since: start)
     }
 
     private func target(wantsStore: Bool) throws -> AttachTarget {
-        let target = try reportingFailure { () throws(AttachTargetError) in
+        var target = try reportingFailure { () throws(AttachTargetError) in
             try AttachTarget(folder: folder, command: command, fields: fields)
         }
+        target.stage = stage
         guard wantsStore, folder != nil else { return target }
         guard let store = target.store else {
             throw reportError(target.storeNote ?? say("cli.attach.store.noLayers"))
@@ -164,8 +169,12 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     }
 
     func launch(_ target: AttachTarget) throws(AttachTargetError) -> Attachment {
-        showProgress(say("cli.attach.building", ["name": target.name]))
-        defer { showProgress(nil) }
+        let progress = WaitingLine { [name = target.name, folder] seconds in
+            seconds < 5 || folder == nil
+                ? say("cli.attach.building", ["name": name])
+                : say("cli.attach.stillBuilding", ["seconds": seconds])
+        }
+        defer { progress.end() }
         return try target.launch(seconds: timeLimit)
     }
 
@@ -192,3 +201,5 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         }
     }
 }
+
+extension Stage: ExpressibleByArgument {}

@@ -28,84 +28,81 @@ struct AttachReporter {
         if attachment.adapter.greeting.hasStore, !attachment.hasOwnAdapter {
             attachment.storeNote = say("cli.attach.store.raftFirst")
         }
-        first = (target, AttachRun(attachment, ignoring: rules))
+        var run = AttachRun(attachment, ignoring: rules, isQuiet: options.json)
+        run.report.storeNote = next == nil ? target.storeNote : nil
+        first = (target, run)
     }
 
-    func run() throws {
+    /// - Parameter start: when the command began, in real microseconds.
+    func run(since start: Int) throws {
         var layers = [first]
-        if let script {
-            introduce(first.run)
-            try layers[0].run.replay(script)
-            try conclude(&layers[0].run)
-            printAsJSON(layers[0].run)
-        } else {
-            try Interruption.catching {
-                try fuzz(&layers[0].run)
-                if let store = try goOn(after: &layers[0].run) { layers.append(store) }
-                printAsJSON(layers[0].run)
-                // A search that was cut short must not look like one that found nothing.
-                if layers.last?.run.report.failures.isEmpty == true {
-                    Interruption.exitIfRequested()
+        do {
+            if let script {
+                try layers[0].run.replay(script)
+                finish(&layers, since: start)
+            } else {
+                try Interruption.catching {
+                    try layers[0].run.fuzz(search)
+                    if let store = try goOn(after: &layers[0].run) { layers.append(store) }
+                    finish(&layers, since: start)
+                    // A search that was cut short must not look like one that found nothing.
+                    if layers[0].run.report.overallVerdict != .broken {
+                        Interruption.exitIfRequested()
+                    }
                 }
             }
+        } catch let error as AttachTargetError {
+            try options.reportingFailure { () throws(AttachTargetError) in throw error }
         }
-        let last = layers[layers.count - 1]
-        try writeTest(
-            for: layers[0], isStoreBroken: layers.count > 1 && last.run.report.verdict == .broken)
-        try keep(last.run.schedule == nil ? layers[0] : last)
-        let verdict = last.run.report.verdict
+        let broken = layers.firstIndex { $0.run.report.verdict == .broken }
+        try writeTest(for: layers[0], isStoreBroken: broken == 1)
+        try keep(layers[broken ?? layers.lastIndex { $0.run.schedule != nil } ?? 0])
+        let verdict = layers[0].run.report.overallVerdict
         if verdict != .none { throw ExitCode(verdict == .broken ? 1 : 2) }
     }
 
     // MARK: Testing
 
-    private func fuzz(_ run: inout AttachRun) throws {
-        introduce(run)
-        let search = AttachRun.Search(
+    private var search: AttachRun.Search {
+        AttachRun.Search(
             microseconds: options.timeLimit.map { $0 * 1_000_000 / (next == nil ? 1 : 2) },
             runs: options.runs, firstSeed: options.seed ?? 1, usesAllFaults: options.faults == .all,
             keepsGoing: options.keepGoing, jobs: options.jobs)
-        try options.reportingFailure { () throws(AttachTargetError) in try run.fuzz(search) }
-        try conclude(&run)
     }
 
-    /// Tests the raftstore, unless the raft package has left a doubt or the build fails.
-    private func goOn(after raft: inout AttachRun) throws -> Layer? {
-        guard let next, raft.report.verdict == .none, !Interruption.isRequested else { return nil }
-        if !options.json { printOut("") }
-        var run: AttachRun
-        do { run = AttachRun(try options.launch(next), ignoring: rules) } catch {
+    /// Tests the raftstore, whatever has come of the raft package.
+    private func goOn(after raft: inout AttachRun) throws(AttachTargetError) -> Layer? {
+        guard let next, !Interruption.isRequested else { return nil }
+        var hasStarted = false
+        do {
+            var store = AttachRun(try options.launch(next), ignoring: rules, isQuiet: options.json)
+            hasStarted = true
+            var search = search
+            let outdoesStore = raft.report.probe.outdoes(store.report.probe)
+            let hasPassed = raft.report.verdict == .none
+            search.raftPackage = hasPassed ? .passed : .failed(outdoesStore: outdoesStore)
+            try store.fuzz(search)
+            raft.report.store = .tested(store.report)
+            return (next, store)
+        } catch {
+            if hasStarted, raft.report.verdict != .broken { throw error }
             let reason = error.message.replacing("\t", with: "    ")
             raft.report.store = .notBuilt(reason: reason)
-            if !options.json { printOut(say("cli.attach.store.notBuilt", ["reason": reason])) }
+            raft.show(say("cli.attach.store.notBuilt", ["reason": reason]))
             return nil
         }
-        try fuzz(&run)
-        raft.report.store = .tested(run.report)
-        return (next, run)
     }
 
-    // MARK: Reporting
-
-    private func formatter(_ run: AttachRun) -> AttachReportFormatter {
-        AttachReportFormatter(run.report, l10n: l10n, columns: TerminalSize.textColumns)
-    }
-
-    private func introduce(_ run: AttachRun) {
-        if !options.json { printOut(formatter(run).introduction + "\n") }
+    /// Prints how long everything took, or the whole report as JSON.
+    private func finish(_ layers: inout [Layer], since start: Int) {
+        // Only the CPU time of a process that has ended counts.
+        for layer in layers { layer.run.attachment.adapter.stop() }
+        layers[0].run.report.duration = (
+            Double(realMicroseconds() - start) / 1e6, cpuSecondsWithChildren()
+        )
+        let formatter = layers[0].run.formatter
+        if options.json { printJSON(formatter.json) } else { printOut(formatter.duration ?? "") }
         flushOutput()
-    }
-
-    private func conclude(_ run: inout AttachRun) throws {
-        run.addEvidence()
-        try options.reportingFailure(run.attachment.checkAdapter)
-        if let fault = run.adapterFault { throw reportError(AttachNarrator(l10n).message(fault)) }
-        if !options.json { printOut(formatter(run).text) }
-        flushOutput()
-    }
-
-    private func printAsJSON(_ run: AttachRun) {
-        if options.json { printJSON(formatter(run).json) }
     }
 
     // MARK: Keeping the result

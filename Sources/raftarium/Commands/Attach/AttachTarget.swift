@@ -14,6 +14,8 @@ struct AttachTarget {
     /// The folder or the command, as the user typed it.
     let name: String
     private var source: Source
+    /// The last stage to test; nil for the last one with a sign of its code.
+    var stage: Stage?
 
     init(folder: String?, command: String?, fields: [String: String]) throws(AttachTargetError) {
         name = folder ?? command ?? ""
@@ -73,7 +75,9 @@ struct AttachTarget {
         }
         // The trial of the stages takes correct code a fraction of a second.
         let end = seconds.map { realMicroseconds() + max($0, 10) * 1_000_000 } ?? .max
-        let probe = StageProbe(adapter) { realMicroseconds() > end || Task.isCancelled }
+        let probe = StageProbe(adapter, chosen: stage) {
+            realMicroseconds() > end || Task.isCancelled
+        }
         let attachment = Attachment(adapter: adapter, probe: probe, built: built)
         attachment.storeNote = storeNote
         try attachment.checkAdapter()
@@ -114,7 +118,7 @@ final class Attachment {
         (self.adapter, self.probe, self.built) = (adapter, probe, built)
     }
 
-    var setup: AttachSetup { AttachSetup(for: adapter.greeting, at: probe.stage) }
+    var setup: AttachSetup { probe.setup }
 
     var hasOwnAdapter: Bool { built == nil }
 
@@ -173,6 +177,8 @@ struct AttachTargetError: Error {
                 .joined(separator: "\n")
         }
     }
+
+    init(_ fault: AdapterFault) { message = AttachNarrator(l10n).message(fault) }
 
     init(_ error: GoError) {
         message =

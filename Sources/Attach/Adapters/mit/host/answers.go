@@ -17,6 +17,9 @@ type startResult struct {
 	isLeader    bool
 }
 
+// skeletonResult is what Start returns on every node until the student begins part B.
+var skeletonResult = startResult{-1, -1, true}
+
 // How many ticks the role field may disagree with GetState, in case it is updated separately.
 const roleLagTicks = 8
 
@@ -28,6 +31,7 @@ func (n *node) misreport(format string, values ...any) {
 func (n *node) checkStart(result startResult, wasLeader bool, termBefore int64) {
 	switch {
 	case !result.isLeader || n.term != termBefore:
+	case result.index < 1 && n.lab.profile.Written == "elections":
 	case !wasLeader && !n.isLeader:
 		n.misreport("Start returns isLeader=true, but GetState says that the node isn't the leader")
 	case result.term != n.term:

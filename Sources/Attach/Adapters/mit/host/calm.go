@@ -25,6 +25,11 @@ type calmRun struct {
 	requests atomic.Int64
 	states   *stateGuesses
 	messages *messageGuesses
+	signs    signs
+	changes  changePoints
+	noOps    noOpRuns
+	// Whether the history is still the one that the guesses expect.
+	isGuessing bool
 
 	inFlight []flight
 	failed   []flight // calls that fail at the next tick
@@ -47,6 +52,7 @@ type flight struct {
 // perform calls save whenever it knows more.
 func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 	c.terms, c.indexes = map[int64]int64{}, map[int64]int64{}
+	c.changes, c.noOps = changePoints{}, noOpRuns{}
 	save(&profile{Notes: []string{stoppedEarlyNote}, Points: monitor.Points()})
 	for id := 1; id <= calmNodes; id++ {
 		c.ask(protocol.Request{Do: "start", Node: id, Nodes: calmNodes})
@@ -60,6 +66,7 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 		return
 	}
 	c.states, c.messages = newStateGuesses(c.node(1), options), newMessageGuesses(c, options)
+	c.isGuessing = true
 	// Nodes with equal timeouts would tie forever if they all started in the same instant.
 	for id := 1; id <= calmNodes; id++ {
 		for range calmNodes - id {
@@ -67,66 +74,55 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 		}
 	}
 	// Each phase returns whether the solution has come far enough for the next.
-	stage := ""
-	phases := []func(*string) bool{c.elect, c.replicate, c.overwrite, c.compact, c.catchUp}
-	for _, phase := range phases {
-		continues := phase(&stage)
-		save(c.profile(stage, c.hasFailed || continues))
-		if c.hasFailed || !continues {
-			return
+	for _, phase := range []func() bool{c.elect, c.replicate, c.overwrite, c.compact, c.catchUp} {
+		if !phase() || c.hasFailed {
+			break
 		}
+		save(c.profile(true))
 	}
-	save(c.profile(stage, false))
+	isIncomplete := c.hasFailed
+	save(c.profile(isIncomplete))
+	if !c.signs.hasCalledSnapshot {
+		c.provokeSigns()
+		save(c.profile(isIncomplete))
+	}
 }
 
-func (c *calmRun) profile(stage string, isIncomplete bool) *profile {
-	p := &profile{Stage: stage, Points: monitor.Points()}
-	c.states.conclude(p)
-	c.messages.conclude(p)
-	if isIncomplete {
+func (c *calmRun) profile(isIncomplete bool) *profile {
+	p := &profile{Points: append(monitor.Points(), c.changes.all()...), HidesNoOps: c.hidesNoOps()}
+	c.signs.compacts = c.signs.compacts || c.states.log.hasSeenCompaction()
+	c.signs.conclude(p, c.lab.hasSnapshots())
+	unknowns := append(c.states.conclude(p), c.messages.conclude(p)...)
+	if p.HidesNoOps && (p.Log == nil || c.signs.compacts && p.Log.Compaction == nil) {
+		p.forgetIndexes()
+		unknowns = []unknown{{meaning: "the log and its indexes, which count no-ops that applyCh doesn't", hadCandidates: true}}
+	}
+	p.Notes = append(p.Notes, c.states.options.notes(unknowns)...)
+	if isIncomplete && len(unknowns) == 0 {
 		p.Notes = append(p.Notes, stoppedEarlyNote)
-	} else if stage == "persistence" && !c.lab.hasSnapshots() {
-		p.Notes = append(p.Notes, noSnapshotsNote)
-	} else if stage != "" {
-		p.Notes = append(p.Notes, untestedNotes[stage])
 	}
 	return p
 }
 
-const (
-	stoppedEarlyNote = "Your code failed in the calm run that verifies where it keeps its state, so " +
-		"some values may be shown as unknown."
-	noSnapshotsNote = "Snapshots aren't tested, because the code lacks the interface that the lab has " +
-		"had since 2021: a method Snapshot(int, []byte), and SnapshotValid in ApplyMsg."
-)
-
-var untestedNotes = map[string]string{
-	"replication": "Restarts and snapshots aren't tested yet, because no node has saved anything in its Persister.",
-	"persistence": "Snapshots aren't tested yet, because Snapshot neither saved one nor shortened the log.",
+func (c *calmRun) hidesNoOps() bool {
+	return slices.ContainsFunc(c.connected(), func(n *node) bool { return n != nil && n.service.hasHiddenNoOps() })
 }
 
+const stoppedEarlyNote = "Your code failed in the calm run that verifies where it keeps its state, so " +
+	"some values may be shown as unknown."
+
 // elect changes the leader a few times, so that terms differ from indexes and node numbers.
-func (c *calmRun) elect(*string) bool {
+func (c *calmRun) elect() bool {
 	if !c.runUntil(patience, func() bool { return c.leader() != nil }) {
 		return false
 	}
 	return c.settle() && c.changeLeader() && c.changeLeader()
 }
 
-func (c *calmRun) replicate(stage *string) bool {
-	if !c.lab.servers[1].hasSavedState() && !c.lab.servers[2].hasSavedState() {
-		// Elections have changed the term, so a solution with persistence would have saved it.
-		*stage = "replication"
-	}
-	replicates := c.commit(5) && c.changeLeader() && c.commit(2)
-	if c.lab.servers[1].hasSavedState() {
-		*stage = ""
-	}
-	return replicates
-}
+func (c *calmRun) replicate() bool { return c.commit(5) && c.changeLeader() && c.commit(2) }
 
 // overwrite lets a new leader replace several entries of the old leader with one.
-func (c *calmRun) overwrite(stage *string) bool {
+func (c *calmRun) overwrite() bool {
 	old := c.leader().server.id
 	c.isolated = old
 	for range 3 {
@@ -134,17 +130,11 @@ func (c *calmRun) overwrite(stage *string) bool {
 		c.ask(protocol.Request{Do: "propose", Node: old, Command: c.commands})
 	}
 	isElected := c.runUntil(patience, func() bool { return c.leader() != nil })
-	if !isElected || !c.commit(1) || !c.reconnect() || *stage != "" {
-		return false
-	}
-	if !c.lab.hasSnapshots() {
-		*stage = "persistence"
-	}
-	return *stage == ""
+	return isElected && c.commit(1) && c.reconnect() && c.lab.hasSnapshots()
 }
 
 // compact takes snapshots at different indexes, none of which is the last.
-func (c *calmRun) compact(stage *string) bool {
+func (c *calmRun) compact() bool {
 	c.states.log.beginCompaction()
 	for _, lag := range []int64{6, 2} {
 		for id := 1; id <= calmNodes; id++ {
@@ -153,8 +143,7 @@ func (c *calmRun) compact(stage *string) bool {
 		if !c.commit(1) {
 			return false
 		}
-		if len(c.lab.servers[1].savedSnapshot()) == 0 && !c.states.log.hasSeenCompaction() {
-			*stage = "persistence"
+		if !c.signs.compacts && !c.states.log.hasSeenCompaction() {
 			return false
 		}
 	}
@@ -162,15 +151,19 @@ func (c *calmRun) compact(stage *string) bool {
 }
 
 // catchUp lets a follower fall behind a snapshot, and then restarts it.
-func (c *calmRun) catchUp(*string) bool {
+func (c *calmRun) catchUp() bool {
 	follower := c.leader().server.id%calmNodes + 1
 	c.isolated = follower
+	var lag int64
+	if c.hidesNoOps() {
+		lag = 1 // A no-op at the start of the log would look like a placeholder.
+	}
 	if !c.commit(3) {
 		return false
 	}
 	for id := 1; id <= calmNodes; id++ {
 		if id != follower {
-			c.takeSnapshot(id, 0)
+			c.takeSnapshot(id, lag)
 		}
 	}
 	if !c.reconnect() || !c.commit(1) {
@@ -213,18 +206,24 @@ func (c *calmRun) commit(count int) bool {
 		if !isAccepted() && !c.runUntil(time.Second, isAccepted) {
 			return false
 		}
-		c.terms[answer.Accepted.Value], c.indexes[c.commands] = leader.term, answer.Accepted.Value
+		c.noOps.learn(c.states.log.commands(leader))
+		index := answer.Accepted.Value
+		if len(c.noOps) > 0 {
+			index = max(index, c.lastIndex()+int64(c.noOps[c.commands])+1)
+		}
+		c.terms[index], c.indexes[c.commands] = leader.term, index
 	}
 	return c.settle()
 }
 
 // settle waits until the connected nodes agree and are idle, and then checks the guesses.
 func (c *calmRun) settle() bool {
+	applied := func(n *node) int64 { return n.service.lastVisible(n.service.applied()) }
 	agree := func() bool {
 		leader := c.leader()
 		return leader != nil && !slices.ContainsFunc(c.connected(), func(n *node) bool {
 			return n.term != leader.term || n.isLeader != (n == leader) ||
-				n.service.applied() != max(leader.service.applied(), c.lastIndex())
+				applied(n) != max(applied(leader), c.lastIndex())
 		})
 	}
 	if !c.runUntil(patience/2, agree) {
@@ -235,6 +234,9 @@ func (c *calmRun) settle() bool {
 		return false
 	}
 	for _, n := range c.connected() {
+		if n.service.hasHiddenNoOps() {
+			n.service.skipNoOps(trailingNoOps(c.states.log.commands(n)))
+		}
 		if c.hasFailed = c.hasFailed || c.states.log.showsBug(n); !c.hasFailed {
 			c.states.checkSettled(n, c.terms)
 		}
@@ -320,6 +322,11 @@ func (c *calmRun) ask(request protocol.Request) *protocol.Answer {
 		return answer
 	}
 	protocol.Seed(c.requests.Add(1))
+	if c.isGuessing && c.node(request.Node) != nil {
+		n := c.node(request.Node)
+		n.service.noOps = c.noOps
+		n.monitor.WatchForChange(n.standing)
+	}
 	c.lab.handle(&request, answer)
 	for _, problem := range answer.Problems {
 		c.hasFailed = c.hasFailed || problem.Kind == "deadlock" || problem.Kind == "invalid"
@@ -328,11 +335,23 @@ func (c *calmRun) ask(request protocol.Request) *protocol.Answer {
 	for _, message := range answer.Send {
 		c.inFlight = append(c.inFlight, flight{message, request.Node})
 	}
-	if n := c.node(request.Node); c.states != nil {
-		for _, message := range answer.Send {
-			c.messages.check(n, message)
-			c.states.checkSent(n, message)
+	if n := c.node(request.Node); n != nil && n.raft.IsValid() {
+		c.signs.look(n)
+		if c.isGuessing {
+			c.observe(n, answer.Send)
 		}
 	}
 	return answer
+}
+
+// observe shows the guesses what a node has just done.
+func (c *calmRun) observe(n *node, sent []protocol.Message) {
+	c.changes.learn(n)
+	if n.service.hasHiddenNoOps() && trailingNoOps(c.states.log.commands(n)) > trailingNoOps(n.service.commands) {
+		c.isSettled = false
+	}
+	for _, message := range sent {
+		c.messages.check(n, message)
+		c.states.checkSent(n, message)
+	}
 }

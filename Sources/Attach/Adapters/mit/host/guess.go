@@ -15,13 +15,14 @@ type guess[T comparable] struct {
 	candidates []T
 	confirmed  map[T]bool
 	// Whether the calm run has come to a situation that would have confirmed a correct candidate.
-	wasTested bool
-	describe  func(T) string // says how a candidate fails the next observation; may be nil
-	objection string         // why the last candidate was refuted
+	wasTested     bool
+	hadCandidates bool
+	describe      func(T) string // says how a candidate fails the next observation; may be nil
+	objection     string         // why the last candidate was refuted
 }
 
 func newGuess[T comparable](candidates []T) *guess[T] {
-	return &guess[T]{candidates: candidates, confirmed: map[T]bool{}}
+	return &guess[T]{candidates: candidates, confirmed: map[T]bool{}, hadCandidates: len(candidates) > 0}
 }
 
 // require removes the candidates that contradict an observation.
@@ -140,20 +141,4 @@ func structFor(name string, lab *lab) reflect.Type {
 		return handler.Type.In(2)
 	}
 	return nil
-}
-
-// note tells the user that something stays unknown, and why.
-func (o fieldOptions) note(name, meaning, objection string) string {
-	chosen, isChosen := o[name]
-	if objection != "" {
-		objection = " (" + objection + ")"
-	} else if isChosen {
-		objection = " (it has another type, or never had the expected value)"
-	}
-	if isChosen {
-		return fmt.Sprintf("In a calm run, the field %s didn't behave like %s%s, so that is shown as "+
-			"unknown and isn't checked.", chosen, meaning, objection)
-	}
-	return fmt.Sprintf("No field behaved like %s in a calm run%s, so that is shown as unknown and isn't "+
-		"checked. To name the field, use --field %s=FIELD.", meaning, objection, name)
 }

@@ -27,11 +27,12 @@ type logGuesses struct {
 	compacted *guess[*logLayout]
 	baseTerms *guess[*field]
 	// Whether the placeholder has failed to hold the term of the last compacted entry.
-	placeholderLacksTerm bool
-	hasShrunk            bool
+	placeholderLacksTerm  bool
+	hasShrunk             bool
+	startsWithPlaceholder bool
 }
 
-func newLogGuesses(fields []*field, options fieldOptions) *logGuesses {
+func newLogGuesses(n *node, fields []*field, options fieldOptions) *logGuesses {
 	var layouts []*logLayout
 	for _, slice := range options.pick("log", fields, isEntries, logName, anyName) {
 		entry := fieldsOf(slice.typ.Elem())
@@ -55,7 +56,14 @@ func newLogGuesses(fields []*field, options fieldOptions) *logGuesses {
 			layouts = append(layouts, &layout)
 		}
 	}
-	return &logGuesses{options: options, fields: fields, plain: newGuess(layouts)}
+	g := &logGuesses{options: options, fields: fields, plain: newGuess(layouts)}
+	// Every slice of entries is a candidate whatever its name, so --field can't add one.
+	g.plain.hadCandidates = true
+	if layout := first(layouts); layout != nil {
+		slice := layout.Slice.value(n.raft)
+		g.startsWithPlaceholder = slice.IsValid() && slice.Len() > 0
+	}
+	return g
 }
 
 // beginCompaction lists the conventions that the verified layout might have after a snapshot. A
@@ -130,14 +138,14 @@ func (g *logGuesses) showsBug(n *node) bool {
 	if g.compacted != nil || g.plain.best() == nil {
 		return false
 	}
-	log, applied := g.plain.best().read(n), n.service.commands
+	log, applied := g.plain.best().read(n), asLogged(n.service.commands)
 	return log != nil && !slices.Equal(log.Commands[:min(len(applied), len(log.Commands))], applied)
 }
 
 // isAppliedLog reports whether a log holds just what the node has applied since a snapshot.
 func isAppliedLog(log *protocol.Log, n *node, terms map[int64]int64) bool {
-	if log == nil || log.Base > n.service.snapshotIndex ||
-		!slices.Equal(log.Commands, n.service.commands[log.Base:]) {
+	if log == nil || log.Base > min(n.service.snapshotIndex, n.service.applied()) ||
+		!slices.Equal(log.Commands, asLogged(n.service.commands[log.Base:])) {
 		return false
 	}
 	for i, term := range log.Terms {
@@ -148,15 +156,14 @@ func isAppliedLog(log *protocol.Log, n *node, terms map[int64]int64) bool {
 	return true
 }
 
-func (g *logGuesses) conclude(p *profile) {
+func (g *logGuesses) conclude(p *profile) (unknowns []unknown) {
 	p.Log = g.plain.best()
 	switch {
 	case g.plain.hasFailed():
-		p.Notes = append(p.Notes, g.options.note("log", "the log (a slice of entries)", g.plain.objection))
+		unknowns = append(unknowns, g.plain.unknown("log", "the log"))
 	case g.compacted == nil:
 	case g.compacted.hasFailed():
-		p.Notes = append(p.Notes,
-			g.options.note("base", "the index at which the compacted log starts", g.compacted.objection))
+		unknowns = append(unknowns, g.compacted.unknown("base", "the log after a snapshot"))
 	case g.compacted.best() != nil:
 		layout, compaction := *g.compacted.best(), *g.compacted.best().Compaction
 		_, isChosen := g.options["baseTerm"]
@@ -164,8 +171,8 @@ func (g *logGuesses) conclude(p *profile) {
 		compaction.PlaceholderHasTerm = g.baseTerms.wasTested && !g.placeholderLacksTerm && !isChosen
 		layout.Compaction, p.Log = &compaction, &layout
 		if g.baseTerms.hasFailed() && !compaction.PlaceholderHasTerm {
-			p.Notes = append(p.Notes,
-				g.options.note("baseTerm", "the term of the last compacted entry", g.baseTerms.objection))
+			unknowns = append(unknowns, g.baseTerms.unknown("baseTerm", "the term of the last compacted entry"))
 		}
 	}
+	return unknowns
 }

@@ -174,7 +174,7 @@ func (g *rpcGuesses) checkReply(kind kind, n *node, reply reflect.Value) {
 	}
 }
 
-func (m *messageGuesses) conclude(p *profile) {
+func (m *messageGuesses) conclude(p *profile) (unknowns []unknown) {
 	p.Messages = map[string]*messageLayout{}
 	byKey := func(a, b rpc) int { return cmp.Compare(a.key(), b.key()) }
 	for _, rpc := range slices.SortedFunc(maps.Keys(m.byRPC), byKey) {
@@ -194,11 +194,12 @@ func (m *messageGuesses) conclude(p *profile) {
 		layout.ChecksHeartbeats = slices.Contains(g.heartbeatIndex.verified(), layout.Index) &&
 			(layout.LogTerm == nil || slices.Contains(g.heartbeatLogTerm.verified(), layout.LogTerm))
 		p.Messages[rpc.key()] = layout
-		p.Notes = append(p.Notes, m.notes(rpc, g)...)
+		unknowns = append(unknowns, g.unknowns(rpc)...)
 	}
+	return unknowns
 }
 
-func (m *messageGuesses) notes(rpc rpc, g *rpcGuesses) (notes []string) {
+func (g *rpcGuesses) unknowns(rpc rpc) (unknowns []unknown) {
 	parts := []struct {
 		name, meaning string
 		guess         *guess[*field]
@@ -210,8 +211,8 @@ func (m *messageGuesses) notes(rpc rpc, g *rpcGuesses) (notes []string) {
 	for _, part := range parts {
 		if part.guess.hasFailed() && (rpc.kind != heartbeatKind || part.name == "term") {
 			name, meaning := rpc.method+"."+part.name, part.meaning+" of "+rpc.method
-			notes = append(notes, m.options.note(name, meaning, part.guess.objection))
+			unknowns = append(unknowns, part.guess.unknown(name, meaning))
 		}
 	}
-	return notes
+	return unknowns
 }

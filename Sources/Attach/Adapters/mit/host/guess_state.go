@@ -51,7 +51,7 @@ func newStateGuesses(n *node, options fieldOptions) *stateGuesses {
 		role:      newGuess(roles),
 		vote:      newGuess(votes),
 		commit:    newGuess(withOffsets(options.pick("commit", fields, isInteger, commitName), 0, 1, -1)),
-		log:       newLogGuesses(fields, options),
+		log:       newLogGuesses(n, fields, options),
 		match:     newProgressGuess(fields, options, "match", matchName, 0),
 		next:      newProgressGuess(fields, options, "next", nextName, 1),
 		campaigns: map[int]int64{},
@@ -107,25 +107,26 @@ func (r *roleLayout) learn(n *node, role string) bool {
 	return r.Roles[value] == role
 }
 
-func (g *stateGuesses) conclude(p *profile) {
+func (g *stateGuesses) conclude(p *profile) (unknowns []unknown) {
+	unknowns = g.log.conclude(p)
 	p.Role, p.Vote, p.Commit = g.role.best(), g.vote.best(), g.commit.best()
 	if field, ok := g.options["role"]; ok && g.role.hasFailed() {
 		p.Notes = append(p.Notes, "In a calm run, the field "+field+" didn't behave like the role, so "+
 			"that is inferred from GetState and the RPCs.")
 	}
 	if g.vote.hasFailed() {
-		p.Notes = append(p.Notes, g.options.note("vote", "votedFor", g.vote.objection))
+		unknowns = append(unknowns, g.vote.unknown("vote", "votedFor"))
 	}
 	if g.commit.hasFailed() {
-		p.Notes = append(p.Notes, g.options.note("commit", "commitIndex", g.commit.objection))
+		unknowns = append(unknowns, g.commit.unknown("commit", "commitIndex"))
 	}
 	p.Match, p.Next = g.match.best(), g.next.best()
 	if g.match.hasFailed() {
-		p.Notes = append(p.Notes, g.options.note("match", "matchIndex", g.match.objection))
+		unknowns = append(unknowns, g.match.unknown("match", "matchIndex"))
 	}
 	// No check depends on nextIndex.
 	if _, isChosen := g.options["next"]; isChosen && g.next.hasFailed() {
-		p.Notes = append(p.Notes, g.options.note("next", "nextIndex", g.next.objection))
+		unknowns = append(unknowns, g.next.unknown("next", "nextIndex"))
 	}
-	g.log.conclude(p)
+	return unknowns
 }

@@ -11,18 +11,21 @@ import (
 
 // A lab takes the place of the lab's tester: it owns the nodes and their Persisters.
 type lab struct {
-	t        *testing.T
-	makeRaft reflect.Value
-	raftType reflect.Type // a pointer to the Raft struct; nil until Make has returned once
-	methods  map[string]reflect.Method
-	profile  *profile
-	servers  map[int]*server
+	t              *testing.T
+	makeRaft       reflect.Value
+	raftType       reflect.Type // a pointer to the Raft struct; nil until Make has returned once
+	methods        map[string]reflect.Method
+	profile        *profile
+	year           testerYear
+	standingFields []*field
+	servers        map[int]*server
 }
 
 // A server is what survives the crash of a node.
 type server struct {
 	id, clusterSize int
 	snapshotEvery   int64
+	isStrict        bool
 	persister       reflect.Value
 	calls           int64
 	hasSeenSnapshot bool  // whether its service has taken or installed one
@@ -44,6 +47,7 @@ func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {
 			id:            request.Node,
 			clusterSize:   request.Nodes,
 			snapshotEvery: int64(request.SnapshotEvery),
+			isStrict:      request.Strict,
 			persister:     reflect.New(l.makeRaft.Type().In(2).Elem()),
 		}
 	}
@@ -52,8 +56,11 @@ func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {
 		server.node = newNode(l, server)
 	}
 	if request.Do == "crash" {
-		// The node's goroutines stay blocked forever. Calling Kill would run the user's code after
-		// the crash, and Raftarium starts a new process before they take up much memory.
+		if server.node != nil && server.isStrict && l.profile.KillPanics {
+			server.node.handle(request, answer)
+		}
+		// The node's goroutines stay blocked forever. Raftarium starts a new process before they
+		// take up much memory.
 		server.node = nil
 	} else if server.node != nil {
 		server.node.handle(request, answer)
@@ -70,7 +77,7 @@ func (l *lab) learnType(raft reflect.Value) {
 		method := raft.Type().Method(i)
 		methods[method.Name] = method
 	}
-	l.methods, l.raftType = methods, raft.Type()
+	l.methods, l.raftType, l.standingFields = methods, raft.Type(), standingFields(raft.Type())
 }
 
 // handler returns the named method if it has the form of an RPC handler.
@@ -83,6 +90,6 @@ func (s *server) savedSnapshot() []byte {
 	return s.persister.Interface().(interface{ ReadSnapshot() []byte }).ReadSnapshot()
 }
 
-func (s *server) hasSavedState() bool {
-	return len(s.persister.Interface().(interface{ ReadRaftState() []byte }).ReadRaftState()) > 0
+func (s *server) savedState() []byte {
+	return s.persister.Interface().(interface{ ReadRaftState() []byte }).ReadRaftState()
 }

@@ -17,11 +17,12 @@ import (
 )
 
 // Main serves the attach protocol. The map holds the user's values for the option --field.
-func Main(makeRaft any, fields map[string]string) {
+func Main(makeRaft any, fields map[string]string, year int) {
 	runtime.GOMAXPROCS(1)
 	// Only a test can create a synctest bubble.
 	run := func(t *testing.T) {
 		lab := newLab(t, makeRaft)
+		lab.year = testerYear(year)
 		if os.Getenv(studyVariable) != "" {
 			study(lab, fields)
 		} else {
@@ -38,14 +39,16 @@ func serve(lab *lab) {
 		lab.profile = loadProfile()
 		heap.takeOver()
 		return protocol.Greeting{
-			Name:   "MIT 6.5840",
-			Tick:   int(tick.Milliseconds()),
-			Faults: "mit",
-			Tester: "mit",
-			Points: lab.profile.Points,
-			Stage:  lab.profile.Stage,
-			Notes:  lab.profile.Notes,
-			Error:  lab.profile.Error,
+			Name:     "MIT 6.5840",
+			Tick:     int(tick.Milliseconds()),
+			Faults:   "mit",
+			Tester:   "mit",
+			Points:   lab.profile.Points,
+			Stage:    lab.profile.Stage,
+			Written:  lab.profile.Written,
+			Untested: lab.profile.Untested,
+			Notes:    lab.profile.Notes,
+			Error:    lab.profile.Error,
 		}
 	}
 	protocol.Serve(greet, func(request *protocol.Request, answer *protocol.Answer) {

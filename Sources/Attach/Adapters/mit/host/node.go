@@ -5,6 +5,7 @@ package host
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -55,6 +56,7 @@ type node struct {
 	openCalls  map[int64]*envelope
 	operations []*operation
 	started    map[int64]startResult // by command
+	lastStart  startResult           // the latest that claimed to accept its command
 }
 
 // An operation is a call from the adapter into the user's code.
@@ -80,7 +82,9 @@ func newNode(lab *lab, server *server) *node {
 		for request := range n.requests {
 			n.run(request)
 			synctest.Wait()
-			n.report()
+			if request.Do != "crash" {
+				n.report(request)
+			}
 			n.done <- struct{}{}
 		}
 	})
@@ -113,7 +117,12 @@ func (n *node) run(request *protocol.Request) {
 		n.propose(request.Command)
 	case "compact":
 		n.service.requestSnapshot(request.Command) // Only the calm run chooses an index.
+	case "crash":
+		n.kill()
 	case "pause":
+		if strings.Contains(request.Point, ".") {
+			n.monitor.WatchForChange(n.standing)
+		}
 		n.monitor.Arm(request.Point)
 	case "resume":
 		for n.monitor.ResumeLatest() {
@@ -174,11 +183,14 @@ func (n *node) propose(command int64) {
 		result := startResult{isLeader: results[2].Bool()}
 		result.index, _ = integer(results[0])
 		result.term, _ = integer(results[1])
-		if result.isLeader {
+		if result.isLeader && result.index >= 0 {
 			answer.Accepted = protocol.Known(result.index)
 		}
 		n.lock.Lock()
 		defer n.lock.Unlock()
+		if result.isLeader {
+			n.lastStart = result
+		}
 		if n.started[command] = result; wasConsistent && n.answer == answer {
 			n.afterRequest = func() { n.checkStart(result, wasLeader, term) }
 		}
@@ -227,7 +239,7 @@ func (n *node) addProblem(problem protocol.Problem) {
 }
 
 // report completes the answer.
-func (n *node) report() {
+func (n *node) report(request *protocol.Request) {
 	_, isOpaque := n.monitor.HasPause()
 	isReadable := n.raft.IsValid() && n.getState() && !isOpaque
 	lastCampaign := n.campaign.term
@@ -241,8 +253,16 @@ func (n *node) report() {
 		n.roleAgreedAt = n.ticks
 	}
 	n.afterRequest = nil
+	n.learnNoOps()
 	if isReadable {
 		n.answer.State = n.lab.profile.state(n)
+		log := n.answer.State.Log
+		if n.isConsistent() {
+			n.checkSavedSize(log)
+		}
+		if n.answer.Accepted.IsKnown && n.lab.profile.HidesNoOps && log != nil && slices.Contains(log.Commands, request.Command) {
+			n.answer.Accepted.Value = log.Base + 1 + int64(slices.Index(log.Commands, request.Command))
+		}
 	}
 	n.answer.Paused = n.monitor.TakePaused()
 	// While a handler is blocked, its message may still take effect during any other request.

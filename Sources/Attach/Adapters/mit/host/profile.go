@@ -13,18 +13,22 @@ import (
 // A profile says where a solution keeps Raft's variables. A calm run has verified everything in it,
 // and what is nil is reported as unknown.
 type profile struct {
-	Error    string // about the option --field
-	Stage    string
-	Notes    []string
-	Role     *roleLayout
-	Vote     *voteLayout
-	Commit   *field
-	Log      *logLayout
-	Match    *progressLayout
-	Next     *progressLayout
-	Points   []protocol.Point
-	Messages map[string]*messageLayout // by rpc.key
+	Error                    string // about the option --field
+	Stage, Written, Untested string // as in the greeting
+	HidesNoOps, KillPanics   bool
+	Notes                    []string
+	Role                     *roleLayout
+	Vote                     *voteLayout
+	Commit                   *field
+	Log                      *logLayout
+	Match                    *progressLayout
+	Next                     *progressLayout
+	Points                   []protocol.Point
+	Messages                 map[string]*messageLayout // by rpc.key
 }
+
+// forgetIndexes drops the fields that can be compared with command indexes only through the log.
+func (p *profile) forgetIndexes() { p.Log, p.Commit, p.Match, p.Next = nil, nil, nil, nil }
 
 func (p *profile) state(n *node) *protocol.State {
 	state := &protocol.State{Role: p.role(n), Term: n.term, Commit: p.Commit.number(n.raft)}

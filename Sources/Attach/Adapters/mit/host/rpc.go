@@ -45,9 +45,9 @@ func unpack(data []byte) (rpc, decoder) {
 // call takes the place of labrpc's Call.
 func (n *node) call(to int, serviceMethod string, args, reply any) bool {
 	method := serviceMethod[strings.LastIndex(serviceMethod, ".")+1:]
-	body := bare(reflect.ValueOf(args))
-	n.lab.checkCall(method, body)
+	body := n.lab.arguments(method, bare(reflect.ValueOf(args)))
 	rpc := rpc{method, classify(method, body)}
+	n.checkCall(serviceMethod, rpc, args)
 	request := &envelope{Message: n.lab.profile.request(rpc, body), result: make(chan []byte, 1)}
 	request.To, request.Data = to, rpc.pack(body)
 	n.post(request, body)
@@ -68,18 +68,26 @@ func (n *node) call(to int, serviceMethod string, args, reply any) bool {
 	return true
 }
 
-// checkCall panics in the caller's goroutine where labrpc would end the program in the callee's.
-func (l *lab) checkCall(method string, args reflect.Value) {
+// arguments returns them as the handler gets them. It panics in the caller's goroutine where labrpc
+// would end the program in the callee's.
+func (l *lab) arguments(method string, args reflect.Value) reflect.Value {
 	if l.raftType == nil {
-		return
+		return args
 	}
 	handler, ok := l.handler(method)
 	if !ok {
 		panic("labrpc: Raft has no RPC handler named " + method)
 	}
-	if expected := bareType(handler.Type.In(1)); !args.IsValid() || args.Type() != expected {
+	expected := bareType(handler.Type.In(1))
+	if args.IsValid() && args.Type() == expected {
+		return args
+	}
+	if !args.IsValid() || l.year.needsExactTypes() {
 		panic(fmt.Sprintf("labrpc: the arguments of %s must be of type %v", method, expected))
 	}
+	converted := reflect.New(expected)
+	gobDecode(gobEncode(args.Interface()), converted.Interface())
+	return converted.Elem()
 }
 
 func (n *node) finishCall(call int64, data []byte) {

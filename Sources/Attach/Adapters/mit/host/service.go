@@ -8,7 +8,6 @@ import (
 	"encoding/binary"
 	"fmt"
 	"reflect"
-	"slices"
 
 	"raftarium/mit/monitor"
 	"raftarium/shared/protocol"
@@ -23,12 +22,16 @@ type service struct {
 	commands         []int64 // the state: the command at each index from 1 on
 	snapshotIndex    int64   // of the latest snapshot that it took or installed
 	installedIndex   int64   // of the latest snapshot that it installed
+	requestedAt      int64   // the applied index when it was last asked for a snapshot
+	appliedAt        int     // the tick of its latest entry
+	noOps            noOpRuns
 }
 
 func newService(n *node, applyMsg reflect.Type) *service {
 	s := &service{
 		node:             n,
 		applyCh:          reflect.MakeChan(reflect.ChanOf(reflect.BothDir, applyMsg), 0),
+		noOps:            noOpRuns{},
 		snapshotRequests: make(chan int64, 1),
 	}
 	saved := n.server.savedSnapshot()
@@ -68,6 +71,7 @@ func (s *service) run() {
 		case !ok:
 			return
 		case chosen == 1:
+			s.requestedAt = s.applied()
 			s.takeSnapshot(cmp.Or(value.Int(), s.applied()))
 		case isTrue(value.FieldByName("SnapshotValid")):
 			s.installSnapshot(value)
@@ -87,31 +91,44 @@ func (s *service) apply(message reflect.Value) {
 		isValid = isTrue(flag)
 	}
 	// Some solutions mark their own no-ops as invalid commands.
-	if !isValid && index != s.applied()+1 {
-		return
-	}
-	// With CondInstallSnapshot, entries can't be recalled once a snapshot has overtaken them.
-	if index <= s.installedIndex && s.node.lab.hasCondInstallSnapshot() {
+	isNext := index == commandCount(s.commands)+1
+	if !isValid && (!isNext || s.hasHiddenNoOps()) {
 		return
 	}
 	command := commandNumber(message.FieldByName("Command"))
-	s.report(protocol.Applied{Index: index, Command: command})
-	if index == s.applied()+1 {
-		s.node.checkApplied(index, command)
-		s.commands = append(s.commands, command)
-		if every := s.node.server.snapshotEvery; every > 0 && index%every == 0 {
-			s.takeSnapshot(index)
+	if !isNext {
+		position := logIndex(s.commands, index)
+		if position > s.installedIndex || !s.node.lab.hasCondInstallSnapshot() || !s.node.lab.year.allowsLateEntries() {
+			s.report(protocol.Applied{Index: position, Command: command})
 		}
+		return
+	}
+	s.node.learnNoOps()
+	s.skipNoOps(s.noOps[command])
+	s.commands, s.appliedAt = append(s.commands, command), s.node.ticks
+	s.report(protocol.Applied{Index: s.applied(), Command: command})
+	s.node.checkApplied(index, command)
+	if every := s.node.server.snapshotEvery; every > 0 && index%every == 0 {
+		s.takeSnapshot(s.applied())
 	}
 }
 
+// lastVisible returns the last index up to this one whose entry has a command index.
+func (s *service) lastVisible(index int64) int64 {
+	for index > 0 && index <= s.applied() && s.commands[index-1] == hiddenNoOp {
+		index--
+	}
+	return index
+}
+
 func (s *service) takeSnapshot(index int64) {
+	index = s.lastVisible(index)
 	if index > s.snapshotIndex && index <= s.applied() && s.node.lab.hasSnapshots() {
 		monitor.Reach(monitor.BeforeSnapshot)
 		s.snapshotIndex, s.node.server.hasSeenSnapshot = index, true
 		defer s.node.end(s.node.begin("Snapshot"))
 		monitor.Begin()
-		s.node.invoke("Snapshot", int(index), encodeSnapshot(s.commands[:index]))
+		s.node.invoke("Snapshot", int(commandCount(s.commands[:index])), encodeSnapshot(s.commands[:index]))
 	}
 }
 
@@ -119,13 +136,20 @@ func (s *service) installSnapshot(message reflect.Value) {
 	index, _ := integer(message.FieldByName("SnapshotIndex"))
 	term, _ := integer(message.FieldByName("SnapshotTerm"))
 	data := message.FieldByName("Snapshot").Bytes()
-	if index <= 0 && len(data) == 0 || !s.mayInstall(term, index, data) {
+	if index <= 0 && len(data) == 0 {
+		// Only the tests that take snapshots look at this message.
+		if server := s.node.server; server.isStrict && server.snapshotEvery > 0 && s.mayInstall(term, index, data) {
+			s.node.reject("TestSnapshotBasic", "an ApplyMsg has SnapshotValid set, but its Snapshot is empty")
+		}
+		return
+	}
+	if !s.mayInstall(term, index, data) {
 		return
 	}
 	commands, ok := decodeSnapshot(data)
 	// Only the Persister may have the service's bytes inside something else.
-	if ok = ok && bytes.Equal(data, encodeSnapshot(commands)); !ok || int64(len(commands)) != index {
-		actual := fmt.Sprintf("were created for index %d", len(commands))
+	if ok = ok && bytes.Equal(data, encodeSnapshot(commands)); !ok || commandCount(commands) != index {
+		actual := fmt.Sprintf("were created for index %d", commandCount(commands))
 		if !ok {
 			actual = "are empty or damaged"
 		}
@@ -133,7 +157,7 @@ func (s *service) installSnapshot(message reflect.Value) {
 		s.node.addProblem(protocol.Problem{Kind: "invalid", Message: message})
 		return
 	}
-	s.report(protocol.Applied{Index: index, Snapshot: true, Commands: slices.Clone(commands)})
+	s.report(protocol.Applied{Index: int64(len(commands)), Snapshot: true, Commands: asLogged(commands)})
 	s.restore(commands)
 	s.node.server.hasSeenSnapshot = true
 }
@@ -163,10 +187,12 @@ func (l *lab) hasSnapshots() bool {
 		method.Type.In(1) == reflect.TypeFor[int]() && method.Type.In(2) == reflect.TypeFor[[]byte]()
 }
 
-// hasCondInstallSnapshot reports whether the solution has this method of 2021 and 2022.
+// hasCondInstallSnapshot reports whether the solution has this method of 2021 and 2022, and its
+// tester calls it.
 func (l *lab) hasCondInstallSnapshot() bool {
 	method, ok := l.methods["CondInstallSnapshot"]
-	return ok && reflect.Zero(l.raftType).Method(method.Index).Type() == reflect.TypeFor[func(int, int, []byte) bool]()
+	return ok && l.year.callsCondInstall() &&
+		reflect.Zero(l.raftType).Method(method.Index).Type() == reflect.TypeFor[func(int, int, []byte) bool]()
 }
 
 // snapshotMarker lets the service find its snapshot inside a struct in which a solution has saved it.
@@ -175,7 +201,7 @@ const snapshotMarker = "\xffservice"
 // encodeSnapshot starts with the index in gob's format, as the lab's tester does, because some
 // solutions read it.
 func encodeSnapshot(commands []int64) []byte {
-	return appendValue(append(gobEncode(len(commands)), snapshotMarker...), reflect.ValueOf(commands))
+	return appendValue(append(gobEncode(int(commandCount(commands))), snapshotMarker...), reflect.ValueOf(commands))
 }
 
 func decodeSnapshot(data []byte) (commands []int64, ok bool) {

@@ -22,28 +22,49 @@ const studyVariable = "RAFTARIUM_STUDY"
 func loadProfile() *profile {
 	program, _ := os.Executable()
 	path := filepath.Join(filepath.Dir(program), "profile") // The traced adapter shares it.
-	data, err := os.ReadFile(path)
-	if err != nil {
+	if _, err := os.Stat(path); err != nil {
 		command := exec.Command(program)
 		command.Env = append(os.Environ(), studyVariable+"="+path+".new")
 		command.Run()
+		// The calm run sets KillPanics before it calls Kill, and Go ends a panic with status 2.
+		if last := readProfile(path + ".new"); last.KillPanics && command.ProcessState.ExitCode() != 2 {
+			last.KillPanics = false
+			writeProfile(last, path+".new")
+		}
 		os.Rename(path+".new", path)
-		data, _ = os.ReadFile(path)
 	}
+	return readProfile(path)
+}
+
+// readProfile returns an empty profile if the calm run has saved none.
+func readProfile(path string) *profile {
 	loaded := new(profile)
-	json.Unmarshal(data, loaded)
+	if data, err := os.ReadFile(path); err == nil && json.Unmarshal(data, loaded) != nil {
+		return new(profile)
+	}
 	return loaded
+}
+
+func writeProfile(p *profile, path string) {
+	data, _ := json.Marshal(p)
+	os.WriteFile(path+".tmp", data, 0o600)
+	os.Rename(path+".tmp", path)
 }
 
 func study(lab *lab, fields map[string]string) {
 	run := &calmRun{lab: lab}
 	go exitWhenStuck(&run.requests)
-	run.perform(fields, func(p *profile) {
-		data, _ := json.Marshal(p)
-		path := os.Getenv(studyVariable)
-		os.WriteFile(path+".tmp", data, 0o600)
-		os.Rename(path+".tmp", path)
-	})
+	var last *profile
+	save := func(p *profile) {
+		last = p
+		writeProfile(p, os.Getenv(studyVariable))
+	}
+	run.perform(fields, save)
+	if lab.hasKill() && !run.hasFailed {
+		last.KillPanics = true
+		save(last)
+		run.tryKill()
+	}
 	os.Exit(0)
 }
 

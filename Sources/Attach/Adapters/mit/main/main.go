@@ -14,4 +14,7 @@ import (
 // The build adds the values of the option --field here.
 var fields = map[string]string{}
 
-func main() { host.Main(raft.Make, fields) }
+// The build puts the year of the checkout's tester here.
+const testerYear = 0
+
+func main() { host.Main(raft.Make, fields, testerYear) }

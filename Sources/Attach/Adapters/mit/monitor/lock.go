@@ -5,6 +5,7 @@ package monitor
 // A Lock is a fair readers-writer lock. Unlike a wait for a sync.Mutex, a wait for a Lock lets
 // virtual time pass, so its holder can sleep or wait for an RPC.
 type Lock struct {
+	owner       *Monitor
 	readers     int
 	hasWriter   bool
 	holder      stack // where the latest holder took the lock
@@ -19,12 +20,31 @@ type waiter struct {
 	next    *waiter
 }
 
+// own returns the running node's copy of the lock. Only one node runs at a time, so a package-level
+// lock needn't exclude the others, and a node that is paused or has crashed must not block them.
+func (l *Lock) own() *Lock {
+	m := current
+	if isOutsideBubble() {
+		m = outside
+	}
+	if l.owner == nil {
+		l.owner = m
+	}
+	if l.owner == m {
+		return l
+	}
+	if m.shared[l] == nil {
+		m.shared[l] = &Lock{owner: m}
+	}
+	return m.shared[l]
+}
+
 func (l *Lock) isHeld() bool { return l != nil && (l.hasWriter || l.readers > 0) }
 
 func (l *Lock) admits(writes bool) bool { return !l.hasWriter && (!writes || l.readers == 0) }
 
 func (l *Lock) grant(writes bool, holder stack) {
-	current.heldLocks++
+	l.owner.heldLocks++
 	if l.hasWriter, l.holder = writes, holder; !writes {
 		l.readers++
 	}
@@ -34,12 +54,14 @@ func (l *Lock) grant(writes bool, holder stack) {
 func (l *Lock) Acquire(writes, waits bool) bool {
 	Spin()
 	guard.Lock()
-	here := current.probeStack
-	if !current.isProbing || here[0] == 0 {
+	l = l.own()
+	m := l.owner
+	here := m.probeStack
+	if !m.isProbing || here[0] == 0 {
 		here = callers()
 	}
-	if current.isProbing {
-		current.raftLock, current.probeStack, current.isProbing = l, here, false
+	if m.isProbing {
+		m.raftLock, m.probeStack, m.isProbing = l, here, false
 	}
 	isFree := l.first == nil && l.admits(writes)
 	if isFree {
@@ -65,6 +87,7 @@ func (l *Lock) Acquire(writes, waits bool) bool {
 func (l *Lock) Release(writes bool) {
 	guard.Lock()
 	defer guard.Unlock()
+	l = l.own()
 	switch {
 	case writes && l.hasWriter:
 		l.hasWriter = false
@@ -73,7 +96,7 @@ func (l *Lock) Release(writes bool) {
 	default:
 		panic("sync: unlock of unlocked mutex")
 	}
-	if current.heldLocks--; !l.isHeld() {
+	if l.owner.heldLocks--; !l.isHeld() {
 		l.wait = nil
 	}
 	for ; l.first != nil && l.admits(l.first.writes); l.first = l.first.next {

@@ -32,6 +32,7 @@ type Monitor struct {
 	isProbing  bool  // whether the next lock to be taken is that one
 	probeStack stack // where GetState takes it, which is asked too often to look it up each time
 	heldLocks  int
+	shared     map[*Lock]*Lock // its own copies of the locks that another node has used first
 	pauses
 	spins    int
 	pollers  map[stack]bool
@@ -45,10 +46,14 @@ var (
 	// guard protects all monitors and locks. Nothing waits while it is held.
 	guard   sync.Mutex
 	current = New()
+	// outside stands for the goroutines that belong to no node.
+	outside = New()
 )
 
 // New returns a monitor that has seen nothing.
-func New() *Monitor { return &Monitor{pollers: map[stack]bool{}, warned: map[string]bool{}} }
+func New() *Monitor {
+	return &Monitor{shared: map[*Lock]*Lock{}, pollers: map[stack]bool{}, warned: map[string]bool{}}
+}
 
 // Activate says that this monitor's node is the one that runs from now on.
 func (m *Monitor) Activate() {

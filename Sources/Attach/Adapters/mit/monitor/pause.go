@@ -29,7 +29,8 @@ var points = []protocol.Point{
 
 // pauses holds the state of one node's pauses.
 type pauses struct {
-	armed   []int
+	armed   []string
+	watch   *changeWatch
 	waiting []*pause
 	begun   []string // the points of the pauses that TakePaused hasn't returned yet
 	// Whether the running goroutine has done nothing since a request, a reply, or its sleep ended.
@@ -79,14 +80,17 @@ func Reach(number int) {
 		point.Weight = 0
 	}
 	m.isFresh = m.isFresh && isService
-	position := slices.Index(m.armed, number)
+	position := slices.Index(m.armed, point.Name)
+	if canWait && !isService {
+		position = max(position, slices.Index(m.armed, m.watch.arrive(*point)))
+	}
 	if position < 0 || !canWait {
 		guard.Unlock()
 		return
 	}
 	p := &pause{make(chan struct{}), !isService && (m.raftLock == nil || m.heldLocks > 0)}
+	m.waiting, m.begun = append(m.waiting, p), append(m.begun, m.armed[position])
 	m.armed = slices.Delete(m.armed, position, position+1)
-	m.waiting, m.begun = append(m.waiting, p), append(m.begun, point.Name)
 	guard.Unlock()
 	<-p.resumed
 }
@@ -102,9 +106,7 @@ func Begin() {
 func (m *Monitor) Arm(name string) {
 	guard.Lock()
 	defer guard.Unlock()
-	if number := slices.IndexFunc(points, func(p protocol.Point) bool { return p.Name == name }); number >= 0 {
-		m.armed = append(m.armed, number)
-	}
+	m.armed = append(m.armed, name)
 }
 
 // ResumeLatest disarms all points, and lets the goroutine continue that began to wait last. It
@@ -112,7 +114,7 @@ func (m *Monitor) Arm(name string) {
 func (m *Monitor) ResumeLatest() bool {
 	guard.Lock()
 	defer guard.Unlock()
-	m.armed, m.isFresh = nil, false
+	m.armed, m.watch, m.isFresh = nil, nil, false
 	last := len(m.waiting) - 1
 	if last >= 0 {
 		close(m.waiting[last].resumed)

@@ -67,6 +67,8 @@ func (r *Request) setNumber(name []byte, number int64) {
 		r.Call = number
 	case "reply":
 		r.Reply = number
+	case "strict":
+		r.Strict = true
 	case "more":
 		r.More = true
 	case "trace":

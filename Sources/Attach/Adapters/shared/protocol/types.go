@@ -8,6 +8,8 @@ type Greeting struct {
 	Tick     int      `json:"tick,omitempty"`
 	Faults   string   `json:"faults,omitempty"`
 	Stage    string   `json:"stage,omitempty"`
+	Written  string   `json:"written,omitempty"`
+	Untested string   `json:"untested,omitempty"`
 	Base     int      `json:"base,omitempty"`
 	Notes    []string `json:"notes,omitempty"`
 	Error    string   `json:"error,omitempty"`
@@ -23,8 +25,9 @@ type Greeting struct {
 type Point struct {
 	Name   string `json:"name"`
 	Where  string `json:"where,omitempty"`
-	Before string `json:"before"` // lock, send, read, or call
-	Weight int    `json:"weight"` // how often the fuzzer should choose it
+	Before string `json:"before"`          // lock, send, read, or call
+	Weight int    `json:"weight"`          // how often the fuzzer should choose it
+	After  string `json:"after,omitempty"` // the new role, if it counts only after a change
 }
 
 // Request is one line from Raftarium.
@@ -35,6 +38,7 @@ type Request struct {
 	Nodes          int
 	Base           int
 	SnapshotEvery  int
+	Strict         bool
 	From           int
 	Data           []byte
 	Call, Reply    int64
@@ -114,6 +118,7 @@ type Problem struct {
 	Kind    string   `json:"kind"`
 	Message string   `json:"message"`
 	Where   []string `json:"where,omitempty"`
+	Test    string   `json:"test,omitempty"` // a test of the lab that it fails
 }
 
 // Store is what a request did to the store around a Raft.

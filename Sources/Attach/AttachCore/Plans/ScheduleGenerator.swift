@@ -14,11 +14,17 @@ struct ScheduleGenerator {
     let setup: AttachSetup
     private let greeting: Greeting
     private let stage: Stage
-    private var planner: RunPlanner
+    private let style: RunPlan
+    /// The nodes that currently talk to each other.
+    private var connected = NodeSet()
     private var random: Random
     private var weights: [(move: Move, weight: Int)] = []
-    /// The commands to come, where nil stands for a random one.
-    private var plan: ArraySlice<ClusterCommand?> = []
+    /// The steps to come.
+    private var plan: ArraySlice<PlanStep> = []
+    /// Whether the last command only makes the one before it longer.
+    private(set) var isStillWaiting = false
+    /// Whether the plan's first step is a wait that has had its first tick.
+    private var hasBegunWait = false
     private var remaining: Int
     /// The checks of progress that end the run.
     private var ending: ArraySlice<ClusterCommand> = []
@@ -28,31 +34,31 @@ struct ScheduleGenerator {
     private var points: [String] = []
     private var valueCount = 0
 
-    init(seed: Int, greeting: Greeting, stage: Stage, usesAllFaults: Bool) {
+    /// - Parameter start: the setup that the plan adjusts, with the seed of this run.
+    init(_ start: AttachSetup, greeting: Greeting, stage: Stage) {
         (self.greeting, self.stage) = (greeting, stage)
-        random = Random(seed: UInt64(truncatingIfNeeded: seed))
-        let style = RunPlan(seed: seed, greeting, stage, &random)
-        var setup = AttachSetup(for: greeting, at: stage).timed(like: greeting)
-        (setup.seed, setup.usesAllFaults) = (seed, usesAllFaults)
-        style.adjust(&setup, greeting, stage, &random)
+        random = Random(seed: UInt64(truncatingIfNeeded: start.seed))
+        style = RunPlan(seed: start.seed, greeting, stage, &random)
+        var setup = start.timed(like: greeting)
+        style.adjust(&setup, stage, &random)
         for (name, values) in LibraryOption.choices where greeting.options.contains(name) {
             let value = random.pick(values)
             if value > 0 { setup.libraryOptions.append(LibraryOption(name: name, value: value)) }
         }
         self.setup = setup
-        planner = RunPlanner(style, setup, greeting, stage)
         remaining = style.length ?? (greeting.faults == .mit ? 80 : 150)
         chooseWeights()
-        planner.moves = Set(weights.filter { $0.weight > 0 }.map(\.move))
-        if style.allowsRandomPauses, random.next(below: 2) == 0 {
+        if !style.mustFinish, random.next(below: 2) == 0 {
             points = (0..<2).compactMap { _ in random.point(of: greeting) }
         }
         let majority = random.subset(
             of: NodeSet(first: setup.nodeCount), count: setup.nodeCount / 2 + 1)
         let groups: [NodeSet] = random.pick([[[]], [[]], [[]], [[]], [majority], [majority, []]])
         ending = groups.map { .stabilize($0, commits: stage >= .replication) }[...]
+        // The lab's tester calls Kill at the end of every test.
+        if greeting.isMITLab { ending += NodeSet(first: setup.nodeCount).map(ClusterCommand.crash) }
         endsWithLostReplies =
-            stage >= .replication && style.allowsRandomPauses && random.next(below: 8) == 0
+            stage >= .replication && !style.mustFinish && random.next(below: 8) == 0
     }
 
     /// Each run leaves out some moves entirely, so that the others get further.
@@ -60,7 +66,6 @@ struct ScheduleGenerator {
         let forbidden = setup.usesAllFaults ? [] : greeting.harshFaults
         let hasCalls = greeting.faults == .mit
         let drifts = !forbidden.contains(.clockDrift)
-        let compactsOnOrder = !forbidden.contains(.unplannedSnapshots) && !setup.hasStore
         let choices: [(Move, [Int], isAllowed: Bool)] = [
             (.deliver, [30], true), (.settle, [2, 8], true), (.drop, [0, 4], true),
             (.reorder, [8], !forbidden.contains(.reordering)),
@@ -74,7 +79,7 @@ struct ScheduleGenerator {
                 .propose, hasCalls ? [14] : setup.hasStore ? [8, 20] : [3, 8], stage >= .replication
             ),
             (.restart, [0, 2, 5], stage >= .persistence),
-            (.compact, [0, 2], stage == .snapshots && compactsOnOrder),
+            (.compact, [0, 2], stage == .snapshots && !setup.hasStore),
             (.task, [0, 3], setup.hasStore),
             (
                 .crashBeforeWrite, [0, 3, 8],
@@ -88,6 +93,7 @@ struct ScheduleGenerator {
 
     /// The next command; nil after the last one, which checks that the cluster makes progress.
     mutating func next(for cluster: AttachedCluster) -> ClusterCommand? {
+        if let tick = continueWait(in: cluster) { return tick }
         guard setup.hasStore else { return nextMove(for: cluster) }
         if let node = cluster.allNodes.first(where: { !cluster[$0].isUp && !cluster[$0].hasFailed }
         ), remaining > 1,
@@ -105,8 +111,27 @@ struct ScheduleGenerator {
         return .propose(node, text: operation.description)
     }
 
+    private func uses(_ move: Move) -> Bool {
+        weights.contains { $0.move == move && $0.weight > 0 }
+    }
+
+    private mutating func continueWait(in cluster: AttachedCluster) -> ClusterCommand? {
+        isStillWaiting = false
+        guard hasBegunWait, case .wait(let group, let ticks, let isDone) = plan.popFirst() else {
+            return nil
+        }
+        hasBegunWait = ticks > 1 && !isDone(cluster)
+        guard hasBegunWait else { return nil }
+        isStillWaiting = true
+        plan = [.wait(among: group, ticks: ticks - 1, until: isDone)] + plan
+        return .run(milliseconds: greeting.tick, among: group)
+    }
+
     private mutating func nextMove(for cluster: AttachedCluster) -> ClusterCommand? {
-        guard remaining > 1 || planner.style.mustFinish && planner.isUnderWay(plan) else {
+        while case .then(let steps) = plan.first {
+            plan = steps(cluster, &random) + plan.dropFirst()
+        }
+        guard remaining > 1 || style.mustFinish && !plan.isEmpty else {
             if endsWithLostReplies, let leader = cluster.leader {
                 let sending: [ClusterCommand] = [.propose(leader, text: nil), .tickUntilSent]
                 ending =
@@ -116,11 +141,67 @@ struct ScheduleGenerator {
             (endsWithLostReplies, remaining) = (false, 0)
             return ending.popFirst()
         }
+        if plan.isEmpty {
+            plan = nextRound(in: cluster)[...]
+            return nextMove(for: cluster)
+        }
         if let command = pauseOrResume(in: cluster) { return command }
         remaining -= 1
-        if plan.isEmpty { plan = planner.next(for: cluster, &random)[...] }
-        if let planned = plan.popFirst(), let planned { return planned }
-        if random.next(below: 7) == 0 { planner.connected = random.group(of: setup.nodeCount) }
+        if case .wait(let group, _, _) = plan.first {
+            hasBegunWait = true
+            return .run(milliseconds: greeting.tick, among: group)
+        }
+        if case .run(let command) = plan.popFirst() { return command }
+        return randomCommand(in: cluster)
+    }
+
+    private mutating func nextRound(in cluster: AttachedCluster) -> [PlanStep] {
+        switch style {
+        case .uniform: [.random]
+        case .idle: [.run(.idle)]
+        case .changingLeaders, .fallingBehind: term(of: cluster)
+        case .interrupted(let point): PlannedRound.steps(interrupting: point, at: stage)
+        case let style: PlannedRound.steps(at: stage) { $0.steps(of: style, &$1) }
+        }
+    }
+
+    /// One election, and what the winner gets done before the next.
+    private mutating func term(of cluster: AttachedCluster) -> [PlanStep] {
+        let last = cluster.checker.leaders.max { $0.key < $1.key }?.value
+        let propose: PlanStep = stage >= .replication ? .run(.propose(nil, text: nil)) : .random
+        connected = random.subset(
+            of: cluster.allNodes.subtracting(last.map { [$0] } ?? []),
+            count: cluster.checker.majority)
+        var steps: [PlanStep] = []
+        if let last, uses(.restart), random.next(below: 3) == 0 {
+            steps.append(.run(.restart(last)))
+        }
+        if let last, uses(.hold), random.next(below: 2) == 0 {
+            steps.append(.message(.hold, .to(last)))
+        }
+        if let last, uses(.dropAll) { steps.append(.message(.drop, .from(last))) }
+        steps.append(.run(.elect(among: connected)))
+        if style == .fallingBehind {
+            steps += repeatElement(propose, count: random.next(in: 1...5))
+            steps.append(.replicate(among: connected))
+            // Some leaders keep a compacted log in memory until they restart.
+            if random.next(below: 4) == 0 {
+                steps += connected.map { .run(.restart($0)) } + [.run(.elect(among: connected))]
+            }
+            steps += [propose, .run(.tickUntilSent)]
+            steps += repeatElement(.random, count: random.next(below: 8))
+            steps += [.replicate(among: random.group(of: setup.nodeCount)), .random]
+        }
+        for _ in 0..<random.next(below: 4) {
+            let settle = PlanStep.run(.settle(among: connected))
+            let wait = PlanStep.replicate(among: random.group(of: setup.nodeCount), rounds: 2)
+            steps.append(random.pick([propose, propose, propose, settle, settle, wait]))
+        }
+        return steps + repeatElement(.random, count: random.next(below: 2) * random.next(below: 8))
+    }
+
+    private mutating func randomCommand(in cluster: AttachedCluster) -> ClusterCommand {
+        if random.next(below: 7) == 0 { connected = random.group(of: setup.nodeCount) }
         let total = weights.reduce(0) { $0 + $1.weight }
         while true {
             var drawn = random.next(below: total)
@@ -168,16 +249,19 @@ struct ScheduleGenerator {
             return isQuiet
                 ? nil
                 : .settle(
-                    among: planner.moves.contains(.hold)
-                        ? planner.connected : random.group(of: setup.nodeCount))
+                    among: uses(.hold) ? connected : random.group(of: setup.nodeCount))
         case .timeout: return .timeout(node)
+        // The lab's tester offers each command to every node.
+        case .propose where greeting.isMITLab && random.next(below: 6) == 0:
+            return .propose(node, text: nil)
         case .heartbeat, .propose:
             let leaders = cluster.leaders
             guard !leaders.isEmpty else { return nil }
             let leader = random.pick(leaders)
             return move == .propose ? .propose(leader, text: nil) : .timeout(leader)
         case .run:
-            return planner.wait(ticks: random.pick([2, 6, 16, 28]), among: planner.connected)
+            return .run(
+                milliseconds: random.pick([2, 6, 16, 28]) * greeting.tick, among: connected)
         case .tickUntilSent: return .tickUntilSent
         case .restart: return .restart(node)
         case .compact: return .compact(node)

@@ -1,0 +1,97 @@
+import RaftCore
+
+/// The kind of history that one random run builds.
+enum RunPlan: Equatable {
+    /// No plan: every command is random.
+    case uniform
+    /// Nothing happens, so the leader has to stay.
+    case idle
+    /// Again and again, a bare majority without the last leader elects a new one.
+    case changingLeaders
+    /// Like `changingLeaders`, but the others fall behind a snapshot and then return.
+    case fallingBehind
+    /// An acknowledgment is held while its leader is deposed and elected again.
+    case returningLeader
+    /// All nodes restart at once, so that nothing survives but what they have saved.
+    case blackout
+    /// A follower loses its messages while the leader compacts, and then nothing more happens.
+    case lossDuringCompaction
+    /// A follower's replies are lost while it compacts beyond what the leader sends it.
+    case unheardFollower
+    /// A snapshot arrives at a follower whose log matches it and is longer.
+    case matchingTail
+    /// The snapshot of a deposed leader arrives at its successor.
+    case staleSnapshot
+    /// One goroutine of a follower waits while that follower falls behind and gets a snapshot.
+    case overtakenBySnapshot
+    /// A goroutine waits at this point while one thing happens, for each such thing in turn.
+    case interrupted(PausePoint)
+    /// A follower has to replace hundreds of entries, as in the lab's unreliable Figure 8 test.
+    case longDivergence
+    /// More entries are committed than the lab allows a node to keep saved.
+    case longLog
+
+    init(seed: Int, _ greeting: Greeting, _ stage: Stage, _ random: inout Random) {
+        var plans: [RunPlan] = [.uniform, .uniform, .changingLeaders, .changingLeaders]
+        plans += plans
+        if stage >= .replication { plans += [.returningLeader, .returningLeader] }
+        if stage >= .persistence { plans.append(.blackout) }
+        if stage == .snapshots {
+            plans += [.fallingBehind, .fallingBehind, .fallingBehind, .fallingBehind]
+            plans += [.lossDuringCompaction, .unheardFollower]
+            if !greeting.hasStore { plans += [.matchingTail, .staleSnapshot] }
+            if !greeting.points.isEmpty { plans += [.overtakenBySnapshot, .overtakenBySnapshot] }
+        }
+        let points = greeting.pointsToInterrupt
+        // The first three vary little, and the long ones cost as much as many other runs.
+        self =
+            switch seed {
+            case _ where seed % 50 == 1: .idle
+            case _ where seed % 250 == 22 && greeting.isMITLab && stage == .snapshots: .longLog
+            // Its test is in the lab's part on persistence.
+            case _ where seed % 500 == 58 && greeting.isMITLab && stage >= .persistence:
+                .longDivergence
+            case _ where seed % 4 == 3 && !points.isEmpty:
+                .interrupted(points[seed / 4 % points.count])
+            default: random.pick(plans)
+            }
+    }
+
+    /// After how many commands a run begins no further round; nil for the default.
+    var length: Int? {
+        switch self {
+        case .uniform: nil
+        case .changingLeaders, .fallingBehind, .returningLeader, .overtakenBySnapshot: 50
+        case .blackout: 20
+        default: 2
+        }
+    }
+
+    /// Whether a round shows nothing unless it is complete and undisturbed.
+    var mustFinish: Bool { self != .uniform && self != .changingLeaders && self != .fallingBehind }
+
+    func adjust(_ setup: inout AttachSetup, _ stage: Stage, _ random: inout Random) {
+        setup.nodeCount = random.pick([3, 3, 3, 5])
+        switch self {
+        case .idle: break
+        case .uniform, .changingLeaders, .blackout:
+            if stage == .snapshots { setup.snapshotEvery = random.pick([0, 0, 2, 10]) }
+        case .fallingBehind, .overtakenBySnapshot, .lossDuringCompaction:
+            setup.snapshotEvery = random.pick([2, 3])
+        case .unheardFollower: setup.snapshotEvery = setup.hasStore ? 2 : 0
+        case .matchingTail, .staleSnapshot, .interrupted: setup.nodeCount = 3
+        case .returningLeader: setup.nodeCount = random.pick([3, 5, 5])
+        // The lab's test delays most replies by far more.
+        case .longDivergence: (setup.nodeCount, setup.replyDelay) = (3, 50)
+        case .longLog: (setup.nodeCount, setup.snapshotEvery) = (3, 10)
+        }
+    }
+}
+
+extension Greeting {
+    /// The points that follow a change of role or term, and then the others that are known to be
+    /// worth a pause. A weight of 1 stands for a point that the adapter has never seen reached.
+    fileprivate var pointsToInterrupt: [PausePoint] {
+        points.filter { $0.newRole != nil } + points.filter { $0.weight > 1 && $0.location != nil }
+    }
+}

@@ -1,0 +1,26 @@
+import RaftCore
+
+/// Counts how often the same request arrives while no time passes and both nodes are in the same
+/// states as before. An exchange that does this again and again is going in circles.
+struct RepeatCounter {
+    private struct Arrival: Hashable {
+        let from: NodeID
+        var message: NodeMessage
+        let sender, receiver: ReportedState?
+    }
+
+    private var counts: [Arrival: Int] = [:]
+
+    /// - Returns: how often it has arrived like this, including now.
+    mutating func add(_ flight: MessageInFlight, in cluster: borrowing AttachedCluster) -> Int {
+        var arrival = Arrival(
+            from: flight.from, message: flight.message, sender: cluster[flight.from].state,
+            receiver: cluster[flight.to].state)
+        arrival.message.call = nil
+        // Some requests carry a serial number or the time, for the log.
+        if flight.message.index != nil { arrival.message.data = [] }
+        let count = counts[arrival, default: 0] + 1
+        counts[arrival] = count
+        return count
+    }
+}

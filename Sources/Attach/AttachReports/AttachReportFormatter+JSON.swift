@@ -1,0 +1,93 @@
+import AttachCore
+import LogReports
+import Narrators
+import RaftSim
+
+extension AttachReportFormatter {
+    /// The whole report as one object.
+    package var json: String {
+        var json = JSONText()
+        json.object { json in
+            json.field("verdict", report.overallVerdict.rawValue)
+            if let (real, cpu) = report.duration {
+                json.field("totalSeconds", raw: real.fixed(3))
+                json.field("totalCpuSeconds", raw: cpu.fixed(3))
+            }
+            writeEffort(to: &json)
+            let layers = report.layers.map {
+                AttachReportFormatter($0, l10n: l10n, columns: columns)
+            }
+            let failures = layers.flatMap { layer in layer.report.failures.map { (layer, $0) } }
+            let warnings = layers.flatMap { layer in layer.report.warnings.map { (layer, $0) } }
+            if let (layer, failure) = failures.first {
+                json.object("failure") { layer.write(failure, to: &$0) }
+            } else {
+                json.field("failure", raw: "null")
+            }
+            for (name, items) in [("failures", failures), ("warnings", warnings)] {
+                json.array(name, of: items) { json, item in
+                    json.object { item.0.write(item.1, to: &$0) }
+                }
+            }
+            switch report.store {
+            case nil: json.field("raftstore", raw: "null")
+            case .notBuilt(let reason): json.object("raftstore") { $0.field("problem", reason) }
+            case .tested(let store):
+                json.object("raftstore") { json in
+                    json.field("verdict", store.verdict.rawValue)
+                    layers.last?.writeEffort(to: &json)
+                }
+            }
+        }
+        return json.text
+    }
+
+    /// What was tested in one layer, and how much.
+    private func writeEffort(to json: inout JSONText) {
+        json.field("name", report.greeting.name)
+        json.field("stage", report.probe.stage.rawValue)
+        json.array("notes", of: report.notes + report.idleCommands) { $0.value($1) }
+        guard let effort = report.effort else {
+            return json.field("departsAt", ifKnown: report.departure)
+        }
+        json.field("runs", effort.tally.runCount)
+        json.field("unfinishedRuns", effort.tally.unfinishedCount)
+        json.field("abandonedRuns", effort.tally.abandonedCount)
+        json.field("steps", effort.tally.stepCount)
+        json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))
+        json.field("stepsPerSecond", effort.stepsPerSecond)
+    }
+
+    private func write(_ item: AttachReport.Case, to json: inout JSONText) {
+        let (failing, finding) = (item.failing, item.failing.finding)
+        json.field("rule", finding.ruleName)
+        json.field("layer", report.greeting.hasStore ? "raftstore" : "raft")
+        json.text("function", finding.function?.rawValue)
+        json.text("statement", narrator.rule(of: finding))
+        json.text("node", finding.node?.description)
+        json.field("says", narrator.sentence(finding))
+        json.array("where", of: finding.locations) { $0.value($1) }
+        json.text("trigger", account(of: item).trigger)
+        json.array("pauses", of: account(of: item).overtakings) { $0.value($1) }
+        json.text("labTest", finding.labTest)
+        json.text("unfinishedStage", report.probe.unfinishedStage(behind: failing)?.rawValue)
+        json.array("after", of: report.rules(before: item)) { $0.value($1) }
+        json.text("lesson", narrator.lesson(for: finding))
+        json.field("cluster", failing.schedule.setup.description)
+        json.array("commands", of: failing.schedule.commands) { $0.value($1.description) }
+        json.array("harshFaults", of: failing.harshFaults.map(\.rawValue).sorted()) { $0.value($1) }
+        json.field("repeatable", item.isRepeatable)
+        json.array("output", of: printedLines(of: item)) { $0.value($1) }
+        json.text("sourceProblem", item.sourceProblem)
+        json.array("source", of: item.source) { json, line in
+            json.object { json in
+                json.field("file", line.path)
+                json.field("line", line.number)
+                let texts = [line.function, line.code, line.values, line.node, line.during]
+                for (name, text) in zip(["function", "code", "values", "node", "during"], texts) {
+                    json.field(name, text)
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import ArgumentParser
+import AttachCore
+import AttachReports
+import AttachUI
+import RaftSim
+
+/// The file that `--replay` names: a list of commands, or the recording of an attached session.
+struct AttachScript {
+    private let name: String
+    private let text: String
+    /// Nil if the file is a list of commands.
+    private(set) var recording: AttachRecording?
+    /// Whether its `cluster` line asks for the raftstore.
+    private(set) var hasStore = false
+
+    /// - Throws: `ExitCode(2)` after printing the error.
+    init(_ path: String) throws {
+        let path = ScriptSource.path(of: path)
+        name = ScriptFile.name(of: path)
+        let bytes = try ScriptFile.bytes(of: path)
+        text = String(String(decoding: bytes, as: UTF8.self).drop { $0 == "\u{FEFF}" })
+        let first = text.split(whereSeparator: \.isNewline).first { !$0.hasPrefix("#") }
+        if first?.hasPrefix("raftarium ") == true { recording = try read(bytes) }
+        // Report mistakes before the build, which takes a while.
+        hasStore = try (recording?.schedule.setup ?? commands(defaultSetup: AttachSetup()).setup)
+            .hasStore
+    }
+
+    private func read(_ bytes: [UInt8]) throws -> AttachRecording {
+        // Exit code 1 would mean that the user's code has failed.
+        guard let walkthrough = try? ScriptSource(name: name, text: bytes).run() else {
+            throw ExitCode(2)
+        }
+        do { return try AttachRecording(walkthrough.runner.history) } catch {
+            switch error {
+            case .notAttached: throw reportError(say("cli.attach.notAttached", ["file": name]))
+            case .invalidCommand(let step):
+                throw reportError(say("cli.attach.badRecording", ["file": name, "step": step]))
+            }
+        }
+    }
+
+    /// - Throws: `ExitCode(2)` after printing the error.
+    func schedule(
+        on adapter: any Adapter, defaultSetup setup: AttachSetup, ignoring rules: Set<String>
+    )
+        throws -> CommandFile.Result
+    {
+        try (recording.map { CommandFile($0.schedule) } ?? commands(defaultSetup: setup))
+            .resolve(on: adapter, ignoring: rules, l10n)
+    }
+
+    private func commands(defaultSetup setup: AttachSetup) throws -> CommandFile {
+        do {
+            return try CommandFile(text, defaultSetup: setup)
+        } catch {
+            throw reportError("\(name):\(error.line): " + AttachNarrator(l10n).message(error))
+        }
+    }
+}
