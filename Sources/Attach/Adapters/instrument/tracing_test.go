@@ -1,0 +1,123 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+type tracedValue struct{ Name, Value, Old, Field string }
+
+type tracedLine struct {
+	File, Text, Result  string
+	Line, Thread, Depth int
+	Reads, Writes       []tracedValue
+}
+
+type tracedAnswer struct {
+	Problems []struct {
+		Message string
+		Where   []string
+	}
+	Trace *struct {
+		Lines []tracedLine
+		Cut   bool
+	}
+}
+
+// The instrumenter and package trace work only together, so this test runs instrumented code.
+func TestInstrumentedCodeReportsItsLines(t *testing.T) {
+	program := buildTraced(t)
+	var text string
+	for _, method := range []string{"start", "Writes", "OutOfRange", "Conditions", "Loops", "Goroutines"} {
+		answer := callMethod(t, program, method, `,"trace":true`)
+		text += "== " + method + "\n"
+		for _, line := range answer.Trace.Lines {
+			text += line.String()
+		}
+		for _, problem := range answer.Problems {
+			text += fmt.Sprintln("panic:", problem.Message, problem.Where)
+		}
+	}
+	expectFile(t, "traces/run", text)
+
+	if callMethod(t, program, "Writes", "").Trace != nil {
+		t.Error("a request got a trace without asking for one")
+	}
+	long := callMethod(t, program, "LongLoop", `,"trace":true`).Trace
+	if count := len(long.Lines); !long.Cut || count > 4000 || long.Lines[count-1].Text != "rf.term = 7" {
+		t.Errorf("a long trace should be cut and keep its writes, but line %d is %v", count, long.Lines[count-1])
+	}
+}
+
+func (l tracedLine) String() string {
+	indent := strings.Repeat("    ", l.Depth-1)
+	text := fmt.Sprintf("%s%s:%d (thread %d) %s\n", indent, l.File, l.Line, l.Thread, l.Text)
+	for _, v := range l.Reads {
+		text += fmt.Sprintf("%s  reads %v\n", indent, v)
+	}
+	for _, v := range l.Writes {
+		text += fmt.Sprintf("%s  writes %v\n", indent, v)
+	}
+	if l.Result != "" {
+		text += fmt.Sprintf("%s  result %s\n", indent, l.Result)
+	}
+	return text
+}
+
+func (v tracedValue) String() string {
+	text := v.Name + " = " + v.Value
+	if v.Old != "" {
+		text += ", was " + v.Old
+	}
+	if v.Field != "" {
+		text += " (field " + v.Field + ")"
+	}
+	return text
+}
+
+// buildTraced lays out testdata/traces like the build of an adapter, and returns the program.
+func buildTraced(t *testing.T) string {
+	const added = "raft/zz_raftarium/"
+	output, err := runJob(t, "traces", readPackage(t, "testdata/traces", "raft"))
+	must(t, err)
+	root := t.TempDir()
+	for _, files := range []map[string]string{
+		output.Files,
+		readPackage(t, "testdata", "."),
+		readPackage(t, "../shared/protocol", added+"shared/protocol"),
+		readPackage(t, "../shared/trace", added+"shared/trace"),
+		{
+			"go.mod":                       "module lab\n\ngo 1.13\n",
+			"raft/zz_raftarium.go":         strings.Replace(output.Hooks["raft"], "package hook", "package raft", 1),
+			added + "shared/trace/stub.go": "package trace\n\nconst table = " + output.Sites,
+		},
+	} {
+		for name, text := range files {
+			path := filepath.Join(root, name)
+			must(t, os.MkdirAll(filepath.Dir(path), 0o755))
+			must(t, os.WriteFile(path, []byte(strings.ReplaceAll(text, `"raftarium/`, `"lab/`+added)), 0o644))
+		}
+	}
+	build := exec.Command("go", "build", "-o", "traced")
+	build.Dir = root
+	if errors, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, errors)
+	}
+	return filepath.Join(root, "traced")
+}
+
+// callMethod calls a method of a new node. The options are further fields of the request.
+func callMethod(t *testing.T, program, method, options string) (answer tracedAnswer) {
+	adapter := exec.Command(program)
+	adapter.Stdin = strings.NewReader(fmt.Sprintf("{\"do\":\"start\",\"trace\":true}\n{\"do\":%q%s}\n", method, options))
+	printed, err := adapter.Output()
+	must(t, err)
+	must(t, json.Unmarshal(bytes.Split(printed, []byte("\n"))[1], &answer))
+	return answer
+}

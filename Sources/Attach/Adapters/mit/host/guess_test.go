@@ -1,0 +1,246 @@
+//go:build go1.25
+
+package host
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"raftarium/shared/protocol"
+)
+
+// These tests show the guesses a node's struct at chosen points of a calm run. No Raft runs.
+
+type testEntry struct {
+	Term    int
+	Command any
+}
+
+type indexedEntry struct {
+	Index, Term int
+	Command     any
+}
+
+type testPersister struct{}
+
+func (testPersister) ReadSnapshot() []byte { return nil }
+
+// The history that idleNode has applied.
+var (
+	testTerms    = map[int64]int64{1: 4, 2: 4, 3: 6}
+	testCommands = []int64{11, 12, 13}
+	testLog      = []testEntry{{4, 11}, {4, 12}, {6, 13}}
+)
+
+// idleNode returns n2, which the lab calls server 1, in term 6.
+func idleNode(raft any) *node {
+	return &node{
+		lab:     &lab{raftType: reflect.TypeOf(raft)},
+		server:  &server{id: 2, clusterSize: 3, persister: reflect.ValueOf(testPersister{})},
+		service: &service{commands: testCommands},
+		raft:    reflect.ValueOf(raft),
+		term:    6,
+	}
+}
+
+func concluded(g *stateGuesses) *profile {
+	p := new(profile)
+	g.conclude(p)
+	return p
+}
+
+// studyLeader returns the state of a leader whose followers have its whole log, and the objection
+// for each variable that stays unknown.
+func studyLeader(raft any, options fieldOptions) (*protocol.State, map[string]string) {
+	n := idleNode(raft)
+	g := newStateGuesses(n, options)
+	n.isLeader = true
+	g.checkSettled(n, testTerms)
+	followers := []*node{{server: &server{id: 1}}, {server: &server{id: 3}}}
+	g.match.checkLeader(n, followers)
+	g.next.checkLeader(n, followers)
+	p, objections := new(profile), map[string]string{}
+	for _, u := range g.conclude(p) {
+		objections[u.option] = u.objection
+	}
+	return p.state(n), objections
+}
+
+func TestEveryConventionGivesTheSameState(t *testing.T) {
+	type hardState struct{ Voted_For int }
+	type progress struct{ Next, Match uint64 }
+	commit := new(atomic.Int64)
+	commit.Store(3)
+	want := &protocol.State{
+		Role: protocol.Leader, Term: 6, Vote: protocol.Known(2), Commit: protocol.Known(3),
+		Log:   &protocol.Log{BaseTerm: protocol.Known(0), Terms: []int64{4, 4, 6}, Commands: testCommands},
+		Match: []int64{3, 0, 3}, Next: []int64{4, 0, 4},
+	}
+	type figure2 struct {
+		votedFor, commitIndex, lastLogIndex int
+		log                                 []testEntry
+		matchIndex, nextIndex               []int
+	}
+	type nested struct {
+		hard      *hardState
+		committed *atomic.Int64
+		pending   []testEntry
+		history   []*indexedEntry
+		peers     map[uint64]*progress
+	}
+	padded := slices.Concat(make([]testEntry, 1), testLog, make([]testEntry, 50))
+	for name, raft := range map[string]any{
+		"a placeholder at index 0": &figure2{1, 3, 0, padded[:4], []int{3, 0, 3}, []int{4, 1, 4}},
+		"indexes from 0":           &figure2{1, 2, 0, testLog, []int{2, -1, 2}, []int{3, 0, 3}},
+		"a preallocated log":       &figure2{1, 3, 3, padded, []int{3, 0, 3}, []int{4, 1, 4}},
+		"structs, atomics and maps": &nested{
+			&hardState{1}, commit, testLog[2:], []*indexedEntry{{1, 4, 11}, {2, 4, 12}, {3, 6, 13}},
+			map[uint64]*progress{0: {4, 3}, 2: {4, 3}},
+		},
+	} {
+		if got, objections := studyLeader(raft, nil); !reflect.DeepEqual(got, want) || len(objections) > 0 {
+			t.Errorf("%s: got %+v with the log %+v\n%s", name, got, got.Log, objections)
+		}
+	}
+}
+
+func TestAFieldNeedsBothItsNameAndItsBehavior(t *testing.T) {
+	raft := &struct{ commitIndex, settled, currentTerm int }{9, 3, 6}
+	for _, c := range []struct {
+		options   fieldOptions
+		commit    protocol.Number
+		objection string
+	}{
+		{nil, protocol.Number{}, "at index 3, but commitIndex was 9"},
+		{fieldOptions{"commit": "currentTerm"}, protocol.Number{}, "but currentTerm was 6"},
+		{fieldOptions{"commit": "rf.settled"}, protocol.Known(3), ""},
+	} {
+		got, objections := studyLeader(raft, c.options)
+		if got.Commit != c.commit || !strings.Contains(objections["commit"], c.objection) {
+			t.Errorf("%v: got commitIndex %v\n%s", c.options, got.Commit, objections)
+		}
+	}
+}
+
+func TestAFieldIsBelievedOnlyBetweenConfirmationAndRefutation(t *testing.T) {
+	raft := &struct{ commitIndex int }{3}
+	n := idleNode(raft)
+	g := newStateGuesses(n, nil)
+	if p := new(profile); g.conclude(p) != nil || p.Commit != nil {
+		t.Errorf("got %+v before any observation", p)
+	}
+	for i, value := range []int{3, 2, 3} {
+		raft.commitIndex = value
+		g.checkSettled(n, testTerms)
+		if isBelieved := concluded(g).Commit != nil; isBelieved != (i == 0) {
+			t.Errorf("after observation %d, believed is %t", i+1, isBelieved)
+		}
+	}
+}
+
+func TestACompactedLogIsReadOnlyIfAConventionExplainsIt(t *testing.T) {
+	type withBase struct {
+		log                  []testEntry
+		offset, snapshotTerm int
+	}
+	type withIndexes struct{ log []indexedEntry }
+	indexed := []indexedEntry{{}, {1, 4, 11}, {2, 4, 12}, {3, 6, 13}}
+	rest := &protocol.Log{Base: 2, BaseTerm: protocol.Known(4), Terms: []int64{6}, Commands: []int64{13}}
+	for name, c := range map[string]struct {
+		before, after any
+		want          *protocol.Log
+	}{
+		"the last compacted index":    {&withBase{log: testLog}, &withBase{testLog[2:], 2, 4}, rest},
+		"the first retained index":    {&withBase{log: testLog}, &withBase{testLog[2:], 3, 4}, rest},
+		"a placeholder with the term": {&withBase{log: testLog}, &withBase{testLog[1:], 2, 0}, rest},
+		"indexes in the entries":      {&withIndexes{indexed}, &withIndexes{indexed[2:]}, rest},
+		"no index at all":             {&withBase{log: testLog}, &withBase{testLog[2:], 9, 4}, nil},
+	} {
+		before, after := idleNode(c.before), idleNode(c.after)
+		after.service.snapshotIndex = 2
+		g := newStateGuesses(before, nil)
+		g.checkSettled(before, testTerms)
+		g.log.beginCompaction()
+		g.checkSettled(after, testTerms)
+		if got := concluded(g).state(after).Log; !reflect.DeepEqual(got, c.want) {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+type pushArgs struct {
+	PrevTerm, LeaderTerm, PrevIdx int
+	Batch                         []testEntry
+	leaderID                      int
+}
+
+type pushReply struct{ Conflict, Accepted bool }
+
+type pushRaft struct{ ballot int }
+
+func (*pushRaft) Push(*pushArgs, *pushReply) {}
+
+func TestTheFieldsOfARenamedRPCAreFound(t *testing.T) {
+	n := idleNode(new(pushRaft))
+	n.isLeader, n.probe = true, &operation{isDone: true}
+	n.lab.servers = map[int]*server{1: {node: new(node)}, 2: {node: n}, 3: {node: new(node)}}
+	m := newMessageGuesses(&calmRun{lab: n.lab, terms: testTerms, indexes: map[int64]int64{13: 3}}, nil)
+	// This solution counts indexes from 0.
+	args := reflect.ValueOf(&pushArgs{PrevTerm: 4, LeaderTerm: 6, PrevIdx: 1, Batch: testLog[2:]})
+	push := rpc{"Push", classify("Push", args)}
+	m.byRPC[push] = m.newRPCGuesses(n.lab.raftType.Method(0))
+	m.checkRequest(push, n, args)
+	m.byRPC[push].checkReply(push.kind, n, reflect.ValueOf(pushReply{Accepted: true}))
+	p := new(profile)
+	m.conclude(p)
+
+	got := []protocol.Message{p.request(push, args), p.reply(push, args, reflect.ValueOf(pushReply{Conflict: true}))}
+	known := protocol.Known
+	want := []protocol.Message{
+		{Kind: "AppendEntries", Term: known(6), Index: known(2), LogTerm: known(4), Count: known(1)},
+		{Kind: "AppendEntriesReply", OK: protocol.KnownFlag(false)},
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("\n got %+v\nwant %+v", got, want)
+	}
+	if len(p.Notes) != 1 || !strings.Contains(p.Notes[0], "leaderID") {
+		t.Errorf("got %q, want a note about the lowercase field", p.Notes)
+	}
+}
+
+func TestAnRPCIsClassifiedByItsNameOrElseItsArguments(t *testing.T) {
+	for _, c := range []struct {
+		method string
+		args   any
+		want   kind
+	}{
+		{"RequestVote", struct{ PreVote bool }{false}, voteKind},
+		{"RequestVote", struct{ PreVote bool }{true}, preVoteKind},
+		{"Solicit", struct{ LastLogTerm int }{}, voteKind},
+		{"AppendEntries", struct{ Snapshot []byte }{}, appendKind},
+		{"AppendEntries", struct{ Snapshot []byte }{[]byte{1}}, snapshotKind},
+		{"Transfer", struct{ Data []byte }{}, snapshotKind},
+		{"Ping", struct{ Term int }{}, heartbeatKind},
+		{"Debug", struct{ Term int }{}, otherKind},
+	} {
+		if got := classify(c.method, reflect.ValueOf(c.args)); got != c.want {
+			t.Errorf("%s%+v: got %q, want %q", c.method, c.args, kindNames[got], kindNames[c.want])
+		}
+	}
+}
+
+func TestAWrongFieldOptionListsTheChoices(t *testing.T) {
+	l := new(lab)
+	l.learnType(reflect.ValueOf(new(pushRaft)))
+	if err := (fieldOptions{"vote": "ballot", "Push.index": "PrevIdx"}).check(l); err != nil {
+		t.Error(err)
+	}
+	for name, want := range map[string]string{"vote": "ballot", "Push.ok": "Conflict, Accepted", "Pull.ok": "baseTerm"} {
+		if err := (fieldOptions{name: "choice"}).check(l); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s among the choices", name, err, want)
+		}
+	}
+}
