@@ -11,6 +11,8 @@ package enum AdapterError: Error, Sendable {
     case refused(String)
     /// The code failed because of where or how it is run here, and not because of its Raft.
     case limit(Limit, NodeProblem)
+    /// It did not answer, and the system does not report enough to tell whether it was stuck.
+    case unanswered(seconds: Int)
 
     package enum Limit: String, Sendable {
         /// Nodes share a channel or a timer, which virtual time does not allow.
@@ -36,8 +38,10 @@ package final class AdapterProcess: Adapter {
     private var child: ChildProcess?
     private var endedCPUNanoseconds = 0
     private var requestCount = 0
-    private var line: [UInt8] = []
-    private var answer: [UInt8] = []
+    /// The bytes of requests that the pipe has not taken yet.
+    private var unsent: [UInt8] = []
+    /// The latest answer, as the adapter wrote it.
+    private(set) var answer: [UInt8] = []
     /// The requests that were sent ahead, and what has been read of their answers.
     private var announced: ArraySlice<NodeRequest> = []
     private var laterAnswers: [UInt8] = []
@@ -75,11 +79,9 @@ package final class AdapterProcess: Adapter {
     }
 
     package func announce(_ requests: [NodeRequest]) {
-        guard isBuiltIn, announced.isEmpty, let child else { return }
-        line.removeAll(keepingCapacity: true)
-        for request in requests { request.encode(into: &line) }
-        // The pipe is empty, and takes a write of this size whole or not at all.
-        if write(child.input, line, line.count) == line.count { announced = requests[...] }
+        guard isBuiltIn, announced.isEmpty, child != nil else { return }
+        for request in requests { request.encode(into: &unsent) }
+        announced = requests[...]
     }
 
     package func ask(_ request: NodeRequest) -> NodeAnswer {
@@ -88,8 +90,7 @@ package final class AdapterProcess: Adapter {
             if let error { throw error }
             let child = if let child { child } else { try launch() }
             if !isBuiltIn { try checkSilence(of: child) }
-            line.removeAll(keepingCapacity: true)
-            if announced.popFirst() == nil { request.encode(into: &line) }
+            if announced.popFirst() == nil { request.encode(into: &unsent) }
             var result: NodeAnswer
             if let problem = try exchange(with: child, Watchdog(isStarting: false)) {
                 result = NodeAnswer(problems: [problem])
@@ -111,7 +112,7 @@ package final class AdapterProcess: Adapter {
         let child: ChildProcess
         do { child = try ChildProcess(command) } catch { throw .launch(error) }
         self.child = child
-        line = Greeting.request
+        unsent = Greeting.request
         if let problem = try exchange(with: child, Watchdog(isStarting: true)) {
             try checkLimits(problem)
             throw .noGreeting(problem, output: output.text)
@@ -159,7 +160,7 @@ package final class AdapterProcess: Adapter {
         }
     }
 
-    /// Sends `line`, and reads the answer and the output.
+    /// Sends `unsent`, and reads the answer and the output.
     /// - Returns: the problem, if the process has ended or had to be ended.
     private func exchange(with child: ChildProcess, _ watchdog: consuming Watchdog)
         throws(AdapterError) -> NodeProblem?
@@ -169,10 +170,9 @@ package final class AdapterProcess: Adapter {
         output.reset()
         requestCount += 1
         // A slow leak never makes a single request take long.
-        if requestCount % 1_024 == 0, Watchdog.usesTooMuchMemory(child) {
+        if requestCount % 1_024 == 0, Watchdog.usesTooMuchMemory(child.usage) {
             return interrupt(child, for: .memory)
         }
-        var unsent = line[...]
         // Standard error comes second, so that it has everything that was printed before an answer.
         var streams = [child.output, child.errors].map {
             pollfd(fd: $0, events: Int16(POLLIN), revents: 0)
@@ -181,7 +181,7 @@ package final class AdapterProcess: Adapter {
         while !takeAnswer() {
             if !unsent.isEmpty {
                 let count = unsent.withUnsafeBytes { write(child.input, $0.baseAddress, $0.count) }
-                unsent = unsent.dropFirst(max(0, count))
+                unsent.removeFirst(max(0, count))
             }
             let isReady = poll(&streams, unsent.isEmpty ? 2 : 3, Watchdog.interval) > 0
             if isReady, streams[1].revents != 0, !output.read(from: child.errors) {
@@ -193,8 +193,10 @@ package final class AdapterProcess: Adapter {
                 }
                 if answer.last == UInt8(ascii: "\n") { continue }
             }
-            if let kind = watchdog.check(child, printed: output.total + answer.count) {
-                return interrupt(child, for: kind)
+            switch watchdog.check(child.usage, printed: output.total + answer.count) {
+            case .problem(let kind): return interrupt(child, for: kind)
+            case .cannotTell(let seconds): throw .unanswered(seconds: seconds)
+            case nil: break
             }
             if watchdog.hasJustBecomeIdle, child.isWaitingForInput {
                 throw .protocolViolation(ProtocolError(reason: .unflushed, bytes: answer))

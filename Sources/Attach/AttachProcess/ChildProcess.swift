@@ -121,20 +121,10 @@ package final class ChildProcess {
         return raw & 0x7F == 0 ? raw >> 8 & 0xFF : 128 + raw & 0x7F
     }
 
-    /// Nil if the system does not report it.
-    var cpuNanoseconds: Int? {
-        #if os(Linux)
-            var (clock, time) = (clockid_t(), timespec())
-            guard status == nil, clock_getcpuclockid(id, &clock) == 0,
-                clock_gettime(clock, &time) == 0
-            else {
-                return nil
-            }
-            return time.tv_sec * 1_000_000_000 + time.tv_nsec
-        #else
-            return nil
-        #endif
-    }
+    var usage: ProcessUsage { ProcessUsage(id: id) }
+
+    /// Nil if the program has ended, or if the system does not report it.
+    var cpuNanoseconds: Int? { status == nil ? usage.cpuNanoseconds : nil }
 
     /// Whether the program has read all of its input, and is blocked in a read of more. False if
     /// the system does not report it.
@@ -144,13 +134,6 @@ package final class ChildProcess {
         // The number of `read` on x86-64 and on ARM64, and the descriptor.
         return poll(&stream, 1, 0) == 0
             && ["0 0x0 ", "63 0x0 "].contains { call.starts(with: $0.utf8) }
-    }
-
-    /// Nil if the system does not report it.
-    var residentBytes: Int? {
-        let sizes = try? String(contentsOfFile: "/proc/\(id)/statm", encoding: .utf8)
-        let pages = sizes?.split(separator: " ").dropFirst().first.flatMap { Int($0) }
-        return pages.map { $0 * sysconf(Int32(_SC_PAGESIZE)) }
     }
 }
 

@@ -86,11 +86,8 @@ package final class TracedRun {
             let old = requests[index].exchange
         {
             if announced == 0 {
-                var room = 4_000
-                let batch = rest.dropLast().prefix { index in
-                    room -= 160 + (requests[index].exchange?.delivered?.message.data.count ?? 0)
-                    return room > 0
-                }
+                // The last request may be fatal, and a departure wastes the rest of its batch.
+                let batch = rest.dropLast().prefix(24)
                 adapter.announce(batch.enumerated().compactMap { request($1, $0) })
                 announced = max(1, batch.count)
             }

@@ -167,6 +167,7 @@ struct AttachTargetError: Error {
         case .launch(let error): message = AttachTargetError.message(error)
         case .protocolViolation(let error): message = narrator.message(error)
         case .refused(let reason): message = reason
+        case .unanswered(let seconds): message = say("cli.attach.unanswered", ["seconds": seconds])
         case .noGreeting(let problem, let output):
             let sentence = narrator.sentence(problem, say("cli.attach.adapter"))
             let lines = output.split(separator: "\n").suffix(20).map(String.init)
