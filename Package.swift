@@ -42,13 +42,20 @@ let neverOptimized = flags(.release, "-Onone", "-no-emit-module-separately-wmo")
 /// Removes the run-time exclusivity checks from the inner loops of text scanners.
 let uncheckedExclusivity = flags(.release, "-enforce-exclusivity=unchecked")
 
-// Linux has ncurses on the default search path. The one in macOS is older than 6.1, so pkg-config
-// has to find Homebrew's.
-#if os(macOS)
-    let ncursesPkgConfig: String? = "ncursesw"
-#else
-    let ncursesPkgConfig: String? = nil
-#endif
+/// The ncurses in macOS is older than 6.1, so `CNcurses` uses Homebrew's. Only its C files see those
+/// headers, and without modules, because the SDK has a module with headers of the same names.
+let homebrewNcurses: [String] = [
+    Context.environment["HOMEBREW_PREFIX"], "/opt/homebrew", "/usr/local",
+]
+.compactMap { $0?.appending("/opt/ncurses") }
+.filter { isRootPackage && FileManager.default.fileExists(atPath: $0) }
+let ncursesHeaders: [CSetting] = homebrewNcurses.prefix(1).map {
+    .unsafeFlags(
+        ["-fno-modules", "-I\($0)/include", "-I\($0)/include/ncursesw"], .when(platforms: [.macOS]))
+}
+let ncursesLibraries: [LinkerSetting] =
+    homebrewNcurses.prefix(1).map { .unsafeFlags(["-L\($0)/lib"], .when(platforms: [.macOS])) }
+    + [.linkedLibrary("ncursesw"), .linkedLibrary("tinfo", .when(platforms: [.linux]))]
 
 // MARK: Targets
 
@@ -115,14 +122,9 @@ let package = Package(
             settings: alwaysOptimized + uncheckedExclusivity),
 
         module("UI/Platform"),
-        .systemLibrary(
-            name: "Ncurses", path: "Sources/UI/Ncurses", pkgConfig: ncursesPkgConfig,
-            providers: [.brew(["ncurses"]), .apt(["libncurses-dev"])]),
-        module(
-            "UI/CNcurses", uses: ["Ncurses"],
-            linking: [
-                .linkedLibrary("ncursesw"), .linkedLibrary("tinfo", .when(platforms: [.linux])),
-            ]),
+        .target(
+            name: "CNcurses", path: "Sources/UI/CNcurses", cSettings: ncursesHeaders,
+            linkerSettings: ncursesLibraries),
         module("UI/TerminalUI", uses: ["Localization", "EmbeddedFiles"]),
         module("UI/CursesTerminal", uses: ["TerminalUI", "CNcurses", "Platform"]),
         module(

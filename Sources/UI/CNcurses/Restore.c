@@ -185,11 +185,13 @@ static void on_fatal(int number, siginfo_t *info, void *context) {
     // A CPU fault recurs on return, with its original details, and reaches the previous handler
     // (Swift's, which prints a backtrace). A sent signal is raised again. It is delivered on
     // return, so the backtrace shows the program and not this handler.
-    int is_sent = info->si_code <= 0;
-#ifdef SI_KERNEL
-    is_sent = is_sent || info->si_code == SI_KERNEL;
+#ifdef __linux__
+    if (info->si_code <= 0 || info->si_code == SI_KERNEL) raise(number);
+#else
+    // Elsewhere, the sign of si_code doesn't tell the two apart: Darwin's SI_USER is positive.
+    (void)info;
+    raise(number);
 #endif
-    if (is_sent) raise(number);
 }
 
 int cc_exit_requested(void) { return exit_signal != 0; }

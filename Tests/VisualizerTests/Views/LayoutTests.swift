@@ -9,7 +9,7 @@ import Testing
 /// A snapshot of one layout with every node state in it, stored as text and a style grid.
 struct LayoutFixture: CustomStringConvertible, Sendable {
     let arrangement: Arrangement
-    let size: Size
+    let size: TerminalUI.Size
     let glyphs: Glyphs
     let nodes: Int
 
@@ -27,7 +27,7 @@ struct LayoutFixture: CustomStringConvertible, Sendable {
         }
     }
 
-    private static func size(for arrangement: Arrangement) -> Size {
+    private static func size(for arrangement: Arrangement) -> TerminalUI.Size {
         switch arrangement {
         case .panes, .onePane: Size(width: 45, height: 14)
         case .hall: Size(width: 70, height: 20)
