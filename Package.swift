@@ -242,7 +242,9 @@ let package = Package(
             "AttachTests",
             uses: [
                 "AttachCore", "AttachGo", "AttachProcess", "LogChecker", "LogEvents", "RaftCore",
-            ]),
+                "TestSupport",
+            ],
+            excluding: ["StoredRuns"]),
         testTarget(
             "AttachUITests",
             uses: [

@@ -2,16 +2,12 @@ import AttachCore
 import AttachGo
 import AttachProcess
 import Foundation
+import TestSupport
 import Testing
 
-private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
-
 @Suite struct GoProjectTests {
-    private let tests = #filePath.split(separator: "/").dropLast(2).map { "/" + $0 }.joined()
-
-    @Test(.enabled(if: hasGo, "Go is not installed"))
-    func aTinyKVSolutionIsBuiltAndRuns() throws {
-        let project = try GoProject(folder: tests + "/EndToEnd/minikv")
+    @Test(.builds(.minikv)) func aTinyKVSolutionIsBuiltAndRuns() throws {
+        let project = try GoFixture.minikv.project()
         #expect(project.kind.name == "tinykv")
         let built = try project.build()
         defer { withExtendedLifetime(built) {} }
@@ -30,9 +26,16 @@ private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
         }
     }
 
-    @Test(.enabled(if: hasGo, "Go is not installed"), arguments: ["minikv", "mit_lab"])
-    func tracedAndUntracedCodeGiveTheSameAnswers(lab: String) throws {
-        guard let built = try buildUnlessGoIsOld(lab) else { return }
+    @Test(.builds(.minikv)) func tracingChangesNoAnswerOfTinyKV() throws {
+        try compareTracedAndUntraced(.minikv)
+    }
+
+    @Test(.builds(.mitLab)) func tracingChangesNoAnswerOfTheMITLab() throws {
+        try compareTracedAndUntraced(.mitLab)
+    }
+
+    private func compareTracedAndUntraced(_ fixture: GoFixture) throws {
+        let built = try fixture.project().build()
         defer { withExtendedLifetime(built) {} }
         let (plain, traced) = (built.command, try #require(built.buildTraced()))
         let pair = try AdapterPair(
@@ -41,23 +44,14 @@ private let hasGo = (try? ChildProcess.run(["go", "version"]))?.code == 0
             })
         let fuzzer = AttachFuzzer(stage: .snapshots, usesAllFaults: true)
         // A traced run takes about a second. TRACE_RUNS=200 asks for more of them.
-        let environment = ProcessInfo.processInfo.environment
-        let usual = environment["RAFTARIUM_TESTS"] == "extended" ? 25 : 3
-        for seed in 1...max(1, Int(environment["TRACE_RUNS"] ?? "") ?? usual) {
+        for seed in requestedSeeds("TRACE_RUNS") ?? Array(1...tiered(fast: 3, extended: 25)) {
             #expect(fuzzer.run(seed: seed, on: AnswerTree(pair)).failures.isEmpty)
         }
         #expect(pair.differences == 0 && pair.lineCount > 1_000)
     }
 
-    private func buildUnlessGoIsOld(_ lab: String) throws(GoError) -> GoAdapter? {
-        do { return try GoProject(folder: tests + "/EndToEnd/" + lab).build() } catch {
-            guard case .oldGo = error else { throw error }
-            return nil
-        }
-    }
-
     @Test func aFolderWithoutRaftIsRejected() {
-        let folder = tests + "/AttachTests"
+        let folder = Repository.url("Tests/AttachTests").path
         #expect(throws: GoError.noPackage(folder: folder)) { try GoProject(folder: folder) }
     }
 }

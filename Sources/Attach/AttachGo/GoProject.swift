@@ -18,6 +18,8 @@ package struct GoProject: Sendable {
     /// The folder of the Raft package.
     package let folder: String
     package private(set) var kind: GoKind
+    /// Variables to set for the `go` command, such as another `PATH`.
+    package var environment: [String: String] = [:]
 
     /// Finds the Raft package in a folder or below it.
     package init(folder path: String) throws(GoError) {
@@ -94,7 +96,8 @@ package struct GoProject: Sendable {
         let scratch: TemporaryFolder
         do { scratch = try TemporaryFolder() } catch { throw .system(error) }
         let path = scratch.path.resolvedPath ?? scratch.path
-        var go = try GoToolchain(in: folder, scratch: path, requiring: kind.minimumVersion)
+        var go = try GoToolchain(
+            in: folder, scratch: path, requiring: kind.minimumVersion, variables: environment)
         try go.substitute(substitutes, scratch: path)
         let plain = try overlay(for: go)
         // The user may edit the files before the traced adapter is built.

@@ -12,9 +12,12 @@ struct GoToolchain {
     private var flags = ["-buildvcs=false", "-trimpath=false"]
 
     /// - Parameter scratch: a folder for everything that Go writes, except its caches.
-    init(in folder: String, scratch: String, requiring required: GoVersion) throws(GoError) {
+    init(
+        in folder: String, scratch: String, requiring required: GoVersion,
+        variables: [String: String]
+    ) throws(GoError) {
         self.folder = folder
-        environment = ["GOTMPDIR": scratch]
+        environment = variables.merging(["GOTMPDIR": scratch]) { $1 }
         // The folder matters, because its go.mod may select another release.
         let result = try GoToolchain.run(["version"], in: folder, environment)
         guard result.code != 127 else { throw .noGo(required: required) }
