@@ -5,7 +5,9 @@
 A test whose tool is missing is skipped. If the environment variable CI is set, it fails instead.
 """
 
+import functools
 import os
+import shutil
 import subprocess
 import tempfile
 from pathlib import Path
@@ -14,7 +16,7 @@ import pytest
 
 pytest.register_assert_rewrite("support")
 
-from support import RELEASE_PROGRAM, ROOT, Program, unavailable  # noqa: E402
+from support import RELEASE_PROGRAM, ROOT, Program, quoted, unavailable, write  # noqa: E402
 
 
 def pytest_addoption(parser):
@@ -25,14 +27,24 @@ def pytest_addoption(parser):
         help="the program to test (default: the one from .ci/build, or else the debug build)",
     )
     group.addoption("--long", action="store_true", help="also run the long tests, and fuzz longer")
+    group.addoption(
+        "--runs",
+        type=int,
+        metavar="N",
+        help="run only the tests that use the fixture `scaled`, with N random runs each",
+    )
     group.addoption("--keep-logs", type=Path, metavar="FOLDER", help="save the etcd logs there")
     group.addoption("--update-counts", action="store_true", help="rewrite instruction_counts.txt")
 
 
 def pytest_collection_modifyitems(config, items):
-    if not config.getoption("long"):
-        config.hook.pytest_deselected(items=[i for i in items if i.get_closest_marker("long")])
-        items[:] = [item for item in items if not item.get_closest_marker("long")]
+    def is_selected(item):
+        if config.getoption("runs"):
+            return "scaled" in item.fixturenames
+        return config.getoption("long") or not item.get_closest_marker("long")
+
+    config.hook.pytest_deselected(items=[item for item in items if not is_selected(item)])
+    items[:] = filter(is_selected, items)
 
 
 @pytest.fixture(scope="session")
@@ -42,8 +54,32 @@ def program(pytestconfig):
 
 @pytest.fixture(scope="session")
 def scaled(pytestconfig):
-    """Returns a number of random runs with --long, and an eighth of it otherwise."""
-    return lambda runs: runs if pytestconfig.getoption("long") else runs // 8
+    """Returns a number of random runs with --long, and a sixteenth of it otherwise."""
+    divisor = 1 if pytestconfig.getoption("long") else 16
+    return lambda runs: pytestconfig.getoption("runs") or max(1, runs // divisor)
+
+
+@pytest.fixture(scope="session")
+def path_with_go():
+    """Returns a value for PATH with which `attach` uses some Go, and builds each adapter once."""
+    with tempfile.TemporaryDirectory() as root:
+
+        @functools.cache
+        def search_path(go):
+            cache = Path(tempfile.mkdtemp(dir=root))
+            command = quoted(Path(__file__).with_name("caching_go"), go, cache)
+            write(cache / "go", f'#!/bin/sh\nexec {command} "$@"\n').chmod(0o755)
+            return f"{cache}:{os.environ['PATH']}"
+
+        yield search_path
+
+
+@pytest.fixture(scope="session", autouse=True)
+def default_go(path_with_go):
+    with pytest.MonkeyPatch.context() as patch:
+        if go := shutil.which("go"):
+            patch.setenv("PATH", path_with_go(go))
+        yield
 
 
 @pytest.fixture(scope="session")

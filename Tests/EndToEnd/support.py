@@ -56,6 +56,16 @@ def unavailable(reason):
     pytest.skip(reason)
 
 
+def sample(cases, *short):
+    """Parameters for a test, of which only those that are named run without --long.
+
+    A case is a name, or a tuple that starts with one.
+    """
+    rows = [case if isinstance(case, tuple) else (case,) for case in cases]
+    assert set(short) <= {row[0] for row in rows}
+    return [pytest.param(*row, marks=() if row[0] in short else pytest.mark.long) for row in rows]
+
+
 def require(*tools):
     for tool in tools:
         if not shutil.which(tool):

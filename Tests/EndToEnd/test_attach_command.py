@@ -46,10 +46,11 @@ def shell_adapter(folder, script):
     return ["--command", quoted("sh", write(folder / "adapter.sh", script))]
 
 
-def test_a_correct_raft_is_not_accused(program):
-    result = attach(program, *python_raft(), "--fuzz", "--runs", "30", "--json")
+def test_a_correct_raft_is_not_accused(program, scaled):
+    runs = scaled(480)
+    result = attach(program, *python_raft(), "--fuzz", "--runs", runs, "--json")
     report = json.loads(result.stdout)
-    assert (report["verdict"], report["stage"], report["runs"]) == ("none", "persistence", 30)
+    assert (report["verdict"], report["stage"], report["runs"]) == ("none", "persistence", runs)
     assert report["warnings"] == []
 
 

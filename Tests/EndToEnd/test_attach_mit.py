@@ -1,6 +1,8 @@
 """`raftarium attach` on a Raft with the interface of MIT's lab, which is in mit_lab.
 
 These tests need Go 1.25 or later. RAFTARIUM_TEST_GO may name it, if it is not the `go` in PATH.
+Without --long, they search for a few bugs of each kind. StoredRunTests checks the findings of more,
+and Adapters/mit/host/guess_test.go covers the conventions for fields.
 """
 
 import json
@@ -38,13 +40,13 @@ UNSEEN = {
 
 
 @pytest.fixture(scope="module")
-def search_path():
+def search_path(path_with_go):
     go = os.environ.get("RAFTARIUM_TEST_GO") or shutil.which("go")
     version = go and subprocess.run([go, "version"], capture_output=True, text=True).stdout
     minor = re.search(r"go1\.(\d+)", version or "")
     if not minor or int(minor[1]) < 25:
         unavailable("Go 1.25 or later is missing: install it, or set RAFTARIUM_TEST_GO")
-    return f"{Path(go).parent}:{os.environ['PATH']}"
+    return path_with_go(go)
 
 
 @pytest.fixture(scope="module")
@@ -80,6 +82,10 @@ def find(fuzz):
         return failure
 
     return run
+
+
+def slow(*values):
+    return pytest.param(*values, marks=pytest.mark.long)
 
 
 def lines_marked(comment):
@@ -147,10 +153,12 @@ def with_logger(folder, start):
     return lab
 
 
+@pytest.mark.long
 def test_a_logger_may_create_its_channel_once(fuzz, folder):
     assert_passes(fuzz(20, lab=with_logger(folder, "once.Do(open)")))
 
 
+@pytest.mark.long
 def test_a_limit_of_the_adapter_is_an_error_and_not_a_finding(attach, folder):
     lab = with_logger(folder, "if lines == nil { open() }")
     error = " ".join(attach("--fuzz", "--runs", 20, lab=lab, code=2).stderr.split())
@@ -167,26 +175,22 @@ def test_an_unfinished_lab_is_tested_only_as_far_as_it_has_come(fuzz, stage):
 # Injected bugs
 
 
-def slow(*values):
-    return pytest.param(*values, marks=pytest.mark.long)
-
-
 @pytest.mark.parametrize(
     "bug, rule",
     [
         ("figure-8", "commitOnlyOwnTerm"),
         ("stale-vote-counted", "votesOfTerm"),
-        ("vote-not-restored", "voteOncePerTerm"),
-        ("longer-log-wins", "lastTermFirst"),
-        ("previous-term-unchecked", "previousEntryMatches"),
-        ("always-truncates", "truncateOnlyConflict"),
+        slow("vote-not-restored", "voteOncePerTerm"),
+        slow("longer-log-wins", "lastTermFirst"),
+        slow("previous-term-unchecked", "previousEntryMatches"),
+        slow("always-truncates", "truncateOnlyConflict"),
         ("match-index-from-own-log", "matchIndex"),
-        ("match-index-kept", "matchIndex"),
-        ("stale-acknowledgment-counted", "matchIndex"),
+        slow("match-index-kept", "matchIndex"),
+        slow("stale-acknowledgment-counted", "matchIndex"),
         slow("match-index-starts-at-end", "matchIndex"),
         ("entries-not-persisted", "persistBeforeSend|leaderIsComplete"),
-        ("never-backs-up", "progress"),
-        ("snapshot-not-restored", "applyInOrder"),
+        slow("never-backs-up", "progress"),
+        slow("snapshot-not-restored", "applyInOrder"),
         slow("heartbeat-clears-vote", "voteOncePerTerm"),
         slow("stale-leader-obeyed", "staleTermIgnored"),
         slow("commits-unchecked-entries", "commitUpToLastNew"),
@@ -207,11 +211,13 @@ def test_a_bug_is_found_with_the_faults_of_the_lab(find, bug, rule):
         ("candidate-claims-to-lead", "misreport", "only just asked for votes"),
         ("leader-denies-leading", "progress", "it says that it is not the leader"),
         ("winner-unlocks-twice", "panic", "unlock of unlocked mutex"),
-        ("quorum-is-everyone", "progress", "which are a majority, but it did not become leader"),
+        slow(
+            "quorum-is-everyone", "progress", "which are a majority, but it did not become leader"
+        ),
         ("commit-needs-everyone", "progress", "but the commitIndex of"),
-        ("votes-in-turn", "progress", "was still blocked"),
+        slow("votes-in-turn", "progress", "was still blocked"),
         ("round-waits-for-replies", "progress|deadline", "was still blocked"),
-        ("match-index-only-on-change", "progress", "did not commit entry 1 from its own term"),
+        slow("match-index-only-on-change", "progress", "did not commit entry 1 from its own term"),
     ],
 )
 def test_what_the_labs_tests_demand_is_checked_and_explained(find, bug, rule, words):
@@ -232,6 +238,7 @@ def test_both_requests_of_a_livelock_are_named(attach, folder):
     assert "last as InstallSnapshot" in says and "AppendEntries reply (rejected" in says
 
 
+@pytest.mark.long
 def test_a_deadline_of_the_lab_is_reported_as_such(fuzz):
     failure = fuzz(500, bug="one-entry-per-round-trip", code=1)["failure"]
     assert (failure["rule"], failure["labTest"]) == ("deadline", "TestFigure8Unreliable")
@@ -250,10 +257,10 @@ def test_a_refusal_that_resets_the_timer_is_a_warning(fuzz):
 @pytest.mark.parametrize(
     "bug, waiter, overtaker",
     [
-        ("own-vote-in-a-goroutine", None, "RequestVote"),
+        slow("own-vote-in-a-goroutine", None, "RequestVote"),
         ("role-unchecked-after-unlock", None, "handled"),
-        ("handler-applies-snapshot", None, "InstallSnapshot"),
-        ("batch-added-to-last-applied", "in applyBatch", "InstallSnapshot"),
+        slow("handler-applies-snapshot", None, "InstallSnapshot"),
+        slow("batch-added-to-last-applied", "in applyBatch", "InstallSnapshot"),
         ("snapshot-index-unchecked", "slow to call Snapshot", "InstallSnapshot"),
     ],
 )
@@ -367,6 +374,7 @@ def test_a_stall_is_a_warning_with_its_line(fuzz, bug, rule):
     assert (warning["rule"], warning["where"][:1]) == (rule, lines_marked(f"at: {bug}"))
 
 
+@pytest.mark.long
 def test_a_lack_of_progress_comes_with_the_rpc_that_holds_the_lock(fuzz):
     report = fuzz(100, bug="call-with-lock", code=1)
     assert report["failure"]["rule"] == "progress"
@@ -439,6 +447,7 @@ def test_fields_with_unusual_names_are_unknown_until_the_user_names_them(fuzz, l
     assert "--field" not in " ".join(report["notes"])
 
 
+@pytest.mark.long
 def test_a_field_that_holds_something_else_is_not_believed(fuzz, lab_of_2021):
     report = fuzz(10, "--field", "commit=currentTerm", lab=lab_of_2021)
     assert_passes(report, unknown=["vote"])
@@ -453,6 +462,7 @@ def test_a_wrong_field_name_gets_the_list_of_fields(attach):
     assert "baseTerm" in attach("--fuzz", "--field", "ballot=votedFor", code=2).stderr
 
 
+@pytest.mark.long
 def test_the_apply_message_of_2016_in_a_gopath_checkout_without_raft_go(fuzz, folder):
     replacements = {
         '"lab/labrpc"': '"labrpc"',
@@ -466,6 +476,7 @@ def test_the_apply_message_of_2016_in_a_gopath_checkout_without_raft_go(fuzz, fo
     assert fuzz(500, lab=folder, bug="figure-8", code=1)["failure"]["rule"] == "commitOnlyOwnTerm"
 
 
+@pytest.mark.long
 def test_a_preallocated_log_and_a_snapshot_method_with_a_result(fuzz, folder):
     replacements = {
         '"lab/labrpc"': '"../labrpc"',

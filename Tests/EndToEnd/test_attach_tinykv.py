@@ -11,7 +11,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from support import ROOT, assert_shows_bug, require, unavailable, wait_for, write
+from support import ROOT, assert_shows_bug, require, sample, unavailable, wait_for, write
 
 pytestmark = pytest.mark.cpu
 
@@ -41,6 +41,15 @@ BUGS = {
     "stale-acknowledgment-counted": "matchIndex",
     "snapshot-not-in-ready": "invalid",
 }
+
+# Without --long, only these are searched for. StoredRunTests checks the findings of more.
+SHORT = [
+    "stale-vote-counted",
+    "votes-not-voters",
+    "position-as-index",
+    "applied-ignored",
+    "rejection-ignored",
+]
 
 # What a new leader does, and the finding. The line in misbehave.go ends with the same word.
 MISBEHAVIORS = {
@@ -145,8 +154,8 @@ def test_etcd_is_never_accused(program, scaled):
     assert (result["failure"], result["warnings"]) == (None, [])
 
 
-def test_minikv_is_not_accused_under_any_fault(program):
-    result = report(program, MINIKV, "--fuzz", "--runs", 150, "--faults", "all")
+def test_minikv_is_not_accused_under_any_fault(program, scaled):
+    result = report(program, MINIKV, "--fuzz", "--runs", scaled(1200), "--faults", "all")
     assert (result["name"], result["stage"]) == ("TinyKV", "snapshots")
     assert (result["failure"], result["warnings"]) == (None, [])
     assert any("raftstore" in note for note in result["notes"])
@@ -172,11 +181,11 @@ def test_the_result_does_not_depend_on_the_number_of_jobs(program):
 
 
 @pytest.fixture(scope="module")
-def findings(program, module_folder):
+def findings(program, module_folder, pytestconfig):
     """The report for each bug. Their Go tests all go into one copy of minikv."""
     package = Path(shutil.copytree(MINIKV, module_folder / "tested")) / "raft"
     reports = {}
-    for bug in BUGS:
+    for bug in BUGS if pytestconfig.getoption("long") else SHORT:
         is_warning = bug == "applied-ignored"
         arguments = ["--runs", 10] if is_warning else ["--runs", 3000]
         arguments += ["--faults", "all"] if bug == "votes-not-voters" else []
@@ -195,14 +204,16 @@ def finding(result):
     return result["failure"] or result["warnings"][0]
 
 
-@pytest.mark.parametrize("bug", BUGS)
+@pytest.mark.parametrize("bug", sample(BUGS, *SHORT))
 def test_an_injected_bug_is_found(findings, bug):
     assert finding(findings[bug])["rule"] == BUGS[bug]
     assert finding(findings[bug])["repeatable"]
     assert findings[bug]["cpuSeconds"] < 20
 
 
-@pytest.mark.parametrize("bug", [bug for bug in BUGS if bug != "applied-ignored"])
+@pytest.mark.parametrize(
+    "bug", [case for case in sample(BUGS, *SHORT) if "applied-ignored" not in case.values]
+)
 def test_a_failure_ends_with_the_faulty_line(findings, bug):
     omissions = {"snapshot-not-in-ready": "Ready", "overwrite-not-saved": "deleteFrom"}
     assert_shows_bug(findings[bug]["failure"], MINIKV / "raft", bug, omissions.get(bug))
@@ -228,6 +239,7 @@ def test_only_counting_votes_needs_faults_beyond_the_labs(findings):
     assert "duplication" in harsh["votes-not-voters"]
 
 
+@pytest.mark.long
 def test_a_lack_of_progress_is_explained_and_gets_only_a_lesson_that_fits(findings):
     repeats, silent = (
         findings[bug]["failure"] for bug in ("rejection-ignored", "full-window-blocks-snapshot")
@@ -259,6 +271,7 @@ def test_keep_going_lists_each_failure_and_tells_panics_apart(program):
     assert result["runs"] == 150 and result["failure"] == result["failures"][0]
 
 
+@pytest.mark.long
 def test_snapshots_are_reached_if_a_leader_compacts_only_at_a_restart(program):
     bugs = "compacts-lazily,snapshot-not-in-ready"
     result = report(program, MINIKV, "--fuzz", "--runs", 1000, code=1, MINIKV_BUG=bugs)
@@ -269,7 +282,7 @@ def test_a_panic_names_its_line(findings):
     assert re.fullmatch(r"log\.go:\d+", findings["position-as-index"]["failure"]["where"][0])
 
 
-@pytest.mark.parametrize("bug", BUGS)
+@pytest.mark.parametrize("bug", sample(BUGS, *SHORT))
 def test_the_written_test_fails_with_the_bug(written_tests, bug):
     name = "TestRaftarium" + bug.title().replace("-", "")
     code, output = written_tests(name, MINIKV_BUG=bug)
@@ -277,14 +290,15 @@ def test_the_written_test_fails_with_the_bug(written_tests, bug):
     assert ("panics" in output) == (BUGS[bug] == "panic")
 
 
-def test_the_written_tests_pass_without_the_bugs(written_tests, module_folder):
+def test_the_written_tests_pass_without_the_bugs(findings, written_tests, module_folder):
     code, output = written_tests()
-    assert (code, output.count("--- PASS")) == (0, len(BUGS)), output
+    assert (code, output.count("--- PASS")) == (0, len(findings)), output
     package = module_folder / "tested/raft"
     assert go("vet", cwd=package).stderr == ""
     assert go("fmt", cwd=package).stdout == ""
 
 
+@pytest.mark.long
 def test_a_bug_in_etcd_gets_a_test_too(program, folder):
     if not ETCD.exists():
         unavailable("install the package golang-etcd-server-dev")
@@ -316,6 +330,7 @@ def test_elections_are_tested_before_rawnode_exists(program, checkout):
     assert run()[0] == 0
 
 
+@pytest.mark.long
 def test_logs_do_not_count_before_replication_is_written(program, checkout):
     replace(checkout / "raft/rawnode.go", "\tn := &RawNode{Raft: newRaft(config)}\n", "")
     replace(checkout / "raft/rawnode.go", "n.saved = n.hardState()\n\treturn n,", "return nil,")
@@ -342,6 +357,7 @@ def test_misbehavior_is_a_finding_and_leaves_nothing_behind(program, folder, ele
     assert list(temporary.iterdir()) == [] and processes_in(temporary) == []
 
 
+@pytest.mark.long
 def test_the_written_test_detects_a_hang(program, checkout, election):
     arguments = ["--replay", election, "--test", checkout / "raft/hang_test.go"]
     attach(program, checkout, *arguments, code=1, MINIKV_BUG="loop")
@@ -425,6 +441,7 @@ def test_a_read_only_checkout_behind_a_symlink_with_spaces(program, folder):
         attach_without_writing(program, folder / "a link", checkout)
 
 
+@pytest.mark.long
 def test_a_raft_folder_that_links_to_a_solution_elsewhere(program, folder, checkout):
     (checkout / "raft").rename(folder / "solution")
     (checkout / "raft").symlink_to("../solution")
@@ -464,6 +481,7 @@ def library(folder, checkout):
     }
 
 
+@pytest.mark.long
 def test_module_cache(program, checkout, library):
     assert go("mod", "tidy", cwd=checkout, **library).returncode == 0
     attach_without_writing(program, checkout, checkout, **library | {"GOPROXY": "off"})
@@ -475,6 +493,7 @@ def test_go_sum_is_not_written_even_if_go_may_update_it(program, checkout, libra
     )
 
 
+@pytest.mark.long
 def test_vendor(program, folder, checkout, library):
     for verb in ("tidy", "vendor"):
         assert go("mod", verb, cwd=checkout, **library).returncode == 0

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from support import ROOT
+from support import ROOT, sample
 
 pytestmark = [pytest.mark.cpu, pytest.mark.usefixtures("optimized_program")]
 
@@ -49,8 +49,9 @@ def test_a_crash_at_any_write_is_safe(program):
     assert program.run("fuzz", "--crash-sweep", script).code == 0
 
 
-def test_random_runs_violate_no_invariant(program):
-    assert program.run("fuzz", "--seeds", "1..150").code == 0
+@pytest.mark.parametrize("seeds", sample(["1..40", "41..500"], "1..40"))
+def test_random_runs_violate_no_invariant(program, seeds):
+    assert program.run("fuzz", "--seeds", seeds).code == 0
 
 
 def test_a_seed_gives_the_same_run_in_two_processes(program):
@@ -76,14 +77,15 @@ def test_clusters_recover_in_cluster_tests(program, name):
 
 
 @pytest.mark.parametrize(
-    ("script", "depth"),
+    ("script", "depth", "long_depth"),
     [
-        ("cluster nodes=3", 13),
-        ("cluster nodes=3 prevote=on checkquorum=on ordered=on\nrun until applied 1", 7),
+        ("cluster nodes=3", 10, 13),
+        ("cluster nodes=3 prevote=on checkquorum=on ordered=on\nrun until applied 1", 5, 7),
     ],
     ids=["from the start", "with a leader"],
 )
-def test_no_order_of_events_violates_an_invariant(program, script, depth):
+def test_no_order_of_events_violates_an_invariant(program, pytestconfig, script, depth, long_depth):
+    depth = long_depth if pytestconfig.getoption("long") else depth
     assert explore(program, script, "--depth", depth).code == 1
 
 

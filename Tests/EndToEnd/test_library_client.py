@@ -10,7 +10,7 @@ import subprocess
 import pytest
 from support import ROOT, require, write
 
-pytestmark = pytest.mark.cpu
+pytestmark = pytest.mark.swift
 
 SIM_PAGE = ROOT / "Sources/Engine/RaftSim/RaftSim.docc/RaftSim.md"
 CORE_PAGE = ROOT / "Sources/Engine/RaftCore/RaftCore.docc/RaftCore.md"

@@ -141,7 +141,16 @@ SCRIPTS = {
         [1], TIME_OVERFLOW,
     ),
 }  # fmt: skip
-SLOWEST = ["endless workload", "an expensive condition"]
+# Of the scripts that run until they reach a limit on work, CI runs only "endless run".
+SLOWEST = [
+    "endless workload",
+    "an expensive condition",
+    "messages that never arrive",
+    "conditions that never hold",
+    "assertions far in the past",
+    "endless ticks",
+    "endless time",
+]
 
 OUT_OF_RANGE = [
     "step 9223372036854775808",
@@ -220,6 +229,7 @@ def test_extreme_script_ends_within_limits(optimized_program, folder, name):
     assert_safe_run(optimized_program, ["run", file], codes, message)
 
 
+@pytest.mark.long
 def test_endless_run_ends_with_json_output_too(optimized_program, folder):
     file = write(folder / "script.raft", HEADER + "run 1000000s\n")
     assert_safe_run(optimized_program, ["run", "--json", file], [1])
@@ -337,6 +347,7 @@ def test_ui_spells_out_control_characters(program, folder):
     assert rb"\e[31m" in watch_safely(program, folder, script, keys)
 
 
+@pytest.mark.long
 def test_ui_opens_a_long_run(optimized_program, folder):
     script = HEADER + "workload clients=3 rate=50/s\nrun 100s\n"
     watch_safely(optimized_program, folder, script, "  gg")

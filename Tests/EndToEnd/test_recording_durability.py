@@ -4,7 +4,7 @@ import random
 import time
 
 import pytest
-from support import PtyProcess, recordings, wait_for
+from support import PtyProcess, recordings, sample, wait_for
 
 KEYS = [*"sssSS xXiHPeA123.OoCcGdfF", "p\r", "gg", ':say "so far"\r', ':mark "here"\r']
 # Text that identifies the warning about an incomplete last line.
@@ -31,7 +31,7 @@ def use_and_kill(program, state, rng):
     return contents
 
 
-@pytest.mark.parametrize("seed", range(1, 201))
+@pytest.mark.parametrize("seed", sample(range(1, 201), *range(1, 21)))
 def test_recording_survives_sigkill(program, folder, seed):
     before = use_and_kill(program, folder, random.Random(seed))
     assert recordings(folder)

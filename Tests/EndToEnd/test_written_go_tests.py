@@ -432,6 +432,7 @@ def write_tests(program, package, schedules):
     return run_test
 
 
+@pytest.mark.long
 def test_a_written_test_passes_after_either_fix_of_section_5_4_2(program, folder):
     bug = "skips-no-op,commits-older-term"
     schedule = BUGS[bug][1]
