@@ -53,7 +53,8 @@ extension PromptQuery {
             $0.runTour($1.words)
         },
         PromptQuery(
-            "layout auto | panes | one | hall | 80x24 | 120x40 | 200x60", example: "layout hall",
+            "layout auto | rows | panes | one | hall | 80x24 | 120x40 | 200x60",
+            example: "layout hall",
             offers: ["auto"] + Arrangement.allCases.map(\.rawValue)
         ) { $0.layOut($1.words) },
         PromptQuery(
