@@ -20,17 +20,21 @@ fail() { echo "${0##*/}: $1" >&2; exit 1; }
 # section TITLE COMMAND...: runs the command, and records its result and its times for `finish`.
 # The exit code goes to $status, because bash ignores `set -e` inside a command that is tested.
 section() {
-    local title=$1 times=$work/times.$BASHPID result=ok TIMEFORMAT='%0R %0U %0S' real user system
+    local title=$1 usage=$work/usage.$BASHPID start=$SECONDS result=ok cpu
     shift
-    printf '\n== %s (started at %s s)\n' "$title" "$SECONDS"
+    printf '\n== %s (started at %s s)\n' "$title" "$start"
     set +e
-    # The outer subshell keeps the CPU time of background sections out of the measurement.
-    (time (set -e; "$@" 2>&1)) 2> "$times"
+    (
+        trap 'times > "$usage"' EXIT
+        set -e
+        "$@" 2>&1
+    )
     status=$?
     set -e
     [ "$status" = 0 ] || result=FAILED
-    read -r real user system < <(tail -n 1 "$times")
-    printf '%-6s %5d s %5d s CPU  %s\n' "$result" "$real" "$((user + system))" "$title" |
+    # Each line has a user time and a system time, such as 1m2.345s.
+    cpu=$(awk -F '[ms]' '{sum += 60 * ($1 + $3) + $2 + $4} END {print int(sum)}' "$usage")
+    printf '%-6s %5d s %5d s CPU  %s\n' "$result" "$((SECONDS - start))" "$cpu" "$title" |
         tee -a "$work/summary"
 }
 
