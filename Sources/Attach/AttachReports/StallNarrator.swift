@@ -75,6 +75,12 @@ struct StallNarrator: Localizing {
                     "time": StallNarrator.seconds(milliseconds),
                 ])
         case .repeated(let request, let times, let reply): repetition(of: request, times, reply)
+        default: replicationSentence(cause)
+        }
+    }
+
+    private func replicationSentence(_ cause: Stall.Cause) -> String {
+        switch cause {
         case .crawled(let leader, let follower, let from, let to, let requests):
             say(
                 "attach.cause.crawled",
@@ -86,6 +92,10 @@ struct StallNarrator: Localizing {
             say("attach.cause.behind", ["node": "\(follower)", "common": common, "last": last])
                 + (next.map { " " + say("attach.cause.next", ["node": "\(follower)", "next": $0]) }
                     ?? "")
+        case .storedButNotApplied(let leader, let index, let holders):
+            say(
+                "attach.cause.storedButNotApplied",
+                ["node": "\(leader)", "index": index, "holders": l10n.series(holders)])
         case .notAppended(let leader): say("attach.cause.notAppended", ["node": "\(leader)"])
         case .notCommitted(let leader, let index, let holders, let commit, let match):
             say(
@@ -104,6 +114,9 @@ struct StallNarrator: Localizing {
             say(
                 "attach.cause.notApplied",
                 ["node": "\(node)", "commit": commit, "applied": applied])
+        case .busy, .leadsUnannounced, .neverCampaigned, .votesIgnored, .neverAsked, .refused,
+            .splitVotes, .leadersChanged, .silent, .impatient, .repeated:
+            sentence(cause)
         }
     }
 

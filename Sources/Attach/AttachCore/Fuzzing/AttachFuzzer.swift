@@ -136,7 +136,9 @@ package struct AttachFuzzer: Sendable {
         // Whether a bug needs its pause shows in runs that have none.
         var plain = self
         plain.usesPauses = false
-        while best.failing.schedule.commands.count > 5 || !best.isRepeatable
+        // Each run that stalls has to wait for its deadline.
+        let shortEnough = failure.finding.stall == nil ? 6 : 10
+        while best.failing.schedule.commands.count > shortEnough || !best.isRepeatable
             || best.failing.schedule.hasPause, spare > 0,
             !shouldStop()
         {

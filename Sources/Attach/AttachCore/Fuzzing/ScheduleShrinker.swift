@@ -58,7 +58,8 @@ package struct ScheduleShrinker {
         if let explicit, length <= max(6, shrinker.commands.count + 2) { results.append(explicit) }
         for result in results.dropFirst().reversed() {
             if let confirmed = result.repeated(on: tree.adapter) {
-                return ShrunkFailure(confirmed.withoutStrictness(on: tree), isRepeatable: true)
+                return ShrunkFailure(
+                    confirmed.withoutStrictness(on: tree).withBursts, isRepeatable: true)
             }
         }
         return ShrunkFailure(failure, isRepeatable: false)
@@ -195,6 +196,22 @@ package struct ScheduleShrinker {
 }
 
 extension FailingSchedule {
+    /// The same run with one command for three or more proposals in a row.
+    fileprivate var withBursts: FailingSchedule {
+        var (result, rest) = (self, schedule.commands[...])
+        result.schedule.commands = []
+        while let command = rest.first {
+            let count = rest.prefix { $0 == command }.count
+            if count >= 3, case .propose(let node, nil) = command {
+                result.schedule.commands.append(.burst(node, count: count))
+            } else {
+                result.schedule.commands += rest.prefix(count)
+            }
+            rest.removeFirst(count)
+        }
+        return result
+    }
+
     /// Leaves the option out of a story that does not need it. A stall ends sooner with it.
     fileprivate func withoutStrictness(on tree: AnswerTree) -> FailingSchedule {
         guard finding.rule != nil, finding.stall == nil else { return self }
@@ -224,7 +241,8 @@ extension ClusterCommand {
         case .message(.deliver, .to): [.settle(among: [])]
         case .run(let milliseconds, let group):
             [.settle(among: group)]
-                + (milliseconds >= 100 ? [.run(milliseconds: milliseconds / 2, among: group)] : [])
+                + (milliseconds >= 100
+                    ? [.run(milliseconds: milliseconds / 100 * 50, among: group)] : [])
         case .recover, .idle: [.settle(among: []), .elect(among: [])]
         case .stabilize(let group, let commits):
             [.resume(nil), .settle(among: group), .elect(among: group)]

@@ -43,6 +43,8 @@ package struct Stall: Hashable, Sendable {
         /// The leader's requests moved through the log from one index to another.
         case crawled(leader: NodeID, follower: NodeID, from: Int, to: Int, requests: Int)
         case behind(follower: NodeID, common: Int, last: Int, next: Int?)
+        /// A majority has the entry, but the leader, whose commitIndex is unknown, has not applied it.
+        case storedButNotApplied(leader: NodeID, index: Int, holders: NodeSet)
         case notAppended(leader: NodeID)
         case notCommitted(leader: NodeID, index: Int, holders: NodeSet, commit: Int, match: [Int])
         case commitNotLearned(follower: NodeID, commit: Int, leaderCommit: Int?, actual: Int)
@@ -93,7 +95,7 @@ package struct Stall: Hashable, Sendable {
         case .notCommitted: .heldIsCommitted
         case .commitNotLearned: .commitIsLearned
         case .busy, .impatient, .leadsUnannounced, .neverAsked, .refused, .leadersChanged, .behind,
-            .notAppended, .notApplied, nil:
+            .notAppended, .storedButNotApplied, .notApplied, nil:
             nil
         }
     }

@@ -209,6 +209,11 @@ struct StallEvidence {
             return [cause]
                 + (holders.subtracting([leader]).first.map(exchange) ?? [])
         }
+        if state.commit == nil, cluster.applied(at: leader) < log.lastIndex,
+            log.terms.last == state.term, holders.count >= cluster.checker.majority
+        {
+            return [.storedButNotApplied(leader: leader, index: log.lastIndex, holders: holders)]
+        }
         if let follower = waiting.subtracting(holders).first {
             let position = common(follower).map {
                 Stall.Cause.behind(

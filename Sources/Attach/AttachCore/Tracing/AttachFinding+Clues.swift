@@ -53,6 +53,8 @@ extension AttachFinding {
         case .problem(let problem) where problem.kind == .invalid:
             ["stable", "snapshot", "entries"]
         case .stall where rule == .heldIsCommitted: ["match"]
+        case .stall(let stall):
+            if case .notApplied = stall.causes.first { ["commit", "appl"] } else { [] }
         default: []
         }
     }
@@ -67,7 +69,8 @@ extension Stall.Cause {
             .commitNotLearned(let node, _, _, _), .behind(let node, _, _, _):
             (node, nil)
         case .neverCampaigned(let nodes): (nodes.first { _ in true }, nil)
-        case .votesIgnored(let node, _, let peers), .notCommitted(let node, _, let peers, _, _):
+        case .votesIgnored(let node, _, let peers), .storedButNotApplied(let node, _, let peers),
+            .notCommitted(let node, _, let peers, _, _):
             (node, peers.first { $0 != node })
         case .neverAsked(let node, let peer, _), .silent(let node, let peer, _, _),
             .crawled(let node, let peer, _, _, _), .impatient(let node, let peer, _):

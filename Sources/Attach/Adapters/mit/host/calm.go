@@ -80,6 +80,9 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 		}
 		save(c.profile(true))
 	}
+	if !c.hasFailed && len(c.indexes) > 1 && !c.states.log.plain.wasTested && c.leader() != nil {
+		c.states.checkUnapplied(c.leader(), c.terms, c.indexes)
+	}
 	isIncomplete := c.hasFailed
 	save(c.profile(isIncomplete))
 	if !c.signs.hasCalledSnapshot {

@@ -13,7 +13,7 @@ import (
 // A name may be a path such as "votedFor.candidateId".
 var (
 	roleName     = spelled(`(role|state|status|identity|type|mode|character)$`)
-	votedForName = spelled(`voted?(for|to)(id)?$|voted?for\.\w*(id|who|server|peer)$`)
+	votedForName = spelled(`(^|\.)voted?$|voted?(for|to)(id)?$|voted?for\.\w*(id|who|server|peer)$`)
 	voteTermName = spelled(`vote.*term$`)
 	commitName   = spelled(`(^|\.)(last|max|highest)?(log)?commit(t?ed)?(log)?(index|idx|id)?$`)
 )
@@ -95,6 +95,24 @@ func (g *stateGuesses) checkSettled(n *node, terms map[int64]int64) {
 			expect(g.commit, n.raft, applied, fmt.Sprint("an idle node had applied its last entry at index ", applied))
 		}
 		g.log.check(n, terms)
+	}
+}
+
+// checkUnapplied looks at a leader whose commands the cluster hasn't applied, as is usual halfway
+// through part B. Its log and its commitIndex then tell the student how far those commands got.
+func (g *stateGuesses) checkUnapplied(leader *node, terms, indexes map[int64]int64) {
+	last := int64(len(indexes))
+	g.log.plain.check(true, func(layout *logLayout) bool {
+		log := layout.read(leader)
+		holds := log != nil && int64(len(log.Commands)) == last
+		for i := int64(0); holds && i < last; i++ {
+			holds = indexes[log.Commands[i]] == i+1 && terms[i+1] == log.Terms[i]
+		}
+		return holds
+	})
+	// A log with a placeholder counts from 1, so that no offset can apply.
+	if log := g.log.plain.best(); log != nil && log.Placeholders == 1 {
+		g.commit.confirm(func(f *field) bool { return f.Offset == 0 && equals(leader.raft, last)(f) })
 	}
 }
 
