@@ -1,0 +1,112 @@
+"""More variants of mit_lab, as edits of a copy. LAB_BUG and LAB_HABIT select them."""
+
+import shutil
+from pathlib import Path
+
+from minikv_variants import edit
+
+# In a replacement, @ stands for the text that it replaces.
+EDITS = {
+    "raft.go": {
+        "(int, int, bool) {\n": """@
+            if habit == "skeleton-start" { return -1, -1, true }
+        """,
+        "return -1, rf.currentTerm, false": 'return -1, rf.currentTerm, bug == "follower-accepts"',
+        "\trf.restore()\n": """if bug != "never-restores" { rf.restore() }
+            rf.mustApplySnapshot = bug == "empty-snapshot"
+        """,
+        "\trf.broadcast()\n": 'if habit != "slow" && bug != "next-index-set-late" { @ }\n',
+        "\tisBeating ": "noOpsCompacted int; isPreparing bool; archive []Entry\n@",
+        "return rf.lastIndex(), rf": "return rf.commandIndex(rf.lastIndex()), rf",
+        "SnapshotIndex: rf.baseIndex": "SnapshotIndex: rf.commandIndex(rf.baseIndex)",
+        "true, Command: command, CommandIndex: rf.lastApplied": (
+            "command != nil, Command: command, CommandIndex: rf.commandIndex(rf.lastApplied)"
+        ),
+        "type savedState struct {": "@ NoOps int; Archive []Entry",
+        "savedState{": "@rf.noOpsCompacted, rf.archive, ",
+        "\trf.baseIndex, rf.baseTerm = saved": "rf.noOpsCompacted = saved.NoOps\n@",
+        "func (rf *Raft) GetState()": """func (rf *Raft) Kill() {
+                if bug == "kill-panics" { var ticker *time.Ticker; ticker.Stop() }
+                if habit == "spins-after-kill" { go func() { for {} }() }
+            }
+            func (rf *Raft) commandIndex(index int) int {
+                for _, entry := range rf.log[1:rf.position(index+1)] {
+                    if entry.Command == nil { index-- }
+                }
+                return index - rf.noOpsCompacted
+            }
+            func (rf *Raft) peerCount() int {
+                rf.mu.Lock()
+                defer rf.mu.Unlock()
+                return len(rf.peers)
+            }
+            @""",
+        "keepTime() {\n\tfor {": '@ if bug == "next-index-set-late" { rf.peerCount() }',
+    },
+    "log.go": {
+        "\tif keepsRest {": """@
+            rf.noOpsCompacted = index - rf.commandIndex(index)
+            if bug == "state-never-shrinks" {
+                rf.archive = append(rf.archive, rf.log[1:rf.position(index+1)]...)
+            }"""
+    },
+    "election.go": {
+        "300 + rand.Intn(300)": '@; if habit == "slow" { timeout = timeout * 7 / 3 }',
+        'Vote", &args': 'Vote", map[bool]interface{}{false: &args, true: args}[bug == "by-value"]',
+        "\trf.broadcast()\n": """if habit == "hidden-no-ops" {
+                rf.log = append(rf.log, Entry{Term: rf.currentTerm, Index: rf.lastIndex() + 1})
+                rf.persist()
+            }
+            if rf.isPreparing = bug == "next-index-set-late"; rf.isPreparing {
+                go func() {
+                    count := rf.peerCount()
+                    rf.mu.Lock()
+                    defer rf.mu.Unlock()
+                    for peer := 0; peer < count; peer++ { rf.nextIndex[peer] = rf.lastIndex() + 1 }
+                    rf.isPreparing = false
+                }()
+            }
+            @""",
+    },
+    "replication.go": {
+        "\tif rf.isBeating {": "if rf.isBeating || rf.isPreparing {",
+        "\tvar round sync.WaitGroup": """if habit == "slow" {
+                rf.heartbeatAt = time.Now().Add(400 * time.Millisecond)
+            }
+            @""",
+        "\tcase reply.Success:": """
+            case bug == "next-index-set-late" && len(args.Entries) == 0 && args.PrevLogTerm == args.Term &&
+                rf.matchIndex[peer] == 0:
+            @""",
+        "rf.sendSnapshot(peer, args)": 'if bug != "never-sends-a-snapshot" { @ }',
+        "rf.committed.Signal()": 'if bug != "never-applies" { @ }',
+        "\trf.postponeElection()\n": 'if bug != "timer-not-reset" { @ }\n',
+        "func (rf *Raft) AppendEntries(": "var handlers sync.Mutex\n@",
+        "reply *AppendEntriesReply) {\n": """@
+            if habit == "shared-lock" { handlers.Lock(); defer handlers.Unlock() }
+        """,
+        "InstallSnapshotArgs{": "@rf.noOpsCompacted, ",
+    },
+    "snapshot.go": {
+        "type InstallSnapshotArgs struct {": "@ NoOps int",
+        "\tif compacts &&": """command := index
+            for index = rf.baseIndex; rf.commandIndex(index) < command; { index++ }
+            @""",
+        "\tif rf.follow(args.Term)": 'if bug == "old-snapshot-deposes" { rf.role = follower }\n@',
+        "\t\trf.commit(index)\n": """rf.noOpsCompacted = args.NoOps
+            rf.persist()
+            if bug == "applier-not-woken" { rf.commitIndex = index }
+            @""",
+        "func (rf *Raft) Snapshot(": (
+            "func (*Raft) CondInstallSnapshot(int, int, []byte) bool { return true }\n@"
+        ),
+    },
+}
+
+
+def copy_with_variants(folder):
+    lab = Path(shutil.copytree(Path(__file__).with_name("mit_lab"), folder))
+    for name, edits in EDITS.items():
+        for old, new in edits.items():
+            edit(lab / "raft" / name, old, new)
+    return lab

@@ -1,0 +1,174 @@
+"""The verdicts of `attach` on a lab that is unfinished, unusual, or badly broken."""
+
+# ruff: noqa: F811
+
+import json
+import os
+import re
+import subprocess
+
+import pytest
+from mit_lab_variants import copy_with_variants
+from support import write
+from test_attach_mit import assert_passes, attach, fuzz, search_path, slow  # noqa: F401
+
+pytestmark = pytest.mark.cpu
+
+LATE_ENTRY = """cluster nodes=3 seed=1 snapshot-every=2 faults=lab
+    elect n1 n2; run 300ms; pause n3 apply/3; propose leader; run 300ms
+    burst leader 3; run 200ms n1 n2; run 200ms; resume n3; run 100ms"""
+
+
+@pytest.fixture(scope="module")
+def lab(module_folder):
+    return copy_with_variants(module_folder / "variants")
+
+
+def text(result):
+    return " ".join(result.stdout.split())
+
+
+# Stages
+
+
+def test_the_skeletons_start_is_no_sign_of_replication(attach, lab):
+    report = text(attach("--fuzz", "--runs", 8, lab=lab, habit="skeleton-start"))
+    assert (
+        "No failure in 8 runs that tested elections; log replication, restarts, and snapshots "
+        "were not tested, because Start still returns -1, -1, true"
+    ) in report
+
+
+@pytest.mark.parametrize(
+    "bug, unfinished, words",
+    [
+        ("never-applies", "replication", "but it has applied entries only up to index 0"),
+        ("never-restores", "persistence", "After its restart"),
+        slow("never-sends-a-snapshot", "snapshots", "no request for"),
+    ],
+)
+def test_a_stage_is_tested_although_it_does_not_work(fuzz, lab, bug, unfinished, words):
+    failure = fuzz(40, lab=lab, bug=bug, code=1)["failure"]
+    assert failure["unfinishedStage"] == unfinished and words in failure["says"]
+
+
+def test_the_option_sets_the_stage_in_either_direction(attach, lab):
+    arguments = ["--fuzz", "--runs", 8, "--stage", "replication"]
+    assert "because --stage leaves" in text(attach(*arguments, lab=lab, bug="never-restores"))
+    report = text(attach(*arguments, lab=lab, stage="elections", code=1))
+    assert "may be half written" in report and "use --stage elections" in report
+
+
+# The lab's tester
+
+
+@pytest.mark.parametrize(
+    "bug, rule, test",
+    [
+        ("kill-panics", "panic", "TestInitialElection"),
+        ("by-value", "tester", "TestInitialElection"),
+        ("empty-snapshot", "tester", "TestSnapshotBasic"),
+        ("state-never-shrinks", "tester", "TestSnapshotBasic"),
+        slow("follower-accepts", "misreport", None),
+    ],
+)
+def test_a_check_of_the_lab_names_its_test(fuzz, lab, bug, rule, test):
+    failure = fuzz(40, lab=lab, bug=bug, code=1)["failure"]
+    assert (failure["rule"], failure["labTest"]) == (rule, test)
+
+
+def test_only_a_strict_cluster_calls_kill(attach, lab, folder):
+    commands = write(folder / "commands", "cluster nodes=3; elect; restart n1; stabilize")
+    assert "found no failure" in text(attach("--replay", commands, lab=lab, bug="kill-panics"))
+
+
+def test_an_entry_after_its_snapshot_is_wrong_with_cond_install_snapshot_too(attach, lab, folder):
+    arguments = ["--replay", write(folder / "commands", LATE_ENTRY)]
+    report = text(attach(*arguments, lab=lab, bug="handler-applies-snapshot", code=1))
+    assert "which already includes it" in report and "Go may delay" in report
+
+
+@pytest.mark.long
+def test_the_tester_of_the_checkouts_year_decides(attach, fuzz, folder):
+    lab = copy_with_variants(folder / "lab")
+    write(lab / "raft/config.go", "package raft\n\nfunc make_config() {}\n")
+    commands = write(folder / "commands", LATE_ENTRY)
+    attach("--replay", commands, lab=lab, bug="handler-applies-snapshot")
+    (lab / "tester1/sockrpc").mkdir(parents=True)
+    for bug in ("by-value", "kill-panics"):
+        assert_passes(fuzz(4, lab=lab, bug=bug))
+
+
+# Correct code
+
+
+@pytest.mark.parametrize("habit", ["shared-lock", "hidden-no-ops", slow("slow")])
+def test_an_unusual_raft_passes_with_all_fields_known(fuzz, scaled, lab, habit):
+    report = fuzz(scaled(400), lab=lab, habit=habit)
+    assert_passes(report)
+    assert len(report["notes"]) == 1
+
+
+def test_a_paused_holder_of_a_package_level_lock_stops_only_its_own_node(attach, lab, folder):
+    commands = "timeout n1; settle; pause n2 AppendEntries/2; run 200ms; restart n2; stabilize"
+    result = attach("--replay", write(folder / "commands", commands), lab=lab, habit="shared-lock")
+    assert "snapshots. The replay found no failure" in text(result)
+
+
+def test_goroutines_may_spin_after_kill(fuzz, lab):
+    assert_passes(fuzz(2, lab=lab, habit="spins-after-kill"))
+
+
+def test_no_ops_without_a_command_index_leave_the_checks_on(fuzz, lab):
+    report = fuzz(100, lab=lab, habit="hidden-no-ops", bug="match-index-from-own-log", code=1)
+    assert report["failure"]["rule"] == "matchIndex"
+
+
+# Plans
+
+
+@pytest.mark.parametrize(
+    "bug, words",
+    [
+        ("timer-not-reset", "does not reset its election timer"),
+        ("applier-not-woken", "did not apply a committed entry"),
+        ("retry-from-start", "the same request"),
+        ("snapshot-drops-entries", "so it had to keep them"),
+        ("old-snapshot-deposes", "stepped down for"),
+        slow("append-below-snapshot", "index out of range"),
+    ],
+)
+def test_a_rare_history_is_reached_and_told_without_a_pause(fuzz, lab, bug, words):
+    failure = fuzz(150, lab=lab, bug=bug, code=1)["failure"]
+    assert words in failure["says"] and (failure["pauses"], failure["harshFaults"]) == ([], [])
+
+
+def test_the_gap_after_a_change_of_role_is_tried_in_the_first_runs(fuzz, lab):
+    failure = fuzz(12, lab=lab, bug="next-index-set-late", code=1)["failure"]
+    assert "did not commit entry" in failure["says"] and "a new command" in failure["pauses"][0]
+
+
+@pytest.mark.long
+def test_plans_wait_for_slow_heartbeats(fuzz, lab):
+    report = fuzz(150, lab=lab, habit="slow", bug="batch-added-to-last-applied", code=1)
+    assert "InstallSnapshot" in report["failure"]["pauses"][0]
+
+
+# Reports
+
+
+def test_a_failure_after_an_ignored_one_has_a_caveat(attach, lab, folder):
+    commands = write(folder / "commands", "stabilize; restart n1; restart n2; restart n3")
+    first = attach("--replay", commands, "--json", lab=lab, bug="never-restores", code=1)
+    arguments = ["--replay", commands, "--ignore", json.loads(first.stdout)["failure"]["rule"]]
+    assert "may be a consequence" in text(attach(*arguments, lab=lab, bug="never-restores", code=1))
+
+
+def test_a_finding_reaches_a_pipe_before_its_lines_are_traced(program, search_path, lab):
+    variables = {"PATH": search_path, "LAB_BUG": "kill-panics", "CGO_ENABLED": "0"}
+    command = [program.path, "attach", lab, "--fuzz"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, env=os.environ | variables) as process:
+        chunks = list(iter(process.stdout.read1, b""))
+    [story] = [chunk for chunk in chunks if b"panicked" in chunk]
+    assert b"These lines" not in story and b"These lines" in b"".join(chunks)
+    assert re.search(rb"The command took [\d.]+ s", chunks[-1])
