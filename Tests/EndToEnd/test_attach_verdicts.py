@@ -130,7 +130,7 @@ def test_no_ops_without_a_command_index_leave_the_checks_on(fuzz, lab):
 @pytest.mark.parametrize(
     "bug, words",
     [
-        ("timer-not-reset", "does not reset its election timer"),
+        ("timer-not-reset", "resets the election timer"),
         ("applier-not-woken", "did not apply a committed entry"),
         ("retry-from-start", "the same request"),
         ("snapshot-drops-entries", "so it had to keep them"),

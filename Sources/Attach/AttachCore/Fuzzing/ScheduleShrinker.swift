@@ -42,6 +42,7 @@ package struct ScheduleShrinker {
     ) -> ShrunkFailure {
         var shrinker = ScheduleShrinker(
             best: failure, tree: tree, costLimit: tree.cost + budget, deadline: deadline)
+        shrinker.removeFaults()
         shrinker.simplifySetup()
         shrinker.removeCommands()
         if let plain = shrinker.best.withoutPauses(on: tree) { shrinker.best = plain }
@@ -59,7 +60,7 @@ package struct ScheduleShrinker {
         for result in results.dropFirst().reversed() {
             if let confirmed = result.repeated(on: tree.adapter) {
                 return ShrunkFailure(
-                    confirmed.withoutStrictness(on: tree).withBursts, isRepeatable: true)
+                    confirmed.tidied(on: tree), isRepeatable: true)
             }
         }
         return ShrunkFailure(failure, isRepeatable: false)
@@ -148,6 +149,22 @@ package struct ScheduleShrinker {
         }
     }
 
+    /// Most bugs need few kinds of faults, and one try rules out a whole kind.
+    private mutating func removeFaults() {
+        func kind(_ command: ClusterCommand) -> String? {
+            switch command {
+            case .pause(_, let point): point
+            case .restart, .compact, .partition, .propose, .message(.hold, _), .message(.drop, _),
+                .message(.duplicate, _):
+                String(command.description.prefix { $0 != " " })
+            default: nil
+            }
+        }
+        for name in Set(commands.compactMap(kind)).sorted() {
+            attempt(commands.filter { kind($0) != name })
+        }
+    }
+
     private mutating func removeCommands() {
         var size = max(1, commands.count / 2)
         while size > 0 {
@@ -196,8 +213,27 @@ package struct ScheduleShrinker {
 }
 
 extension FailingSchedule {
+    /// The same run in fewer words.
+    fileprivate func tidied(on tree: AnswerTree) -> FailingSchedule {
+        // A loop or a deadlock would take seconds.
+        guard finding.problem == nil else { return withBursts }
+        var cluster = AttachedCluster(schedule.setup, on: tree, ignoring: ignoredRules)
+        var result = self
+        result.schedule.commands =
+            schedule.commands.dropLast().filter { command in
+                if case .message(_, let selection) = command,
+                    cluster.network.messages(selection).isEmpty
+                {
+                    return false
+                }
+                cluster.run(command)
+                return true
+            } + schedule.commands.suffix(1)
+        return result.withoutStrictness(on: tree).withBursts
+    }
+
     /// The same run with one command for three or more proposals in a row.
-    fileprivate var withBursts: FailingSchedule {
+    private var withBursts: FailingSchedule {
         var (result, rest) = (self, schedule.commands[...])
         result.schedule.commands = []
         while let command = rest.first {
@@ -213,7 +249,7 @@ extension FailingSchedule {
     }
 
     /// Leaves the option out of a story that does not need it. A stall ends sooner with it.
-    fileprivate func withoutStrictness(on tree: AnswerTree) -> FailingSchedule {
+    private func withoutStrictness(on tree: AnswerTree) -> FailingSchedule {
         guard finding.rule != nil, finding.stall == nil else { return self }
         var plain = schedule
         plain.setup.isStrict = false

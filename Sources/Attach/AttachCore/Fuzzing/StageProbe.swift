@@ -48,7 +48,10 @@ package struct StageProbe: Sendable {
         {
             trial = other
         }
-        isSilent = trial.cluster.network.sentCount == 0
+        // The ticker of some skeletons is an empty loop.
+        isSilent =
+            trial.cluster.network.sentCount == 0 && trial.cluster.leader == nil
+            && trial.cluster.failure?.problem?.kind ?? .loop == .loop
         if trial.cluster.leader != nil { tryStages(through: last, in: &trial, on: tree) }
         setup = AttachSetup(for: greeting, at: stage)
         setup.base = max(setup.base, trial.cluster.setup.base)

@@ -216,6 +216,11 @@ struct ProgressCheck {
         guard let accepted = cluster[leader].accepted, accepted.term == reign.term,
             behind(cluster).contains(where: { cluster.applied(at: $0) < accepted.index })
         else { return }
+        // A needless election may lose a command. That counts only if the leader has provoked it.
+        if cluster[leader].state?.term != reign.term {
+            guard case .silent = StallEvidence(cluster, group: group, leader: leader).timeoutCause
+            else { return }
+        }
         fail(.promptAgreement, since: start, &cluster)
     }
 

@@ -123,7 +123,7 @@ struct StallEvidence {
     // MARK: Heartbeats
 
     /// Why followers campaigned under a leader: it was silent, or they did not wait for it.
-    private var timeoutCause: Stall.Cause? {
+    var timeoutCause: Stall.Cause? {
         var lastHeard: [NodeID: MessageInFlight] = [:]
         var timeouts: [(ticks: Int, last: MessageInFlight)] = []
         // The longest time between two requests of one leader to one follower.
@@ -145,7 +145,9 @@ struct StallEvidence {
         }
         guard let (ticks, last) = timeouts.max(by: { $0.ticks < $1.ticks }) else { return nil }
         let time = ticks * cluster.greeting.tick
-        return ticks <= interval && time < StallEvidence.longSilence
+        // With no second request to compare with, only the lab's rate of heartbeats can tell.
+        let isPunctual = interval > 0 ? ticks <= interval : cluster.greeting.isMITLab && time <= 100
+        return isPunctual && time < StallEvidence.longSilence
             ? .impatient(
                 follower: last.to, leader: last.from, milliseconds: time + cluster.greeting.tick)
             : .silent(

@@ -53,7 +53,7 @@ type flight struct {
 func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 	c.terms, c.indexes = map[int64]int64{}, map[int64]int64{}
 	c.changes, c.noOps = changePoints{}, noOpRuns{}
-	save(&profile{Notes: []string{stoppedEarlyNote}, Points: monitor.Points()})
+	save(&profile{Points: monitor.Points()})
 	for id := 1; id <= calmNodes; id++ {
 		c.ask(protocol.Request{Do: "start", Node: id, Nodes: calmNodes})
 	}
@@ -99,6 +99,9 @@ func (c *calmRun) profile(isIncomplete bool) *profile {
 	if p.HidesNoOps && (p.Log == nil || c.signs.compacts && p.Log.Compaction == nil) {
 		p.forgetIndexes()
 		unknowns = []unknown{{meaning: "the log and its indexes, which count no-ops that applyCh doesn't", hadCandidates: true}}
+	}
+	if p.Written == "elections" { // A heartbeat needn't succeed yet.
+		unknowns = slices.DeleteFunc(unknowns, func(u unknown) bool { return appendName.matches(u.option) })
 	}
 	p.Notes = append(p.Notes, c.states.options.notes(unknowns)...)
 	if isIncomplete && len(unknowns) == 0 {
@@ -245,7 +248,7 @@ func (c *calmRun) settle() bool {
 		}
 	}
 	// Only an entry of its own term makes every leader learn what its followers have.
-	if leader := c.leader(); !c.hasFailed && c.terms[leader.service.applied()] == leader.term {
+	if leader := c.leader(); !c.hasFailed && leader.term > 0 && c.terms[leader.service.applied()] == leader.term {
 		followers := slices.DeleteFunc(c.connected(), func(n *node) bool { return n == leader })
 		c.states.match.checkLeader(leader, followers)
 		c.states.next.checkLeader(leader, followers)

@@ -35,7 +35,9 @@ type rpcGuesses struct {
 	heartbeatIndex, heartbeatLogTerm      *guess[*field]
 	replyTerm, ok                         *guess[*field]
 	// Whether a node has sent it in the role that its kind calls for.
-	fitsKind  bool
+	fitsKind bool
+	// The term of each node's latest request for votes. A retry may describe an older log.
+	askedIn   [calmNodes + 1]int64
 	lowercase []string
 }
 
@@ -105,7 +107,9 @@ func (m *messageGuesses) checkRequest(rpc rpc, n *node, args reflect.Value) {
 	}
 	switch last := n.service.applied(); {
 	case !rpc.kind.isFromLeader():
-		if m.run.isSettled && last > 0 {
+		isRetry := term.IsKnown && term.Value == g.askedIn[n.server.id]
+		g.askedIn[n.server.id] = term.Value
+		if m.run.isSettled && last > 0 && !isRetry {
 			m.checkEntry(g.index, g.logTerm, args, last)
 		}
 	case n != m.run.leader():
