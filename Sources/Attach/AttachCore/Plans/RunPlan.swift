@@ -31,7 +31,7 @@ enum RunPlan: Equatable {
     /// More entries are committed than the lab allows a node to keep saved.
     case longLog
 
-    init(seed: Int, _ greeting: Greeting, _ stage: Stage, _ random: inout Random) {
+    init(seed: Int, _ greeting: Greeting, _ stage: Stage) {
         var plans: [RunPlan] = [.uniform, .uniform, .changingLeaders, .changingLeaders]
         plans += plans
         if stage >= .replication { plans += [.returningLeader, .returningLeader] }
@@ -43,6 +43,9 @@ enum RunPlan: Equatable {
             if !greeting.points.isEmpty { plans += [.overtakenBySnapshot, .overtakenBySnapshot] }
         }
         let points = greeting.pointsToInterrupt
+        // The plans take turns, so that a short search has each of them. The stride is a prime that
+        // divides none of the list's lengths.
+        let turn = (points.isEmpty ? seed : seed - seed / 4) * 13 % plans.count
         // The first three vary little, and the long ones cost as much as many other runs.
         self =
             switch seed {
@@ -53,7 +56,7 @@ enum RunPlan: Equatable {
                 .longDivergence
             case _ where seed % 4 == 3 && !points.isEmpty:
                 .interrupted(points[seed / 4 % points.count])
-            default: random.pick(plans)
+            default: plans[turn]
             }
     }
 

@@ -38,7 +38,7 @@ struct ScheduleGenerator {
     init(_ start: AttachSetup, greeting: Greeting, stage: Stage) {
         (self.greeting, self.stage) = (greeting, stage)
         random = Random(seed: UInt64(truncatingIfNeeded: start.seed))
-        style = RunPlan(seed: start.seed, greeting, stage, &random)
+        style = RunPlan(seed: start.seed, greeting, stage)
         var setup = start.timed(like: greeting)
         style.adjust(&setup, stage, &random)
         for (name, values) in LibraryOption.choices where greeting.options.contains(name) {
