@@ -56,18 +56,19 @@ background_section() {
     background_jobs[$2]=$!
 }
 
+# wait_for_sections TITLE...
 wait_for_sections() {
     local title
-    for title in "${!background_jobs[@]}"; do
+    for title; do
         wait "${background_jobs[$title]}" || echo "FAILED to finish: $title" >> "$work/summary"
         cat "$work/$title.log"
+        unset 'background_jobs[$title]'
     done
-    background_jobs=()
 }
 
 # Prints all results, and exits with 1 if a section has failed.
 finish() {
-    wait_for_sections
+    wait_for_sections "${!background_jobs[@]}"
     printf '\n== Summary (%s s in all)\n' "$SECONDS"
     cat "$work/summary"
     if grep -q '^FAILED' "$work/summary"; then exit 1; fi
