@@ -62,6 +62,8 @@ const struct EmbeddedFile embedded_adapters[] = {
 #include "File.h"
 #define PATH "../../Attach/Adapters/host/stage.go"
 #include "File.h"
+#define PATH "../../Attach/Adapters/instrument/constants.go"
+#include "File.h"
 #define PATH "../../Attach/Adapters/instrument/lines.go"
 #include "File.h"
 #define PATH "../../Attach/Adapters/instrument/main.go"

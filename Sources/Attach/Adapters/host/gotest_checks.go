@@ -71,7 +71,8 @@ func zzCheckMatchIndex(c *zzCluster, s *zzStep) {
 				} else if m.kind != "AppendEntriesReply" && term != s.after.term {
 					c.raise(acknowledged, 1<<62)
 				}
-				if c.raise(stored, s.after.lastIndex()); term != s.after.term || m.request.kind == "InstallSnapshot" {
+				c.raise(stored, s.after.lastIndex())
+				if term != s.after.term || m.request.kind == "InstallSnapshot" {
 					c.raise(stored, 1<<62) // Its log in that term is unknown, or it installs the snapshot later.
 				}
 			}
@@ -169,7 +170,8 @@ func zzCheckElection(c *zzCluster, s *zzStep) {
 func zzCheckAppend(c *zzCluster, s *zzStep) {
 	m, ok := s.answers("AppendEntries")
 	hasEffect := s.after.commit > s.before.commit || s.after.lastIndex() != s.before.lastIndex() || s.firstLost() != 0
-	if hasEffect = hasEffect && m != nil && m.term > 0 && s.before.role != "leader"; hasEffect && m.term < s.before.term {
+	hasEffect = hasEffect && m != nil && m.term > 0 && s.before.role != "leader"
+	if hasEffect && m.term < s.before.term {
 		c.failf("n%d is in term %d, but obeys an AppendEntries of term %d", s.node, s.before.term, m.term)
 	}
 	for i := 0; hasEffect && ok && i < len(c.steps); i++ {
@@ -261,7 +263,8 @@ func zzCheckCommitTerm(c *zzCluster, s *zzStep) {
 // (section 5.4.3).
 func zzCheckApplying(c *zzCluster, s *zzStep) {
 	applied, restored := zzNote{"applied", s.node, 0}, zzNote{"restored", s.node, 0}
-	if c.raise(applied, c.setup.base); s.isRestart {
+	c.raise(applied, c.setup.base)
+	if s.isRestart {
 		c.notes[applied], c.notes[restored] = s.before.applied, s.before.applied
 	}
 	if index := s.snapshot.index; index != 0 && index < c.notes[applied] {

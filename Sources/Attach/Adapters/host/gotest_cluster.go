@@ -179,7 +179,8 @@ func (c *zzCluster) send(s *zzStep, m *zzFlight) {
 	} else if m.kind == "RequestVoteReply" && m.ok && m.requestTerm > 0 {
 		c.addVote(s, m.requestTerm, m.to)
 	}
-	if s.sent, c.sent = append(s.sent, *m), c.sent+1; !c.isCut[[2]uint64{m.from, m.to}] {
+	s.sent, c.sent = append(s.sent, *m), c.sent+1
+	if !c.isCut[[2]uint64{m.from, m.to}] {
 		c.network = append(c.network, m)
 	}
 }

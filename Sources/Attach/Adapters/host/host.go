@@ -220,7 +220,8 @@ func (n *zzNode) handleReady(mustCompact bool) (sum zzReady, err error) {
 		}
 		sum.committed = append(sum.committed, ready.committed...)
 		for _, message := range ready.messages {
-			if message.from = n.id; message.to >= 1 && message.to <= uint64(len(n.disk.members)) {
+			message.from = n.id
+			if message.to >= 1 && message.to <= uint64(len(n.disk.members)) {
 				sum.messages = append(sum.messages, message)
 			}
 		}

@@ -6,7 +6,6 @@ import (
 	"go/ast"
 	"go/token"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 )
@@ -35,7 +34,8 @@ var sites []site
 func addTracing(all []*source, folder string) (string, map[string]string) {
 	packages, receivers := map[string][]*source{}, map[string]string{}
 	for _, file := range all {
-		if strings.HasPrefix(file.path, folder+"/") && !notOwn.MatchString(file.path) {
+		isLabs := strings.HasSuffix(file.path, ".pb.go") || filepath.Base(file.path) == "persister.go"
+		if strings.HasPrefix(file.path, folder+"/") && !isLabs {
 			packages[filepath.Dir(file.path)] = append(packages[filepath.Dir(file.path)], file)
 			forEachFunction([]*source{file}, func(_ *source, d *ast.FuncDecl) {
 				if d.Recv != nil && len(d.Recv.List[0].Names) > 0 {
@@ -58,8 +58,17 @@ func (s *source) textOf(node ast.Node) string {
 	return s.between(node.Pos(), node.End())
 }
 
+// between returns a part of the file as one line, without its comments.
 func (s *source) between(start, end token.Pos) string {
-	return strings.Join(strings.Fields(string(s.text[positions.Position(start).Offset:positions.Position(end).Offset])), " ")
+	var text string
+	offset := positions.File(start).Offset
+	for _, comment := range s.tree.Comments {
+		if start <= comment.Pos() && comment.End() <= end {
+			text += string(s.text[offset(start):offset(comment.Pos())]) + " "
+			start = comment.End()
+		}
+	}
+	return strings.Join(strings.Fields(text+string(s.text[offset(start):offset(end)])), " ")
 }
 
 func (f *function) instrument(signature *ast.FuncType, body *ast.BlockStmt) {
@@ -165,12 +174,14 @@ func (f *function) statements(list []ast.Stmt) {
 		case *ast.RangeStmt:
 			part, end = s.X, s.Body.Lbrace
 		case *ast.ReturnStmt:
-			if kind = "return"; f.name == "Ready" {
+			kind = "return"
+			if f.name == "Ready" {
 				kind = "save"
 			}
 		case *ast.ExprStmt:
 			// Nothing may follow a panic at the end of a function.
-			if hasEnd = calledName(s) != "panic"; strings.HasPrefix(calledName(s), "Save") {
+			hasEnd = calledName(s) != "panic"
+			if strings.HasPrefix(calledName(s), "Save") {
 				kind = "save"
 			}
 		case *ast.AssignStmt, *ast.IncDecStmt, *ast.DeclStmt:
@@ -195,17 +206,9 @@ func (f *function) hook(name string, number int, list operands) string {
 	return fmt.Sprintf("zz%d.%s(%d, %s)", f.level, name, number, list.reader("read", "set", "argument", "container"))
 }
 
-var (
-	comment = regexp.MustCompile(`(?m)(^|\s)//[^"\n]*$`)
-	notOwn  = regexp.MustCompile(`(\.pb|/persister)\.go$`)
-	// A call, or an assignment to something other than a plain variable.
-	effect = regexp.MustCompile(`\w\(|[.*\]]\w*(, [^=]+)? ?([-+*/|&]?=[^=]|\+\+|--)`)
-)
-
 func (f *function) site(kind string, start, end token.Pos, list operands) int {
-	text := string(f.file.text[positions.Position(start).Offset:positions.Position(end).Offset])
-	text = strings.Join(strings.Fields(comment.ReplaceAllString(text, "")), " ")
-	mayChange := kind != "call" && effect.MatchString(text)
+	text := f.file.between(start, end)
+	mayChange := kind != "call" && f.mayChange(start, end)
 	if characters := []rune(text); len(characters) > 240 {
 		text = string(characters[:240]) + "..."
 	}
@@ -213,32 +216,26 @@ func (f *function) site(kind string, start, end token.Pos, list operands) int {
 	return len(sites) - 1
 }
 
-var smallConstant = regexp.MustCompile(`^(\w+\()?(iota( ?[-+] ?\d)?|-?\d{1,9})\)?$`)
-
-// nameConstants returns calls that register each small constant, together with the fields that it
-// is assigned to or compared with. Those identify it if it has no type of its own.
-func nameConstants(files []*source) (calls string) {
-	var all string
-	for _, file := range files {
-		all += string(file.text)
-	}
-	uses := map[string]string{}
-	for _, use := range regexp.MustCompile(`\.(\w+) [=!]?= (\w+)\b`).FindAllStringSubmatch(all, -1) {
-		uses[use[2]] += ", " + strconv.Quote(use[1])
-	}
-	for _, file := range files {
-		for _, declaration := range file.tree.Decls {
-			group, isSmall := declaration.(*ast.GenDecl)
-			for i := 0; group != nil && group.Tok == token.CONST && i < len(group.Specs); i++ {
-				constant := group.Specs[i].(*ast.ValueSpec)
-				if len(constant.Values) > 0 {
-					isSmall = smallConstant.MatchString(file.textOf(constant.Values[0]))
-				}
-				if name := constant.Names[0].Name; isSmall && name != "_" {
-					calls += fmt.Sprintf("zztrace.Name(%q, %[1]s%s)\n", name, uses[name])
-				}
-			}
+// mayChange looks for a call, or an assignment to something other than a plain variable.
+func (f *function) mayChange(start, end token.Pos) (found bool) {
+	ast.Inspect(f.node, func(node ast.Node) bool {
+		if node == nil || node.End() <= start || node.Pos() >= end {
+			return false
 		}
-	}
-	return calls
+		var targets []ast.Expr
+		switch n := node.(type) {
+		case *ast.CallExpr:
+			found = true
+		case *ast.AssignStmt:
+			targets = n.Lhs
+		case *ast.IncDecStmt:
+			targets = []ast.Expr{n.X}
+		}
+		for _, target := range targets {
+			_, isVariable := target.(*ast.Ident)
+			found = found || !isVariable
+		}
+		return !found
+	})
+	return found
 }

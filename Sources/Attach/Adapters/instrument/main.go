@@ -44,7 +44,7 @@ func main() {
 	check(json.Unmarshal(input, &job))
 	var all, raft []*source
 	for path, text := range job.Files {
-		tree, err := parser.ParseFile(positions, path, text, 0)
+		tree, err := parser.ParseFile(positions, path, text, parser.ParseComments)
 		check(err)
 		all = append(all, &source{path: path, text: []byte(text), tree: tree})
 	}
@@ -53,7 +53,8 @@ func main() {
 	result := map[string]interface{}{"files": changed}
 	if job.Pauses {
 		for _, file := range all {
-			if shareOnces(file); filepath.Dir(file.path) == job.Folder {
+			shareOnces(file)
+			if filepath.Dir(file.path) == job.Folder {
 				raft = append(raft, file)
 			}
 		}

@@ -39,7 +39,8 @@ func (f *function) operandsOf(node ast.Node) (list operands) {
 	}
 	write := func(isNew bool, targets ...ast.Expr) {
 		for _, target := range targets {
-			if indexes(target); !isNew {
+			indexes(target)
+			if !isNew {
 				list.add(f, target, "old")
 			}
 			list.add(f, target, "set")
@@ -65,7 +66,8 @@ func (f *function) operandsOf(node ast.Node) (list operands) {
 				return false
 			}
 			// An RPC's reply, or a decoded value, arrives in the last argument.
-			if read(n.Args...); len(n.Args) > 0 {
+			read(n.Args...)
+			if len(n.Args) > 0 {
 				last := n.Args[len(n.Args)-1]
 				if address, ok := last.(*ast.UnaryExpr); ok && address.Op == token.AND {
 					list.add(f, address.X, "argument")

@@ -75,7 +75,8 @@ func (n zzRawNode) progress(nodes int) (match, next []int64) {
 // zzLimit returns the entries that fit into one message. The first always does.
 func zzLimit(entries []zzEntry, maxBytes uint64) []zzEntry {
 	for count, size := 0, uint64(0); count < len(entries); count++ {
-		if size += 8 + uint64(len(entries[count].data)); size > maxBytes && count > 0 {
+		size += 8 + uint64(len(entries[count].data))
+		if size > maxBytes && count > 0 {
 			return entries[:count]
 		}
 	}

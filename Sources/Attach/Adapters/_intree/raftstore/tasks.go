@@ -77,7 +77,8 @@ func (n *zzNode) taskNames() (names []string) {
 		}
 	} else if len(n.regionTasks) > 0 {
 		// Some solutions read the notifier only in a later Ready.
-		if n.blockedSteps++; n.blockedSteps > 50 {
+		n.blockedSteps++
+		if n.blockedSteps > 50 {
 			n.failRegionWorker()
 		}
 	}
@@ -120,7 +121,8 @@ func (n *zzNode) runRegionTask() {
 	n.regionWorker.start(n.nextRegionTask())
 	if stack := n.regionWorker.wait(func() bool { return true }); stack != "" {
 		n.measure(n.report.Ran)
-		if n.blockedAt, n.blockedSteps = zzLocations(stack), 0; strings.Contains(stack, "(nil chan)") {
+		n.blockedAt, n.blockedSteps = zzLocations(stack), 0
+		if strings.Contains(stack, "(nil chan)") {
 			n.failRegionWorker()
 		}
 	}
@@ -166,7 +168,8 @@ func (ps *PeerStorage) Snapshot() (zzSnapshot, error) {
 		return *n.snapshot, nil
 	}
 	// A solution that asks in a loop relies on the region worker running meanwhile.
-	if n.snapshotRequests++; n.snapshotRequests > 2*n.count && n.hasRegionTask() && !n.hasSnapshotToApply() {
+	n.snapshotRequests++
+	if n.snapshotRequests > 2*n.count && n.hasRegionTask() && !n.hasSnapshotToApply() {
 		n.nextRegionTask()()
 	}
 	snapshot, err := ps.zzSnapshot()

@@ -63,7 +63,8 @@ func (t *zzThread) isBusy() bool {
 func (t *zzThread) wait(mayWait func() bool) string {
 	for turn := 0; ; turn++ {
 		// Goroutines that the user's code has started get their turn too.
-		if runtime.Gosched(); !t.isBusy() {
+		runtime.Gosched()
+		if !t.isBusy() {
 			return ""
 		}
 		if isExpected := mayWait(); isExpected || turn%100 == 99 {

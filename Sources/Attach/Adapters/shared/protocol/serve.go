@@ -78,7 +78,8 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 		}
 		out.close('\n')
 		// The fuzzer sends the ticks of all nodes together, and gets their answers together.
-		if unsent = append(unsent, out.bytes...); lines.Buffered() > 0 {
+		unsent = append(unsent, out.bytes...)
+		if lines.Buffered() > 0 {
 			continue
 		}
 		if _, err := answers.Write(unsent); err != nil {

@@ -80,7 +80,9 @@ var (
 )
 
 func init() {
-	json.Unmarshal([]byte(table), &program) // The build adds the table.
+	if err := json.Unmarshal([]byte(table), &program); err != nil {
+		panic(err)
+	}
 	protocol.Tracer = func(next *protocol.Request) func(*protocol.Answer) interface{} {
 		guard.Lock()
 		defer guard.Unlock()
@@ -207,7 +209,8 @@ func (c *Call) begin(site int) {
 		File: s.File, Line: s.Line, Function: s.Function, Text: s.Text, Kind: s.Kind,
 		Thread: threads[c.goroutine], Depth: c.depth, site: site, call: c,
 	}
-	if current.skipped++; len(lines) < lineLimit {
+	current.skipped++
+	if len(lines) < lineLimit {
 		lines, current.skipped = append(lines, c.line), 0
 	} else if isCut = true; request.Last && current.skipped > lineLimit { // an endless loop
 		protocol.Abandon(result(new(protocol.Answer)))

@@ -268,7 +268,8 @@ func list(v reflect.Value, depth int) string {
 		return fmt.Sprint("len ", count)
 	default:
 		forEach(v, func(key string, element reflect.Value) {
-			if key += ":"; v.Kind() != reflect.Map {
+			key += ":"
+			if v.Kind() != reflect.Map {
 				key = ""
 			}
 			parts = append(parts, key+describe(element, "", depth+1))
