@@ -18,6 +18,9 @@ var (
 	ErrEmptyKey     = errors.New("Key cannot be empty")
 	ErrReadOnlyTxn  = errors.New("No sets or deletes are allowed in a read-only transaction")
 	ErrDiscardedTxn = errors.New("This transaction has been discarded. Create a new one")
+	// These never occur, because the workers take turns and write little.
+	ErrConflict  = errors.New("the transaction conflicts with another")
+	ErrTxnTooBig = errors.New("the transaction is too big")
 )
 
 type Options struct {
@@ -25,7 +28,11 @@ type Options struct {
 	ValueThreshold      int
 	TableBuilderOptions struct{}
 }
-type IteratorOptions struct{}
+
+type IteratorOptions struct {
+	Reverse          bool
+	StartKey, EndKey []byte // only hints, as in badger
+}
 
 var DefaultOptions Options
 var DefaultIteratorOptions IteratorOptions
@@ -200,20 +207,47 @@ type Iterator struct {
 	txn   *Txn
 	items []*Item
 	at    int
+	step  int
+	item  Item // Each move overwrites it, as in badger.
 }
 
-func (txn *Txn) NewIterator(IteratorOptions) *Iterator {
+func (txn *Txn) NewIterator(options IteratorOptions) *Iterator {
 	txn.iterators++
-	items := merged(txn.view, txn.writes)
-	return &Iterator{txn, items, len(items)}
+	it := &Iterator{txn: txn, items: merged(txn.view, txn.writes), at: -1, step: 1}
+	if options.Reverse {
+		it.step = -1
+	}
+	return it
 }
 
-func (it *Iterator) Seek(key []byte) { it.at, _ = search(it.items, key) }
-func (it *Iterator) Rewind()         { it.at = 0 }
-func (it *Iterator) Next()           { it.at++ }
-func (it *Iterator) Valid() bool     { return it.at < len(it.items) }
-func (it *Iterator) Item() *Item     { return it.items[it.at] }
-func (it *Iterator) Close()          { it.txn.iterators-- }
+func (it *Iterator) Seek(key []byte) {
+	at, found := search(it.items, key)
+	if it.step < 0 && len(key) == 0 {
+		at = len(it.items) - 1
+	} else if it.step < 0 && !found {
+		at--
+	}
+	it.move(at)
+}
+
+func (it *Iterator) move(to int) {
+	it.at = to
+	if it.Valid() {
+		it.item = *it.items[to]
+	}
+}
+
+func (it *Iterator) Item() *Item {
+	if !it.Valid() {
+		return nil
+	}
+	return &it.item
+}
+
+func (it *Iterator) Rewind()     { it.Seek(nil) }
+func (it *Iterator) Next()       { it.move(it.at + it.step) }
+func (it *Iterator) Valid() bool { return 0 <= it.at && it.at < len(it.items) }
+func (it *Iterator) Close()      { it.txn.iterators-- }
 
 func (it *Iterator) ValidForPrefix(prefix []byte) bool {
 	return it.Valid() && bytes.HasPrefix(it.Item().key, prefix)

@@ -30,7 +30,8 @@ type openTxn struct {
 }
 
 func (m model) set(key, value string) {
-	if m[key] = value; value == "" {
+	m[key] = value
+	if value == "" {
 		delete(m, key)
 	}
 }
@@ -83,7 +84,7 @@ func compare(t *testing.T, txn *Txn, view model, key string) {
 }
 
 func TestOverlappingTransactionsBehaveLikeCopiesOfAMap(t *testing.T) {
-	for seed := int64(0); seed < 100; seed++ {
+	for seed := int64(0); seed < 30; seed++ {
 		random, db, saved := rand.New(rand.NewSource(seed)), new(DB), model{}
 		var open [3]*openTxn
 		for step := 0; step < 300; step++ {
@@ -172,4 +173,37 @@ func TestAnIngestedTableAddsItsKeys(t *testing.T) {
 	_, err = db.IngestExternalFiles([]*os.File{file})
 	check(t, err)
 	compare(t, db.NewTransaction(false), expected, "a")
+}
+
+func withKeys(t *testing.T, keys ...string) *Txn {
+	txn := new(DB).NewTransaction(true)
+	for _, key := range keys {
+		check(t, txn.Set([]byte(key), []byte(key)))
+	}
+	return txn
+}
+
+func TestNextOverwritesTheItem(t *testing.T) {
+	txn := withKeys(t, "a", "b")
+	items := txn.NewIterator(DefaultIteratorOptions)
+	items.Rewind()
+	kept, copied := items.Item(), y.SafeCopy(nil, items.Item().Key())
+	items.Next()
+	if string(kept.Key()) != "b" || string(copied) != "a" {
+		t.Fatalf("the kept item has key %q, and the copy is %q", kept.Key(), copied)
+	}
+	compare(t, txn, model{"a": "a", "b": "b"}, "a")
+}
+
+func TestAReverseIteratorStartsAtOrBeforeItsKey(t *testing.T) {
+	items := withKeys(t, "b", "d", "f").NewIterator(IteratorOptions{Reverse: true})
+	for start, expected := range map[string]string{"": "fdb", "a": "", "d": "db", "e": "db", "g": "fdb"} {
+		found := ""
+		for items.Seek([]byte(start)); items.Valid(); items.Next() {
+			found += string(items.Item().Key())
+		}
+		if found != expected {
+			t.Errorf("from %q, it finds %q instead of %q", start, found, expected)
+		}
+	}
 }

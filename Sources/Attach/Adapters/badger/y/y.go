@@ -12,3 +12,8 @@ func AssertTruef(holds bool, format string, arguments ...interface{}) {
 		panic(fmt.Sprintf(format, arguments...))
 	}
 }
+
+func Check(err error) { AssertTruef(err == nil, "%v", err) }
+
+func SafeCopy(to, from []byte) []byte { return append(to[:0], from...) }
+func Copy(from []byte) []byte         { return append([]byte{}, from...) }
