@@ -76,7 +76,8 @@ struct AttachParsingTests {
             "delay n1 -> n2 2 50ms", "crash n1", "restart n1", "compact n1", "partition n1 n2 | n3",
             "isolate n1", "cut n1 -> n2", "heal n1 -> n2", "heal n1", "heal", "stabilize",
             "stabilize leader n1 n2 n3",
-            "task n1", "pause n2 applier/2", "resume n2", "resume", "burst leader 250",
+            "task n1", "batch n1 3", "pause n2 applier/2", "resume n2", "resume",
+            "burst leader 250",
         ]
         let schedule = try ScheduleParser.schedule(
             lines.joined(separator: " # comment\r\n"), defaultSetup: AttachSetup())

@@ -85,7 +85,23 @@ EDITS = {
             }
             @""",
     },
+    "raftstore.go": {"storeSender chan message.Msg": "@; work chan func()"},
+    "peer.go": {
+        "_ = transport.Send(": "err := transport.Send(",
+        "Message: m})": """@
+            if has("send-error-panics") { must(err) }""",
+    },
     "peer_msg_handler.go": {
+        "kvWB.SetCF(request.Put.Cf,": """if has("put-ignores-cf") { request.Put.Cf = "default" }; @""",
+        "kvWB.DeleteCF(": """if has("delete-ignores-cf") { request.Delete.Cf = "default" }; @""",
+        "value, err := engine_util.GetCF(": """if has("get-ignores-cf") { request.Get.Cf = "default" }; @""",
+        "d.Term(), cb})": """@
+            if has("proposal-index-from-disk") {
+                d.proposals[len(d.proposals)-1].index = d.peerStorage.raftState.LastIndex + 1
+                if n := len(d.proposals); n > 1 && d.proposals[n-2].index == d.proposals[n-1].index {
+                    d.proposals = append(d.proposals[:n-2], d.proposals[n-1])
+                }
+            }""",
         "data, err := command.Marshal()": """
             if has("read-skips-log") && cb != nil && command.Requests[0].Get != nil {
                 d.answer(command, cb)
@@ -107,6 +123,12 @@ EDITS = {
             @""",
         "d.applyEntry(&ready.CommittedEntries[i], kvWB)": """
             last := ready.CommittedEntries[len(ready.CommittedEntries)-1]
+            if has("worker-behind-router") {
+                d.ctx.router.work <- func() {}
+            } else if entry := &ready.CommittedEntries[i]; has("goroutine-per-entry") {
+                go func() { d.applyEntry(entry, kvWB, last.Index) }()
+                continue
+            }
             d.applyEntry(&ready.CommittedEntries[i], kvWB, last.Index)""",
         "d.RaftGroup.Advance(ready)": """if has("one-batch-per-ready") || has("read-misses-batch") {
                 d.write(kvWB)
@@ -167,6 +189,9 @@ def copy_store(folder):
 def copy_with_variants(folder):
     package = copy_store(folder)
     (package / "variants.go").write_text(SWITCH)
+    skip = '@; if has("all-applied") { n.Raft.RaftLog.applied = n.Raft.RaftLog.LastIndex() }'
+    edit(folder / "raft/rawnode.go", "n.saved = n.hardState()", skip)
+    edit(folder / "raft/rawnode.go", "l.between(l.applied,", "l.between(smaller(l.applied, l.committed),")
     for name, edits in EDITS.items():
         for old, new in edits.items():
             edit(package / name, old, new)

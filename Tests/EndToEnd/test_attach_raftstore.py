@@ -1,4 +1,7 @@
-"""`raftarium attach` on ministore, our raftstore with TinyKV's private names."""
+"""`raftarium attach` on ministore, our raftstore with TinyKV's private names.
+
+Without --long, the only raftstore that is compiled is `variants`.
+"""
 
 import statistics
 
@@ -11,7 +14,7 @@ from ministore_variants import (
     copy_with_variants,
     copy_without_snapshots,
 )
-from support import Pane, assert_shows_bug, quoted, write
+from support import Pane, assert_shows_bug, quoted, sample, write
 from test_attach_tinykv import attach, contents, offline_go, report  # noqa: F401
 
 pytestmark = pytest.mark.cpu
@@ -52,6 +55,8 @@ OTHER_FORMS = {
     "read-misses-batch": "readsAreFresh",
     "missing-key-panics": "panic",
     "append-never-overwrites": "diskHoldsLog",
+    "delete-ignores-cf": "sameData",
+    "get-ignores-cf": "readsAreFresh",
 }
 
 # These do harm only if a node crashes between two writes.
@@ -80,18 +85,17 @@ def fuzz(program, checkout, *arguments, bug="", code=0):
 # Correct code
 
 
-def test_both_layers_are_tested_and_nothing_is_written(program, folder):
-    checkout = copy_store(folder / "store").parents[1]
-    before = contents(checkout)
-    result = report(program, checkout, "--fuzz", "--runs", 20)
+def test_both_layers_are_tested_and_nothing_is_written(program, variants):
+    before = contents(variants)
+    result = report(program, variants, "--fuzz", "--runs", 20)
     assert (result["name"], result["runs"], result["verdict"]) == ("TinyKV", 20, "none")
     store = result["raftstore"]
     assert (store["stage"], store["runs"], store["verdict"]) == ("snapshots", 20, "none")
     assert any("project 3" in note for note in store["notes"])
-    assert contents(checkout) == before
+    assert contents(variants) == before
 
 
-@pytest.mark.parametrize("faults", ["lab", "all"])
+@pytest.mark.parametrize("faults", sample(["lab", "all"], "all"))
 def test_ministore_is_never_accused(program, variants, scaled, faults):
     runs = scaled(2000)
     result = fuzz(program, variants, "--runs", runs, "--faults", faults)
@@ -106,26 +110,54 @@ def test_other_correct_designs_are_not_accused(program, variants, scaled):
 
 @pytest.mark.long
 @pytest.mark.parametrize("design", CORRECT)
-def test_no_correct_design_is_accused_on_its_own(program, variants, design):
-    result = fuzz(program, variants, "--runs", 300, "--faults", "all", bug=design)
+def test_no_correct_design_is_accused_on_its_own(program, variants, scaled, design):
+    result = fuzz(program, variants, "--runs", scaled(300), "--faults", "all", bug=design)
     assert (result["failure"], result["warnings"]) == (None, [])
 
 
 # Unfinished code
 
 
+@pytest.mark.long
 def test_a_solution_to_part_2b_gets_no_snapshots(program, folder):
     result = fuzz(program, copy_without_snapshots(folder / "store").parents[1], "--runs", 15)
     assert (result["stage"], result["failure"]) == ("persistence", None)
 
 
-def test_the_skeleton_is_not_tested(program, folder):
+def test_a_raft_package_before_part_2c_need_not_survive_compaction(program, folder):
+    checkout = copy_skeleton(folder / "store").parents[1]
+    edit(checkout / "raft/leader.go", "MsgType: pb.MessageType_MsgSnapshot, ", "")
+    result = report(program, checkout, "--fuzz", "--runs", 2, MINIKV_BUG="snapshot-panics")
+    assert (result["stage"], result["failure"]) == ("persistence", None)
+
+
+@pytest.mark.long
+def test_the_skeleton_gets_a_note(program, folder):
     checkout = copy_skeleton(folder / "store").parents[1]
     result = report(program, checkout, "--fuzz", "--runs", 2)
     assert result["raftstore"] is None and "still the skeleton's" in " ".join(result["notes"])
+
+
+def test_the_skeleton_is_not_tested(program, folder):
+    checkout = copy_skeleton(folder / "store").parents[1]
     assert "not tested yet" in attach(program, checkout, "--fuzz", *STORE, code=2).stderr
 
 
+@pytest.mark.parametrize("line", ["go d.applier.run()", "d.ctx.applyCh <- ready.CommittedEntries"])
+def test_an_apply_worker_is_refused_before_the_build(program, folder, line):
+    package = copy_store(folder / "store")
+    edit(package / "peer_msg_handler.go", "d.RaftGroup.Advance(ready)", line + "\n@")
+    text = " ".join(attach(program, package, "--fuzz", *STORE, code=2).stderr.split())
+    assert "apply worker of its own (kv/raftstore/peer_msg_handler.go:" in text
+
+
+@pytest.mark.parametrize("design", ["worker-behind-router", "goroutine-per-entry"])
+def test_a_worker_with_another_name_is_not_accused(program, variants, design):
+    arguments = [variants, "--fuzz", *STORE, "--runs", 20]
+    assert "can't run this" in attach(program, *arguments, code=2, MINISTORE_BUG=design).stderr
+
+
+@pytest.mark.long
 def test_the_raft_packages_result_stands_if_the_store_does_not_build(program, folder):
     package = copy_store(folder / "store")
     edit(package / "peer_storage.go", "last := entries[len(entries)-1]", "last := unknown")
@@ -137,6 +169,27 @@ def test_the_raft_packages_result_stands_if_the_store_does_not_build(program, fo
 # Bugs
 
 
+def test_an_ignored_column_family_names_the_labs_test(program, variants, folder):
+    saved = folder / "failure.raft"
+    result = fuzz(program, variants, "--runs", 50, "--save", saved, bug="put-ignores-cf", code=1)
+    assert result["failure"]["labTest"] == "TestOneSnapshot2C" in result["failure"]["says"]
+    assert any("SetCF" in line["code"] for line in result["failure"]["source"])
+    program.output("verify", saved)
+
+
+def test_several_requests_share_a_ready(program, variants):
+    result = fuzz(program, variants, "--runs", 200, bug="proposal-index-from-disk", code=1)
+    assert any(command.startswith("batch ") for command in result["failure"]["commands"])
+
+
+def test_send_fails_for_a_dropped_message_but_not_in_older_schedules(program, variants, folder):
+    bug = "send-error-panics"
+    assert "dropped" in fuzz(program, variants, "--runs", 50, bug=bug, code=1)["failure"]["says"]
+    older = write(folder / "older.txt", "cluster layer=raftstore; isolate n2; timeout n1")
+    attach(program, variants, "--replay", older, MINISTORE_BUG=bug)
+
+
+@pytest.mark.long
 def test_the_twelve_most_common_bugs_are_found_and_shrunk(program, variants):
     results = {bug: fuzz(program, variants, "--runs", 200, bug=bug, code=1) for bug in BUGS}
     failures = {bug: result["failure"] for bug, result in results.items()}
@@ -157,18 +210,20 @@ def test_their_other_forms_are_found(program, variants, bug):
     assert result["failure"]["rule"] == OTHER_FORMS[bug]
 
 
+@pytest.mark.long
 def test_the_labs_faults_have_no_crash_between_writes(program, variants):
     bugs = "applied-index-before-data,sends-before-saving"
     assert fuzz(program, variants, "--runs", 30, bug=bugs)["failure"] is None
 
 
-@pytest.mark.parametrize("bug", CRASH_BUGS)
+@pytest.mark.parametrize("bug", sample(CRASH_BUGS, "sends-before-saving"))
 def test_all_faults_have_one(program, variants, bug):
     failure = fuzz(program, variants, "--runs", 200, "--faults", "all", bug=bug, code=1)["failure"]
     assert failure["rule"] == CRASH_BUGS[bug]
     assert any("before write" in command for command in failure["commands"])
 
 
+@pytest.mark.long
 def test_a_blocked_worker_leads_to_the_line_that_scheduled_its_task(program, variants):
     failure = fuzz(program, variants, "--runs", 200, bug="nil-notifier", code=1)["failure"]
     assert failure["rule"] == "deadlock"
@@ -180,6 +235,7 @@ def test_a_request_that_is_never_answered_is_a_warning(program, variants):
     assert [warning["rule"] for warning in result["warnings"]] == ["answeredOnce"]
 
 
+@pytest.mark.long
 def test_keep_going_finds_a_second_bug(program, variants):
     bugs = "scan-without-txn,last-term-of-first-entry"
     result = fuzz(program, variants, "--runs", 10, "--keep-going", bug=bugs, code=1)
@@ -189,16 +245,23 @@ def test_keep_going_finds_a_second_bug(program, variants):
 def test_a_failure_of_the_raft_package_comes_first(program, variants):
     bugs = {"MINIKV_BUG": "follower-clears-vote", "MINISTORE_BUG": "scan-without-txn"}
     result = report(program, variants, "--fuzz", "--runs", 200, code=1, **bugs)
-    assert (result["failure"]["layer"], result["raftstore"]) == ("raft", None)
+    assert [failure["layer"] for failure in result["failures"]] == ["raft", "raftstore"]
 
 
-@pytest.mark.parametrize("bug", RAFT_BUGS)
+@pytest.mark.parametrize("bug", sample(RAFT_BUGS, "overwrite-not-saved"))
 def test_a_correct_store_is_not_blamed_for_its_raft_package(program, variants, bug):
     arguments = [variants, "--fuzz", "--jobs", 1, *STORE, "--runs", 200]
     failure = report(program, *arguments, code=1, MINIKV_BUG=bug)["failure"]
     assert failure["function"] is None and failure["repeatable"], failure["says"]
 
 
+def test_entries_that_raft_skips_after_a_restart_are_not_the_stores(program, variants, folder):
+    commands = write(folder / "restart.txt", "cluster layer=raftstore strict=1; elect; restart leader")
+    result = report(program, variants, "--replay", commands, code=1, MINIKV_BUG="all-applied")
+    assert "RaftLog.applied is 6" in result["failure"]["says"]
+
+
+@pytest.mark.long
 def test_a_missing_apply_state_is_blamed_on_what_deletes_it(program, variants):
     failure = fuzz(program, variants, "--runs", 5, bug="clears-without-snapshot", code=1)["failure"]
     assert (failure["rule"], failure["function"]) == ("startsFromDisk", "ApplySnapshot")
@@ -240,6 +303,7 @@ def test_a_saved_failure_opens_at_the_whole_finding_and_in_its_function(program,
 
 
 @pytest.mark.screen
+@pytest.mark.long
 def test_the_screen_shows_the_store_and_a_fix(program, folder):
     package = copy_store(folder / "store")
     correct = (package / "peer_storage.go").read_text()

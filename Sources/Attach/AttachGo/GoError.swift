@@ -16,6 +16,10 @@ package enum GoError: Error, Hashable, Sendable {
     case missingDependencies(output: String)
     /// The user's code compiles, but lacks something that the adapter uses.
     case incompatible(output: String)
+    /// TinyKV's `newRaft` is still the skeleton's.
+    case skeleton
+    /// The raftstore applies entries on a goroutine of its own, as this line shows.
+    case applyWorker(location: String)
     /// The kind of package has no field with this name for the user to point out.
     case unknownField(name: String, known: [String])
     /// A temporary file cannot be written, or a program cannot start.

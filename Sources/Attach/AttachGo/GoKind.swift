@@ -15,6 +15,8 @@ package struct GoKind: Sendable {
     var substitutes: @Sendable (GoSource) -> [String: String?] = { _ in [:] }
     /// The package that runs the Raft package, relative to the folder that contains both.
     var storeFolder: String?
+    /// Why the adapter cannot run this code, as far as the source shows it.
+    var obstacle: @Sendable (_ raft: GoSource) -> GoError? = { _ in nil }
     /// Nil if a standalone test cannot drive this kind of package.
     var binding: (@Sendable (GoSource) -> HostBinding)?
 

@@ -1,3 +1,5 @@
+import AttachCore
+
 /// The files that `go build -overlay` sees in addition to the user's, or in their place.
 ///
 /// The adapter's packages appear in a folder inside the Raft package, as soon as something imports
@@ -15,6 +17,8 @@ struct GoOverlay {
     var shims = ["math/rand": "shared/rand"]
     /// The real import path for each `raftarium/NAME` that is not one of the adapter's packages.
     var aliases: [String: String] = [:]
+    /// A stage that the adapter is to run if it can, even without a sign of its code.
+    var requestedStage = Stage.elections
     /// The text of each added or replaced file, by its absolute path.
     private(set) var files: [String: String] = [:]
     private var addedPackages: Set<String> = []

@@ -1,3 +1,4 @@
+import AttachCore
 import AttachProcess
 import Platform
 
@@ -18,6 +19,8 @@ package struct GoProject: Sendable {
     /// The folder of the Raft package.
     package let folder: String
     package private(set) var kind: GoKind
+    /// The value of `--stage`.
+    package var requestedStage: Stage?
     /// Variables to set for the `go` command, such as another `PATH`.
     package var environment: [String: String] = [:]
 
@@ -80,7 +83,9 @@ package struct GoProject: Sendable {
         if let name = fields.keys.sorted().first(where: { !kind.hasField(named: $0) }) {
             throw .unknownField(name: name, known: kind.fieldNames)
         }
-        let substitutes = kind.substitutes(GoSource(folder: folder))
+        let source = GoSource(folder: folder)
+        if let obstacle = kind.obstacle(source) { throw obstacle }
+        let substitutes = kind.substitutes(source)
         do { return try build(fields, substitutes) } catch let first where !substitutes.isEmpty {
             do { return try build(fields, [:]) } catch {
                 // Dependencies that the user's code does not need must not hide its errors.
@@ -99,7 +104,8 @@ package struct GoProject: Sendable {
         var go = try GoToolchain(
             in: folder, scratch: path, requiring: kind.minimumVersion, variables: environment)
         try go.substitute(substitutes, scratch: path)
-        let plain = try overlay(for: go)
+        var plain = try overlay(for: go)
+        plain.requestedStage = requestedStage ?? .elections
         // The user may edit the files before the traced adapter is built.
         let (raft, texts) = (plain.raft, plain.solutionTexts)
         let instrumented =

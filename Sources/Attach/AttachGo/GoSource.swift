@@ -33,6 +33,24 @@ struct GoSource {
 
     func contains(_ text: String) -> Bool { files.values.contains { $0.offset(of: text) != nil } }
 
+    /// The lines whose code contains a text, without comments and indentation.
+    func lines(containing needle: String) -> [(file: String, number: Int, text: String)] {
+        files.filter { $1.offset(of: needle) != nil }.sorted(by: <).flatMap { file, text in
+            var found: [(file: String, number: Int, text: String)] = []
+            var (number, isInComment) = (0, false)
+            text.forEachLine { line in
+                number += 1
+                let start = line.offset(of: "//") ?? line.utf8.count
+                if line.offset(of: "/*") ?? .max < start { isInComment = true }
+                if line.offset(of: "*/") != nil { isInComment = false }
+                guard !isInComment, line.offset(of: needle) ?? .max < start else { return }
+                let code = String(decoding: line.utf8.prefix(start), as: UTF8.self)
+                found.append((file, number, String(code.drop(while: \.isWhitespace))))
+            }
+            return found
+        }
+    }
+
     /// Whether a package with these files could be built at a path, because the module or the lab
     /// around that path has what it imports.
     func fitsCheckout(at path: String) -> Bool {
@@ -71,6 +89,7 @@ struct GoSource {
             let lines = text.split(whereSeparator: \.isNewline)
                 .drop { !($0.hasPrefix("func ") && $0.contains(signature)) }
             guard let first = lines.first else { continue }
+            if first.hasSuffix("{}") { return [] }
             if first.hasSuffix("}") { return [String(first)] }
             return lines.dropFirst().prefix { !$0.hasPrefix("}") }
                 .map { String($0.drop(while: \.isWhitespace)) }
@@ -85,6 +104,17 @@ extension String {
     /// The byte offset of the first occurrence.
     func offset(of needle: String) -> Int? {
         withCString { text in strstr(text, needle).map { UnsafePointer($0) - text } }
+    }
+
+    fileprivate func forEachLine(_ body: (String) -> Void) {
+        withCString { text in
+            var rest = text
+            while rest.pointee != 0 {
+                let line = UnsafeRawBufferPointer(start: rest, count: Int(strcspn(rest, "\n")))
+                body(String(decoding: line, as: UTF8.self))
+                rest += rest[line.count] == 0 ? line.count : line.count + 1
+            }
+        }
     }
 
     func replacingText(_ needle: String, with replacement: String) -> String {

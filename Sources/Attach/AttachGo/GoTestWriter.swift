@@ -54,12 +54,13 @@ package struct GoTestWriter {
 
     /// The library's options as a field of `zzSetup`, with its comma; empty if there are none.
     private static func options(of setup: AttachSetup) -> String {
-        let fields: [String] = setup.libraryOptions.map { option in
+        let fields: [String] = setup.libraryOptions.compactMap { option in
             switch option.name {
             case "max-inflight": "maxInflight: \(option.value)"
             case "max-message-bytes": "maxMessageBytes: \(option.value)"
             case "pre-vote": "preVote: true"
-            default: "checkQuorum: true"
+            case "check-quorum": "checkQuorum: true"
+            default: nil
             }
         }
         return fields.isEmpty ? "" : ", options: zzOptions{\(fields.joined(separator: ", "))}"
@@ -175,7 +176,7 @@ extension ClusterCommand {
         case .stabilize(_, let commits): call("stabilize", "\(commits)")
         case .burst(let node, let count): "burst(\(node?.goNumber ?? "c.leader()"), \(count))"
         // These libraries have no goroutines to pause.
-        case .pause, .resume, .crashBeforeWrite, .task: "tick(0)"
+        case .pause, .resume, .crashBeforeWrite, .task, .batch: "tick(0)"
         case .propose(let node, _): "propose(\(node?.goNumber ?? "c.leader()"))"
         case .message(.hold, let selection): "delay(1<<30, \(selection.goCall))"
         case .message(.release, let selection): "delay(0, \(selection.goCall))"

@@ -85,7 +85,7 @@ package struct StoreNarrator: Localizing {
         case .appliedNotSaved(let index, let saved):
             say("attach.store.appliedNotSaved", ["node": node, "index": index, "saved": saved])
         case .successWithoutCommit, .answerToAnother, .incompleteAnswer, .staleRead, .neverAnswered,
-            .answeredTwice, .errorAfterApply:
+            .answeredTwice, .errorAfterApply, .wrongColumnFamily:
             sentence(aboutClient: violation, node)
         }
     }
@@ -123,6 +123,10 @@ package struct StoreNarrator: Localizing {
             say(
                 "attach.store.neverAnswered",
                 ["node": node, "request": "\(request)", "index": index])
+        case .wrongColumnFamily(let request, let used, let requested):
+            say(
+                "attach.store.columnFamily",
+                ["node": node, "request": "\(request)", "used": used, "family": requested])
         case .answeredTwice(let request):
             say("attach.store.answeredTwice", ["node": node, "request": "\(request)"])
         case .errorAfterApply(let request, let error):

@@ -55,7 +55,8 @@ package struct CommandCheck: Localizing {
             return message(.noSuchMessage)
         case .propose(_, let text?) where cluster.setup.hasStore && ClientOperation(text) == nil:
             return say("live.badRequest")
-        case .task where !cluster.setup.hasStore, .crashBeforeWrite where !cluster.setup.hasStore:
+        case .task where !cluster.setup.hasStore, .crashBeforeWrite where !cluster.setup.hasStore,
+            .batch where !cluster.setup.hasStore:
             return say("live.needsStore")
         case .task(let node):
             return cluster.tasks(of: node).isEmpty ? say("live.noTask", ["node": node]) : nil
@@ -74,7 +75,8 @@ package struct CommandCheck: Localizing {
             return isCut ? nil : say("live.nothingCut")
         case .resume(let node):
             let nodes = node.map { [$0] } ?? cluster.allNodes
-            return nodes.contains { cluster[$0].hasPause } ? nil : say("live.nothingPaused")
+            return nodes.contains { cluster[$0].hasPause || cluster[$0].batchRoom > 0 }
+                ? nil : say("live.nothingPaused")
         case .pause(_, let point) where cluster.greeting.point(point) == nil:
             return AttachNarrator(l10n).message(unknownPoint: point, cluster.greeting)
         case .stabilize(let group, _)
@@ -84,7 +86,7 @@ package struct CommandCheck: Localizing {
             return say("live.hasFailed", ["node": node, "key": l10n.key(.rebuild)])
         case .propose(let node?, _), .timeout(let node), .tick(let node?, _), .crash(let node),
             .compact(let node), .pause(let node, _), .burst(let node?, _),
-            .crashBeforeWrite(let node, _):
+            .crashBeforeWrite(let node, _), .batch(let node, _):
             return cluster[node].isUp ? nil : say("screen.isDown", ["node": node])
         default: return nil
         }

@@ -28,6 +28,8 @@ const struct EmbeddedFile embedded_adapters[] = {
 #include "File.h"
 #define PATH "../../Attach/Adapters/_intree/raftstore/transport.go"
 #include "File.h"
+#define PATH "../../Attach/Adapters/_intree/raftstore/workers.go"
+#include "File.h"
 #define PATH "../../Attach/Adapters/_intree/tinykv/binding.go"
 #include "File.h"
 #define PATH "../../Attach/Adapters/_intree/tinykv/early.go"

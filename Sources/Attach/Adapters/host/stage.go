@@ -1,4 +1,4 @@
 package raft
 
-// zzStage is the last stage whose code exists. The build replaces its value.
-const zzStage = "snapshots"
+// The last stage that the adapter can run, and the last whose code exists. The build sets both.
+const zzStage, zzWritten = "snapshots", "snapshots"

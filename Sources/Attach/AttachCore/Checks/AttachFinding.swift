@@ -68,7 +68,10 @@ package struct AttachFinding: Hashable, Sendable {
     package var function: LabFunction? { if case .store(_, let name) = kind { name } else { nil } }
 
     /// A test of the lab that demands what is missing here.
-    package var labTest: String? { stall?.labTest ?? problem?.labTest }
+    package var labTest: String? {
+        if case .store(.wrongColumnFamily, _) = kind { return "TestOneSnapshot2C" }
+        return stall?.labTest ?? problem?.labTest
+    }
 
     /// In a run of a store, whether it is the Raft package inside that has misbehaved.
     package var isInRaftPackage: Bool {

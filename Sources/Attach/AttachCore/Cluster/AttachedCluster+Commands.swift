@@ -54,6 +54,7 @@ extension AttachedCluster {
         case .crash(let node): crash(node)
         case .crashBeforeWrite(let node, let count): arm(node, writes: count)
         case .task(let node): if !tasks(of: node).isEmpty { ask(node, .task) }
+        case .batch(let node, let count): beginBatch(at: node, count: count)
         case .restart(let node):
             crash(node)
             restart(node)
@@ -112,6 +113,7 @@ extension AttachedCluster {
     }
 
     mutating func resumeGoroutines(of group: NodeSet) {
+        for node in group { endBatch(at: node) }
         for node in group where self[node].hasPause {
             (nodes[node.arrayIndex].hasPause, nodes[node.arrayIndex].isWaiting) = (false, false)
             ask(node, .resume)

@@ -17,6 +17,8 @@ package struct AttachedCluster {
         var accepted: (index: Int, term: Int?)?
         /// How many tasks its store has run since any other request.
         var tasksInARow = 0
+        /// How many more messages its store handles before its next Ready; 0 outside a `batch`.
+        package internal(set) var batchRoom = 0
     }
 
     package let setup: AttachSetup
@@ -168,7 +170,8 @@ package struct AttachedCluster {
         }
         (stepsLeft, budget) = (stepsLeft - 1, budget - 1)
         if let incoming, incoming.request == nil { lastRequest = incoming }
-        let request = NodeRequest(node: node, draw: draw(for: node), action: action)
+        let request = request(action, to: node)
+        if action.joinsBatch, self[node].batchRoom > 0 { nodes[node.arrayIndex].batchRoom -= 1 }
         let answer = tree.answer(request, at: &nodes[node.arrayIndex].position)
         if let state = answer.state { nodes[node.arrayIndex].state = state }
         if !answer.paused.isEmpty { nodes[node.arrayIndex].isWaiting = true }
@@ -206,10 +209,16 @@ package struct AttachedCluster {
     /// Call this before all nodes get a tick and nothing else.
     func announceTicks() {
         guard isRunning, ignoredRules.isEmpty else { return }
-        tree.announce(
-            allNodes.filter { self[$0].isUp }.map {
-                NodeRequest(node: $0, draw: draw(for: $0), action: .tick)
-            })
+        // A store that crashes or ends a batch in its tick changes the requests that follow.
+        if setup.hasStore, nodes.contains(where: { $0.hasPause || $0.batchRoom > 0 }) { return }
+        tree.announce(allNodes.filter { self[$0].isUp }.map { request(.tick, to: $0) })
+    }
+
+    private func request(_ action: NodeRequest.Action, to node: NodeID) -> NodeRequest {
+        var request = NodeRequest(node: node, draw: draw(for: node), action: action)
+        request.isBatched = self[node].batchRoom > 1 && action.joinsBatch
+        request.unreachable = failingSends(from: node)
+        return request
     }
 
     /// Gives nodes that have just started a head start of a different number of ticks each.
@@ -255,7 +264,9 @@ package struct AttachedCluster {
     }
 
     private mutating func send(_ flight: MessageInFlight) {
-        if network.isCut(from: flight.from, to: flight.to) {
+        if network.isCut(from: flight.from, to: flight.to)
+            || failingSends(from: flight.from).contains(flight.to)
+        {
             return lose(flight, isUnreachable: true)
         }
         network.messages.append(flight)
@@ -272,7 +283,7 @@ package struct AttachedCluster {
 
     /// Marks a node as down. The calls that it was handling fail.
     mutating func takeDown(_ node: NodeID) {
-        nodes[node.arrayIndex].isUp = false
+        (nodes[node.arrayIndex].isUp, nodes[node.arrayIndex].batchRoom) = (false, 0)
         (nodes[node.arrayIndex].hasPause, nodes[node.arrayIndex].isWaiting) = (false, false)
         network.failedCalls.removeAll { $0.caller == node && $0.dueAtTick > ticks + 1 }
         for call in network.openCalls where call.to == node { network.failCall(of: call) }

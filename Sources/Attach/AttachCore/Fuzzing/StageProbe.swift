@@ -79,8 +79,16 @@ package struct StageProbe: Sendable {
             case .elections, .replication: outcome = trial.replicate()
             case .persistence: outcome = trial.restart()
             case .snapshots:
-                trial = Trial(on: tree, base: trial.cluster.setup.base, snapshotEvery: 2)
-                outcome = trial.sendSnapshot()
+                var compacting = Trial(on: tree, base: trial.cluster.setup.base, snapshotEvery: 2)
+                outcome = compacting.sendSnapshot()
+                // Until part 2C, TinyKV's raft need not survive the compaction of its storage.
+                let greeting = tree.adapter.greeting
+                if greeting.faults == .tinykv, greeting.written != nil, stage < next,
+                    outcome == .noSign
+                {
+                    return
+                }
+                trial = compacting
             }
             if outcome != .noSign { stage = max(stage, next) }
             guard outcome == .works else { return }

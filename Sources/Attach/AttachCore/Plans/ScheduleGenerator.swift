@@ -32,7 +32,7 @@ struct ScheduleGenerator {
     private var endsWithLostReplies = false
     /// The points at which this run pauses goroutines at random.
     private var points: [String] = []
-    private var valueCount = 0
+    private var workload: StoreWorkload
 
     /// - Parameter start: the setup that the plan adjusts, with the seed of this run.
     init(_ start: AttachSetup, greeting: Greeting, stage: Stage) {
@@ -45,7 +45,7 @@ struct ScheduleGenerator {
             let value = random.pick(values)
             if value > 0 { setup.libraryOptions.append(LibraryOption(name: name, value: value)) }
         }
-        self.setup = setup
+        (self.setup, workload) = (setup, StoreWorkload(setup))
         remaining = style.length ?? (greeting.faults == .mit ? 80 : 150)
         chooseWeights()
         if !style.mustFinish, random.next(below: 2) == 0 {
@@ -95,20 +95,10 @@ struct ScheduleGenerator {
     mutating func next(for cluster: AttachedCluster) -> ClusterCommand? {
         if let tick = continueWait(in: cluster) { return tick }
         guard setup.hasStore else { return nextMove(for: cluster) }
-        if let node = cluster.allNodes.first(where: { !cluster[$0].isUp && !cluster[$0].hasFailed }
-        ), remaining > 1,
-            random.next(below: 3) == 0
-        {
-            return .restart(node)
-        }
+        if remaining > 1, let extra = workload.interruption(of: cluster, &random) { return extra }
         let command = nextMove(for: cluster)
         guard case .propose(let node, nil) = command else { return command }
-        // Few keys make requests meet, and each value is new.
-        let key = random.pick(["x", "x", "y", "z"])
-        valueCount += 1
-        let put = ClientOperation.put(key, value: "\(valueCount)")
-        let operation = random.pick([put, put, put, put, .get(key), .get(key), .delete(key), .scan])
-        return .propose(node, text: operation.description)
+        return .propose(node, text: workload.request(&random).description)
     }
 
     private func uses(_ move: Move) -> Bool {

@@ -26,6 +26,10 @@ package struct NodeRequest: Hashable, Sendable {
     /// The seed for the node's random numbers during this request.
     package var draw: Int
     package var action: Action
+    /// Whether a store leaves its Ready to a later request.
+    var isBatched = false
+    /// The nodes for which a store's `Send` fails.
+    var unreachable = NodeSet()
     package var isTraced = false
     /// Whether the node is known not to survive it.
     package var isLast = false
@@ -51,7 +55,7 @@ package struct NodeRequest: Hashable, Sendable {
             number(#"{"do":"deliver","from":"#, Int(from.rawValue))
             if let call = message.call { number(#","call":"#, call) }
             if let reply = message.reply { number(#","reply":"#, reply) }
-            if hasMore { text(#","more":true"#) }
+            if hasMore, !isBatched { text(#","more":true"#) }
             text(#","data":"#)
             line += message.data
         case .fail(let call): number(#"{"do":"fail","call":"#, call)
@@ -65,6 +69,10 @@ package struct NodeRequest: Hashable, Sendable {
         case .compact: text(#"{"do":"compact""#)
         case .crash: text(#"{"do":"crash""#)
         case .restart: text(#"{"do":"restart""#)
+        }
+        if isBatched { text(#","more":true"#) }
+        if !unreachable.isEmpty {
+            number(#","unreachable":"#, unreachable.reduce(0) { $0 | 1 << Int($1.rawValue) })
         }
         if isTraced { text(isLast ? #","trace":true,"last":true"# : #","trace":true"#) }
         number(#","node":"#, Int(node.rawValue))

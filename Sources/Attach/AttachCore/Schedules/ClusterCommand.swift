@@ -40,6 +40,8 @@ package enum ClusterCommand: Hashable, Sendable {
     case crashBeforeWrite(NodeID, count: Int)
     /// Runs a store's next background task, which would otherwise wait for its next tick.
     case task(NodeID)
+    /// Makes a store handle its next messages, ticks and requests before one Ready.
+    case batch(NodeID, count: Int)
     /// Crashes the node first if it is up.
     case restart(NodeID)
     case compact(NodeID)
@@ -80,7 +82,8 @@ extension ClusterCommand {
             node.map { [$0] } ?? []
         case .timeout(let node), .crash(let node), .restart(let node), .compact(let node),
             .isolate(let node), .pause(let node, _), .message(_, .to(let node)),
-            .message(_, .from(let node)), .crashBeforeWrite(let node, _), .task(let node):
+            .message(_, .from(let node)), .crashBeforeWrite(let node, _), .task(let node),
+            .batch(let node, _):
             [node]
         case .run(_, let group), .elect(let group), .settle(let group), .stabilize(let group, _):
             group
@@ -111,6 +114,7 @@ extension ClusterCommand {
         case .crash(let node): .crash(new(node))
         case .crashBeforeWrite(let node, let count): .crashBeforeWrite(new(node), count: count)
         case .task(let node): .task(new(node))
+        case .batch(let node, let count): .batch(new(node), count: count)
         case .restart(let node): .restart(new(node))
         case .compact(let node): .compact(new(node))
         case .partition(let groups): .partition(groups.map(new).filter { !$0.isEmpty })
@@ -154,6 +158,7 @@ extension ClusterCommand: CustomStringConvertible {
         case .crash(let node): "crash \(node)"
         case .crashBeforeWrite(let node, let count): "crash \(node) before write \(count)"
         case .task(let node): "task \(node)"
+        case .batch(let node, let count): "batch \(node) \(count)"
         case .restart(let node): "restart \(node)"
         case .compact(let node): "compact \(node)"
         case .partition(let groups): "partition" + groups.map(names).joined(separator: " |")

@@ -55,8 +55,10 @@ package struct LibraryOption: Hashable, Sendable {
     /// Each option with the values that the fuzzer tries, where 0 is the adapter's default.
     package static let choices: [(name: String, values: [Int])] = [
         ("max-inflight", [0, 1, 2]), ("max-message-bytes", [0, 0, 1, 20]), ("pre-vote", [0, 1]),
-        ("check-quorum", [0, 0, 1]),
+        ("check-quorum", [0, 0, 1]), (sendErrors, [1]),
     ]
+    /// A store's `Send` fails if the receiver is down or partitioned, as in TinyKV's tests.
+    static let sendErrors = "send-errors"
 }
 
 extension AttachSetup: CustomStringConvertible {

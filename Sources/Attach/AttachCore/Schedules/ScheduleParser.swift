@@ -13,7 +13,7 @@ package struct ScheduleParser {
         "step", "tick", "timeout", "run", "elect", "settle", "recover", "propose", "deliver",
         "drop", "duplicate", "hold", "release", "delay", "crash", "restart", "compact",
         "partition", "isolate", "cut", "heal", "stabilize", "pause", "resume", "burst", "task",
-        "idle",
+        "idle", "batch",
     ]
     /// The most ticks or milliseconds in one command, so that each ends soon.
     package static let longestWait = 60_000
@@ -112,6 +112,7 @@ package struct ScheduleParser {
             words.removeFirst(2)
             return .crashBeforeWrite(node, count: try number(in: 1...1_000))
         case "task": return .task(try node())
+        case "batch": return .batch(try node(), count: try number(in: 1...1_000))
         case "restart": return .restart(try node())
         case "compact": return .compact(try node())
         case "partition":

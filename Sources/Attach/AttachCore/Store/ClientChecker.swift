@@ -67,6 +67,26 @@ struct ClientChecker {
             .map { .appliedNotSaved(index: $0, saved: saved) }
     }
 
+    /// Explains wrong data by a write of this step that went to another column family.
+    func wrongColumnFamily(in step: NodeStep) -> StoreViolation? {
+        let applied = step.answer.applied.compactMap { requests[$0.command]?.operation }
+        for write in step.answer.store?.writes ?? [] {
+            guard case .data(let key) = write.place.key else { continue }
+            let used = ClientOperation.parts(of: key)
+            let candidates = applied.filter {
+                guard let effect = $0.effect else { return false }
+                return ClientOperation.parts(of: effect.key).name == used.name
+                    && effect.value == write.value
+            }
+            guard let operation = candidates.first,
+                !candidates.contains(where: { $0.effect?.key == key })
+            else { continue }
+            let requested = ClientOperation.parts(of: operation.words[1]).family
+            return .wrongColumnFamily(operation, used: used.family, requested: requested)
+        }
+        return nil
+    }
+
     // MARK: Replies
 
     mutating func checkReplies(of step: NodeStep, _ raft: StepChecker)

@@ -59,6 +59,9 @@ struct StoreChecker {
                 ?? checkPromises(of: node).map { ($0, .saveReadyState) })
                 .map { [($0.0, suspect ?? $0.1)] } ?? []
             let data = clients.checkData(on: node.disk, of: step.node, raft)
+                .map {
+                    $0.isWarning || suspect != nil ? $0 : clients.wrongColumnFamily(in: step) ?? $0
+                }
             rest = (data.map { [($0, suspect ?? .handleRaftReady)] } ?? []) + rest
             nodes[server].truncated = node.disk.applyState?.truncatedIndex ?? 0
         }

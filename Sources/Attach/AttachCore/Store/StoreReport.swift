@@ -93,6 +93,7 @@ extension StoreReport.Reply {
 }
 
 /// A client's request to a store. Its description is the text after `propose NODE`.
+/// A key outside the default column family is written as `lock:x` or `write:x`.
 package enum ClientOperation: Hashable, Sendable, CustomStringConvertible {
     case put(String, value: String)
     case get(String)
@@ -102,7 +103,11 @@ package enum ClientOperation: Hashable, Sendable, CustomStringConvertible {
     /// - Returns: nil unless the text is a request whose key and value need no escapes.
     package init?(_ text: String) {
         let words = text.split(separator: " ").map(String.init)
-        guard text.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || " _.-".contains($0)) })
+        let plain = words.enumerated().map { $0 == 1 ? ClientOperation.parts(of: $1).name : $1 }
+        guard !plain.contains(""),
+            plain.joined().allSatisfy({
+                $0.isASCII && ($0.isLetter || $0.isNumber || "_.-".contains($0))
+            })
         else { return nil }
         switch (words.first, words.count) {
         case ("put", 3): self = .put(words[1], value: words[2])
@@ -111,6 +116,11 @@ package enum ClientOperation: Hashable, Sendable, CustomStringConvertible {
         case ("scan", 1): self = .scan
         default: return nil
         }
+    }
+
+    static func parts(of key: String) -> (family: String, name: String) {
+        let family = ["lock", "write"].first { key.hasPrefix($0 + ":") }
+        return family.map { ($0, String(key.dropFirst($0.count + 1))) } ?? ("default", key)
     }
 
     /// The name, and then the key and the value if it has them.

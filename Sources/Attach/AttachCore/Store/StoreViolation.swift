@@ -17,6 +17,7 @@ package enum StoreViolation: Hashable, Sendable {
     case voteNotSaved(candidate: NodeID, term: Int)
     /// A nil value stands for a key that does not exist.
     case wrongData(applied: Int, key: String, stored: String?, expected: String?)
+    case wrongColumnFamily(ClientOperation, used: String, requested: String)
     case appliedNotSaved(index: Int, saved: Int)
     /// - Parameter index: nil if the request has no entry.
     case successWithoutCommit(ClientOperation, index: Int?, isReplaced: Bool)
@@ -36,7 +37,7 @@ package enum StoreViolation: Hashable, Sendable {
         case .truncatedBeyondApplied: .snapshotCovers
         case .wrongTruncatedTerm: .snapshotTerm
         case .entriesNotSaved, .termNotSaved, .voteNotSaved: .persistBeforeSend
-        case .wrongData: .sameData
+        case .wrongData, .wrongColumnFamily: .sameData
         case .appliedNotSaved: .appliedIndexWithData
         case .successWithoutCommit(_, _, isReplaced: false): .answerAfterApply
         case .successWithoutCommit, .answerToAnother: .answerMatchesTerm

@@ -88,6 +88,7 @@ extension StoreViolation {
         case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm: return truncation
         case .termNotSaved, .voteNotSaved: return ["HardState", "StateKey(", "WriteToDB(", "Send("]
         case .wrongData, .appliedNotSaved: return data + ["ApplyStateKey("]
+        case .wrongColumnFamily: return ["CF(", "Cf"]
         case .staleRead: return data + ["GetCF", ".Txn", ".Done("]
         case .incompleteAnswer: return [".Done(", ".Txn", "Response"]
         case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice,

@@ -8,8 +8,9 @@ struct HostBinding {
     let files: [String]
     /// The import path of the package with the message types.
     let messages: String
-    /// The last stage whose code exists.
+    /// The last stage that the binding can run, and the last whose code exists.
     var stage = Stage.snapshots
+    var written = Stage.snapshots
 
     /// The real import path for each `raftarium/NAME` that the binding imports.
     var aliases: [String: String] {
@@ -24,6 +25,7 @@ extension GoKind {
     /// A kind that `Adapters/host` runs.
     init(
         name: String, recognizes: @escaping @Sendable (GoSource) -> Bool,
+        obstacle: @escaping @Sendable (GoSource) -> GoError? = { _ in nil },
         binding: @escaping @Sendable (GoSource) -> HostBinding
     ) {
         self.init(
@@ -34,10 +36,18 @@ extension GoKind {
                 for path in binding.paths + ["host/serve.go", binding.folder + "/greeting.go"] {
                     overlay.add(path, to: overlay.raft)
                 }
-                let stage = AdapterFiles.text("host/stage.go")
-                    .replacingText("\"snapshots\"", with: "\"\(binding.stage)\"")
-                overlay.add(text: stage, named: "stage.go", to: overlay.raft)
+                // Only the later stages need a RawNode.
+                let stage = max(binding.stage, min(overlay.requestedStage, .replication))
+                overlay.add(stage: stage, written: binding.written, to: overlay.raft)
                 overlay.add("host/main/main.go", toPackage: "main")
-            }, binding: binding)
+            }, obstacle: obstacle, binding: binding)
+    }
+}
+
+extension GoOverlay {
+    mutating func add(stage: Stage, written: Stage, to package: GoPackage) {
+        let text = AdapterFiles.text("host/stage.go")
+            .replacingText(#""snapshots", "snapshots""#, with: #""\#(stage)", "\#(written)""#)
+        add(text: text, named: "stage.go", to: package)
     }
 }

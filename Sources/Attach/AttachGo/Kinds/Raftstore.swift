@@ -1,8 +1,23 @@
+import AttachCore
+
 extension GoKind {
     /// TinyKV's raftstore, together with the raft package that it runs.
     static let raftstore = GoKind(
         name: "raftstore", recognizes: { _ in false },
-        addAdapter: { overlay, _ in overlay.addStoreAdapter() }, storeFolder: "kv/raftstore")
+        addAdapter: { overlay, _ in overlay.addStoreAdapter() }, storeFolder: "kv/raftstore",
+        obstacle: { GoSource(folder: $0.folder.parentFolder + "/kv/raftstore").applyWorker })
+}
+
+extension GoSource {
+    /// Finds `go applier.run()` or `applyCh <- entries`. The adapter notices other names.
+    fileprivate var applyWorker: GoError? {
+        lines(containing: "ppl").first { line in
+            let code = line.text.lowercased()
+            let subject = code.prefix { !"<(=".contains($0) }
+            let hands = code.hasPrefix("go ") || code.dropFirst(subject.count).hasPrefix("<- ")
+            return hands && subject.contains("appl") && !code.contains("snap")
+        }.map { .applyWorker(location: "kv/raftstore/\($0.file):\($0.number)") }
+    }
 }
 
 extension GoProject {
@@ -48,13 +63,12 @@ extension GoOverlay {
         }
         let source = store.source
         let body = source.statements(ofFunction: ") ApplySnapshot(") ?? []
-        let lacksSnapshots = body.count <= 6 && body.last == "return nil, nil"
+        let stage: Stage =
+            body.count <= 6 && body.last == "return nil, nil" ? .persistence : .snapshots
+        add(stage: max(stage, requestedStage), written: min(stage, binding.written), to: store)
         let isEarlySkeleton = source.contains("type RaftBatchSystem struct")
         for path in AdapterFiles.paths(in: "_intree/raftstore") {
             var text = AdapterFiles.text(path)
-            if lacksSnapshots {
-                text = text.replacingText("= \"snapshots\"", with: "= \"persistence\"")
-            }
             if isEarlySkeleton { text = text.replacingText("Raftstore", with: "RaftBatchSystem") }
             add(text: text, named: path.fileName, to: store)
         }

@@ -4,29 +4,53 @@ extension GoKind {
     /// A solution to project 2 of TinyKV, at any point from the first election on.
     static let tinykv = GoKind(name: "tinykv") { source in
         source.contains("func newRaft(") && source.importPath(endingIn: "eraftpb") != nil
+    } obstacle: { source in
+        let returns = source.statements(ofFunction: " newRaft(")?.filter { $0.contains("return") }
+        return returns == ["return nil"] ? .skeleton : nil
     } binding: { source in
-        let stage = source.lastStage
+        let (hasRawNode, written) = (source.hasRawNode, source.writtenStage)
+        let hasLog = written > .elections || !source.isStub(") nextEnts(")
         return HostBinding(
-            folder: "_intree/tinykv",
-            files: ["binding", stage == .snapshots ? "rawnode" : "early"],
-            messages: source.importPath(endingIn: "eraftpb") ?? "", stage: stage)
+            folder: "_intree/tinykv", files: ["binding", hasRawNode ? "rawnode" : "early"],
+            messages: source.importPath(endingIn: "eraftpb") ?? "",
+            stage: hasRawNode ? .snapshots : hasLog ? .replication : .elections, written: written)
     }
 }
 
 extension GoSource {
-    /// How far the solution may have come, judging by the functions that are still the skeleton's.
-    fileprivate var lastStage: Stage {
-        let stubs: [String: [String]] = [
-            " NewRawNode(": ["return nil, nil"], "RawNode) Ready(": ["return Ready{}"],
-            "RawNode) HasReady(": ["return false"], "RawNode) Advance(": [],
-        ]
-        // The tests of part 2AC pass without this.
-        let sends = ["Messages:", "Messages =", "Messages=", ".Messages,"].contains { contains($0) }
-        if sends, stubs.allSatisfy({ statements(ofFunction: $0.key) ?? $0.value != $0.value }) {
-            return .snapshots
+    /// The last part of the lab that has code, whether or not it works: 2AA, 2AB, 2AC or 2C.
+    fileprivate var writtenStage: Stage {
+        if hasRawNode {
+            let sendsSnapshot = lines(containing: "MessageType_MsgSnapshot").contains {
+                $0.text.contains("MsgType:") || $0.text.contains("MsgType = ")
+            }
+            return sendsSnapshot || isWritten(") handleSnapshot(") ? .snapshots : .persistence
         }
-        // The tests of part 2AB need this function.
-        let isStub = statements(ofFunction: "RaftLog) nextEnts(") == ["return nil"]
-        return isStub ? .elections : .replication
+        // Part 2AA often has all of log.go, or an empty MsgAppend and a handler that steps down.
+        let sendsEntries = ["Entries:", ".Entries = "].flatMap(lines).contains {
+            $0.file != "rawnode.go" && !$0.text.contains("nil") && !$0.text.contains("MsgPropose")
+        }
+        let takesEntries = !isStub(") nextEnts(") || isWritten(") handleAppendEntries(")
+        let commits = [".committed = ", ".committed++"].contains { !lines(containing: $0).isEmpty }
+        return sendsEntries && takesEntries && commits ? .replication : .elections
+    }
+
+    fileprivate var hasRawNode: Bool {
+        // The tests of part 2AC pass without this.
+        ["Messages:", "Messages =", "Messages=", ".Messages,"].contains { contains($0) }
+            && [" NewRawNode(", "RawNode) Ready(", "RawNode) HasReady(", "RawNode) Advance("]
+                .allSatisfy(isWritten)
+    }
+
+    /// Whether a function exists, and is no more than the skeleton's or a placeholder.
+    fileprivate func isStub(_ signature: String) -> Bool {
+        statements(ofFunction: signature)?.allSatisfy { line in
+            ["return", "return nil", "return nil, nil", "return false", "return Ready{}"]
+                .contains(line) || ["panic(", "log."].contains(where: line.hasPrefix)
+        } ?? false
+    }
+
+    private func isWritten(_ signature: String) -> Bool {
+        statements(ofFunction: signature) != nil && !isStub(signature)
     }
 }

@@ -57,7 +57,8 @@ struct AttachTarget {
     /// - Parameter seconds: how long the user wants to wait for a search; nil for no limit.
     func launch(seconds: Int?) throws(AttachTargetError) -> Attachment {
         var built: GoAdapter?
-        if case .go(let project, let fields) = source {
+        if case .go(var project, let fields) = source {
+            project.requestedStage = stage
             do { built = try project.build(fields: fields) } catch {
                 throw AttachTargetError(error)
             }
@@ -196,6 +197,8 @@ struct AttachTargetError: Error {
             case .missingDependencies(let output):
                 say("cli.attach.missingDependencies", ["output": output])
             case .incompatible(let output): say("cli.attach.incompatible", ["output": output])
+            case .skeleton: say("cli.attach.store.skeleton")
+            case .applyWorker(let place): say("cli.attach.store.applyWorker", ["place": place])
             case .unknownField(_, []): say("cli.attach.noFields")
             case .unknownField(let name, let known):
                 say("cli.attach.noField", ["name": name, "known": known.joined(separator: ", ")])

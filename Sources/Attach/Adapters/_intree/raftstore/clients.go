@@ -29,6 +29,9 @@ var zzOps = map[zzcmdpb.CmdType]string{
 // request returns the message with which a client's request reaches the raft worker.
 func (n *zzNode) request(r *zzprotocol.Request) zzmessage.Msg {
 	request, cf, key := new(zzcmdpb.Request), zzengine.CfDefault, []byte(r.Key)
+	if family, rest, ok := strings.Cut(r.Key, ":"); ok {
+		cf, key = family, []byte(rest)
+	}
 	switch r.Op {
 	case "put":
 		request.CmdType = zzcmdpb.CmdType_Put

@@ -9,7 +9,6 @@ import (
 
 	zzbadger "raftarium/badger"
 	zzmeta "raftarium/lab/kv/raftstore/meta"
-	zzengine "raftarium/lab/kv/util/engine_util"
 	zzserverpb "raftarium/lab/proto/pkg/raft_serverpb"
 	zzpb "raftarium/pb"
 	zzprotocol "raftarium/shared/protocol"
@@ -28,22 +27,35 @@ type zzDisk struct {
 }
 
 var (
-	zzLogKey     = zzmeta.RaftLogKey(zzRegion, 0)
-	zzLocalKey   = zzmeta.RaftStateKey(zzRegion)
-	zzApplyKey   = zzmeta.ApplyStateKey(zzRegion)
-	zzRegionKey  = zzmeta.RegionStateKey(zzRegion)
-	zzDataPrefix = []byte(zzengine.CfDefault + "_")
+	zzLogKey    = zzmeta.RaftLogKey(zzRegion, 0)
+	zzLocalKey  = zzmeta.RaftStateKey(zzRegion)
+	zzApplyKey  = zzmeta.ApplyStateKey(zzRegion)
+	zzRegionKey = zzmeta.RegionStateKey(zzRegion)
 )
 
-// take notes one write, and describes its key and its value as the protocol does.
-func (d *zzDisk) take(engine string, item *zzbadger.Item) string {
+// zzClientKey names a key in one of the column families as the protocol does: x, lock:x or write:x.
+func zzClientKey(stored []byte) (key string, ok bool) {
+	family, rest, ok := bytes.Cut(stored, []byte("_"))
+	switch string(family) {
+	case "default":
+		return zzWord(rest), ok
+	case "lock", "write":
+		return string(family) + ":" + zzWord(rest), ok
+	}
+	return "", false
+}
+
+// take notes one write, and describes its key and its value as the protocol does. It fails
+// for a record that a restart could not read.
+func (d *zzDisk) take(engine string, item *zzbadger.Item) (description string, err error) {
 	key := item.Key()
 	data, _ := item.Value()
+	clientKey, isClients := zzClientKey(key)
 	var name, value string
 	switch prefix := len(zzLogKey) - 8; {
 	case len(key) == len(zzLogKey) && bytes.HasPrefix(key, zzLogKey[:prefix]):
 		var entry zzpb.Entry
-		entry.Unmarshal(data)
+		err = entry.Unmarshal(data)
 		index := binary.BigEndian.Uint64(key[prefix:])
 		if engine == "raft" && item.IsDeleted() {
 			delete(d.terms, index)
@@ -53,7 +65,8 @@ func (d *zzDisk) take(engine string, item *zzbadger.Item) string {
 		name, value = "entry:"+zzNumbers(index), zzNumbers(entry.Term)
 	case bytes.Equal(key, zzLocalKey):
 		var state zzserverpb.RaftLocalState
-		if state.Unmarshal(data); engine == "raft" {
+		err = state.Unmarshal(data)
+		if engine == "raft" {
 			d.local = state
 		}
 		hard := state.HardState
@@ -61,22 +74,23 @@ func (d *zzDisk) take(engine string, item *zzbadger.Item) string {
 		value = zzNumbers(hard.GetTerm(), hard.GetVote(), hard.GetCommit(), state.LastIndex, state.LastTerm)
 	case bytes.Equal(key, zzApplyKey):
 		var state zzserverpb.RaftApplyState
-		if state.Unmarshal(data); engine == "kv" {
+		err = state.Unmarshal(data)
+		if engine == "kv" {
 			d.apply = state
 		}
 		name = "RaftApplyState"
 		value = zzNumbers(state.AppliedIndex, state.TruncatedState.GetIndex(), state.TruncatedState.GetTerm())
 	case bytes.Equal(key, zzRegionKey):
 		name, value = "RegionLocalState", zzNumbers(uint64(len(data)))
-	case bytes.HasPrefix(key, zzDataPrefix):
-		name, value = "data:"+zzWord(key[len(zzDataPrefix):]), zzWord(data)
+	case isClients:
+		name, value = "data:"+clientKey, zzWord(data)
 	default:
 		name, value = fmt.Sprintf("other:%x", key), zzNumbers(uint64(len(data)))
 	}
 	if item.IsDeleted() {
-		return name
+		return name, nil
 	}
-	return name + " " + value
+	return name + " " + value, err
 }
 
 func (d *zzDisk) term(index uint64) uint64 {
@@ -117,11 +131,13 @@ func zzWord(data []byte) string {
 
 // zzReadAll returns the clients' keys, each followed by its value.
 func zzReadAll(txn *zzbadger.Txn) (pairs []string) {
-	keys := zzengine.NewCFIterator(zzengine.CfDefault, txn)
+	keys := txn.NewIterator(zzbadger.DefaultIteratorOptions)
 	defer keys.Close()
 	for keys.Seek(nil); keys.Valid(); keys.Next() {
-		value, _ := keys.Item().Value()
-		pairs = append(pairs, zzWord(keys.Item().Key()), zzWord(value))
+		if key, ok := zzClientKey(keys.Item().Key()); ok {
+			value, _ := keys.Item().Value()
+			pairs = append(pairs, key, zzWord(value))
+		}
 	}
 	return pairs
 }

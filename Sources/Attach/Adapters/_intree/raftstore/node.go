@@ -3,7 +3,9 @@ package raftstore
 import (
 	"fmt"
 	"os"
+	"reflect"
 	"runtime"
+	"strings"
 
 	zzbadger "raftarium/badger"
 	zzconfig "raftarium/lab/kv/config"
@@ -18,6 +20,7 @@ import (
 // zzNode is a server. Its own fields survive a restart.
 type zzNode struct {
 	id, count, logLimit int
+	isStrict            bool
 	engines             *zzengine.Engines
 	disk                zzDisk
 	// The folder for snapshot files, which is created when it is first needed.
@@ -53,7 +56,7 @@ var zzNodeCount int
 func zzNewNode(request *zzprotocol.Request) *zzNode {
 	zzNodeCount++
 	n := &zzNode{
-		id: request.Node, count: request.Nodes, logLimit: request.SnapshotEvery,
+		id: request.Node, count: request.Nodes, logLimit: request.SnapshotEvery, isStrict: request.Strict,
 		engines:  zzengine.NewEngines(new(zzbadger.DB), new(zzbadger.DB), "", ""),
 		disk:     zzDisk{terms: map[uint64]uint64{}},
 		folder:   fmt.Sprint("snapshots-", os.Getpid(), "-", zzNodeCount),
@@ -97,7 +100,8 @@ func (n *zzNode) boot(isNew bool) {
 		}
 		n.handed = n.disk.handed()
 		peers, err := n.store.loadPeers()
-		if zzMust(err); len(peers) != 1 {
+		zzMust(err)
+		if len(peers) != 1 {
 			n.fail("invalid", fmt.Sprint("loadPeers finds ", len(peers), " regions in the kv engine"), nil)
 			return
 		}
@@ -144,6 +148,9 @@ func (n *zzNode) call(body func()) {
 func (n *zzNode) awaitRaftWorker() {
 	stack := n.raftWorker.wait(n.hasRegionTask)
 	if stack != "" && !n.hasRegionTask() {
+		if strings.Contains(stack, "(nil chan)") {
+			n.refuseIfUnset("waits for a nil channel", zzLocations(stack), reflect.Chan)
+		}
 		n.fail("deadlock", "the raft worker waits, and no task of the region worker can end that", zzLocations(stack))
 	}
 	n.takeProblem(n.raftWorker)
@@ -153,6 +160,9 @@ func (n *zzNode) isWaiting() bool { return n.zzLife != nil && !n.isDown && n.raf
 
 func (n *zzNode) takeProblem(thread *zzThread) {
 	if problem := thread.problem; problem != nil && !n.isDown {
+		if strings.Contains(problem.Message, "nil pointer") || strings.Contains(problem.Message, "nil map") {
+			n.refuseIfUnset("panics on a nil value", problem.Where, reflect.Ptr, reflect.Map, reflect.Func)
+		}
 		n.fail(problem.Kind, problem.Message, problem.Where)
 	}
 }
@@ -175,7 +185,15 @@ func (n *zzNode) write(engine string, writes []*zzbadger.Item) {
 		runtime.Goexit()
 	}
 	for _, item := range writes {
-		n.report.Writes = append(n.report.Writes, engine+" "+n.disk.take(engine, item))
+		description, err := n.disk.take(engine, item)
+		if err != nil {
+			// The checks judge the disk only after the Ready, by when the record may be right.
+			fmt.Fprintln(os.Stderr, "The value of", strings.Fields(description)[0], "can't be decoded:", err)
+		}
+		if strings.HasPrefix(description, "data:") && !n.raftWorker.isBusy() && !n.regionWorker.isBusy() {
+			zzCurrent.refuseWorker("it applies entries after HandleRaftReady has returned")
+		}
+		n.report.Writes = append(n.report.Writes, engine+" "+description)
 	}
 }
 

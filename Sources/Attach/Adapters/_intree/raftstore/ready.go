@@ -59,3 +59,15 @@ func (n *zzNode) takeReady(ready zzraft.Ready) {
 		}
 	}
 }
+
+// checkRestoredLog finds a raft package that takes uncommitted entries for applied after a restart.
+func (n *zzNode) checkRestoredLog() {
+	if !n.isStrict || len(n.answer.Problems) > 0 {
+		return
+	}
+	state, _, applied := zzraft.ZZStatus(n.peer.RaftGroup, n.count)
+	if applied > n.applied && int64(applied) > state.Commit.Value {
+		n.fail("invalid", fmt.Sprintf("Ready.CommittedEntries will skip index %d, because RaftLog.applied "+
+			"is %d after the restart, although Config.Applied is %d", n.applied+1, applied, n.applied), nil)
+	}
+}

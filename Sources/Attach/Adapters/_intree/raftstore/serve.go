@@ -11,9 +11,6 @@ import (
 	zzprotocol "raftarium/shared/protocol"
 )
 
-// zzStage is the last stage whose code exists. The build replaces its value.
-const zzStage = "snapshots"
-
 // The skeleton starts every region from a snapshot with this index and term.
 const zzRegion, zzBase = 1, 5
 
@@ -21,8 +18,13 @@ const zzRegion, zzBase = 1, 5
 func ZZServe() {
 	zzprotocol.IncludeNeighbors()
 	greet := func() zzprotocol.Greeting {
+		untested := "ApplySnapshot is still the skeleton's (part 2C)"
+		if zzStage == "snapshots" {
+			untested = "the raft package has no code for them yet (part 2C)"
+		}
 		return zzprotocol.Greeting{
-			Name: "TinyKV's raftstore", Faults: "tinykv", Stage: zzStage, Base: zzBase, Store: true,
+			Name: "TinyKV's raftstore", Faults: "tinykv", Stage: zzStage, Written: zzWritten,
+			Untested: untested, Base: zzBase, Store: true, Options: []string{"send-errors"},
 			Notes: []string{"Region splits and configuration changes (project 3) aren't tested."},
 		}
 	}
@@ -30,13 +32,15 @@ func ZZServe() {
 	zzprotocol.Serve(greet, func(request *zzprotocol.Request, answer *zzprotocol.Answer) {
 		if request.Do == "start" {
 			if old := nodes[request.Node]; old != nil {
-				if old.stop(); old.hasFolder {
+				old.stop()
+				if old.hasFolder {
 					os.RemoveAll(old.folder)
 				}
 			}
 			nodes[request.Node] = zzNewNode(request)
 		}
-		if zzCurrent = nodes[request.Node]; zzCurrent != nil {
+		zzCurrent = nodes[request.Node]
+		if zzCurrent != nil {
 			zzCurrent.handle(request, answer)
 		}
 	})
@@ -50,13 +54,15 @@ type zzStep struct {
 	answer *zzprotocol.Answer
 	report zzprotocol.Store
 	outbox []zzEnvelope
+	// Send fails for node N if bit N is set.
+	unreachable uint64
 	// The snapshot that PeerStorage has handed out, and how often it was asked for one.
 	snapshot         *zzSnapshot
 	snapshotRequests int
 }
 
 func (n *zzNode) handle(request *zzprotocol.Request, answer *zzprotocol.Answer) {
-	n.zzStep = zzStep{answer: answer}
+	n.zzStep = zzStep{answer: answer, unreachable: request.Unreachable}
 	for request.Do != "task" && n.isWaiting() && n.runTask() {
 	}
 	// What an entry that a leader adds in this step stands for.
@@ -67,18 +73,22 @@ func (n *zzNode) handle(request *zzprotocol.Request, answer *zzprotocol.Answer) 
 		n.applied = n.disk.apply.AppliedIndex
 		if request.Do == "restart" {
 			answer.Restored = zzprotocol.Known(int64(n.applied))
+			n.checkRestoredLog()
 		}
 	case request.Do == "crash" || n.isDown:
 		n.stop()
 		return
 	case request.Do == "tick":
 		command = zzOwnCommand
-		n.turn(zzmessage.Msg{Type: zzmessage.MsgTypeTick}, false)
+		n.turn(zzmessage.Msg{Type: zzmessage.MsgTypeTick}, request.More)
 	case request.Do == "deliver":
 		n.turn(n.receive(request.Data), request.More)
 	case request.Do == "propose":
 		command = request.Command
-		n.turn(n.request(request), false)
+		n.turn(n.request(request), request.More)
+		if request.More { // proposeRaftCommand may have answered by itself.
+			n.collectReplies()
+		}
 	case request.Do == "task":
 		n.runTask()
 	case request.Do == "arm" || request.Do == "resume":

@@ -5,6 +5,7 @@ package raftstore
 
 import (
 	"encoding/binary"
+	"fmt"
 	"io/ioutil"
 	"runtime"
 
@@ -51,12 +52,16 @@ func (t zzTransport) Send(message *zzserverpb.RaftMessage) (err error) {
 		if err != nil {
 			return err
 		}
-		envelope.files, _ = ioutil.ReadAll(source)
+		envelope.files, _ = ioutil.ReadAll(source) // The lab's transport ignores this error too.
 	}
-	if envelope.wire, err = message.Marshal(); err == nil {
-		n.outbox = append(n.outbox, envelope)
+	if envelope.wire, err = message.Marshal(); err != nil {
+		return err
 	}
-	return err
+	n.outbox = append(n.outbox, envelope) // Raftarium also shows the messages that it drops.
+	if n.unreachable>>m.To&1 == 1 {
+		return fmt.Errorf("the message to store %d is dropped", m.To)
+	}
+	return nil
 }
 
 // seal lays out the length of the message, the message, a command for each entry, and the files.
@@ -83,7 +88,8 @@ func (n *zzNode) receive(data []byte) zzmessage.Msg {
 		n.createFolder()
 		key, _ := zzsnap.SnapKeyFromSnap(snapshot)
 		target, err := n.store.ctx.snapMgr.GetSnapshotForReceiving(key, snapshot.Data)
-		if zzMust(err); !target.Exists() {
+		zzMust(err)
+		if !target.Exists() {
 			target.Write(rest)
 			zzMust(target.Save())
 		}

@@ -79,6 +79,8 @@ func (r *Request) setNumber(name []byte, number int64) {
 		r.Command = number
 	case "writes":
 		r.Writes = int(number)
+	case "unreachable":
+		r.Unreachable = uint64(number)
 	case "nodes":
 		r.Nodes = int(number)
 	case "base":

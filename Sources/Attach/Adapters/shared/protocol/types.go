@@ -48,6 +48,7 @@ type Request struct {
 	Trace, Last    bool
 	Op, Key, Value string
 	Writes         int
+	Unreachable    uint64 // bit N stands for node N
 
 	// The cluster's options for the library. Zero stands for the default.
 	MaxInflight, MaxMessageBytes int
