@@ -1,0 +1,97 @@
+import RaftCore
+import Testing
+
+@testable import AttachCore
+
+@Suite("What counts against attached code")
+struct AttachVerdictTests {
+    /// Two nodes that answer each other's message with the same one, forever.
+    private final class Echo: Adapter {
+        let greeting = Greeting()
+        let generation = 0
+        var usesCalls = false
+        private(set) var deliveries = 0
+
+        func stop() {}
+
+        func ask(_ request: NodeRequest) -> NodeAnswer {
+            if case .start = request.action { return .state(.follower, term: 0) }
+            deliveries += request.action == .tick ? 0 : 1
+            return NodeAnswer().sending(.heartbeat, to: request.node == NodeID(1) ? 2 : 1, term: 0)
+            {
+                $0.call = usesCalls ? deliveries : nil
+            }
+        }
+    }
+
+    @Test(
+        "only a strict cluster cuts a cycle of messages short", arguments: [false, true],
+        [false, true])
+    func cycle(isStrict: Bool, usesCalls: Bool) {
+        var setup = AttachSetup()
+        let echo = Echo()
+        (setup.isStrict, echo.usesCalls) = (isStrict, usesCalls)
+        var cluster = AttachedCluster(setup, on: AnswerTree(echo))
+        cluster.run([.tick(NodeID(1), count: 1), .settle(among: [])])
+        #expect(isStrict ? echo.deliveries < 150 : echo.deliveries >= 200)
+        // A timer may still end a cycle of calls.
+        #expect(
+            cluster.failure?.kind
+                == (usesCalls ? nil : .endlessMessages(.heartbeat, isCycle: isStrict)))
+    }
+
+    @Test(
+        "a leader may step down for a request of a later term, but not of an earlier one",
+        arguments: [1, 3])
+    func steppingDown(term: Int) throws {
+        var nodes = ScriptedCluster()
+        try nodes.elect(1, by: 2, term: 2)
+        try nodes.run(
+            "tick n3; deliver n3 -> n1", NodeAnswer().sending(.snapshot, to: 1, term: term),
+            .state(.follower, term: max(term, 2)))
+        let violation = AttachViolation.yieldedToOldTerm(
+            .snapshot, from: NodeID(3), theirs: 1, own: 2)
+        #expect(nodes.failure == (term == 1 ? .observed(violation) : nil))
+    }
+
+    @Test("a store answers for its own failures, and for a stall only if its Raft can do better")
+    func excuses() {
+        let stall = Stall(goal: .newCommand, group: [], behind: [], milliseconds: 4_000)
+        let kinds: [AttachFinding.Kind] = [
+            .store(.staleTail(saved: 9, actual: 7), .append),
+            .problem(NodeProblem(.panic, locations: ["kv/raftstore/peer.go:4"])),
+            .problem(NodeProblem(.panic, locations: ["kv/raftstore/peer.go:4", "raft/log.go:9"])),
+            .stall(stall),
+        ]
+        func excused(_ raft: AttachFuzzer.RaftPackage?) -> [Bool] {
+            var fuzzer = AttachFuzzer(stage: .snapshots, usesAllFaults: false)
+            fuzzer.raftPackage = raft
+            let cluster = ScriptedCluster().cluster
+            return kinds.map {
+                fuzzer.excuses(
+                    FailingSchedule(Schedule(cluster.setup), AttachFinding($0), in: cluster))
+            }
+        }
+        #expect(excused(nil) == [false, false, false, false])
+        #expect(excused(.passed) == [false, false, true, false])
+        #expect(excused(.failed(outdoesStore: true)) == [false, false, true, false])
+        #expect(excused(.failed(outdoesStore: false)) == [false, false, true, true])
+    }
+
+    @Test("a missing answer does not hide a double one")
+    func answeredOnce() {
+        let missing = AttachFinding(.store(.neverAnswered(.get("x"), index: 7), .handleRaftReady))
+        let double = AttachFinding(.store(.answeredTwice(.get("x")), .handleRaftReady))
+        #expect(missing.isLike(missing) && !missing.isLike(double))
+    }
+
+    @Test("the first fifty runs have every short plan")
+    func plans() {
+        let plans = (1...50).map { RunPlan(seed: $0, Greeting(), .snapshots) }
+        let expected: [RunPlan] = [
+            .idle, .returningLeader, .blackout, .lossDuringCompaction, .unheardFollower,
+            .matchingTail, .staleSnapshot,
+        ]
+        #expect(expected.filter { !plans.contains($0) } == [])
+    }
+}
