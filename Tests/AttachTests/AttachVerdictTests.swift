@@ -78,6 +78,23 @@ struct AttachVerdictTests {
         #expect(excused(.failed(outdoesStore: false)) == [false, false, true, true])
     }
 
+    @Test("a follower that acknowledges an entry and keeps another is blamed, and not its leader")
+    func falseAcknowledgment() throws {
+        var nodes = ScriptedCluster()
+        try nodes.elect(1, by: 2, term: 2)
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n2 -> n1",
+            NodeAnswer.state(.leader, term: 2, log: [2]).sending(.append, to: 2, term: 2) {
+                ($0.index, $0.count) = (0, 1)
+            },
+            NodeAnswer.state(.follower, term: 2, log: [1]).sending(.appendReply, to: 1, term: 2),
+            .state(.leader, term: 2, log: [2], commit: 1))
+        #expect(
+            nodes.failure
+                == .observed(.acceptedOtherEntry(leader: NodeID(1), index: 1, term: 2, own: 1)))
+        #expect(nodes.cluster.failure?.node == NodeID(2))
+    }
+
     @Test("a missing answer does not hide a double one")
     func answeredOnce() {
         let missing = AttachFinding(.store(.neverAnswered(.get("x"), index: 7), .handleRaftReady))

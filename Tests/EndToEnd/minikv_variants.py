@@ -25,6 +25,12 @@ EDITS = {
                 has("stale-append-obeyed") && m.MsgType == pb.MessageType_MsgAppend && r.State != StateLeader) {
                 m.Term = r.Term
             }
+            if has("old-request-deposes") && m.Term < r.Term && m.MsgType == pb.MessageType_MsgRequestVote {
+                r.becomeFollower(r.Term)
+            }
+            if has("timer-not-reset") && m.MsgType == pb.MessageType_MsgHeartbeat {
+                defer func(elapsed int) { r.elapsed = elapsed }(r.elapsed)
+            }
             if has("leader-keeps-leading") && r.State == StateLeader && m.Term > r.Term && m.Reject {
                 r.Term = m.Term
             }

@@ -88,6 +88,7 @@ def test_a_saved_failure_opens_without_the_code_and_shows_a_fix(program, folder)
     assert fixed["departsAt"] > 0
 
 
+@pytest.mark.long
 def test_ignoring_a_rule_shows_the_next_one(program):
     arguments = [*python_raft("forget-vote"), "--fuzz", "--runs", "2000", "--json"]
     result = attach(program, *arguments, "--ignore", "voteOncePerTerm", code=1)

@@ -132,7 +132,8 @@ def test_a_correct_raft_is_not_accused(fuzz, scaled, runs, arguments, variant):
 )
 def test_an_unusual_but_correct_raft_gets_at_most_a_warning(fuzz, scaled, habit, warning):
     report = fuzz(scaled(2000) // 2, habit=habit)
-    assert_passes(report, unknown=["vote"] if habit == "asks-itself" else [], tolerated=warning)
+    assert_passes(report, tolerated=warning)
+    assert ("not checked: votedFor" in " ".join(report["notes"])) == (habit == "asks-itself")
 
 
 def with_logger(folder, start):

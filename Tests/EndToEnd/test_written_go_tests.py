@@ -30,6 +30,7 @@ RULES = {
     "zzCheckGrant": "votesOfTerm logUpToDate lastTermFirst requestTellsLast",
     "zzCheckElection": "votesOfTerm majority oneLeader higherTermWins leaderIsComplete",
     "zzCheckAppend": "staleTermIgnored previousEntryMatches heartbeatIsChecked",
+    "zzCheckOldTerm": "staleTermIgnored",
     "zzCheckDeletion": "leaderAppendOnly truncateOnlyConflict committedNeverTruncated "
     "snapshotCovers persistBeforeSend",
     "zzCheckLogMatching": "logMatching",
@@ -147,6 +148,11 @@ skips-no-op,commits-older-term violates commitOnlyOwnTerm: nodes=3; timeout n1; 
     settle
 """
 BUGS = {
+    "old-request-deposes": (
+        "staleTermIgnored",
+        "cluster nodes=3; timeout n3; timeout n1; timeout n1; settle n1 n2; deliver n3 -> n1",
+    ),
+    "timer-not-reset": ("progress", "cluster nodes=3; idle"),
     bug: (rule, "cluster " + schedule)
     for bug, rule, schedule in re.findall(
         r"(\S+) violates (\w+): (.*)", BUG_TABLE.replace("\n    ", " ")

@@ -115,6 +115,10 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.acceptedWithoutStoring",
                 ["node": node, "other": "\(leader)", "match": match, "last": last])
+        case .acceptedOtherEntry(let leader, let index, let term, let own):
+            say(
+                "attach.says.acceptedOtherEntry",
+                ["node": node, "other": "\(leader)", "index": index, "term": term, "own": own])
         case .yieldedToOldTerm(let kind, let sender, let theirs, let own):
             say(
                 "attach.says.yieldedToOldTerm",

@@ -229,6 +229,13 @@ package struct AttachReportFormatter: Localizing {
         if !failing.harshFaults.isEmpty {
             advice.append(say("attach.needsHarshFaults", ["faults": list(failing.harshFaults)]))
         }
+        if report.greeting.isMITLab, finding.labTest == nil,
+            failing.schedule.commands.contains(where: {
+                if case .compact = $0 { true } else { false }
+            })
+        {
+            advice.append(say("attach.ownSnapshots"))
+        }
         if !failure.isRepeatable { advice.append(say("attach.notRepeatable")) }
         if let lesson = narrator.lesson(for: finding) {
             advice.append(say("explain.lesson", ["name": lesson]))

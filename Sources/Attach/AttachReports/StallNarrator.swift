@@ -28,6 +28,7 @@ struct StallNarrator: Localizing {
         let (time, nodes) = (StallNarrator.seconds(stall.milliseconds), l10n.series(stall.behind))
         let what: String =
             switch stall.goal {
+            case _ where stall.isCircling: say("attach.stall.circling", ["time": time])
             case .election: say("attach.stall.election", ["time": time])
             case .newCommand, .promptAgreement:
                 say("attach.stall.newCommand", ["nodes": nodes, "time": time])
@@ -96,6 +97,8 @@ struct StallNarrator: Localizing {
             say(
                 "attach.cause.storedButNotApplied",
                 ["node": "\(leader)", "index": index, "holders": l10n.series(holders)])
+        case .compacted(let follower, let base, let previous):
+            say("attach.cause.compacted", ["node": "\(follower)", "base": base, "index": previous])
         case .notAppended(let leader): say("attach.cause.notAppended", ["node": "\(leader)"])
         case .notCommitted(let leader, let index, let holders, let commit, let match):
             say(

@@ -187,8 +187,10 @@ func zzCheckAppend(c *zzCluster, s *zzStep) {
 // (section 5.1).
 func zzCheckOldTerm(c *zzCluster, s *zzStep) {
 	stepsDown := s.before.role == "leader" && s.after.role != "leader" && s.after.term == s.before.term
-	if stepsDown && len(s.received) == 1 && s.received[0].term > 0 && s.received[0].term < s.before.term {
-		c.failf("n%d leads term %d, but steps down for a message of term %d", s.node, s.before.term, s.received[0].term)
+	for _, kind := range []string{"AppendEntries", "Heartbeat", "InstallSnapshot", "RequestVote"} {
+		if m, _ := s.answers(kind); stepsDown && m != nil && m.term > 0 && m.term < s.before.term {
+			c.failf("n%d leads term %d, but steps down for a request of term %d", s.node, s.before.term, m.term)
+		}
 	}
 }
 

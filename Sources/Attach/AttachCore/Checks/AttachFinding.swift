@@ -124,6 +124,8 @@ package enum AttachViolation: Hashable, Sendable {
     case appendWithoutLeading(term: Int, to: NodeID)
     /// A follower's reply accepted entries that it did not have, and the leader relies on it.
     case acceptedWithoutStoring(leader: NodeID, match: Int, last: Int)
+    /// The same, but the follower has an entry of another term there, and the leader has committed.
+    case acceptedOtherEntry(leader: NodeID, index: Int, term: Int, own: Int)
     /// A leader adopted a later term without stepping down.
     case keptLeading(from: Int, to: Int)
     /// A leader stepped down for a request from an earlier term.
@@ -137,7 +139,7 @@ package enum AttachViolation: Hashable, Sendable {
     var rule: Rule? {
         switch self {
         case .matchIndexTooHigh, .appendWithoutLeading: nil
-        case .acceptedWithoutStoring: .acknowledgeWhatMatched
+        case .acceptedWithoutStoring, .acceptedOtherEntry: .acknowledgeWhatMatched
         case .keptLeading: .higherTermWins
         case .yieldedToOldTerm: .staleTermIgnored
         case .appliedAfterSnapshot: .applyInOrder
@@ -151,7 +153,8 @@ package enum AttachViolation: Hashable, Sendable {
         switch self {
         case .matchIndexTooHigh: "matchIndex"
         case .appendWithoutLeading: "onlyLeaderAppends"
-        case .acceptedWithoutStoring, .keptLeading, .appliedAfterSnapshot, .misstatedLog,
+        case .acceptedWithoutStoring, .acceptedOtherEntry, .keptLeading, .appliedAfterSnapshot,
+            .misstatedLog,
             .campaignNotSaved, .timerNeverExpired, .yieldedToOldTerm:
             rule?.name ?? ""
         }

@@ -44,7 +44,9 @@ extension StepChecker {
             (self[node].applied, self[node].installed) = (index, index)
             return
         }
-        if index <= self[node].restored, transition.old != nil {
+        if index < 1 {
+            report(.service(.outOfOrder(index: index, expected: applied + 1)), by: node)
+        } else if index <= self[node].restored, transition.old != nil {
             let violation = ApplyViolation.againAfterRestart(
                 index: index, snapshot: self[node].restored)
             report(.service(violation), by: node, isWarning: toleratesReapplying)
@@ -96,8 +98,23 @@ extension StepChecker {
             committedIn: isBusy ? .max : transition.new?.term ?? .max, node: node)
         committed.append(entry)
         guard let count = holderCount(of: entry), count < majority else { return }
+        if transition.new?.role == .leader { checkAcknowledgments(of: entry) }
         let share = VoteShare(count: count, voters: nodes.count)
         report(.commit(.withoutMajority(index: index, share)), by: node)
+    }
+
+    /// A leader that commits without a majority is not at fault if a follower has misled it.
+    private mutating func checkAcknowledgments(of entry: CommittedLog.Entry) {
+        for follower in NodeSet(first: nodes.count) {
+            let key = NodeTerm(node: follower, term: entry.committedIn)
+            guard let state = self[follower].state, state.term == key.term,
+                (entry.index ..< .max).contains(acknowledged[key] ?? 0),
+                let term = entry.term, let own = state.log?.term(at: entry.index), own != term
+            else { continue }
+            report(
+                .acceptedOtherEntry(leader: entry.node, index: entry.index, term: term, own: own),
+                by: follower)
+        }
     }
 
     /// The term of an entry that a leader applied and compacted in one step.

@@ -14,11 +14,11 @@ package struct AttachFuzzer: Sendable {
         var excused: FailingSchedule?
     }
 
-    /// What is known about the Raft package inside a store, whose bugs must not count as the store's.
+    /// What is known about the Raft package inside a store, whose bugs are not the store's.
     package enum RaftPackage: Sendable {
         case passed
-        /// - Parameter outdoesStore: whether it gets further than the store in a calm run, so that a
-        ///   lack of progress is the store's fault.
+        /// - Parameter outdoesStore: whether it gets further than the store in a calm run, so
+        ///   that a lack of progress is the store's fault.
         case failed(outdoesStore: Bool)
     }
 

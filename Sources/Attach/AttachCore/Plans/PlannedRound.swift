@@ -40,6 +40,7 @@ struct PlannedRound {
     func steps(of plan: RunPlan, _ random: inout Random) -> Steps {
         switch plan {
         case .returningLeader: depose(&random) + [.then(reelect)]
+        case .rivalCandidates: askTwice
         case .blackout: restartAll(&random)
         case .lossDuringCompaction: loseDuringCompaction(&random)
         case .unheardFollower: compactUnheard(&random)
@@ -58,6 +59,20 @@ struct PlannedRound {
     }
 
     // MARK: Leaders and restarts
+
+    /// Nothing is delivered but the first two candidates' requests to the old leader.
+    private var askTwice: Steps {
+        func candidate(in cluster: AttachedCluster) -> NodeID? {
+            cluster.network.messages.first { $0.message.kind == .vote && $0.to == leader }?.from
+        }
+        let ask: Steps = [
+            .wait(among: [leader]) { candidate(in: $0) != nil },
+            .then { cluster, _ in
+                candidate(in: cluster).map { [.deliver(from: $0, to: leader)] } ?? []
+            },
+        ]
+        return ask + (stage >= .persistence ? [.run(.restart(leader))] : []) + ask
+    }
 
     /// The follower acknowledges entries that the leader then loses to another leader.
     private func depose(_ random: inout Random) -> Steps {
@@ -173,7 +188,7 @@ struct PlannedRound {
     // MARK: Long logs
 
     /// The first leader collects entries that nobody else has, and the second commits as many. Its
-    /// follower has to repair the first one's log, and as a new leader starts at the end of its own.
+    /// follower has to repair the first one's log, and starts at the end of its own.
     private var diverge: Steps {
         let (rest, count) = (all.subtracting([leader]), PlannedRound.divergentEntries)
         let commands: [ClusterCommand] = [

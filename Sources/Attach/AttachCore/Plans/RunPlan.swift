@@ -10,6 +10,8 @@ enum RunPlan: Equatable {
     case changingLeaders
     /// Like `changingLeaders`, but the others fall behind a snapshot and then return.
     case fallingBehind
+    /// Two candidates of one term ask the same node, which may restart in between.
+    case rivalCandidates
     /// An acknowledgment is held while its leader is deposed and elected again.
     case returningLeader
     /// All nodes restart at once, so that nothing survives but what they have saved.
@@ -33,7 +35,7 @@ enum RunPlan: Equatable {
 
     init(seed: Int, _ greeting: Greeting, _ stage: Stage) {
         var plans: [RunPlan] = [.uniform, .uniform, .changingLeaders, .changingLeaders]
-        plans += plans
+        plans += plans + [.rivalCandidates]
         if stage >= .replication { plans += [.returningLeader, .returningLeader] }
         if stage >= .persistence { plans.append(.blackout) }
         if stage == .snapshots {
@@ -65,7 +67,7 @@ enum RunPlan: Equatable {
         switch self {
         case .uniform: nil
         case .changingLeaders, .fallingBehind, .returningLeader, .overtakenBySnapshot: 50
-        case .blackout: 20
+        case .blackout, .rivalCandidates: 20
         default: 2
         }
     }
@@ -76,7 +78,7 @@ enum RunPlan: Equatable {
     func adjust(_ setup: inout AttachSetup, _ stage: Stage, _ random: inout Random) {
         setup.nodeCount = random.pick([3, 3, 3, 5])
         switch self {
-        case .idle: break
+        case .idle, .rivalCandidates: break
         case .uniform, .changingLeaders, .blackout:
             if stage == .snapshots { setup.snapshotEvery = random.pick([0, 0, 2, 10]) }
         case .fallingBehind, .overtakenBySnapshot, .lossDuringCompaction:

@@ -54,6 +54,14 @@ struct ProgressCheck {
     }
 
     mutating func stabilize(_ cluster: inout AttachedCluster) {
+        awaitNewCommand(&cluster)
+        guard cluster.greeting.isMITLab, commits, !isOver(cluster) else { return }
+        checkAgreement(&cluster)
+        if cluster.setup.blockingTime > 0, group != cluster.allNodes { checkHeartbeats(&cluster) }
+    }
+
+    /// Without `commits`, it waits only for a leader.
+    private mutating func awaitNewCommand(_ cluster: inout AttachedCluster) {
         while true {
             cluster.settle(among: group) { _ in false }
             let term = leader(cluster).flatMap { cluster[$0].state?.term }
@@ -62,16 +70,15 @@ struct ProgressCheck {
                 proposeIfDue(&cluster)
             }
             if isDone(cluster) { break }
-            if isCircling(cluster) { return fail(openGoal(cluster), since: reign.start, &cluster) }
+            if isCircling(cluster) {
+                return fail(openGoal(cluster), since: reign.start, isCircling: true, &cluster)
+            }
             if let goal = missedGoal(cluster) {
                 let hasReigned = term != nil && cluster.ticks - reign.start >= patience
                 return fail(goal, since: hasReigned ? reign.start : start, &cluster)
             }
             cluster.tick(only: nil)
         }
-        guard cluster.greeting.isMITLab, commits, !isOver(cluster) else { return }
-        checkAgreement(&cluster)
-        if cluster.setup.blockingTime > 0, group != cluster.allNodes { checkHeartbeats(&cluster) }
     }
 
     /// Fails if one leader after another is deposed, although nothing happens.
@@ -221,7 +228,14 @@ struct ProgressCheck {
             guard case .silent = StallEvidence(cluster, group: group, leader: leader).timeoutCause
             else { return }
         }
-        fail(.promptAgreement, since: start, &cluster)
+        guard cluster.isRunning else { return }
+        let lateness = finding(.promptAgreement, since: start, cluster)
+        // If the nodes never get there, they violate Raft and not just the lab's deadline.
+        if cluster.setup.isStrict {
+            (proposed.tick, reign.start) = (cluster.ticks, start)
+            awaitNewCommand(&cluster)
+        }
+        if cluster.isRunning { cluster.report(lateness) }
     }
 
     /// Fails if the leader neglects its followers while a call to another node is blocked.
@@ -254,13 +268,23 @@ struct ProgressCheck {
             milliseconds: (cluster.ticks - tick) * cluster.greeting.tick)
     }
 
-    private func fail(_ goal: Stall.Goal, since tick: Int, _ cluster: inout AttachedCluster) {
+    private func fail(
+        _ goal: Stall.Goal, since tick: Int, isCircling: Bool = false,
+        _ cluster: inout AttachedCluster
+    ) {
         guard cluster.isRunning else { return }
+        cluster.report(finding(goal, since: tick, isCircling: isCircling, cluster))
+    }
+
+    private func finding(
+        _ goal: Stall.Goal, since tick: Int, isCircling: Bool = false, _ cluster: AttachedCluster
+    ) -> AttachFinding {
         var stall = stall(goal, since: tick, cluster)
+        stall.isCircling = isCircling
         stall.causes = StallEvidence(cluster, group: group, leader: leader(cluster))
             .causes(of: stall, firstCommand: firstCommand)
         if goal == .catchUp, let leader = leader(cluster) { stall.behind.remove(leader) }
-        cluster.report(AttachFinding(.stall(stall)))
+        return AttachFinding(.stall(stall))
     }
 }
 

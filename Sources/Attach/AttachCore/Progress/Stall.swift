@@ -42,8 +42,10 @@ package struct Stall: Hashable, Sendable {
         case repeated(MessageInFlight, times: Int, reply: NodeMessage?)
         /// The leader's requests moved through the log from one index to another.
         case crawled(leader: NodeID, follower: NodeID, from: Int, to: Int, requests: Int)
+        /// The leader sends entries that follow an index within the follower's snapshot.
+        case compacted(follower: NodeID, base: Int, previous: Int)
         case behind(follower: NodeID, common: Int, last: Int, next: Int?)
-        /// A majority has the entry, but the leader, whose commitIndex is unknown, has not applied it.
+        /// A majority has the entry, but the leader has not applied it. commitIndex is unknown.
         case storedButNotApplied(leader: NodeID, index: Int, holders: NodeSet)
         case notAppended(leader: NodeID)
         case notCommitted(leader: NodeID, index: Int, holders: NodeSet, commit: Int, match: [Int])
@@ -69,6 +71,8 @@ package struct Stall: Hashable, Sendable {
     /// For `pendingEntry`, its index.
     package var index = 0
     package var milliseconds: Int
+    /// Whether the wait was ended early, because calls were going in circles.
+    package var isCircling = false
     /// The most telling first.
     package var causes: [Cause] = []
 
@@ -95,6 +99,7 @@ package struct Stall: Hashable, Sendable {
         case .notCommitted: .heldIsCommitted
         case .commitNotLearned: .commitIsLearned
         case .busy, .impatient, .leadsUnannounced, .neverAsked, .refused, .leadersChanged, .behind,
+            .compacted,
             .notAppended, .storedButNotApplied, .notApplied, nil:
             nil
         }

@@ -185,8 +185,8 @@ struct StallEvidence {
         let latest = requests(to: follower, in: recent(ticks)).compactMap(\.message.index)
         let all = requests(to: follower, in: traffic).compactMap(\.message.index)
         let earlier = Set(all.dropLast(latest.count))
-        // Our own proposals move the index too, but at most four times before the deadline. A leader
-        // that has been at 50 indexes may be on its way forward through the same ones.
+        // Our own proposals move the index too, but at most four times before the deadline. A
+        // leader that has been at 50 indexes may be on its way forward through the same ones.
         guard let leader, let first = all.first, let last = all.last,
             Set(latest).count >= 5, !Set(latest).isSubset(of: earlier) || Set(all).count > 50
         else { return nil }
@@ -217,6 +217,16 @@ struct StallEvidence {
             return [.storedButNotApplied(leader: leader, index: log.lastIndex, holders: holders)]
         }
         if let follower = waiting.subtracting(holders).first {
+            if let base = cluster[follower].state?.log?.base,
+                let previous = requests(to: follower, in: traffic).last(where: {
+                    $0.message.kind == .append
+                })?.message.index,
+                previous < base, previous >= log.base
+            {
+                return exchange(with: follower) + [
+                    .compacted(follower: follower, base: base, previous: previous)
+                ]
+            }
             let position = common(follower).map {
                 Stall.Cause.behind(
                     follower: follower, common: $0, last: log.lastIndex,

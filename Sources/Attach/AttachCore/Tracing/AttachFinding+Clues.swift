@@ -45,7 +45,8 @@ extension AttachFinding {
             ["state", "role", "status"]
         case .violation(.vote): ["vote"]
         case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved): ["term"]
-        case .violation(.log), .observed(.acceptedWithoutStoring): ["log", "entries"]
+        case .violation(.log), .observed(.acceptedWithoutStoring), .observed(.acceptedOtherEntry):
+            ["log", "entries"]
         case .violation(.commit): ["commit"]
         case .violation(.service(.differentCommand)): ["log", "entries", "snapshot"]
         case .violation(.service), .observed(.appliedAfterSnapshot): ["appl"]
@@ -66,7 +67,8 @@ extension Stall.Cause {
         switch self {
         case .busy(let node), .leadsUnannounced(let node), .notAppended(let node),
             .notApplied(let node, _, _),
-            .commitNotLearned(let node, _, _, _), .behind(let node, _, _, _):
+            .commitNotLearned(let node, _, _, _), .behind(let node, _, _, _),
+            .compacted(let node, _, _):
             (node, nil)
         case .neverCampaigned(let nodes): (nodes.first { _ in true }, nil)
         case .votesIgnored(let node, _, let peers), .storedButNotApplied(let node, _, let peers),

@@ -77,7 +77,7 @@ extension GoOverlay {
 }
 
 extension GoSource {
-    /// The first year in which the lab's tester behaved like the one in this checkout, if it has one.
+    /// The first year whose tester behaves like the one in this checkout; nil if it has none.
     var testerYear: Int? {
         let tester = GoSource.names(in: folder.parentFolder + "/tester1")
         if tester.contains("sockrpc") || !tester.isEmpty && files["proxy.go"] != nil { return 2026 }

@@ -25,9 +25,12 @@ type calmRun struct {
 	requests atomic.Int64
 	states   *stateGuesses
 	messages *messageGuesses
-	signs    signs
-	changes  changePoints
-	noOps    noOpRuns
+	// The same guesses without regard to names. They only tell whether --field would help.
+	anyStates   *stateGuesses
+	anyMessages *messageGuesses
+	signs       signs
+	changes     changePoints
+	noOps       noOpRuns
 	// Whether the history is still the one that the guesses expect.
 	isGuessing bool
 
@@ -66,6 +69,7 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 		return
 	}
 	c.states, c.messages = newStateGuesses(c.node(1), options), newMessageGuesses(c, options)
+	c.anyStates, c.anyMessages = newStateGuesses(c.node(1), anyFields), newMessageGuesses(c, anyFields)
 	c.isGuessing = true
 	// Nodes with equal timeouts would tie forever if they all started in the same instant.
 	for id := 1; id <= calmNodes; id++ {
@@ -82,6 +86,7 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 	}
 	if !c.hasFailed && len(c.indexes) > 1 && !c.states.log.plain.wasTested && c.leader() != nil {
 		c.states.checkUnapplied(c.leader(), c.terms, c.indexes)
+		c.anyStates.checkUnapplied(c.leader(), c.terms, c.indexes)
 	}
 	isIncomplete := c.hasFailed
 	save(c.profile(isIncomplete))
@@ -96,9 +101,13 @@ func (c *calmRun) profile(isIncomplete bool) *profile {
 	c.signs.compacts = c.signs.compacts || c.states.log.hasSeenCompaction()
 	c.signs.conclude(p, c.lab.hasSnapshots())
 	unknowns := append(c.states.conclude(p), c.messages.conclude(p)...)
+	hopeless := append(c.anyStates.conclude(new(profile)), c.anyMessages.conclude(new(profile))...)
+	for i, u := range unknowns {
+		unknowns[i].canBeNamed = u.canBeNamed && !slices.ContainsFunc(hopeless, func(h unknown) bool { return h.option == u.option })
+	}
 	if p.HidesNoOps && (p.Log == nil || c.signs.compacts && p.Log.Compaction == nil) {
 		p.forgetIndexes()
-		unknowns = []unknown{{meaning: "the log and its indexes, which count no-ops that applyCh doesn't", hadCandidates: true}}
+		unknowns = []unknown{{meaning: "the log and its indexes, which count no-ops that applyCh doesn't"}}
 	}
 	if p.Written == "elections" { // A heartbeat needn't succeed yet.
 		unknowns = slices.DeleteFunc(unknowns, func(u unknown) bool { return appendName.matches(u.option) })
@@ -142,6 +151,7 @@ func (c *calmRun) overwrite() bool {
 // compact takes snapshots at different indexes, none of which is the last.
 func (c *calmRun) compact() bool {
 	c.states.log.beginCompaction()
+	c.anyStates.log.beginCompaction()
 	for _, lag := range []int64{6, 2} {
 		for id := 1; id <= calmNodes; id++ {
 			c.takeSnapshot(id, lag-int64(id%2))
@@ -245,12 +255,14 @@ func (c *calmRun) settle() bool {
 		}
 		if c.hasFailed = c.hasFailed || c.states.log.showsBug(n); !c.hasFailed {
 			c.states.checkSettled(n, c.terms)
+			c.anyStates.checkSettled(n, c.terms)
 		}
 	}
 	// Only an entry of its own term makes every leader learn what its followers have.
 	if leader := c.leader(); !c.hasFailed && leader.term > 0 && c.terms[leader.service.applied()] == leader.term {
 		followers := slices.DeleteFunc(c.connected(), func(n *node) bool { return n == leader })
 		c.states.match.checkLeader(leader, followers)
+		c.anyStates.match.checkLeader(leader, followers)
 		c.states.next.checkLeader(leader, followers)
 	}
 	c.runUntil(settlingTime/2, func() bool { return false }) // for the guesses about heartbeats
@@ -359,5 +371,7 @@ func (c *calmRun) observe(n *node, sent []protocol.Message) {
 	for _, message := range sent {
 		c.messages.check(n, message)
 		c.states.checkSent(n, message)
+		c.anyMessages.check(n, message)
+		c.anyStates.checkSent(n, message)
 	}
 }

@@ -91,12 +91,20 @@ var (
 	replyNames   = []string{"replyTerm", "ok"}
 )
 
+// anyFields makes every field of a suitable type a candidate, whatever its name.
+var anyFields = fieldOptions{"*": "*"}
+
+func (o fieldOptions) ignoresNames() bool { return o["*"] != "" }
+
 // pick is like the function pick, but returns only the field that the user has named, if any.
 func (o fieldOptions) pick(
 	name string, fields []*field, suits func(reflect.Type) bool, spellings ...spelling,
 ) []*field {
 	if chosen, ok := o[name]; ok {
 		return pick(fieldsNamed(chosen, fields), suits, anyName)
+	}
+	if o.ignoresNames() {
+		spellings = append(spellings, anyName)
 	}
 	return pick(fields, suits, spellings...)
 }

@@ -57,8 +57,6 @@ func newLogGuesses(n *node, fields []*field, options fieldOptions) *logGuesses {
 		}
 	}
 	g := &logGuesses{options: options, fields: fields, plain: newGuess(layouts)}
-	// Every slice of entries is a candidate whatever its name, so --field can't add one.
-	g.plain.hadCandidates = true
 	if layout := first(layouts); layout != nil {
 		slice := layout.Slice.value(n.raft)
 		g.startsWithPlaceholder = slice.IsValid() && slice.Len() > 0

@@ -35,7 +35,8 @@ type rpcGuesses struct {
 	heartbeatIndex, heartbeatLogTerm      *guess[*field]
 	replyTerm, ok                         *guess[*field]
 	// Whether a node has sent it in the role that its kind calls for.
-	fitsKind bool
+	fitsKind         bool
+	hasSeenHeartbeat bool // in a settled cluster
 	// The term of each node's latest request for votes. A retry may describe an older log.
 	askedIn   [calmNodes + 1]int64
 	lowercase []string
@@ -164,6 +165,7 @@ func (m *messageGuesses) checkAppend(g *rpcGuesses, args reflect.Value) {
 		}
 	}
 	if index := g.index.best(); index != nil && m.run.isSettled {
+		g.hasSeenHeartbeat = true
 		m.checkEntry(g.heartbeatIndex, g.heartbeatLogTerm, args, index.number(args).Value)
 	}
 }
@@ -195,7 +197,8 @@ func (m *messageGuesses) conclude(p *profile) (unknowns []unknown) {
 			Entries: g.entries.best(), Commit: g.commit.best(),
 			ReplyTerm: g.replyTerm.best(), OK: g.ok.best(),
 		}
-		layout.ChecksHeartbeats = slices.Contains(g.heartbeatIndex.verified(), layout.Index) &&
+		layout.ChecksHeartbeats.IsKnown = g.hasSeenHeartbeat
+		layout.ChecksHeartbeats.Value = slices.Contains(g.heartbeatIndex.verified(), layout.Index) &&
 			(layout.LogTerm == nil || slices.Contains(g.heartbeatLogTerm.verified(), layout.LogTerm))
 		p.Messages[rpc.key()] = layout
 		unknowns = append(unknowns, g.unknowns(rpc)...)

@@ -60,7 +60,7 @@ func newProgressGuess(fields []*field, options fieldOptions, option string, name
 	_, isChosen := options[option]
 	for _, list := range options.pick(option, fields, isListByNode, anyName) {
 		elements := pick(fieldsOf(list.typ.Elem()), isInteger, name)
-		if isInteger(list.typ.Elem()) && (isChosen || name.matches(list.Name)) {
+		if isInteger(list.typ.Elem()) && (isChosen || options.ignoresNames() || name.matches(list.Name)) {
 			elements = []*field{{}}
 		}
 		for _, element := range withOffsets(elements, 0, 1, -1) {

@@ -93,8 +93,9 @@ func (v *voteLayout) read(n *node) int64 {
 type messageLayout struct {
 	Term, Index, LogTerm, Entries, Commit *field
 	ReplyTerm, OK                         *field
-	// Whether an AppendEntries without entries names a predecessor too.
-	ChecksHeartbeats bool
+	// Whether an AppendEntries without entries names a predecessor too. It is unknown if the calm run
+	// has ended early.
+	ChecksHeartbeats protocol.Flag
 }
 
 // layout returns an RPC's layout and the name of its kind.
@@ -107,9 +108,13 @@ func (p *profile) layout(rpc rpc, args reflect.Value) (*messageLayout, string) {
 		return &messageLayout{}, rpc.method
 	}
 	if entries := layout.Entries.value(args); entries.IsValid() && entries.Len() == 0 &&
-		layout.Index != nil && !layout.ChecksHeartbeats {
+		layout.Index != nil && !layout.ChecksHeartbeats.Value {
 		heartbeat := *layout
-		heartbeat.Index, heartbeat.LogTerm, heartbeat.Entries = nil, nil, nil
+		heartbeat.Index, heartbeat.LogTerm = nil, nil
+		if !layout.ChecksHeartbeats.IsKnown {
+			return &heartbeat, kindNames[rpc.kind]
+		}
+		heartbeat.Entries = nil
 		return &heartbeat, kindNames[heartbeatKind]
 	}
 	return layout, cmp.Or(kindNames[rpc.kind], rpc.method)

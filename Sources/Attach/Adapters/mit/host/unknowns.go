@@ -12,14 +12,14 @@ import (
 type unknown struct {
 	option, meaning string
 	objection       string // why the likeliest field was refuted
-	hadCandidates   bool   // whether a field had a usual name, so that naming it won't help
+	canBeNamed      bool   // whether --field would help
 }
 
 // A note on unknowns fits into three lines of 80 columns.
 const noteLimit = 215
 
 func (g *guess[T]) unknown(option, meaning string) unknown {
-	return unknown{option, meaning, g.objection, g.hadCandidates}
+	return unknown{option, meaning, g.objection, !g.hadCandidates}
 }
 
 // notes answers each --field that didn't work, and sums up the other unknowns in one note.
@@ -46,7 +46,7 @@ func summary(unknowns []unknown, shown int) string {
 	var meanings, options []string
 	for _, u := range unknowns[:shown] {
 		meanings = append(meanings, u.meaning)
-		if !u.hadCandidates {
+		if u.canBeNamed {
 			options = append(options, "--field "+u.option+"=FIELD")
 		}
 	}
