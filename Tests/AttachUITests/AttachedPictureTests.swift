@@ -15,12 +15,12 @@ struct AttachedPictureTests {
         }
     }
 
-    @Test("a denied vote has its reason, and says no on its wire and in History")
+    @Test("a denied vote has its reason, and says no in its cell and in History")
     func deniedVote() throws {
         let screen = try AttachedScreen(after: Self.denial)
         #expect(screen.text.contains("n2 denies n3 its vote"))
         #expect(screen.text.contains("it has already voted for n1"))
-        #expect(screen.text.contains(/\bno ►/) && screen.text.contains(/yes ►/))
+        #expect(screen.text.contains(/no: voted n1 ►/) && screen.text.contains(/yes ►/))
         screen.press("w")
         #expect(screen.text.contains("term 1, lastLogIndex 0, lastLogTerm 0"))
         #expect(screen.text.contains("n2 replies with term 1, voteGranted false"))

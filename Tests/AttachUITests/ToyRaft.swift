@@ -5,6 +5,7 @@ import RaftCore
 final class ToyRaft: Adapter {
     enum Quirk {
         case forgetsVote, votesTwice, neverVotes, panicsOnPropose, hidesLog, printsColors
+        case winsOnAnyReply
         /// The timeouts change each time a node is started.
         case dependsOnPast
     }
@@ -38,12 +39,15 @@ final class ToyRaft: Adapter {
 
     func stop() {}
 
+    /// The votes that a node itself has counted.
+    func voters(of id: NodeID) -> NodeSet { nodes[id]?.voters ?? [] }
+
     func ask(_ request: NodeRequest) -> NodeAnswer {
         requestCount += 1
         (id, node, answer) = (request.node, nodes[request.node] ?? Node(), NodeAnswer())
         let oldVote = node.vote
         switch request.action {
-        case .start(let count, _, _, _):
+        case .start(let count, _, _, _, _):
             (size, node) = (count, Node())
             starts += 1
             if quirks.contains(.dependsOnPast), starts > count { node.elapsed = 5 }
@@ -153,7 +157,9 @@ final class ToyRaft: Adapter {
                 quirks.contains(.printsColors)
                 ? "\u{1B}[31mred\u{1B}[0m\u{7}\rSTAT S1 term=99\n" : "granted: \(ok)\n"
             send(.voteReply, to: sender, ok: ok)
-        case .voteReply where node.state.role == .candidate && message.isSuccess == true:
+        case .voteReply
+        where node.state.role == .candidate
+            && (message.isSuccess == true || quirks.contains(.winsOnAnyReply)):
             node.voters.insert(sender)
             guard 2 * node.voters.count > size else { return }
             (node.state.role, node.elapsed, node.next, node.match) = (.leader, 0, [:], [:])

@@ -359,6 +359,15 @@ def test_article_steps_through_its_captions_and_hands_over_to_the_player(page):
     assert page.text("#count") == THIRD_OF_FIVE
 
 
+def test_article_shows_tallies_and_refusals(page, program, module_folder):
+    file = module_folder / "split.html"
+    program.output("export", "split-vote", "--html", file)
+    page.open(f"file://{file}#at=6")
+    page.until("$('drawing').textContent.includes('2 votes, cannot win')")
+    assert "no to n4: voted n1" in page.text("#drawing")
+    assert "no to n1: voted n4" in page.text("#states")
+
+
 def test_article_names_timers_that_expire_together(page):
     page.visit()
     assert SIMULTANEOUS_TIMEOUT in page.run(

@@ -32,6 +32,15 @@ struct ArticleTests {
         #expect(!marked.contains("<h2>end</h2>"))
     }
 
+    @Test("the picture and the tables have the tallies, and the refusals with their reasons")
+    func ballots() throws {
+        let script = try ExportSourceTests.script(
+            "cluster nodes=2 rules=paper\ncampaign n1\ncampaign n2\nrun 30ms\nsay \"split\"")
+        let page = PageData.make(script, span: script.whole, name: "")
+        let note = "1 vote, cannot win; no to n2: voted n1"
+        #expect(page.json.contains(note) && page.article?.contains(note) == true)
+    }
+
     @Test("a table shows the state at its step, and is omitted if nothing has changed")
     func tables() throws {
         let article = try #require(

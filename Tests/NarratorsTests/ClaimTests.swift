@@ -28,7 +28,8 @@ struct ClaimSeeds {
 @Suite("Every claim is true at every step of a random run")
 struct ClaimTests {
     @Test(
-        "headlines, why not answers, timer races, requests and chains of causes", arguments: 0..<2)
+        "headlines, ballots, why not answers, timer races, requests and chains of causes",
+        arguments: 0..<2)
     func claims(half: Int) {
         let seeds = ClaimSeeds(
             half: half, regressions: [69, 76, 163, 351, 510, 682, 774, 925])
@@ -76,6 +77,15 @@ extension ClaimTests {
             var frames = FrameAudit(audit.commands)
             frames.run()
             #expect(frames.wrong == [], "seed \(seed)")
+        }
+    }
+
+    @Test("ballots in elections that keep colliding", arguments: RuleSet.allCases)
+    func ballots(under rules: RuleSet) {
+        for seed in ClaimSeeds.requested ?? sample(2, of: Array(1...12)) {
+            var audit = Audit(seed: UInt64(seed), rules: rules)
+            audit.runElections()
+            #expect(audit.wrong == [:], "seed \(seed)")
         }
     }
 
@@ -154,12 +164,34 @@ private struct Audit {
         checkCauses()
     }
 
+    /// Starts many elections, and drops, duplicates and delays their messages.
+    mutating func runElections() {
+        for _ in 0..<250 where truth.world.violation == nil {
+            let node = NodeID(1 + trouble.random.next(below: truth.world.nodes.count))
+            let flights = truth.world.network.numbersInFlight + [0]
+            let number = flights[trouble.random.next(below: flights.count)]
+            switch trouble.random.next(below: 40) {
+            case 0, 1: give(.campaign(node))
+            case 2, 3: give(.message(number, .drop))
+            case 4, 5: give(.message(number, .duplicate))
+            case 6: give(.message(number, .delay(.milliseconds(40))))
+            case 7: give(.crash(node, keep: 0, isTorn: false))
+            case 8...10: give(.restart(node))
+            case 11: trouble.next(in: truth.world).map { give($0) }
+            default: if truth.step() { check() }
+            }
+        }
+    }
+
     /// Follows `why` from the commits and from a sample of the other rows.
     private mutating func checkCauses() {
         var runner = SessionRunner(limits: nil)
         for command in commands { _ = runner.run(SessionLine(command)) }
         let model = Model(runner: runner, otherwise: ClusterSetup())
         note("replay", model.world.digest == truth.world.digest, "the script takes another path")
+        let replayed = model.history.world(of: model.history.current, at: truth.world.now)
+        note(
+            "replayed ballots", replayed?.campaigns.all == truth.world.campaigns.all, "they differ")
         for row in model.story.rows.indices {
             let level = model.story.rows[row].level
             guard level < .phases, row.isMultiple(of: level == .story ? 3 : 17) else { continue }
@@ -180,10 +212,8 @@ private struct Audit {
     }
 
     private mutating func give(_ input: Input) {
-        // A prediction of defeat assumes that the nodes that are down stay down and, if requests
-        // are resent, that the links stay as they are.
+        // A restart can undo the unwritten votes and entries from which a refusal was foreseen.
         if case .restart = input { forgetPredictions() }
-        if case .links = input, truth.world.options.resend { forgetPredictions() }
         commands.append(Command(input))
         truth.apply(input)
         check()
@@ -216,6 +246,8 @@ private struct Audit {
         counts["moments", default: 0] += 1
         checkHeadline()
         checkRequests()
+        let faults = truth.ballots.faults(in: truth.world) { truth.raft($0).grants }
+        note("ballots", faults.isEmpty, "\(faults)")
         let (world, l10n) = (truth.world, l10n)
         // Each step asks about a different node, and a different index near the commit index.
         let id = NodeID(1 + world.steps % world.nodes.count)
@@ -236,7 +268,7 @@ private struct Audit {
             if case .readNeedsQuorum(let leader, _, _) = claim { leader } else { nil }
         }
         note("every waiting read", readers == NodeSet(named), "reads wait at \(readers)")
-        let outlook = ElectionOutlook(world, after: truth.events)
+        let outlook = ElectionOutlook(world)
         for claim in outlook.whyNoVictory(of: id) + (truth.hasLeader ? [] : outlook.whyNoLeader) {
             note(claim: claim, truth.confirms(claim)) { ElectionExplainer(l10n).line(claim) }
             if case .cannotWin(let campaign, _) = claim { predictDefeat(of: [campaign], but: []) }

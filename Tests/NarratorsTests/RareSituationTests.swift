@@ -16,7 +16,7 @@ struct RareSituationTests {
     }
 
     private func whyNoLeader(_ model: Model) -> String {
-        ElectionExplainer(l10n).whyNoLeader(in: model.world, after: model.history.events).lines
+        ElectionExplainer(l10n).whyNoLeader(in: model.world).lines
             .joined(separator: "\n")
     }
 

@@ -212,7 +212,7 @@ function showSaid(frame, flights) {
 // The text alternative to the drawing, for screen readers.
 const stateOf = (node) => say('state', {
   node: node.name, role: node.spoken, term: node.term, committed: node.commit, entries: node.last,
-}) + (node.clients && `, ${node.clients}`);
+}) + (node.ballots && `, ${node.ballots}`) + (node.clients && `, ${node.clients}`);
 
 function showStates(frame) {
   const states = !isComparing() ? frame.nodes.map(stateOf) : article.sides.flatMap(

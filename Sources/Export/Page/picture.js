@@ -212,12 +212,24 @@ function drawNode(frame, node, time, place, columns) {
   const isSmall = ring < 16;
   const name = isSmall ? `${tag('tspan', { 'font-weight': 700 }, escaped(node.name))} ` : '';
   const color = termClass(node.term);
+  const hasLog = hasLogs && node.last > 0;
+  // The tally and the refusals go below the role, or else after it, or else in a follower's place.
+  const room = place.width - left - 2;
+  const isBelow = node.ballots && !hasLog && place.row >= 34;
+  const isAlone = node.ballots && !isBelow
+    && (node.role.length + 8) * 8.5 + (node.ballots.length + node.clients.length) * 7 > room;
+  const keepsRole = !isAlone || node.tone;
+  const ballots = node.ballots && !(isAlone && keepsRole) ? tag('tspan', {
+    class: 'ballots', 'font-weight': 600, ...painted(node.tone ? 'term' : 'err'),
+    'font-size': Math.min(13, (room - (isAlone && isSmall ? 34 : 0)) / (node.ballots.length * 0.56)),
+    ...(isBelow ? { x: left, y: line.letters - 3 } : { dx: isAlone ? 0 : 8 }),
+  }, escaped(node.ballots)) : '';
   return tag('g', { class: `disc ${DISCS[node.tone] ?? node.tone} ${color}` },
     tag('circle', { cx: x, cy: y, r: ring - (isSmall ? 3 : 5) })
     + word(x, y + 5, size, isSmall ? '' : escaped(node.name), { class: 'mid', 'font-weight': 700 }))
     + drawTimer(frame, node, time, place, y)
-    + word(left, y + (!hasLogs || !node.last ? 5 : isLow ? -4 : -7), isLow ? 13.5 : 15,
-      name + escaped(node.role) + term + clients, { class: color, ...bold })
+    + word(left, y + (!hasLog && !isBelow ? 5 : isLow ? -4 : -7), isLow ? 13.5 : 15,
+      name + (keepsRole ? escaped(node.role) + term + clients : '') + ballots, { class: color, ...bold })
     + (hasLogs ? drawRest(node, columns, left + columns.shift, line)
       + drawLog(node, columns, left + columns.shift, line) : '');
 }

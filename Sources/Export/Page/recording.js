@@ -55,6 +55,7 @@ function nodeOf(node, state, isLed, book) {
   return {
     id: node.id, name: nameOf(node.id), role, spoken, tone, term: node.term, commit: node.commit,
     last: lastIndex(node), gone: node.b[0], entries, away: node.x || [], votes: node.v || 0,
+    ballots: node.o ? told(node.o, book.texts) : '',
     clients: node.c ? told(node.c, book.texts) : '',
     // Crashed, frozen and unknown nodes have no running timer.
     timer: node.e && node.e[2] === 0 && 'FCPN'.includes(node.r) ? node.e[0] : null,
@@ -68,13 +69,6 @@ function frameOf(state, book = data) {
   const leader = leaderOf(state);
   const led = new Set(all.filter((node) => node.r === 'L').map((node) => node.term));
   const nodes = all.map((node) => nodeOf(node, state, led.has(node.term), book));
-  // Candidates that compete get a mark each, and their voters carry it too, as on the screen.
-  const term = Math.max(...nodes.map((node) => node.term));
-  const rivals = all.filter((node) => node.r === 'C' && node.term === term).map(({ id }) => nameOf(id));
-  all.forEach((node, place) => {
-    const mark = '●∆∞Ω'[rivals.indexOf(told(node.vote, book.texts))];
-    if (mark && rivals.length > 1 && node.term === term) nodes[place].role = `${mark} ${nodes[place].role}`;
-  });
   const halves = [1, 2].map((half) => nodes.filter((node) => node.votes & half))
     .filter((half) => half.length);
   return { nodes, halves, leader: leader && leader.id, longestTimer };

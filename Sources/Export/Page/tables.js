@@ -41,6 +41,7 @@ function fieldCell(node, key, time) {
   const remarks = REMARKS.map((remark) => told(node[remark])).filter((text) => text).join(', ');
   return element('td', { class: 'role' },
     element('span', { class: `word ${roleClass(node.r, node.term)}` }, told(node.role)),
+    element('span', { class: 'ballots' }, node.o ? told(node.o) : ''),
     element('small', {}, remarks));
 }
 

@@ -39,12 +39,12 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "firstMinute.page": [
             "election", "patience",
         ],
-        "grid": ["inspectMessage", "inspectNode", "truncated"],
+        "grid": ["inspectMessage", "inspectNode", "truncated", "votedRival"],
         "help.signs": [
             "boundaries", "changes", "conflict", "copies", "heartbeat", "log", "messages", "nodes",
             "onDisk", "progress", "roles", "truncated",
         ],
-        "legend": ["truncated"],
+        "legend": ["rival", "truncated"],
         "log": [
             "commitApplied", "conflict", "fromASnapshot", "matchNext", "missing", "notOnDisk",
             "scroll", "truncatedStillOnDisk",
@@ -82,6 +82,6 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "missing"
         ],
         "why": ["log", "log2", "logNewer"],
-        "wire": ["timesOutFirst"],
+        "wire": ["jointVotes", "timesOutFirst", "votedFor", "votes"],
     ]
 }

@@ -1,4 +1,5 @@
 import RaftSim
+import TestSupport
 
 /// What is true of a run, recorded from its events without the code that makes claims.
 struct GroundTruth {
@@ -13,6 +14,7 @@ struct GroundTruth {
     private(set) var memories: [NodeID: Raft] = [:]
     /// Every message that was seen in flight, by number.
     private(set) var messages: [Int: Message] = [:]
+    private(set) var ballots = BallotWitness()
     private var denials: Set<Denial> = []
     /// The commits that a leader decided alone before its write, which a crash may undo.
     private var unwritten: [(node: NodeID, entry: Position, term: Term)] = []
@@ -43,6 +45,7 @@ struct GroundTruth {
 
     mutating func advance(to next: Simulation, by trace: [Event]) {
         (before, world) = (world, next)
+        ballots.observe(trace, in: next)
         for event in trace {
             events.append(event)
             switch event.kind {

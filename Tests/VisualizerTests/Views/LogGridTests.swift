@@ -109,8 +109,8 @@ private struct GridReader {
         let cells = (column.x..<column.end).map {
             buffer[$0, y + (lines == 1 ? 0 : lines > 2 ? 2 : 1)]
         }
-        let marks = [model.glyphs.matchIndex, model.glyphs.nextIndex, "!"]
-        // A mark of the leader may cover the bar of a narrow cell.
+        let marks = [model.glyphs.matchIndex, model.glyphs.nextIndex] + "!last"
+        // A mark of the leader or of an election may cover the bar of a narrow cell.
         guard lines == 1 || !cells.allSatisfy({ marks.contains(Character($0.scalar)) }) else {
             return
         }
@@ -160,7 +160,7 @@ private struct GridReader {
         for match in row.matches(of: /(\d+)(?:[–-](\d+))?/)
         where buffer[axis.start, y].style != .text {
             let x = row.distance(from: row.startIndex, to: match.range.lowerBound)
-            guard x < axis.end - 1, let first = Int(match.1) else { continue }
+            guard x >= axis.start, x < axis.end - 1, let first = Int(match.1) else { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
             expect(
                 axis.columns.contains {
@@ -185,6 +185,9 @@ private struct GridReader {
             zip(ends, axis.columns).allSatisfy { $0 + 1 == $1.indices.lowerBound }
                 && ends.last == axis.last,
             "the columns do not cover each index once")
+        if let column = table.ballots?.shown.first {
+            return expect(axis.last == 0 || axis.end <= column.x, "the ballots cover the logs")
+        }
         let wires = layout.parts == .all ? NodeTableColumns.wires(in: buffer.size.width).usual : 0
         let room = buffer.size.width - wires - axis.start - 1
         // The wires give up more, if every entry then keeps a cell of three columns.

@@ -58,16 +58,6 @@ struct TableMarkTests {
         #expect(after[name.x, name.y].style == before[name.x, name.y].style)
     }
 
-    @Test("each voter carries the mark of its candidate")
-    func splitVote() throws {
-        let model = model(
-            "cut n1 -> n3\ncut n4 -> n2\ncampaign n1\ncampaign n4\nrun 30ms", nodes: 4)
-        for (node, vote) in [1: "● for n1", 2: "● for n1", 3: "∆ for n4", 4: "∆ for n4"] {
-            #expect(try line(of: node, 1, in: model).contains(vote))
-        }
-        #expect(try line(of: 4, in: model).contains("candidate ∆"))
-    }
-
     @Test("without a leader, entries that differ from committed ones are marked")
     func staleSuffix() throws {
         let model = model(

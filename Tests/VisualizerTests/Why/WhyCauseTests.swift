@@ -157,7 +157,7 @@ struct WhyCauseTests {
                 + "crash n1\nheal\ncampaign n4\nrun 30ms")
         #expect(model.world.nodes[4].peer.raft.vote == NodeID(4))
         let lines = ElectionExplainer(model.l10n).whyNoLeader(
-            in: model.world, after: model.history.events
+            in: model.world
         ).lines
         #expect(
             lines.contains {

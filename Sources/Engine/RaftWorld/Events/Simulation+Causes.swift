@@ -15,6 +15,9 @@ extension Simulation {
                     step: steps, time: now, node: node, kind: kind, number: eventCount,
                     cause: cause ?? self.cause))
         }
+        if !campaigns.all.isEmpty {
+            campaigns.note(kind, at: node, number: eventCount, cause: cause ?? self.cause)
+        }
         if kind.isTrigger { self.cause = eventCount }
     }
 
@@ -39,16 +42,21 @@ extension Simulation {
     }
 
     mutating func drainFacts(of server: Int, into trace: inout [Event]) {
-        if recordsEvents, !nodes[server].peer.raft.facts.isEmpty {
+        if recordsCampaigns, !nodes[server].peer.raft.facts.isEmpty {
             let id = nodes[server].id
             let step = steps
             let time = now
+            let first = trace.endIndex
+            var concernsVotes = false
             nodes[server].peer.drainFacts { fact, number, cause in
+                if fact.concernsVotes { concernsVotes = true }
                 trace.append(
                     Event(
                         step: step, time: time, node: id, kind: .fact(fact), number: number,
                         cause: cause))
             }
+            if concernsVotes { for event in trace[first...] { noteCampaign(event) } }
+            if !recordsEvents { trace.removeLast(trace.endIndex - first) }
         }
         // Facts use up event numbers even if events are not recorded.
         eventCount = max(eventCount, nodes[server].peer.raft.causes.last)
@@ -83,6 +91,17 @@ extension Simulation {
         var ends = links.compactMap { $0.isCut ? $0.cutBy : nil }
         if node(other)?.isRunning == false { ends.append(nodes[other.arrayIndex].stoppedBy) }
         return ends.min()
+    }
+}
+
+extension Fact {
+    @inline(__always)
+    fileprivate var concernsVotes: Bool {
+        switch self {
+        case .election(.timerReset): false
+        case .election, .messageIgnored: true
+        default: false
+        }
     }
 }
 

@@ -189,9 +189,9 @@ struct BranchReplay: Sendable {
     /// Makes every recorded move up to `time`, and moves the clock there.
     mutating func go(to time: VirtualTime) {
         let recordsEvents = world.recordsEvents
-        world.setRecording(false)
+        world.recordsEvents = false
         while let next = nextTime(), next <= time { self.next() }
-        world.setRecording(recordsEvents)
+        world.recordsEvents = recordsEvents
         world.moveClock(to: moves == tip.moves ? min(time, tip.time) : time)
     }
 
@@ -204,8 +204,8 @@ struct BranchReplay: Sendable {
     mutating func fastForward(to target: Int) {
         guard moves < target else { return }
         let recordsEvents = world.recordsEvents
-        world.setRecording(false)
+        world.recordsEvents = false
         while moves < target, next() {}
-        world.setRecording(recordsEvents)
+        world.recordsEvents = recordsEvents
     }
 }

@@ -22,8 +22,7 @@ struct ObservedClusterState: Sendable {
     var stoppingFinding: ObservedMisstep?
     /// The node that has reported the highest commitIndex so far, as it was then.
     var furthestCommit: NodeStatus?
-    /// For each attached node: the replies in its last election, and its indexes as a leader.
-    var votes: [ReceivedVotes?]
+    /// The indexes of each attached node that leads.
     var indexes: [[FollowerIndexes]]
     /// The messages that arrived or were lost in the last step of an attached cluster.
     var ended: [Flight] = []
@@ -31,7 +30,6 @@ struct ObservedClusterState: Sendable {
 
     init(_ setup: ClusterSetup) {
         logs = Array(repeating: nil, count: setup.nodeCount)
-        votes = Array(repeating: nil, count: setup.nodeCount)
         indexes = Array(repeating: [], count: setup.nodeCount)
     }
 

@@ -79,13 +79,12 @@ extension Simulation {
         for part in parts[..<end] { take(part, answering: nil, into: &trace) }
         if let id = received?.message.to ?? timedOut ?? actor ?? sent.first?.outline.from {
             let old = before[id.arrayIndex]
-            if let received { count(received, at: old) }
             let facts = AttachedFacts(
                 from: old, indexes[id.arrayIndex], in: self, receiving: received,
                 timesOut: timedOut != nil, sending: sent)
             for fact in facts.facts { record(.fact(fact), at: id, into: &trace) }
-            beginElection(after: old, timesOut: timedOut != nil)
         }
+        for old in before { noteRole(after: old, timesOut: old.id == timedOut) }
         let request = received.flatMap { sent.onlyReply(to: $0.message) == nil ? nil : $0 }
         for part in parts[end...] { take(part, answering: request, into: &trace) }
     }
@@ -105,7 +104,8 @@ extension Simulation {
             let message = fields.complete(
                 sent.outline, from: state(of: sent.outline.from).log,
                 answering: isReply ? request?.fields : nil)
-            _ = send(message, LoggedMessage(sent.line, fields, sent.outline), into: &trace)
+            let number = send(message, LoggedMessage(sent.line, fields, sent.outline), into: &trace)
+            if message.kind.isAboutVotes { noteBallot(message, fields, number: number) }
         case .entry(let position, let text): observation?.commands[position] = Array(text.utf8)
         case .indexes(let node, let all): observation?.indexes[node.arrayIndex] = all
         case .printed(let node, let text): record(.observed(.noted(text)), at: node, into: &trace)
@@ -117,28 +117,6 @@ extension Simulation {
             if !isWarning { observation?.stoppingFinding = finding }
             record(.observed(.misstep(finding)), at: node, into: &trace)
         }
-    }
-
-    // MARK: Votes
-
-    /// Adds a reply to the votes of its receiver, which become unknown if its answer is.
-    private mutating func count(_ reply: Flight, at receiver: NodeState) {
-        guard let fields = reply.fields, receiver.awaits(reply.message, fields) else { return }
-        let (server, voter) = (receiver.id.arrayIndex, reply.message.from)
-        switch fields.isSuccess {
-        case true?: observation?.votes[server]?.granted.insert(voter)
-        case false?: observation?.votes[server]?.denied.insert(voter)
-        case nil: observation?.votes[server] = nil
-        }
-    }
-
-    private mutating func beginElection(after old: NodeState, timesOut: Bool) {
-        let new = state(of: old.id)
-        let isNew = new.role != old.role || new.term != old.term
-        guard new.role == .candidate && isNew || new.role == .preCandidate && (isNew || timesOut)
-        else { return }
-        let hasOwnVote = new.role == .preCandidate || new.vote ?? new.id == new.id
-        observation?.votes[new.id.arrayIndex] = ReceivedVotes(granted: hasOwnVote ? [new.id] : [])
     }
 
     // MARK: The network

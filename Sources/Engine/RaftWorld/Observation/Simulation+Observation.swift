@@ -116,6 +116,12 @@ extension Simulation {
         for news in ObservedChange(from: old, to: new).news {
             record(.observed(news), at: id, into: &trace)
         }
+        guard source == .log else { return }
+        noteRole(after: NodeState(old))
+        // The log may not show the replies to a leader, but a commit proves them.
+        if old.role == .leader, new.role == .leader, new.commit > old.commit {
+            campaigns.follow(id, in: new.term, by: quorum.voters, quorum)
+        }
     }
 
     /// The state that a server last reported, even if it is down now.
@@ -152,6 +158,9 @@ extension Simulation {
         let isFollowed = observation?.log.arriving.contains(drawn.kind) == true
         let logged = isFollowed ? LoggedMessage(text, fields, outline) : nil
         let number = send(drawn, logged, into: &trace)
+        if drawn.kind.isAboutVotes {
+            noteBallot(drawn, fields, number: number, fate: isFollowed ? .inFlight : .unknown)
+        }
         guard isFollowed else { return }
         observation?.open.append(
             ObservedClusterState.Open(number: number, message: message, sentAt: now))
@@ -176,15 +185,25 @@ extension Simulation {
         guard nodes.indices.contains(message.from) else { return }
         let offset = observation?.open.firstIndex { $0.message.isSame(as: message) }
         let open = offset.flatMap { observation?.open.remove(at: $0) }
-        receive(message.counterpart, number: open?.number ?? network.nextNumber(), into: &trace)
+        let number = open?.number ?? network.nextNumber()
+        var fields = MessageFields(message)
+        let drawn = fields.complete(message.counterpart, from: nil, answering: nil)
+        receive(drawn, number: number, unsent: open == nil ? fields : nil, into: &trace)
     }
 
-    mutating func receive(_ message: Message, number: Int, into trace: inout [Event]) {
+    /// - Parameter unsent: the message's fields, if no line has shown that it was sent.
+    mutating func receive(
+        _ message: Message, number: Int, unsent: MessageFields? = nil, into trace: inout [Event]
+    ) {
         let flight = network.slot(of: number).flatMap { network.remove(slot: $0) }
         if let flight { network.countDelivered(flight) }
         record(
             .delivered(message: number, kind: message.kind, from: message.from), at: message.to,
             because: flight?.event ?? 0, into: &trace)
+        guard nodes.indices.contains(message.to.arrayIndex) else { return }
+        guard message.kind.isAboutVotes else { return noteFollower(message) }
+        if let unsent { noteBallot(message, unsent, number: number, fate: .delivered) }
+        if message.kind.isResponse { countObservedReply(message, number: number) }
     }
 
     /// Treats messages that were sent long ago as no longer in flight.

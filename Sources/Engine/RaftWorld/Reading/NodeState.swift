@@ -103,10 +103,7 @@ extension Simulation {
 
     /// The replies in a node's current or victorious election; nil if they are unknown.
     package func votes(for id: NodeID) -> ReceivedVotes? {
-        let server = id.arrayIndex
-        if isObserved { return observation?.votes[server] }
-        return ReceivedVotes(
-            granted: nodes[server].peer.raft.grants, denied: nodes[server].peer.raft.denials)
+        campaigns.latest(of: id).flatMap { $0.isComplete ? $0.votes : nil }
     }
 
     /// What a leader has recorded about a node's log; nil if that is unknown.

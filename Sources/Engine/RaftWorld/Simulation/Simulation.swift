@@ -90,6 +90,10 @@ public struct Simulation: Sendable {
     /// Whether events and facts are recorded. If not, the world still moves but leaves no trace.
     public internal(set) var recordsEvents: Bool
 
+    /// Whether `campaigns` is kept. A replay keeps it even while it skips the events.
+    private(set) var recordsCampaigns: Bool
+    package internal(set) var campaigns = CampaignRecord()
+
     /// Whether invariants are checked. Only benchmarks turn this off, before their first step.
     package var isChecked = true
     /// The number of the last event, whether or not events are recorded.
@@ -133,7 +137,7 @@ public struct Simulation: Sendable {
         precondition((1...63).contains(setup.nodeCount), "a cluster has 1…63 nodes")
         self.setup = setup
         engine = setup.engine
-        self.recordsEvents = recordsEvents
+        (self.recordsEvents, recordsCampaigns) = (recordsEvents, recordsEvents)
         options = setup.options
         peerNumbers = PeerNumbers(setup.configuration)
         network = Network(nodeCount: setup.nodeCount)
@@ -178,7 +182,7 @@ public struct Simulation: Sendable {
         var peer = try Peer(
             id: id, disk: disk, options: options.raft(in: setup.pace),
             isDurable: setup.options.machine == .durable, founders: setup.founders,
-            bugs: bugs, recordsFacts: recordsEvents, seed: random.next(), event: event)
+            bugs: bugs, recordsFacts: recordsCampaigns, seed: random.next(), event: event)
         peer.stepsWhileBusy = options.stepsWhileBusy
         peer.endsWithMembership = destroysPeers
         peer.sessionLifetime = setup.options.remember
@@ -187,7 +191,8 @@ public struct Simulation: Sendable {
 
     /// Turns the recording of events and facts on or off. This does not affect the simulation.
     package mutating func setRecording(_ isOn: Bool) {
-        recordsEvents = isOn
+        (recordsEvents, recordsCampaigns) = (isOn, isOn)
+        if !isOn { campaigns = CampaignRecord() }
         for server in nodes.indices { nodes[server].peer.recordsFacts = isOn }
     }
 
@@ -200,7 +205,7 @@ public struct Simulation: Sendable {
         let backlog = nodes.reduce(0) { $0 + $1.peer.backlog } * MemoryLayout<Inbound>.stride
         return nodes.count * perNode + backlog + network.inFlightCount * 512
             + queue.count * MemoryLayout<ScheduledEvent>.stride + requests.records.count * 400
-            + keySize
+            + keySize + campaigns.all.count * nodes.count * 256
     }
 
     /// About how many bytes the key-value maps take, apart from their contents.

@@ -78,6 +78,7 @@ struct PageArticle {
 
     private func table(of world: Simulation, caption: String? = nil) -> String {
         let cluster = NodeTableViewModel(world)
+        let notes = BallotFormatter.notes(in: world, l10n)
         let hasCommands = world.nodes.contains { node in
             newest(of: node).contains { !$0.isNoOp }
         }
@@ -102,7 +103,9 @@ struct PageArticle {
                             $0.element("td", ["colspan": "4"], words: l10n.say("rows.wall"))
                         }
                     }
-                    for id in side { add(id, in: world, cluster, hasCommands, to: &table) }
+                    for id in side {
+                        add(id, in: world, cluster, hasCommands, notes[id], to: &table)
+                    }
                 }
             }
         }
@@ -111,7 +114,7 @@ struct PageArticle {
 
     private func add(
         _ id: NodeID, in world: Simulation, _ cluster: NodeTableViewModel, _ hasCommands: Bool,
-        to table: inout SVGWriter
+        _ ballots: String?, to table: inout SVGWriter
     ) {
         let node = world.nodes[id.arrayIndex]
         let facts = NodeFacts(id, in: cluster, l10n, .unicode)
@@ -122,7 +125,9 @@ struct PageArticle {
         let block = facts.status.role == .leader ? "solid" : isPale ? "pale" : nil
         table.element("tr") { table in
             table.element("th", ["scope": "row"], words: l10n.name(id))
-            table.element("td", ["class": block.map { "\($0) \(color)" }], words: role)
+            table.element(
+                "td", ["class": block.map { "\($0) \(color)" }],
+                words: ballots.map { "\(role) (\($0))" } ?? role)
             table.element("td", words: facts.value(of: .term).text(l10n))
             guard hasCommands else {
                 return table.element("td", words: facts.value(of: .vote).text(l10n))

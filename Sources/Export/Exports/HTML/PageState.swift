@@ -18,6 +18,8 @@ struct PageState {
         var cells: [Cell] = []
         /// The text that names the clients waiting for this node; 0 if there are none.
         var clients = 0
+        /// The text with its tally and its refusals; 0 if it has neither.
+        var ballots = 0
         var stable = -1
         var base = Position(index: -1, term: -1)
         var deadline: [Microseconds] = []
@@ -35,6 +37,9 @@ struct PageState {
     /// The nodes whose rows change without an event: frozen ones, and those whose timer is on hold.
     private var frozen: NodeSet = []
     private var holding: NodeSet = []
+    /// The campaigns at the last call, and what they say about each node.
+    private var campaigns: [Campaign] = []
+    private var ballots: [NodeID: String] = [:]
 
     /// What is different in `world`, as JSON; nil if nothing is.
     /// - Parameter changed: the only nodes with events since the last call; nil if not known.
@@ -46,6 +51,12 @@ struct PageState {
             logs.append(EntryLog())
         }
         var nodes = frozen.union(changed ?? [])
+        if world.campaigns.all != campaigns {
+            let notes = BallotFormatter.notes(in: world, texts.l10n)
+            nodes = nodes.union(
+                NodeSet(NodeSet(first: world.nodes.count).filter { notes[$0] != ballots[$0] }))
+            (campaigns, ballots) = (world.campaigns.all, notes)
+        }
         if changed == nil || table?.update(nodes, to: world) != true {
             (table, nodes) = (NodeTableViewModel(world), NodeSet(first: world.nodes.count))
             (frozen, holding) = ([], [])
@@ -67,7 +78,8 @@ struct PageState {
             // Clear the nodes that were added on another branch and do not exist on this one.
             for index in world.nodes.count..<rows.count where rows[index] != Row() {
                 (rows[index], logs[index]) = (Row(), EntryLog())
-                json.field("\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0}"#)
+                json.field(
+                    "\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0}"#)
             }
         }
         return json.text == "{}" ? nil : json.text
@@ -96,6 +108,7 @@ struct PageState {
                 json.field(cell.name, cell.value)
             }
             if new.clients != old.clients { json.field("c", new.clients) }
+            if new.ballots != old.ballots { json.field("o", new.ballots) }
             if new.stable != old.stable { json.field("s", new.stable) }
             if new.base != old.base {
                 json.array("b", of: [new.base.index, new.base.term]) { $0.value($1) }
@@ -118,6 +131,7 @@ struct PageState {
         row.cells = PageState.cells(of: node, in: cluster, &texts)
         row.clients =
             Self.waitingClients(at: node.id, in: world, texts.l10n).map { texts.cell($0) } ?? 0
+        row.ballots = ballots[node.id].map { texts.cell($0) } ?? 0
         row.stable = status.stable ?? status.lastIndex ?? 0
         row.base = cluster.compacted(at: node.id)
         row.unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }

@@ -55,7 +55,7 @@ struct AttachedHeadline: Localizing {
     private var stateClaim: HeadlineClaim? {
         let states = world.states
         let leaders = states.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }
-        let campaigns = states.compactMap { CampaignProgress(of: $0, in: world) }
+        let campaigns = states.compactMap { CampaignProgress(of: $0.id, in: world) }
         if let term = campaigns.map({ $0.term }).max(), term > leaders.first?.term ?? 0 {
             let rivals = campaigns.filter { $0.term == term }
             let candidates = rivals.filter { !$0.isPreVote }

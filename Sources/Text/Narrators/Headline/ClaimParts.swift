@@ -48,31 +48,21 @@ package struct CampaignProgress: Sendable {
     package let quorum: Quorum
     package private(set) var rest = Rest.silence
 
-    init(of raft: Raft, in world: Simulation) {
-        let votes = ReceivedVotes(granted: raft.grants, denied: raft.denials)
-        self.init(raft.id, raft.role, raft.term, votes, in: world)
-    }
-
     /// - Returns: nil unless the node campaigns, and its votes are known.
-    init?(of state: NodeState, in world: Simulation) {
-        guard let role = state.role, role == .candidate || role == .preCandidate,
-            let term = state.term, let votes = world.votes(for: state.id),
-            votes.granted.contains(state.id)
+    init?(of id: NodeID, in world: Simulation) {
+        guard let campaign = world.campaigns.latest(of: id), campaign.outcome == .running,
+            campaign.isComplete, campaign[id].answer == .yes
         else { return nil }
-        self.init(state.id, role, term, votes, in: world)
-    }
-
-    private init(
-        _ id: NodeID, _ role: Role, _ own: Term, _ votes: ReceivedVotes, in world: Simulation
-    ) {
-        (node, isPreVote) = (id, role == .preCandidate)
-        (term, grants, quorum) = (own + (isPreVote ? 1 : 0), votes.granted, world.quorum(of: id))
+        let votes = campaign.votes
+        (node, isPreVote) = (id, campaign.isPreVote)
+        (term, grants, quorum) = (campaign.term, votes.granted, campaign.quorum)
         let open = quorum.voters.subtracting(grants.union(votes.denied))
-        let coming = world.senders(of: isPreVote ? .preVoteResponse : .voteResponse, term, to: node)
+        let coming = NodeSet(
+            open.filter { campaign[$0].answer == .yes && campaign[$0].stage == .reply(.inFlight) })
         if open.contains(node) {
             rest = .ownVote
-        } else if !coming.intersection(open).isEmpty {
-            rest = .inFlight(coming.intersection(open))
+        } else if !coming.isEmpty {
+            rest = .inFlight(coming)
         } else if !votes.denied.isEmpty {
             rest = .refused(votes.denied)
         } else if quorum.voters.subtracting([node]).allSatisfy({ world.network[node, $0].isCut }) {
@@ -81,8 +71,30 @@ package struct CampaignProgress: Sendable {
     }
 
     static func all(_ role: Role, in world: Simulation) -> [CampaignProgress] {
-        world.nodes.filter { $0.isUp && $0.peer.raft.role == role }
-            .map { CampaignProgress(of: $0.peer.raft, in: world) }
+        NodeSet(first: world.nodes.count).compactMap { CampaignProgress(of: $0, in: world) }
+            .filter { $0.isPreVote == (role == .preCandidate) }
+    }
+}
+
+extension Simulation {
+    /// The candidates that can still win. Unlike the ballot grid, this also foresees refusals.
+    var contenders: NodeSet {
+        let states = states
+        let hopeful = campaigns.all.filter { campaign in
+            guard campaign.outcome == .running, !campaign.isPreVote else { return false }
+            let last = states[campaign.candidate.arrayIndex].last ?? .zero
+            let open = openVoters(in: campaign).filter { id in
+                let (voter, ballot) = (states[id.arrayIndex], campaign[id])
+                let term = voter.term ?? 0
+                if ballot.answer == .yes { return true }
+                if term == campaign.term, voter.vote != NodeID.none {
+                    return voter.vote == campaign.candidate
+                }
+                return term <= campaign.term && last.isUpToDate(with: voter.last ?? .zero)
+            }
+            return campaign.quorum.isReached(by: NodeSet(open))
+        }
+        return NodeSet(hopeful.map { $0.candidate })
     }
 }
 

@@ -97,12 +97,13 @@ package enum HeadlineClaim: Sendable {
         case .lacksCommitted:
             let hasForgotten = world.hasForgotten(node.id)
             return .lostDisk(news, hasForgotten ? remedy(for: node.id, world) : .unknown)
-        case .leads: return .victory(news, voters: raft.grants)
-        case .asksFirst: return .campaign(CampaignProgress(of: raft, in: world))
+        case .leads:
+            return .victory(news, voters: world.votes(for: node.id)?.granted ?? raft.grants)
+        case .asksFirst: return CampaignProgress(of: node.id, in: world).map { .campaign($0) }
         case .campaigns:
             let rivals = CampaignProgress.all(.candidate, in: world).filter { $0.term == raft.term }
             return rivals.count > 1
-                ? .contest(rivals) : .campaign(CampaignProgress(of: raft, in: world))
+                ? .contest(rivals) : CampaignProgress(of: node.id, in: world).map { .campaign($0) }
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
         case .handsOver:
             let match = raft.progress(of: raft.transferee)?.match
@@ -186,7 +187,7 @@ package enum HeadlineClaim: Sendable {
     static func withoutLeader(in world: Simulation) -> Self {
         let candidates = CampaignProgress.all(.candidate, in: world)
         let preCandidates = CampaignProgress.all(.preCandidate, in: world)
-        let winners = world.possibleWinners
+        let winners = world.contenders
         // A pre-candidate may still win even if no candidate can win the current term.
         if !preCandidates.isEmpty, winners.isEmpty { return .election(preCandidates, canWin: []) }
         if let term = candidates.map(\.term).max() {

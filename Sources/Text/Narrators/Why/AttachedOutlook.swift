@@ -45,7 +45,9 @@ package struct AttachedOutlook {
         guard state.isUp, let term = state.term else { return .down }
         if state.role == .follower { return .follows(term, timeout: nil) }
         if state.role == .leader { return .leads(term) }
-        return CampaignProgress(of: state, in: world).map { .campaigns($0, obstacles(to: state)) }
+        return CampaignProgress(of: state.id, in: world).map {
+            .campaigns($0, obstacles(to: state))
+        }
     }
 
     private func obstacles(to node: NodeState) -> [ElectionClaim.Obstacle] {

@@ -14,10 +14,8 @@ package struct CommitExplainer: Localizing {
 
     /// - Parameters:
     ///   - id: the node whose entry is meant; nil for the leader's.
-    ///   - events: the latest events.
     package func whyNotCommitted(
-        _ index: LogIndex, on id: NodeID? = nil, in world: Simulation,
-        after events: Window<Event> = Window()
+        _ index: LogIndex, on id: NodeID? = nil, in world: Simulation
     ) -> TextPage {
         let claims = CommitClaim.whyNot(index, on: id, in: world)
         var page = TextPage(title: say("why.whyIsNotCommitted2", ["index": index]), lines: [])
@@ -30,7 +28,7 @@ package struct CommitExplainer: Localizing {
         }
         if case .noLeader = claims.last {
             page.lines +=
-                [""] + ElectionExplainer(l10n).whyNoLeader(in: world, after: events).lines
+                [""] + ElectionExplainer(l10n).whyNoLeader(in: world).lines
         }
         return page
     }

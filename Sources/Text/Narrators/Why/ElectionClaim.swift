@@ -85,12 +85,8 @@ package enum ElectionClaim: Sendable {
 /// Finds the claims about elections that are true of a world.
 package struct ElectionOutlook {
     private let world: Simulation
-    /// The latest events, which show what became of the vote requests.
-    private let events: Window<Event>
 
-    package init(_ world: Simulation, after events: Window<Event>) {
-        (self.world, self.events) = (world, events)
-    }
+    package init(_ world: Simulation) { self.world = world }
 
     package var whyNoLeader: [ElectionClaim] {
         let quorum = world.quorum
@@ -106,12 +102,14 @@ package struct ElectionOutlook {
         if candidates.count == 1 {
             claims.append(chances(of: candidates[0]))
         } else if Set(candidates.map(\.term)).count == 1 {
-            let winners = world.possibleWinners.intersection(NodeSet(candidates.map(\.node)))
+            let winners = world.contenders.intersection(NodeSet(candidates.map(\.node)))
             claims.append(.rivals(candidates, canWin: winners))
         }
         if early.count > 1 { claims.append(.preCandidates(early)) }
         if candidates.isEmpty, early.isEmpty, isEnough, !isUnwinnable { claims.append(idleClaim) }
-        claims += world.nodes.map { .node($0.id, standing(of: $0, isVain: isUnwinnable)) }
+        claims += world.nodes.compactMap { node in
+            standing(of: node, isVain: isUnwinnable).map { .node(node.id, $0) }
+        }
         return claims + noteOnRetries(by: candidates.map(\.node))
     }
 
@@ -122,7 +120,7 @@ package struct ElectionOutlook {
     }
 
     private func chances(of campaign: CampaignProgress) -> ElectionClaim {
-        guard !world.possibleWinners.contains(campaign.node) else { return .canWin(campaign) }
+        guard !world.contenders.contains(campaign.node) else { return .canWin(campaign) }
         let votes = votes(in: campaign.term, among: campaign.quorum.voters)
         return .cannotWin(campaign, votes.filter { $0.candidate != campaign.node })
     }
@@ -148,7 +146,7 @@ package struct ElectionOutlook {
         }.map { ElectionClaim.Vote(voter: $0.id, candidate: $0.vote) }
     }
 
-    private func standing(of node: Node, isVain: Bool) -> ElectionClaim.Standing {
+    private func standing(of node: Node, isVain: Bool) -> ElectionClaim.Standing? {
         guard node.isRunning else { return node.isUp ? .frozen : .down }
         let raft = node.peer.raft
         return switch raft.role {
@@ -157,7 +155,7 @@ package struct ElectionOutlook {
             raft.campaignRefusal == .notVoter ? .notVoter : .hopeless(obstacles(to: raft))
         case .follower: .follows(raft.term, timeout: world.timer(of: node.id)?.left)
         case .candidate, .preCandidate:
-            .campaigns(CampaignProgress(of: raft, in: world), obstacles(to: raft))
+            CampaignProgress(of: raft.id, in: world).map { .campaigns($0, obstacles(to: raft)) }
         }
     }
 
@@ -191,8 +189,11 @@ package struct ElectionOutlook {
         if !world.hears(raft.id, at: voter.id) { return .destroyed }
         let (own, theirs) = (raft.log.entries.last, other.log.entries.last)
         if !own.isUpToDate(with: theirs) { return .moreUpToDate(theirs, than: own) }
-        if isCandidate, world.prospect(of: voter.id, for: raft.id) == .lost {
-            return lostVote(of: voter.id, for: raft.id, in: term)
+        if isCandidate, world.prospect(of: voter.id, for: raft.id) == .lost,
+            let campaign = world.campaigns.latest(of: raft.id),
+            !world.openVoters(in: campaign).contains(voter.id)
+        {
+            return lostVote(campaign[voter.id])
         }
         if let veto = veto(of: voter, in: term, to: raft.id) { return veto }
         if raft.denials.contains(voter.id) { return .refused }
@@ -202,33 +203,15 @@ package struct ElectionOutlook {
         return lacksRoom ? .diskFull : nil
     }
 
-    /// What became of a vote that was asked for and never counted: the last thing that happened to
-    /// the request or to its reply.
-    private func lostVote(of voter: NodeID, for candidate: NodeID, in term: Term)
-        -> ElectionClaim.Reason
-    {
-        var lost: [(number: Int, isReply: Bool)] = []
-        let hasVoted = NodeStatus(world.nodes[voter.arrayIndex]).term == term
-        for event in events.reversed() {
-            switch event.kind {
-            case .fact(.election(.voteIgnored(candidate, term, let leader, _, false)))
-            where event.node == voter:
-                return .ignoredRequest(leader: leader)
-            case .network(.lost(let number, .vote, candidate, voter, _)) where !hasVoted:
-                lost.append((number, false))
-            case .network(.lost(let number, .voteResponse, voter, candidate, _)) where hasVoted:
-                lost.append((number, true))
-            // Only a message that was sent during this campaign counts.
-            case .network(.sent(let number, _, _)):
-                guard let found = lost.first(where: { $0.number == number }) else { continue }
-                return found.isReply ? .replyLost(number) : .requestLost(number)
-            case .fact(.election(.roleChanged(let change)))
-            where event.node == candidate && change.term == term && change.to == .candidate:
-                return .voteLost
-            default: continue
-            }
+    /// What became of a vote that was asked for and never counted.
+    private func lostVote(_ ballot: Ballot) -> ElectionClaim.Reason {
+        switch (ballot.answer, ballot.stage, (ballot.reply ?? ballot.request)?.number) {
+        case (.ignored(.hasLeader(let leader)), _, _): .ignoredRequest(leader: leader)
+        case (.no, _, _): .refused
+        case (_, .request(.lost), let number?): .requestLost(number)
+        case (_, .reply(.lost), let number?): .replyLost(number)
+        default: .voteLost
         }
-        return .voteLost
     }
 
     /// Why a node grants no vote in a term, whatever log the candidate has.

@@ -35,23 +35,22 @@ package struct ElectionExplainer: Localizing {
         return TextPage(title: say("why.whyHasNotVoted", ["id": id]), lines: lines)
     }
 
-    /// - Parameter events: the latest events, which show what became of the vote requests.
-    package func whyNoLeader(in world: Simulation, after events: Window<Event> = Window())
+    package func whyNoLeader(in world: Simulation)
         -> TextPage
     {
         page(
             say("why.whyNobodyLeads2"),
-            AttachedOutlook(world)?.whyNoLeader ?? ElectionOutlook(world, after: events).whyNoLeader
+            AttachedOutlook(world)?.whyNoLeader ?? ElectionOutlook(world).whyNoLeader
         )
     }
 
     package func whyNoVictory(
-        of id: NodeID, in world: Simulation, after events: Window<Event> = Window()
+        of id: NodeID, in world: Simulation
     ) -> TextPage {
         page(
             say("why.whatNeedsToLead2", ["id": id]),
             AttachedOutlook(world)?.whyNoVictory(of: id)
-                ?? ElectionOutlook(world, after: events).whyNoVictory(of: id))
+                ?? ElectionOutlook(world).whyNoVictory(of: id))
     }
 
     private func page(_ title: String, _ claims: [ElectionClaim]) -> TextPage {

@@ -41,8 +41,6 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     package var campaign: Character { pick("◊", "?") }
     package var tick: Character { pick("┬", "+") }
     package var nowMarker: Character { pick("▼", "v") }
-    /// The marks of candidates that compete, which their voters carry too.
-    package var rivals: [Character] { pick(["●", "∆", "∞", "Ω"], ["@", "%", "&", "$"]) }
     /// The double line from a leader or candidate to its wires.
     package var trunk: Character { pick("═", "=") }
     package var trunkDown: Character { pick("║", "|") }

@@ -119,6 +119,7 @@ private struct Availability: ModelLocalizing {
     }
 
     private var reasonToInspect: String? {
+        if model.selectedCampaign != nil { return nil }
         if model.selection.focus == .log {
             return model.selection.logCursor == nil ? say("disabled.noEntryIsSelected") : nil
         }

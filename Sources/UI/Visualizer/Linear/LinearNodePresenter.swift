@@ -145,7 +145,7 @@ struct LinearNodePresenter: ModelLocalizing {
         return lines
     }
 
-    /// The headline for this moment, then each node in the same order as on the screen.
+    /// The headline for this moment, then the nodes and campaigns in the order of the screen.
     func nodes() -> [String] {
         let headline = HeadlineFormatter(l10n).headline(of: model.world, model.history.events)
         let viewModel = NodeTableViewModel(model)
@@ -154,7 +154,14 @@ struct LinearNodePresenter: ModelLocalizing {
         return [format.line(.now, format.punctuated(headline.text) + more)]
             + nodes.map { node in
                 row(NodeFacts(node, in: viewModel, l10n, model.glyphs))
-            }
+            } + world.campaigns.inOrder.map { ballots(of: nodes, in: $0) }
+    }
+
+    /// A column of the ballot grid, or some of its cells.
+    func ballots(of voters: [NodeID], in campaign: Campaign) -> String {
+        let words = BallotFormatter(campaign, in: world, l10n)
+        return ([say("ballot.campaign", ["summary": words.summary])] + voters.map(words.line))
+            .map(format.punctuated).joined(separator: " ")
     }
 
     /// A node's row as sentences: `Node n1. Role: follower. currentTerm: 1. …`

@@ -71,6 +71,12 @@ extension LinearApp {
     private func selectionChanges(since before: LinearViewSnapshot) -> [String] {
         let (new, old) = (model.selection, before.selection)
         var lines: [String] = []
+        if let campaign = model.selectedCampaign, new != old {
+            return [
+                format.line(
+                    .selected, LinearNodePresenter(model).ballots(of: [model.target], in: campaign))
+            ]
+        }
         if model.selectedNode != before.selectedNode {
             lines.append(LinearNodePresenter(model).selection(of: model.selectedNode))
         }

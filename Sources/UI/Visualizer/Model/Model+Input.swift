@@ -193,6 +193,9 @@ extension Model {
             selection.focus = .log
             selectedNode = node
             selection.logCursor = index
+        case .ballot(let node, let campaign):
+            selectedNode = node
+            selection.select(campaign: campaign)
         case .message(let number):
             selection.focus = .messages
             selection.message = number

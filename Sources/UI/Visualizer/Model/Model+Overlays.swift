@@ -73,13 +73,34 @@ extension Model {
 
     // MARK: Inspecting
 
-    /// Opens what is selected: the entry under the log cursor, a message or a node.
+    /// Opens what is selected: a ballot, the entry under the log cursor, a message or a node.
     mutating func inspectSelection() {
+        if let campaign = selectedCampaign { return inspect(ballotOf: target, in: campaign) }
         if selection.focus == .log, let logCursor = selection.logCursor {
             return openLifecycle(ofEntry: logCursor, on: target)
         }
         if let message = messageToInspect { return inspect(message) }
         if let node = nodeToInspect { inspect(node) }
+    }
+
+    /// Opens a vote request and its reply on one page. A cell without messages opens its column.
+    private mutating func inspect(ballotOf voter: NodeID, in campaign: Campaign) {
+        let pages = [campaign[voter].request, campaign[voter].reply].compactMap { message in
+            message.flatMap { try? MessageHistory(of: $0.number, in: history) }
+        }.map { withOwnFields(MessageInspection($0, l10n)) }
+        let format = BallotFormatter(campaign, in: world, l10n)
+        guard var page = pages.first else {
+            return open(
+                TextPage(title: format.summary, lines: world.nodes.map { format.line(of: $0.id) }))
+        }
+        page.rows.insert(.note(format.line(of: voter)), at: 0)
+        for reply in pages.dropFirst() {
+            page.title = l10n.say(
+                "ballot.withReply", ["request": page.title, "number": reply.number])
+            page.rows += [.heading(reply.title)] + reply.rows
+        }
+        pause()
+        input.overlay = .message(page, offset: 0)
     }
 
     /// Opens a node's page, and makes that node the one that keys act on.

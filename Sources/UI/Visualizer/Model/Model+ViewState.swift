@@ -19,7 +19,8 @@ extension Model {
             needs: ScreenLayout.Needs(
                 nodes: world.nodes.count, groups: world.partitionGroups.count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
-                isZoomed: selection.isZoomed, hasLegend: preferences.showsHints))
+                isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
+                hasTallies: !world.campaigns.all.isEmpty))
     }
 
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.
@@ -53,6 +54,9 @@ extension Model {
 
     /// The node to restart: the selected one, or else the one that crashed last.
     var restartTarget: NodeID? { selectedNode ?? player.lastCrashedNode }
+
+    /// The campaign in whose column the cursor is. The cursor's row is that of `target`.
+    var selectedCampaign: Campaign? { selection.campaign(in: world) }
 
     var isAmongMessages: Bool { selection.isAmongMessages }
 

@@ -88,6 +88,7 @@ extension Model {
 
     /// Focuses the Why pane or, if it already has the focus, goes to the explained row's cause.
     mutating func followCause() {
+        if let campaign = selectedCampaign { return explain(ballotOf: target, in: campaign) }
         let reasons = ReasonExplainer(history, l10n)
         if selection.focus == .log,
             case .entry(let index, let node)? = WhyQuestion.missing(in: self),
@@ -127,6 +128,15 @@ extension Model {
             from: selectedRow, playback.detail, filter, to: row, aim: event.number)
         select(row: row)
         followSelectedRow()
+    }
+
+    /// Goes to a node's answer or, without one, to the last thing that happened to the request.
+    private mutating func explain(ballotOf voter: NodeID, in campaign: Campaign) {
+        let line = BallotFormatter(campaign, in: world, l10n).line(of: voter)
+        guard let number = campaign[voter].decision ?? campaign[voter].request?.event,
+            let found = history.event(numbered: number)
+        else { return showNotice(line) }
+        show(found, WhyExplainer(l10n).subject(of: .vote(voter, step: nil)))
     }
 
     private mutating func focusWhy() {

@@ -30,7 +30,11 @@ package struct Selection: Equatable, Sendable {
     /// How many entries the log grid is scrolled back from the end, if it has to fold the logs.
     package internal(set) var logOffset = 0
     /// The log index under the cursor, in the row of the selected node.
-    package internal(set) var logCursor: LogIndex?
+    package internal(set) var logCursor: LogIndex? {
+        didSet { if logCursor != nil { campaign = nil } }
+    }
+    /// The ID of the campaign under the cursor, once that has moved past the end of the logs.
+    private(set) var campaign: Int?
 
     /// Whether the fault keys act on messages rather than nodes, even if no message is selected.
     var isAmongMessages: Bool { focus == .messages && side == .messages }
@@ -39,6 +43,13 @@ package struct Selection: Equatable, Sendable {
     func node(in world: Simulation) -> NodeID? {
         node.flatMap { world.hasNode(Int($0.rawValue)) ? $0 : nil }
     }
+
+    /// The selected campaign; nil while the ballot grid lacks it, or the focus is elsewhere.
+    func campaign(in world: Simulation) -> Campaign? {
+        focus == .log ? world.campaigns.all.first { $0.id == campaign } : nil
+    }
+
+    mutating func select(campaign id: Int) { (focus, logCursor, campaign) = (.log, nil, id) }
 
     /// The request that the Request pane follows: the selected one, or else the newest that is
     /// open, or else the newest.
@@ -111,7 +122,7 @@ package struct Selection: Equatable, Sendable {
         guard focus != .nodes || row != nil || message != nil || logCursor != nil else {
             return false
         }
-        (row, rowKey, message, logCursor) = (nil, nil, nil, nil)
+        (row, rowKey, message, logCursor, campaign) = (nil, nil, nil, nil, nil)
         (focus, isZoomed) = (.nodes, false)
         return true
     }
@@ -124,8 +135,18 @@ package struct Selection: Equatable, Sendable {
         (node, isLeaderChosen) = (NodeID(min(max(next, 1), count)), false)
     }
 
-    /// Moves the log cursor if the log has the focus, and otherwise scrolls the log.
+    /// Moves the log cursor if the log has the focus, and otherwise scrolls the log. Past the end
+    /// of the logs, the cursor moves through the campaigns.
     mutating func moveInLog(by change: Int, in world: Simulation) {
+        let columns = world.campaigns.inOrder.map(\.id)
+        if focus == .log, let index = columns.firstIndex(where: { $0 == campaign }) {
+            if index + change >= 0 || world.longestLog == 0 {
+                return select(campaign: columns[min(max(0, index + change), columns.count - 1)])
+            }
+        } else if change > 0, let first = columns.first, let last = columns.last {
+            if focus == .nodes, logOffset == 0 { return select(campaign: last) }
+            if focus == .log, logCursor ?? 0 >= world.longestLog { return select(campaign: first) }
+        }
         guard focus == .log else { return scrollLog(by: change, in: world) }
         let last = max(1, world.longestLog)
         logCursor = logCursor.map { min(max(1, $0 + change), last) } ?? last

@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// A card with details of the node or entry under the cursor. It replaces the History pane.
+/// A card with details of the node, entry or ballot under the cursor. It replaces the History pane.
 struct CardView: View {
     let page: TextPage
 
@@ -18,6 +18,11 @@ struct CardView: View {
             let changed = own.filter { $0.first == model.glyphs.now }
             if !own.isEmpty { card.lines = changed + own.filter { !changed.contains($0) } }
             page = card
+            return
+        }
+        if let campaign = model.selectedCampaign {
+            let format = BallotFormatter(campaign, in: cluster.world, l10n)
+            page = TextPage(title: format.summary, lines: [format.line(of: model.target)])
             return
         }
         // An entry's lifecycle could reveal the answer to a lesson's question.

@@ -4,13 +4,14 @@ import TerminalUI
 
 /// Something on the screen that needs explaining. The cases are in order of importance.
 enum LegendSymbol: String, CaseIterable {
-    case rival, term, committed, stored, conflicting, memory, narrowMemory
+    case counted, ballotRequest, ballotReply, unsentReply
+    case term, committed, stored, conflicting, memory, narrowMemory
     // Messages whose names have no room on their wires.
     case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
     case snapshotReply, heartbeatReply
     case inFlight, applied, underlinedApplied, compacted, unknown, elided
     case folded, matchIndex, nextIndex, acknowledged, candidate, crash, noLeader, held
-    case moreMessages, message, timer
+    case lostBallot, moreMessages, message, timer
 
     /// The kind of message that it stands for.
     fileprivate var kind: MessageKind? {
@@ -64,7 +65,11 @@ enum LegendSymbol: String, CaseIterable {
         case .snapshotReply:
             [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", .messageSnapshot)]
         case .heartbeatReply: [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", style)]
-        case .rival: [StyledLine.Span(String(glyphs.rivals), .text, .bold)]
+        case .counted: [StyledLine.Span("\(glyphs.boxFull)", .text)]
+        case .ballotRequest: [StyledLine.Span("\(glyphs.arrowLeft)\(glyphs.wire)", .text)]
+        case .ballotReply: [StyledLine.Span("\(glyphs.arrowRight)\(glyphs.wire)", .text)]
+        case .unsentReply: [StyledLine.Span("\(glyphs.ellipsis)", .text)]
+        case .lostBallot: [StyledLine.Span("\(glyphs.times)", .messageLost)]
         case .crash: [StyledLine.Span("\(glyphs.wall)", .roleDown)]
         case .term: [StyledLine.Span(name, style, .bold)]
         case .committed: [StyledLine.Span(" \(name) ", style, [.solid, .bold])]

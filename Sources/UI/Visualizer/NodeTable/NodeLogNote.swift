@@ -11,8 +11,9 @@ struct NodeLogNote {
     /// Whether it must be shown even if it covers a wire.
     var isUrgent = false
 
+    /// - Parameter tellsVote: false if the ballot grid already shows a vote that is being written.
     /// - Returns: nil where nothing is special.
-    init?(_ node: Node, in cluster: NodeTableViewModel, _ l10n: Localizer) {
+    init?(_ node: Node, in cluster: NodeTableViewModel, tellsVote: Bool = true, _ l10n: Localizer) {
         let status = cluster.status(of: node.id)
         guard status.isSimulated else { return nil }
         let lost = cluster.changes?.removed(from: status)
@@ -42,14 +43,14 @@ struct NodeLogNote {
             forms =
                 count == 0 ? l10n.forms("rows.idle") : l10n.forms("rows.waiting", count: count)
         } else {
-            forms = NodeLogNote.work(of: node, in: cluster, l10n)
+            forms = NodeLogNote.work(of: node, in: cluster, tellsVote, l10n)
             if forms.isEmpty { return nil }
         }
     }
 
     /// What the node is busy with, or what is wrong with it.
     private static func work(
-        of node: Node, in cluster: NodeTableViewModel, _ l10n: Localizer
+        of node: Node, in cluster: NodeTableViewModel, _ tellsVote: Bool, _ l10n: Localizer
     ) -> [String] {
         guard let peer = node.simulatedPeer else { return [] }
         if node.lacksRoom { return l10n.forms("rows.diskFull") }
@@ -65,7 +66,7 @@ struct NodeLogNote {
         }
         let written = peer.disk.raft.durable.local.hardState
         let own = peer.raft.hardState
-        if own.vote != .none, (written.term, written.vote) != (own.term, own.vote) {
+        if tellsVote, own.vote != .none, (written.term, written.vote) != (own.term, own.vote) {
             return l10n.forms(own.vote == node.id ? "rows.writesOwnVote" : "rows.writesVote")
         }
         if peer.raft.transferee != .none {
@@ -73,8 +74,8 @@ struct NodeLogNote {
         }
         // Links to a leader are on the wires, and a partition has its wall.
         let cut =
-            cluster.hubs.contains(node.id)
-            ? [] : cluster.unreachable(from: node.id).subtracting(cluster.hubs)
+            cluster.leaders.contains(node.id)
+            ? [] : cluster.unreachable(from: node.id).subtracting(NodeSet(cluster.leaders))
         if !cut.isEmpty {
             return l10n.forms("rows.nothingTo", ["node": l10n.list(cut)])
         }

@@ -68,13 +68,10 @@ struct NodeSummary {
         let x = NodeTableColumns.name + columns.nameWidth + 1
         let room = columns.roleEnd - x
         guard room > 0 else { return }
-        // A candidate's votes are on its trunk.
-        var forms =
+        // A candidate's votes are in the ballot grid.
+        let forms =
             cluster.hubs.contains(status.id) && status.role != .leader
             ? role.forms.suffix(1) : role.forms[...]
-        if let mark = cluster.mark(of: status.id, canvas.glyphs) {
-            forms = (forms.map { "\($0) \(mark.symbol)" } + forms)[...]
-        }
         let text = TextMetrics.fitting(Array(forms), columns: room, glyphs: canvas.glyphs)
         canvas.put(text, x, y, style, facts.isNew(.role) ? modifiers.union(.bold) : modifiers)
     }
@@ -99,13 +96,6 @@ struct NodeSummary {
         let vote = TextMetrics.truncated(
             facts.text(of: .vote), columns: columns.nameWidth, glyphs: canvas.glyphs)
         let modifiers: Modifiers = facts.isNew(.vote) ? .bold : []
-        if let mark = cluster.mark(of: cluster.choice(of: facts.status.id), canvas.glyphs) {
-            let forms = l10n.forms("grid.votedRival", ["mark": mark.symbol, "node": vote])
-            let text = canvas.fitting(forms, slot.width)
-            canvas.put(text, before: slot.end, y, mark.style, [.solid, .bold])
-            canvas.symbols.insert(.rival)
-            return
-        }
         guard columns.hasLabels else {
             canvas.put(vote, before: slot.end, y, .text, modifiers)
             return

@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// The table of nodes. Each node has one band: its state, its log, and the wire with its messages.
+/// The table of nodes. Each node has one band: its state, its log, its ballots, and its wire.
 struct NodeTableView: ModelLocalizing {
     /// Which parts are drawn.
     enum Parts {
@@ -11,13 +11,17 @@ struct NodeTableView: ModelLocalizing {
 
     @Shared var model: Model
     let cluster: NodeTableViewModel
-    let axis: LogAxis?
+    private(set) var axis: LogAxis?
     let layout: NodeTableLayout
     private let rect: Rect
     private let shape: NodeTableMetrics
     private let columns: NodeTableColumns
     /// The column at which the wires start; the table's width if it has none.
-    let wires: Int
+    private(set) var wires: Int
+    /// Nil while there is no election to show.
+    private(set) var ballots: BallotColumns?
+    /// The messages that travel on the wires.
+    private var flights: [Flight]
 
     /// - Returns: nil if the layout does not show the table.
     init?(_ model: Model, _ layout: ScreenLayout) {
@@ -34,23 +38,53 @@ struct NodeTableView: ModelLocalizing {
             names: cluster.statuses.map { TextMetrics.width(model.l10n.name($0.id)) }.max() ?? 2,
             digits: String(longest + 1).count,
             lines: layout.parts == .namesAndGrid ? 0 : shape.lines)
-        guard layout.parts != .withoutGrid else {
-            (axis, wires) = (nil, rect.width - columns.grid < 6 ? rect.width : columns.grid)
-            return
+        let campaigns = cluster.world.campaigns
+        flights = cluster.flights.filter {
+            !$0.message.kind.isAboutVotes || campaigns.campaign(of: $0) == nil
         }
-        let (preferred, usual, minimum) =
-            layout.parts == .all ? NodeTableColumns.wires(in: rect.width) : (0, 0, 0)
-        let logs = shown.map { cluster.logs[$0.arrayIndex] }
+        let room = rect.width - columns.grid
+        if layout.parts != .namesAndGrid, !campaigns.all.isEmpty {
+            ballots = BallotColumns(cluster.world)
+        }
+        wires =
+            room < 6 || ballots != nil && room >= BallotColumns.narrowest
+            ? rect.width : columns.grid
+        if layout.parts != .withoutGrid {
+            placeLogs(shown.map { cluster.logs[$0.arrayIndex] }, hasWires: layout.parts == .all)
+        }
+        let start = longest > 0 || !cluster.leaders.isEmpty ? axis?.end : nil
+        let end = wires < rect.width ? wires - 1 : wires
+        ballots?.place(from: start ?? columns.grid, to: end, selected: model.selectedCampaign?.id)
+        if ballots?.shown.isEmpty == true { flights = cluster.flights }
+    }
+
+    /// Shares the width among the logs, the ballot grid and the wires.
+    private mutating func placeLogs(_ logs: [NodeLog], hasWires: Bool) {
+        let room = rect.width - columns.grid
+        let limit = room - min(3 * (logs.map(\.last).max() ?? 0) + 2, 12)
+        let isIdle =
+            ballots != nil && limit > BallotColumns.narrowest && cluster.leaders.isEmpty
+            && flights.isEmpty
+        var (preferred, usual, minimum) =
+            hasWires && !isIdle ? NodeTableColumns.wires(in: rect.width) : (0, 0, 0)
+        // However many campaigns there are, the logs keep their ends and the wires their arrows.
+        var (grid, widths) = ((least: 0, usual: 0, preferred: 0), [preferred, usual])
+        if let ballots, limit > min(6, minimum) + BallotColumns.narrowest {
+            (grid, widths) = (ballots.widths, widths + [minimum])
+            (preferred, usual, minimum) = (minimum, minimum, min(6, minimum))
+        }
+        func rest(_ wires: Int, _ grid: Int) -> Int { room - max(wires, min(limit, wires + grid)) }
         let axis = LogAxis(
             LogAxis.Needs(
                 logs: logs, snapshots: logs.compactMap { SnapshotBar(to: $0, in: cluster)?.index },
                 focus: model.selection.logIndexInFocus(in: model.world)),
-            from: columns.grid, preferredWidth: rect.width - columns.grid - preferred,
-            maxWidth: rect.width - columns.grid - usual, reserve: usual - minimum,
-            isTall: shape.lines > 2)
+            from: columns.grid, preferredWidth: rest(preferred, grid.preferred),
+            maxWidth: rest(usual, grid.usual),
+            reserve: rest(minimum, grid.least) - rest(usual, grid.usual), isTall: shape.lines > 2)
         self.axis = axis
-        // The wires have three positions only, so that they do not move with every new entry.
-        wires = rect.width - ([preferred, usual].first { axis.end <= rect.width - $0 } ?? minimum)
+        // The wires have a few positions only, so that they do not move with every new entry.
+        wires =
+            rect.width - (widths.first { axis.end + grid.preferred <= rect.width - $0 } ?? minimum)
     }
 
     /// The nodes to show if not all fit: the selected one, leaders and candidates, then others.
@@ -79,7 +113,8 @@ struct NodeTableView: ModelLocalizing {
     private var wiring: Wiring? {
         guard wires < rect.width else { return nil }
         return Wiring(
-            model, cluster, layout.moved(by: rect.y), lines: shape.lines, start: wires,
+            model, cluster, layout.moved(by: rect.y), lines: shape.lines, flights: flights,
+            start: wires,
             edge: rect.width - 1)
     }
 
@@ -99,21 +134,30 @@ struct NodeTableView: ModelLocalizing {
             summary.drawTitles(rect.y + 1, on: &canvas)
             wiring?.draw(chosen: chosenMessage, on: &canvas)
             var commands: [Position: String] = [:]
-            for (index, (id, y)) in layout.moved(by: rect.y).nodes.enumerated() {
+            let rows = layout.moved(by: rect.y)
+            let labels = rows.nodes.map { id, y in
                 summary.draw(id, y, on: &canvas)
-                let rest = grid?.draw(
-                    cluster.logs[id.arrayIndex], y, commands: &commands, on: &canvas)
-                drawNotes(of: id, rest ?? [], y, on: &canvas)
+                return grid?.draw(cluster.logs[id.arrayIndex], y, commands: &commands, on: &canvas)
+            }
+            if let axis, axis.last > 0 || ballots?.shown.isEmpty != false {
+                AxisHeadings(axis: axis, cluster: cluster, cursor: grid?.cursor?.index, l10n: l10n)
+                    .draw(rect.y, on: &canvas)
+            }
+            if let ballots {
+                let grid = BallotGrid(
+                    columns: ballots, cluster: cluster, layout: rows, metrics: shape, l10n: l10n)
+                let cursor = model.selectedCampaign.map { ($0.id, model.target) }
+                grid.draw(cursor: cursor, chosen: chosenMessage, on: &canvas)
+                if let axis { grid.markComparedEntries(on: axis, &canvas) }
+            }
+            for (index, (id, y)) in rows.nodes.enumerated() {
+                drawNotes(of: id, labels[index] ?? [], y, on: &canvas)
                 guard shape.lines == 4 || shape.lines > 1 && index % 2 == 0 else { continue }
                 let band = Rect(x: 0, y: y, width: rect.width, height: min(3, shape.lines))
                 canvas.overlay(band, style: .row)
             }
             for y in layout.walls { drawWall(rect.y + y, on: &canvas) }
             drawHidden(on: &canvas)
-            if let axis {
-                AxisHeadings(axis: axis, cluster: cluster, cursor: grid?.cursor?.index, l10n: l10n)
-                    .draw(rect.y, on: &canvas)
-            }
             if let wiring { drawTitle(of: wiring, on: &canvas) }
         }
     }
@@ -122,14 +166,18 @@ struct NodeTableView: ModelLocalizing {
     private func drawTitle(of wiring: Wiring, on canvas: inout Canvas) {
         guard let name = wiring.missingName else { return }
         let y = rect.y + 1
-        let free = canvas.freeColumns(columns.grid, rect.width - 1, y, atEnd: true)
-        canvas.put(canvas.fitting([name], free.count - 1), before: free.upperBound, y, .textDim)
+        let free = canvas.freeColumns(
+            columns.grid, rect.width - 1, y, atEnd: true)
+        canvas.put(
+            canvas.fitting([name], free.count - (ballots == nil ? 1 : 3)), before: free.upperBound,
+            y, .textDim)
     }
 
     /// Writes what is special about a node into the largest free space to the right of its log.
     /// - Parameter rest: the forms of a label that found no room in the grid.
     private func drawNotes(of id: NodeID, _ rest: [String], _ y: Int, on canvas: inout Canvas) {
-        let note = NodeLogNote(cluster.world.nodes[id.arrayIndex], in: cluster, l10n)
+        let note = NodeLogNote(
+            cluster.world.nodes[id.arrayIndex], in: cluster, tellsVote: ballots == nil, l10n)
         let start = axis?.right(of: cluster.logs[id.arrayIndex].last) ?? columns.grid
         for (forms, style) in [
             (rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim),
@@ -180,7 +228,9 @@ struct NodeTableView: ModelLocalizing {
 
     /// Marks the selected node in its own colors. Only this is redrawn when the selection moves.
     func renderCursor(on buffer: inout ScreenBuffer) {
-        let isInLog = model.selection.focus == .log && model.selection.logCursor != nil
+        let isInLog =
+            model.selection.focus == .log && model.selection.logCursor != nil
+            || model.selectedCampaign != nil
         guard let node = isInLog ? model.target : model.selectedNode, let point = point(of: node)
         else { return }
         let name = TextMetrics.truncated(
@@ -198,6 +248,9 @@ struct NodeTableView: ModelLocalizing {
             let top = layout.y(of: node), point.y < rect.y + top + shape.lines
         else { return nil }
         if let index = axis?.index(at: point.x) { return .entry(node, index) }
+        if let column = ballots?.shown.first(where: { ($0.x...$0.trunk).contains(point.x) }) {
+            return .ballot(node, campaign: column.campaign.id)
+        }
         let item = wiring?.wires.first { $0.y == point.y }?.placed.first {
             ($0.x..<$0.x + $0.width).contains(point.x)
         }
@@ -214,6 +267,10 @@ struct NodeTableView: ModelLocalizing {
                 return Point(x: item.x, y: wire.y)
             }
             return nil
+        }
+        if let column = ballots?.shown.first(where: { $0.campaign.id == model.selectedCampaign?.id }
+        ) {
+            return point(of: model.target).map { Point(x: column.x, y: $0.y) }
         }
         if model.selection.focus == .log, let index = model.selection.logCursor, let axis,
             let row = point(of: model.target)

@@ -13,7 +13,7 @@ package struct NodeTableViewModel {
     let snapshotFlights: [Flight]
     /// Who leads, the highest term first.
     let leaders: [NodeID]
-    /// Leaders and candidates, which are the far ends of the wires.
+    /// Leaders and candidates.
     let hubs: NodeSet
     /// The sides of a partition; one group if there is none.
     package let groups: [NodeSet]
@@ -23,8 +23,6 @@ package struct NodeTableViewModel {
     /// The snapshots that are being sent, by receiver.
     private(set) var transfers: [NodeID: OutgoingSnapshot] = [:]
     let changes: StepChanges?
-    /// The candidates of the newest term, if there are several.
-    let rivals: [NodeID]
     /// The highest committed index. A leader may have crashed before it told anyone.
     let committed: LogIndex
     /// A node that has all the committed entries.
@@ -61,10 +59,7 @@ package struct NodeTableViewModel {
         groups = world.partitionGroups
         members = world.configuration
         quorum = world.quorum
-        let term = statuses.compactMap(\.term).max() ?? 0
-        self.term = term
-        let candidates = statuses.filter { $0.role == .candidate && $0.term == term }.map(\.id)
-        rivals = candidates.count > 1 ? candidates : []
+        term = statuses.compactMap(\.term).max() ?? 0
         self.changes = changes
         for index in world.nodes.indices {
             for transfer in world.nodes[index].outgoingSnapshots {
@@ -104,20 +99,6 @@ package struct NodeTableViewModel {
     package func compacted(at node: NodeID) -> Position {
         let log = logs[node.arrayIndex]
         return Position(index: log.compacted, term: log.term(at: log.compacted))
-    }
-
-    /// The mark and color of a candidate that competes with others; nil for any other node.
-    func mark(of candidate: NodeID, _ glyphs: Glyphs) -> (symbol: Character, style: StyleRole)? {
-        guard let place = rivals.firstIndex(of: candidate), place < glyphs.rivals.count else {
-            return nil
-        }
-        return (glyphs.rivals[place], place.isMultiple(of: 2) ? .term(term) : .text)
-    }
-
-    /// The candidate that a node has voted for in the newest term; `none` if there is none.
-    func choice(of node: NodeID) -> NodeID {
-        let status = status(of: node)
-        return status.term == term ? status.vote ?? NodeID.none : NodeID.none
     }
 
     /// What a leader knows of a node's log: the leader of the node's own term if there is one,

@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// The packets on one line between a node, at the left, and a leader or candidate, at the right.
+/// The packets on one line between a node, at the left, and a leader, at the right.
 ///
 /// A packet's name trails its head, and both move with the elapsed fraction of its flight. When
 /// space is short, names get shorter, then heads lose their text, then names are dropped.

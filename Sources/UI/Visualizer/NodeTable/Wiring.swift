@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// The right part of the table. Each leader or candidate has a trunk down the right edge, with a
+/// The right part of the table. Each leader has a trunk down the right edge, with a
 /// wire to each node on its side of a partition; messages travel on those wires.
 struct Wiring {
     private struct Trunk {
@@ -26,25 +26,26 @@ struct Wiring {
     /// Packets of one kind that are closer than this many columns are drawn as one.
     private static let nearby = 24
 
-    /// - Parameter edge: the column after the rightmost trunk.
+    /// - Parameters:
+    ///   - flights: the messages that the ballot grid does not show.
+    ///   - edge: the column after the rightmost trunk.
     init(
         _ model: Model, _ cluster: NodeTableViewModel, _ layout: NodeTableLayout, lines: Int,
-        start: Int, edge: Int
+        flights: [Flight], start: Int, edge: Int
     ) {
         (self.cluster, self.layout, l10n) = (cluster, layout, model.l10n)
         (self.start, self.edge, self.lines) = (start, edge, lines)
-        let senders = NodeSet(cluster.flights.map(\.ends.hub))
+        let senders = NodeSet(flights.map(\.ends.hub))
         let shown = NodeSet(layout.nodes.map(\.id))
-        let flights = Dictionary(grouping: cluster.flights, by: \.ends.peer)
-        let losses = LostMessage.recent(in: model.history).filter(\.wasLostInTransit)
+        let byPeer = Dictionary(grouping: flights, by: \.ends.peer)
+        let losses = LostMessage.recent(in: model.history).filter {
+            $0.wasLostInTransit && !$0.kind.isAboutVotes
+        }
         for group in cluster.groups {
             // A node that has stepped down keeps its trunk while its messages are in flight.
-            let active = cluster.hubs.intersection(group).intersection(shown).sorted {
-                (-(cluster.status(of: $0).term ?? 0), $0.rawValue) < (
-                    -(cluster.status(of: $1).term ?? 0), $1.rawValue
-                )
-            }
-            let former = senders.intersection(group).intersection(shown).subtracting(cluster.hubs)
+            let active = cluster.leaders.filter(group.intersection(shown).contains)
+            let former = senders.intersection(group).intersection(shown).subtracting(
+                NodeSet(active))
             let hubs = (active + former).prefix(min(3, lines))
             let own = hubs.enumerated().map {
                 Trunk(hub: $1, line: $0, group: group, siblings: hubs.count)
@@ -52,7 +53,7 @@ struct Wiring {
             trunks += own
             for (node, y) in layout.nodes where group.contains(node) {
                 let lost = losses.filter { ($0.kind.isOutbound ? $0.to : $0.from) == node }
-                addWires(flights[node] ?? [], lost, own, y, model.glyphs)
+                addWires(byPeer[node] ?? [], lost, own, y, model.glyphs)
             }
         }
     }
@@ -83,10 +84,7 @@ struct Wiring {
             let (hub, isOutbound) = (bundle[0].ends.hub, bundle[0].isOutbound)
             // With several trunks, a message names its far end, so that nobody has to trace wires.
             let namesHub = !trunks.contains { $0.hub == hub } || trunks.count > 1
-            var packet = Packet(bundle, at: cluster.world.now, namesHub: namesHub, l10n, glyphs)
-            if packet.style == .term(cluster.term), let mark = cluster.mark(of: hub, glyphs) {
-                packet.style = mark.style
-            }
+            let packet = Packet(bundle, at: cluster.world.now, namesHub: namesHub, l10n, glyphs)
             packets[line(hub, isOutbound: isOutbound)].append(packet)
         }
         for lost in losses.prefix(1) {
@@ -120,11 +118,9 @@ struct Wiring {
         for wire in wires { wire.draw(chosen: chosen, on: &canvas) }
     }
 
-    /// A trunk has the color of its term, unless it must be told apart from a rival's. It is gray
-    /// once its node has stepped down.
-    private func style(of hub: NodeID, _ glyphs: Glyphs) -> StyleRole {
-        guard cluster.hubs.contains(hub) else { return .border }
-        return cluster.mark(of: hub, glyphs)?.style ?? .term(cluster.status(of: hub).term ?? 0)
+    /// A trunk has the color of its term. It is gray once its node has stepped down.
+    private func style(of hub: NodeID) -> StyleRole {
+        cluster.leaders.contains(hub) ? .term(cluster.status(of: hub).term ?? 0) : .border
     }
 
     private func x(of trunk: Trunk) -> Int { edge - 1 - 2 * trunk.line }
@@ -136,22 +132,12 @@ struct Wiring {
             let y = top + trunk.line
             guard node != trunk.hub else {
                 let status = cluster.status(of: node)
-                let line = cluster.hubs.contains(node) ? glyphs.trunk : glyphs.wire
-                canvas.fill(line, start, x, y, style(of: node, glyphs))
+                let line = cluster.leaders.contains(node) ? glyphs.trunk : glyphs.wire
+                canvas.fill(line, start, x, y, style(of: node))
                 if !busy.contains(y) { drawLabel(of: status, end, y, on: &canvas) }
                 continue
             }
             let cut = cutLabels(from: trunk.hub, to: node, in: cluster.world, glyphs)
-            if let mark = cluster.mark(of: trunk.hub, glyphs), cut.isEmpty,
-                cluster.choice(of: node) == trunk.hub || busy.contains(y)
-            {
-                canvas.fill(glyphs.wire, start, x, y, mark.style)
-                guard !busy.contains(y) else { continue }
-                let forms = l10n.forms("wire.votedFor", ["mark": mark.symbol, "node": trunk.hub])
-                let text = canvas.fitting(forms.map { " \($0) " }, end - start - 1)
-                canvas.put(text, start + 1, y, mark.style, .bold)
-                continue
-            }
             // With several trunks, idle wires are left out.
             guard trunk.siblings == 1 || busy.contains(y) || !cut.isEmpty else { continue }
             let isUp = cluster.status(of: node).isUp
@@ -163,7 +149,7 @@ struct Wiring {
     private func drawColumn(of trunk: Trunk, on canvas: inout Canvas) {
         let rows = layout.nodes.filter { trunk.group.contains($0.id) }
         guard let top = rows.first?.y, let bottom = rows.last?.y, top < bottom else { return }
-        let (glyphs, style) = (canvas.glyphs, style(of: trunk.hub, canvas.glyphs))
+        let (glyphs, style) = (canvas.glyphs, style(of: trunk.hub))
         let lowest = wires.map(\.y).filter { (bottom..<bottom + lines).contains($0) }.max()
         var (first, last) = (top, lowest ?? bottom)
         var joined: Set<Int> = []
@@ -183,47 +169,19 @@ struct Wiring {
             // The wire of an outer trunk passes over this one.
             guard isJoint || canvas.buffer[x(of: trunk), y].isBlank else { continue }
             let index = y == first ? 0 : y == last ? 2 : 1
-            let isDouble = isOwn && cluster.hubs.contains(trunk.hub)
+            let isDouble = isOwn && cluster.leaders.contains(trunk.hub)
             let joints = isDouble ? glyphs.trunkJoints : glyphs.wireJoints
             canvas.put(isJoint ? joints[index] : glyphs.trunkDown, at: x(of: trunk), y, style)
         }
     }
 
-    /// Draws what a trunk says in its own row: who leads, or a candidate's votes.
+    /// Says who leads, in the leader's own row.
     private func drawLabel(of status: NodeState, _ end: Int, _ y: Int, on canvas: inout Canvas) {
-        var (x, forms): (Int, [String]) = (start + 1, [])
-        let style = style(of: status.id, canvas.glyphs)
-        if status.role == .leader {
-            let term = status.term.map { "\($0)" } ?? "?"
-            forms = l10n.forms("wire.leads", ["node": status.id, "term": term])
-        } else if cluster.hubs.contains(status.id),
-            let grants = cluster.world.votes(for: status.id)?.granted
-        {
-            let quorum = cluster.world.quorum(of: status.id)
-            let (votes, needed) = (grants.map(l10n.name), quorum.needed)
-            let boxes = QuorumFormatter(l10n).boxes(grants, of: quorum, canvas.glyphs)
-            let counts = l10n.forms("wire.votes", ["votes": votes.count, "needed": needed])
-            let ballot = (votes.map(canvas.width).max() ?? 2) + 2
-            if quorum.outgoing != nil {
-                forms = l10n.forms("wire.jointVotes", ["boxes": boxes]) + [boxes]
-            } else if (ballot + 1) * needed + canvas.width(counts[0]) < end - start {
-                for index in 0..<needed {
-                    let name = index < votes.count ? votes[index] : canvas.hasTints ? "" : "__"
-                    let modifiers: Modifiers = index < votes.count ? [.solid, .bold] : .pale
-                    canvas.put(" ", x - 1, y, style)
-                    canvas.fill(" ", x, x + ballot, y, style, modifiers)
-                    canvas.center(name, x, x + ballot, y, style, modifiers)
-                    x += ballot + 1
-                }
-                (x, forms) = (x - 1, counts)
-            } else {
-                forms = (needed > 4 ? [] : counts.map { "\(boxes) \($0)" }) + counts + [boxes]
-                if let mark = cluster.mark(of: status.id, canvas.glyphs) {
-                    forms = forms.map { "\(mark.symbol) \($0)" }
-                }
-            }
-        }
-        canvas.put(canvas.fitting(forms.map { " \($0) " }, end - x), x, y, style, .bold)
+        guard status.role == .leader else { return }
+        let term = status.term.map { "\($0)" } ?? "?"
+        let forms = l10n.forms("wire.leads", ["node": status.id, "term": term]).map { " \($0) " }
+        canvas.put(
+            canvas.fitting(forms, end - start - 1), start + 1, y, style(of: status.id), .bold)
     }
 
     /// The label of a wire that is cut in one direction or both, longest first; empty if it is not.

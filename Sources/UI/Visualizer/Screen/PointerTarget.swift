@@ -8,6 +8,7 @@ enum PointerTarget: Hashable {
     case pane(PaneName)
     case node(NodeID)
     case entry(NodeID, LogIndex)
+    case ballot(NodeID, campaign: Int)
     case message(Int)
     case row(Int)
     case pastEntry(PastEntry)

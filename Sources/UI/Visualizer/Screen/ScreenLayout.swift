@@ -88,6 +88,8 @@ package struct ScreenLayout: Sendable {
         var focus: PaneName
         var isZoomed: Bool
         var hasLegend = true
+        /// Whether the ballot grid is shown. Its tallies take a row of the legend.
+        var hasTallies = false
 
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
@@ -188,6 +190,10 @@ package struct ScreenLayout: Sendable {
         let room = spare >= (hasPanes ? 7 : 2) ? 2 : spare >= (hasPanes ? 2 : 1) ? 1 : 0
         let legendRows = needs.hasLegend ? room : 0
         legend = rest.prefix(rows: legendRows)
+        if needs.hasTallies, legendRows > 0, let table {
+            let rect = Rect(x: table.x, y: table.y, width: table.width, height: table.height + 1)
+            (slots[0], legend) = (Slot(pane: .nodes, rect: rect), legend.dropFirst(rows: 1))
+        }
         rest = rest.dropFirst(rows: legendRows)
         guard hasPanes, !rest.isEmpty else { return }
         if needs.focus == .time { return slots.append(Slot(pane: .time, rect: rest)) }

@@ -55,8 +55,6 @@ struct ComparisonView: View, ModelLocalizing {
             let inside = title.render(in: rest.prefix(rows: height), on: &buffer)
             guard let (table, rows) = table(of: side, in: inside) else { continue }
             symbols.formUnion(table.render(on: &buffer))
-            // The table's first row may end with a hint for a key that does nothing here.
-            buffer.fill(inside.row(0).dropFirst(columns: table.axis?.end ?? inside.width))
             mark(differences, in: table, on: &buffer)
             // Room for a partition is kept free, so that the second table does not jump.
             let spare = table.cluster.groups.count > 1 ? 0 : 1

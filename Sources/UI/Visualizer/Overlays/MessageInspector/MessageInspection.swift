@@ -31,7 +31,7 @@ package struct MessageInspection: Hashable, Sendable {
     }
 
     let number: Int
-    let title: String
+    var title: String
     var rows: [Row]
 
     init(_ history: MessageHistory, _ l10n: Localizer) {

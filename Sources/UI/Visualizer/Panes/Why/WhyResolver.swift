@@ -8,6 +8,7 @@ extension WhyQuestion {
     static func missing(in model: Model) -> WhyQuestion? {
         let world = model.world
         let commit = world.committedAnywhere
+        if let campaign = model.selectedCampaign { return .win(campaign.candidate) }
         if model.selection.focus == .log, let index = model.selection.logCursor {
             return world.isCommitted(index, on: model.target)
                 ? .commit(index) : .entry(index, model.target)
@@ -68,7 +69,7 @@ struct WhyResolver: Localizing {
         }
         // A request that was just sent may not have reached a log yet.
         guard let record = request, record.isOpen else {
-            let outlook = ElectionOutlook(world, after: history.events)
+            let outlook = ElectionOutlook(world)
             let leader = outlook.whyNoVictory(of: world.leader ?? .none).first
             // The leader may be frozen or stale.
             let allIsWell = say("why.nothingIsMissingThere")
@@ -85,13 +86,13 @@ struct WhyResolver: Localizing {
         case .vote(let node, let step): answerVote(node, step: step)
         case .commit(let index): answerCommit(index)
         case .entry(let index, let node):
-            .page(commits.whyNotCommitted(index, on: node, in: world, after: history.events))
+            .page(commits.whyNotCommitted(index, on: node, in: world))
         case .leader: answerLeader()
         case .steppedDown(let node): answerSteppedDown(node)
         case .message(let number): answerMessage(number)
         case .node(let node): answerNode(node)
         case .win(let node):
-            .page(elections.whyNoVictory(of: node, in: world, after: history.events))
+            .page(elections.whyNoVictory(of: node, in: world))
         }
     }
 
@@ -109,7 +110,7 @@ struct WhyResolver: Localizing {
 
     private func answerCommit(_ index: LogIndex) -> Answer? {
         guard index <= world.committedAnywhere else {
-            return .page(commits.whyNotCommitted(index, in: world, after: history.events))
+            return .page(commits.whyNotCommitted(index, in: world))
         }
         let first = history.move(of: .committed(index))
         let found = history.lastEvent(upTo: first) { event in
@@ -130,7 +131,7 @@ struct WhyResolver: Localizing {
             history.lastEvent { $0.node == leader && $0.kind.roleChange?.to == .leader }
         }
         guard let found else {
-            return .page(elections.whyNoLeader(in: world, after: history.events))
+            return .page(elections.whyNoLeader(in: world))
         }
         return .event(found, WhyExplainer(l10n).subject(of: .leader))
     }
@@ -197,7 +198,7 @@ struct WhyResolver: Localizing {
             }
         }
         guard let found else {
-            return .page(elections.whyNoVictory(of: node, in: world, after: history.events))
+            return .page(elections.whyNoVictory(of: node, in: world))
         }
         return .event(found, WhyExplainer(l10n).subject(of: .node(node)))
     }
