@@ -29,6 +29,9 @@ OMISSIONS = {
     "stale-leader-obeyed": "follow",
 }
 
+# These also violate another rule, which would come first.
+IGNORED = {"snapshot-not-restored": "invalid", "commits-unchecked-entries": "deadline"}
+
 # The bugs whose line is not in the report: Go can't recover from the first, only the adapter's own
 # call shows the second, and in the others, the cause is a goroutine that does not run.
 UNSEEN = {
@@ -76,7 +79,8 @@ def find(fuzz):
     """Returns the failure that a bug causes, after checking that its evidence shows the bug."""
 
     def run(bug):
-        failure = fuzz(500, bug=bug, code=1)["failure"]
+        options = ["--ignore", IGNORED[bug]] if bug in IGNORED else []
+        failure = fuzz(500, *options, bug=bug, code=1)["failure"]
         if bug not in UNSEEN:
             assert_shows_bug(failure, LAB / "raft", bug, OMISSIONS.get(bug))
         return failure
@@ -261,14 +265,14 @@ def test_a_refusal_that_resets_the_timer_is_a_warning(fuzz):
         slow("own-vote-in-a-goroutine", None, "RequestVote"),
         ("role-unchecked-after-unlock", None, "handled"),
         slow("handler-applies-snapshot", None, "InstallSnapshot"),
-        slow("batch-added-to-last-applied", "in applyBatch", "InstallSnapshot"),
-        ("snapshot-index-unchecked", "slow to call Snapshot", "InstallSnapshot"),
+        slow("batch-added-to-last-applied", "in applyBatch|The service", "InstallSnapshot"),
+        ("snapshot-index-unchecked", "The service", "InstallSnapshot"),
     ],
 )
 def test_the_story_names_the_paused_goroutine_and_what_overtook_it(find, bug, waiter, overtaker):
     failure = find(bug)
     [pause] = failure["pauses"]
-    assert any(place in pause for place in ([waiter] if waiter else lines_marked(f"paused: {bug}")))
+    assert re.search(waiter or "|".join(lines_marked(f"paused: {bug}")), pause)
     assert overtaker in pause and failure["repeatable"] and failure["harshFaults"] == []
 
 

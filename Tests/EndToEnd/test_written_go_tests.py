@@ -142,17 +142,15 @@ campaign-not-saved violates termGrows: base=5; timeout n3; restart n3
 apply-skips-entries violates applyInOrder: base=5; timeout n2; elect n2 n3; timeout n3; stabilize
 match-index-starts-at-end violates matchIndex: base=5; timeout n2; settle n2 n3; propose n2; drop
     from n2; restart n2; timeout n2; settle n2 n3
+old-request-deposes violates staleTermIgnored: nodes=3; timeout n3; timeout n1; timeout n1; settle
+    n1 n2; deliver n3 -> n1
+timer-not-reset violates progress: nodes=3; idle
 applies-nothing violates sameCommands: nodes=3; timeout n1; settle; propose n1; settle
 skips-no-op,commits-older-term violates commitOnlyOwnTerm: nodes=3; timeout n1; settle; propose n1;
     drop from n1; restart n1; timeout n1; settle; timeout n1; deliver n1 -> n2; deliver n2 -> n1;
     settle
 """
 BUGS = {
-    "old-request-deposes": (
-        "staleTermIgnored",
-        "cluster nodes=3; timeout n3; timeout n1; timeout n1; settle n1 n2; deliver n3 -> n1",
-    ),
-    "timer-not-reset": ("progress", "cluster nodes=3; idle"),
     bug: (rule, "cluster " + schedule)
     for bug, rule, schedule in re.findall(
         r"(\S+) violates (\w+): (.*)", BUG_TABLE.replace("\n    ", " ")
