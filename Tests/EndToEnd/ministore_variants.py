@@ -179,6 +179,21 @@ EDITS = {
     },
 }
 
+# More values of MINIKV_BUG.
+RAFT_EDITS = {
+    ("rawnode.go", "n.saved = n.hardState()"): """@
+        if has("all-applied") { n.Raft.RaftLog.applied = n.Raft.RaftLog.LastIndex() }""",
+    ("rawnode.go", "l.between(l.applied,"): "l.between(smaller(l.applied, l.committed),",
+    ("rawnode.go", "HasReady() bool {"): """@ if has("never-ready") { return false }""",
+    ("follower.go", "r.install(m.Snapshot)"): """l, last := r.RaftLog, m.Snapshot.Metadata
+        if has("tail-only-in-memory") && last.Index > l.committed && l.has(last.Index, last.Term) {
+            l.base, l.baseTerm, l.entries = last.Index, last.Term, l.between(last.Index, l.LastIndex())
+            l.applied, l.committed, l.snapshotToSave = last.Index, last.Index, m.Snapshot
+            return
+        }
+        @""",
+}
+
 
 def copy_store(folder):
     """Returns the raftstore package of a new checkout, which has minikv and ministore."""
@@ -189,9 +204,8 @@ def copy_store(folder):
 def copy_with_variants(folder):
     package = copy_store(folder)
     (package / "variants.go").write_text(SWITCH)
-    skip = '@; if has("all-applied") { n.Raft.RaftLog.applied = n.Raft.RaftLog.LastIndex() }'
-    edit(folder / "raft/rawnode.go", "n.saved = n.hardState()", skip)
-    edit(folder / "raft/rawnode.go", "l.between(l.applied,", "l.between(smaller(l.applied, l.committed),")
+    for (name, old), new in RAFT_EDITS.items():
+        edit(folder / "raft" / name, old, new)
     for name, edits in EDITS.items():
         for old, new in edits.items():
             edit(package / name, old, new)

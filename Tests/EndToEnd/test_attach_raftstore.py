@@ -255,6 +255,25 @@ def test_a_correct_store_is_not_blamed_for_its_raft_package(program, variants, b
     assert failure["function"] is None and failure["repeatable"], failure["says"]
 
 
+@pytest.mark.parametrize(
+    "bug, says",
+    [("never-ready", "HasReady returns false"), ("tail-only-in-memory", "didn't have it again")],
+)
+def test_what_rawnode_withholds_is_named(program, variants, bug, says):
+    arguments = [variants, "--fuzz", "--layer", "raft", "--runs", 200]
+    assert says in report(program, *arguments, code=1, MINIKV_BUG=bug)["failure"]["says"]
+
+
+def test_hasready_need_not_work_if_the_store_never_calls_it(program, folder):
+    package = copy_with_variants(folder / "store")
+    edit(package / "peer_msg_handler.go", "!d.RaftGroup.HasReady()", "false")
+    test = folder / "store/raft/vote_test.go"
+    arguments = [package, "--fuzz", "--layer", "raft", "--runs", 100, "--test", test]
+    result = report(program, *arguments, code=1, MINIKV_BUG="never-ready,stale-vote-counted")
+    assert result["failure"]["rule"] == "votesOfTerm"
+    assert "simAsksHasReady = false" in test.read_text()
+
+
 def test_entries_that_raft_skips_after_a_restart_are_not_the_stores(program, variants, folder):
     commands = write(folder / "restart.txt", "cluster layer=raftstore strict=1; elect; restart leader")
     result = report(program, variants, "--replay", commands, code=1, MINIKV_BUG="all-applied")

@@ -54,7 +54,7 @@ package struct GoTestWriter {
 
     /// The library's options as a field of `zzSetup`, with its comma; empty if there are none.
     private static func options(of setup: AttachSetup) -> String {
-        let fields: [String] = setup.libraryOptions.compactMap { option in
+        var fields: [String] = setup.libraryOptions.compactMap { option in
             switch option.name {
             case "max-inflight": "maxInflight: \(option.value)"
             case "max-message-bytes": "maxMessageBytes: \(option.value)"
@@ -63,6 +63,7 @@ package struct GoTestWriter {
             default: nil
             }
         }
+        if setup.isStrict { fields.append("strict: true") }
         return fields.isEmpty ? "" : ", options: zzOptions{\(fields.joined(separator: ", "))}"
     }
 
@@ -146,8 +147,9 @@ private struct GoFile {
     let declarations: String
 
     init(_ text: String) {
+        let start = text.offset(of: "\nimport ") == nil ? "package " : "import "
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-            .drop { !$0.hasPrefix("import ") }
+            .drop { !$0.hasPrefix(start) }
         let header = lines.first == "import (" ? lines.prefix { $0 != ")" } : lines.prefix(1)
         imports = header.filter { $0.hasSuffix("\"") }
             .map { String($0.trimmingPrefix("import ").trimmingPrefix("\t")) }

@@ -32,6 +32,8 @@ const struct EmbeddedFile embedded_adapters[] = {
 #include "File.h"
 #define PATH "../../Attach/Adapters/_intree/tinykv/binding.go"
 #include "File.h"
+#define PATH "../../Attach/Adapters/_intree/tinykv/eager.go"
+#include "File.h"
 #define PATH "../../Attach/Adapters/_intree/tinykv/early.go"
 #include "File.h"
 #define PATH "../../Attach/Adapters/_intree/tinykv/greeting.go"

@@ -63,10 +63,11 @@ type zzRaft interface {
 	progress(nodes int) (match, next []int64)
 }
 
-// zzOptions are the settings that the fuzzer varies in etcd. Zero stands for the default.
+// zzOptions are the settings of the cluster, most of them for etcd. Zero stands for the default.
 type zzOptions struct {
 	maxInflight, maxMessageBytes int
 	preVote, checkQuorum         bool
+	strict                       bool // adds the checks that older recordings lack
 }
 
 // zzDisk is what survives a crash.
@@ -185,6 +186,7 @@ type zzNode struct {
 	disk          *zzDisk
 	snapshotEvery uint64
 	options       zzOptions
+	hasSent       bool
 }
 
 func (n *zzNode) start() {
@@ -222,13 +224,18 @@ func (n *zzNode) handleReady(mustCompact bool) (sum zzReady, err error) {
 		for _, message := range ready.messages {
 			message.from = n.id
 			if message.to >= 1 && message.to <= uint64(len(n.disk.members)) {
-				sum.messages = append(sum.messages, message)
+				sum.messages, n.hasSent = append(sum.messages, message), true
 			}
 		}
 	}
 	n.disk.endStep()
 	if err := n.checkSnapshotSaved(); err != nil {
 		return sum, err
+	}
+	if n.options.strict {
+		if err := n.checkNothingWithheld(sum.snapshot.index); err != nil {
+			return sum, err
+		}
 	}
 	// Ranging over a map of peers gives any order.
 	sort.SliceStable(sum.messages, func(i, j int) bool { return sum.messages[i].to < sum.messages[j].to })
@@ -238,6 +245,23 @@ func (n *zzNode) handleReady(mustCompact bool) (sum zzReady, err error) {
 		}
 	}
 	return sum, nil
+}
+
+// zzUnsentLimit is more messages than a solution holds back on purpose.
+const zzUnsentLimit = 20
+
+// checkNothingWithheld finds what is only in memory: messages, or the entries after a new snapshot.
+func (n *zzNode) checkNothingWithheld(snapshot uint64) error {
+	queue, hasQueue := n.raft.(interface{ unsent() int })
+	if hasQueue && queue.unsent() >= zzUnsentLimit && !n.raft.hasReady() && !n.hasSent {
+		return fmt.Errorf("HasReady returns false, although %d messages wait to be sent", queue.unsent())
+	}
+	for i := 0; snapshot != 0 && i+1 < len(n.disk.erased); i++ {
+		if entry := n.disk.erased[i]; entry.index == snapshot && entry.term == n.disk.base.term {
+			return n.checkSaved(snapshot)
+		}
+	}
+	return nil
 }
 
 // checkSaved compares the log in memory with the saved one after an index. The rules are checked on

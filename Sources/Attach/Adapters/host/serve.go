@@ -18,7 +18,7 @@ func ZZServe() {
 				disk:          zzNewDisk(request.Nodes, uint64(request.Base)),
 				snapshotEvery: uint64(request.SnapshotEvery),
 				options: zzOptions{
-					request.MaxInflight, request.MaxMessageBytes, request.PreVote, request.CheckQuorum,
+					request.MaxInflight, request.MaxMessageBytes, request.PreVote, request.CheckQuorum, request.Strict,
 				},
 			}
 		}

@@ -10,8 +10,9 @@ extension GoKind {
     } binding: { source in
         let (hasRawNode, written) = (source.hasRawNode, source.writtenStage)
         let hasLog = written > .elections || !source.isStub(") nextEnts(")
+        let files = hasRawNode ? ["rawnode"] + (source.skipsHasReady ? ["eager"] : []) : ["early"]
         return HostBinding(
-            folder: "_intree/tinykv", files: ["binding", hasRawNode ? "rawnode" : "early"],
+            folder: "_intree/tinykv", files: ["binding"] + files,
             messages: source.importPath(endingIn: "eraftpb") ?? "",
             stage: hasRawNode ? .snapshots : hasLog ? .replication : .elections, written: written)
     }
@@ -38,8 +39,16 @@ extension GoSource {
     fileprivate var hasRawNode: Bool {
         // The tests of part 2AC pass without this.
         ["Messages:", "Messages =", "Messages=", ".Messages,"].contains { contains($0) }
-            && [" NewRawNode(", "RawNode) Ready(", "RawNode) HasReady(", "RawNode) Advance("]
+            && [" NewRawNode(", "RawNode) Ready(", "RawNode) Advance("]
                 .allSatisfy(isWritten)
+            && (isWritten("RawNode) HasReady(") || skipsHasReady)
+    }
+
+    /// Whether the raftstore takes its Readys without HasReady, which then need not work.
+    fileprivate var skipsHasReady: Bool {
+        let store = GoSource(folder: folder.parentFolder + "/kv/raftstore")
+        return store.lines(containing: ".HasReady(").isEmpty
+            && !store.lines(containing: ".Ready()").isEmpty
     }
 
     /// Whether a function exists, and is no more than the skeleton's or a placeholder.

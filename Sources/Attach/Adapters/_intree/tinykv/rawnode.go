@@ -7,6 +7,8 @@ import (
 	"reflect"
 )
 
+var zzAsksHasReady = true
+
 type zzRawNode struct {
 	node *RawNode
 	disk *zzDisk
@@ -39,7 +41,8 @@ func zzNewWithStoredMembers(id uint64, disk *zzDisk) *RawNode {
 
 func (n zzRawNode) tick()                     { n.node.Tick() }
 func (n zzRawNode) propose(data []byte) error { return n.node.Propose(data) }
-func (n zzRawNode) hasReady() bool            { return n.node.HasReady() }
+func (n zzRawNode) hasReady() bool            { return !zzAsksHasReady || n.node.HasReady() }
+func (n zzRawNode) unsent() int               { return len(n.node.Raft.msgs) }
 
 func (n zzRawNode) step(wire []byte) error {
 	message := zzDecode(wire)
