@@ -46,7 +46,7 @@ FUNCTION_ONLY = {
 }
 
 OTHER_FORMS = {
-    "answers-by-index": "response",
+    "answers-by-index": "answerMatchesTerm",
     "snapshot-state-not-written": "diskHoldsLog",
     "last-term-of-first-entry": "diskHoldsLog",
     "truncation-not-saved": "diskHoldsLog",
@@ -79,6 +79,8 @@ def variants(module_folder):
 def fuzz(program, checkout, *arguments, bug="", code=0):
     __tracebackhide__ = True
     arguments = [checkout, "--fuzz", "--jobs", 1, *STORE, *arguments]
+    if bug.startswith("answers-"):  # The wrong entry may be a no-op, whose response is also empty.
+        arguments += ["--ignore", "response"]
     return report(program, *arguments, code=code, MINISTORE_BUG=bug)
 
 
