@@ -93,7 +93,10 @@ func (schedule zzSchedule) run(isStrict bool) *zzOutcome {
 		nodes: values["nodes"], base: uint64(values["base"]), snapshotEvery: uint64(values["snapshot-every"]),
 		isStrict: isStrict,
 		options: zzOptions{
-			values["max-inflight"], values["max-message-bytes"], values["pre-vote"] == 1, values["check-quorum"] == 1,
+			maxInflight:     values["max-inflight"],
+			maxMessageBytes: values["max-message-bytes"],
+			preVote:         values["pre-vote"] == 1,
+			checkQuorum:     values["check-quorum"] == 1,
 		},
 	}
 	setup.check = func(c *zzCluster, s *zzStep) {
