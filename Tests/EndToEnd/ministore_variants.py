@@ -85,7 +85,7 @@ EDITS = {
             }
             @""",
     },
-    "raftstore.go": {"storeSender chan message.Msg": "@; work chan func()"},
+    "raftstore.go": {"storeSender chan message.Msg": "@; work *struct{ queue chan int }"},
     "peer.go": {
         "_ = transport.Send(": "err := transport.Send(",
         "Message: m})": """@
@@ -124,7 +124,12 @@ EDITS = {
         "d.applyEntry(&ready.CommittedEntries[i], kvWB)": """
             last := ready.CommittedEntries[len(ready.CommittedEntries)-1]
             if has("worker-behind-router") {
-                d.ctx.router.work <- func() {}
+                d.ctx.router.work.queue <- i
+            } else if has("nil-pointer") {
+                d.applyEntry(nil, kvWB, 0)
+            } else if applyCh := make(chan int, 1); has("apply-queue") {
+                applyCh <- i
+                continue
             } else if entry := &ready.CommittedEntries[i]; has("goroutine-per-entry") {
                 go func() { d.applyEntry(entry, kvWB, last.Index) }()
                 continue

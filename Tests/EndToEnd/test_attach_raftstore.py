@@ -145,16 +145,17 @@ def test_the_skeleton_is_not_tested(program, folder):
     assert "not tested yet" in attach(program, checkout, "--fuzz", *STORE, code=2).stderr
 
 
-@pytest.mark.parametrize("line", ["go d.applier.run()", "d.ctx.applyCh <- ready.CommittedEntries"])
-def test_an_apply_worker_is_refused_before_the_build(program, folder, line):
+@pytest.mark.long
+def test_an_apply_worker_explains_why_the_adapter_does_not_build(program, folder):
     package = copy_store(folder / "store")
-    edit(package / "peer_msg_handler.go", "d.RaftGroup.Advance(ready)", line + "\n@")
+    worker = "ctx *GlobalContext, applyCh chan int) *peerMsgHandler {\napplyCh <- 1"
+    edit(package / "peer_msg_handler.go", "ctx *GlobalContext) *peerMsgHandler {", worker)
     text = " ".join(attach(program, package, "--fuzz", *STORE, code=2).stderr.split())
     assert "apply worker of its own (kv/raftstore/peer_msg_handler.go:" in text
 
 
-@pytest.mark.parametrize("design", ["worker-behind-router", "goroutine-per-entry"])
-def test_a_worker_with_another_name_is_not_accused(program, variants, design):
+@pytest.mark.parametrize("design", ["worker-behind-router", "goroutine-per-entry", "apply-queue"])
+def test_an_apply_worker_is_not_accused(program, variants, design):
     arguments = [variants, "--fuzz", *STORE, "--runs", 20]
     assert "can't run this" in attach(program, *arguments, code=2, MINISTORE_BUG=design).stderr
 
@@ -169,6 +170,11 @@ def test_the_raft_packages_result_stands_if_the_store_does_not_build(program, fo
 
 
 # Bugs
+
+
+def test_a_nil_pointer_is_a_failure_despite_an_unused_worker(program, variants):
+    failure = fuzz(program, variants, "--runs", 5, bug="nil-pointer", code=1)["failure"]
+    assert failure["rule"] == "panic"
 
 
 def test_an_ignored_column_family_names_the_labs_test(program, variants, folder):

@@ -97,7 +97,7 @@ func (l *RaftLog) nextEnts() []pb.Entry {
 # The one statement of each function that has been written. None of this would work.
 ELECTS = {"newRaft": "return new(Raft)"}
 HAS_LOG = ELECTS | {"nextEnts": "l.committed = 0"}
-APPENDS = ELECTS | {"handleAppendEntries": "r.committed = r.send(pb.Message{Entries: all})"}
+APPENDS = ELECTS | {"handleAppendEntries": "r.send(pb.Message{Entries: all})"}
 SOLUTIONS = [
     (ELECTS, False, "elections"),
     (HAS_LOG, False, "elections"),
@@ -135,6 +135,13 @@ def test_the_stage_comes_from_signs_of_code(program, folder, bodies, has_rawnode
     checkout = copy_solution(folder, bodies, has_rawnode)
     lay_overlay(program, folder, checkout)
     assert stages(checkout / "raft")[1] == stage
+
+
+def test_part_2c_implies_rawnode_even_with_an_empty_function(program, folder):
+    checkout = shutil.copytree(MINIKV, folder / "minikv")
+    edit(checkout / "raft/rawnode.go", "Advance(ready Ready) {", "@\n}\nfunc unused() {")
+    lay_overlay(program, folder, checkout)
+    assert stages(checkout / "raft") == ["snapshots", "snapshots"]
 
 
 def test_the_option_stage_goes_beyond_the_signs(program, folder):

@@ -149,6 +149,7 @@ package struct GoProject: Sendable {
         // A store's own build would need the real badger, so the errors have to tell.
         let isOurs =
             plain.store == nil || [GoOverlay.marker, "badger."].contains { errors.contains($0) }
+        if isOurs, let line = plain.store?.source.applyWorker { throw .applyWorker(location: line) }
         throw isOurs ? .incompatible(output: errors) : GoProject.classify(errors)
     }
 

@@ -4,19 +4,19 @@ extension GoKind {
     /// TinyKV's raftstore, together with the raft package that it runs.
     static let raftstore = GoKind(
         name: "raftstore", recognizes: { _ in false },
-        addAdapter: { overlay, _ in overlay.addStoreAdapter() }, storeFolder: "kv/raftstore",
-        obstacle: { GoSource(folder: $0.folder.parentFolder + "/kv/raftstore").applyWorker })
+        addAdapter: { overlay, _ in overlay.addStoreAdapter() }, storeFolder: "kv/raftstore")
 }
 
 extension GoSource {
-    /// Finds `go applier.run()` or `applyCh <- entries`. The adapter notices other names.
-    fileprivate var applyWorker: GoError? {
+    /// The place of a line such as `go applier.run()` or `applyCh <- entries`. It may be dead code,
+    /// so it only explains why a store does not build or applies nothing.
+    var applyWorker: String? {
         lines(containing: "ppl").first { line in
             let code = line.text.lowercased()
             let subject = code.prefix { !"<(=".contains($0) }
             let hands = code.hasPrefix("go ") || code.dropFirst(subject.count).hasPrefix("<- ")
             return hands && subject.contains("appl") && !code.contains("snap")
-        }.map { .applyWorker(location: "kv/raftstore/\($0.file):\($0.number)") }
+        }.map { "kv/raftstore/\($0.file):\($0.number)" }
     }
 }
 
@@ -67,8 +67,10 @@ extension GoOverlay {
             body.count <= 6 && body.last == "return nil, nil" ? .persistence : .snapshots
         add(stage: max(stage, requestedStage), written: min(stage, binding.written), to: store)
         let isEarlySkeleton = source.contains("type RaftBatchSystem struct")
+        let worker = source.applyWorker ?? ""
         for path in AdapterFiles.paths(in: "_intree/raftstore") {
             var text = AdapterFiles.text(path)
+                .replacingText(#"zzApplyWorker = """#, with: "zzApplyWorker = `\(worker)`")
             if isEarlySkeleton { text = text.replacingText("Raftstore", with: "RaftBatchSystem") }
             add(text: text, named: path.fileName, to: store)
         }

@@ -21,27 +21,29 @@ extension GoKind {
 extension GoSource {
     /// The last part of the lab that has code, whether or not it works: 2AA, 2AB, 2AC or 2C.
     fileprivate var writtenStage: Stage {
-        if hasRawNode {
-            let sendsSnapshot = lines(containing: "MessageType_MsgSnapshot").contains {
-                $0.text.contains("MsgType:") || $0.text.contains("MsgType = ")
-            }
-            return sendsSnapshot || isWritten(") handleSnapshot(") ? .snapshots : .persistence
-        }
+        if hasRawNode { return hasSnapshots ? .snapshots : .persistence }
         // Part 2AA often has all of log.go, or an empty MsgAppend and a handler that steps down.
         let sendsEntries = ["Entries:", ".Entries = "].flatMap(lines).contains {
             $0.file != "rawnode.go" && !$0.text.contains("nil") && !$0.text.contains("MsgPropose")
         }
-        let takesEntries = !isStub(") nextEnts(") || isWritten(") handleAppendEntries(")
-        let commits = [".committed = ", ".committed++"].contains { !lines(containing: $0).isEmpty }
-        return sendsEntries && takesEntries && commits ? .replication : .elections
+        let accepts = !isStub(") nextEnts(") || isWritten(") handleAppendEntries(")
+        return sendsEntries && accepts || isWritten(") handleSnapshot(") ? .replication : .elections
     }
 
+    private var hasSnapshots: Bool {
+        isWritten(") handleSnapshot(")
+            || lines(containing: "MessageType_MsgSnapshot").contains {
+                $0.text.contains("MsgType:") || $0.text.contains("MsgType = ")
+            }
+    }
+
+    /// Whether RawNode is complete, or should be because part 2C has begun.
     fileprivate var hasRawNode: Bool {
-        // The tests of part 2AC pass without this.
-        ["Messages:", "Messages =", "Messages=", ".Messages,"].contains { contains($0) }
-            && [" NewRawNode(", "RawNode) Ready(", "RawNode) Advance("]
-                .allSatisfy(isWritten)
-            && (isWritten("RawNode) HasReady(") || skipsHasReady)
+        guard isWritten(" NewRawNode("), isWritten("RawNode) Ready(") else { return false }
+        if hasSnapshots { return true }
+        // The tests of part 2AC pass without Messages.
+        return ["Messages:", "Messages =", "Messages=", ".Messages,"].contains { contains($0) }
+            && isWritten("RawNode) Advance(") && (isWritten("RawNode) HasReady(") || skipsHasReady)
     }
 
     /// Whether the raftstore takes its Readys without HasReady, which then need not work.

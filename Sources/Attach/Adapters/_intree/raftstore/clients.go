@@ -17,6 +17,7 @@ import (
 type zzCall struct {
 	command  int64
 	key      string
+	isWrite  bool
 	callback *zzmessage.Callback
 	done     chan struct{}
 }
@@ -44,7 +45,7 @@ func (n *zzNode) request(r *zzprotocol.Request) zzmessage.Msg {
 		request.CmdType, request.Snap = zzcmdpb.CmdType_Snap, &zzcmdpb.SnapRequest{}
 	}
 	// With room in the callback's private channel, a second Done is counted and doesn't block.
-	call := zzCall{r.Command, r.Key, zzmessage.NewCallback(), make(chan struct{}, 1024)}
+	call := zzCall{r.Command, r.Key, r.Op == "put" || r.Op == "delete", zzmessage.NewCallback(), make(chan struct{}, 1024)}
 	field := reflect.ValueOf(call.callback).Elem().FieldByName("done")
 	*(*chan struct{})(unsafe.Pointer(field.UnsafeAddr())) = call.done
 	n.calls = append(n.calls, call)

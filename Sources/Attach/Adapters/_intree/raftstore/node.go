@@ -3,7 +3,6 @@ package raftstore
 import (
 	"fmt"
 	"os"
-	"reflect"
 	"runtime"
 	"strings"
 
@@ -24,8 +23,9 @@ type zzNode struct {
 	engines             *zzengine.Engines
 	disk                zzDisk
 	// The folder for snapshot files, which is created when it is first needed.
-	folder    string
-	hasFolder bool
+	folder         string
+	hasFolder      bool
+	hasWrittenData bool
 	// The client's command in each entry. Solutions encode entries differently, so we never decode one.
 	commands map[zzPosition]int64
 	*zzLife
@@ -148,8 +148,10 @@ func (n *zzNode) call(body func()) {
 func (n *zzNode) awaitRaftWorker() {
 	stack := n.raftWorker.wait(n.hasRegionTask)
 	if stack != "" && !n.hasRegionTask() {
-		if strings.Contains(stack, "(nil chan)") {
-			n.refuseIfUnset("waits for a nil channel", zzLocations(stack), reflect.Chan)
+		if zzApplyWorker != "" && !n.hasWrittenData && !n.hasSnapshot {
+			n.refuseApplyWorker()
+		} else if strings.Contains(stack, "(nil chan)") {
+			n.refuseIfUnset(zzLocations(stack))
 		}
 		n.fail("deadlock", "the raft worker waits, and no task of the region worker can end that", zzLocations(stack))
 	}
@@ -161,7 +163,7 @@ func (n *zzNode) isWaiting() bool { return n.zzLife != nil && !n.isDown && n.raf
 func (n *zzNode) takeProblem(thread *zzThread) {
 	if problem := thread.problem; problem != nil && !n.isDown {
 		if strings.Contains(problem.Message, "nil pointer") || strings.Contains(problem.Message, "nil map") {
-			n.refuseIfUnset("panics on a nil value", problem.Where, reflect.Ptr, reflect.Map, reflect.Func)
+			n.refuseIfUnset(problem.Where)
 		}
 		n.fail(problem.Kind, problem.Message, problem.Where)
 	}
@@ -190,8 +192,10 @@ func (n *zzNode) write(engine string, writes []*zzbadger.Item) {
 			// The checks judge the disk only after the Ready, by when the record may be right.
 			fmt.Fprintln(os.Stderr, "The value of", strings.Fields(description)[0], "can't be decoded:", err)
 		}
-		if strings.HasPrefix(description, "data:") && !n.raftWorker.isBusy() && !n.regionWorker.isBusy() {
-			zzCurrent.refuseWorker("it applies entries after HandleRaftReady has returned")
+		isData := strings.HasPrefix(description, "data:")
+		n.hasWrittenData = n.hasWrittenData || isData
+		if isData && !n.raftWorker.isBusy() && !n.regionWorker.isBusy() {
+			zzCurrent.refuse("a worker of its own applies entries after HandleRaftReady has returned")
 		}
 		n.report.Writes = append(n.report.Writes, engine+" "+description)
 	}

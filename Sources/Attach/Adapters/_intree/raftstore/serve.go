@@ -120,6 +120,7 @@ func (n *zzNode) describe(command int64) {
 		state.Log = n.disk.log(n.commands)
 		answer.State, answer.Applied = state, n.newlyApplied(applied)
 		n.handed.advanced = applied
+		n.refuseIfNothingApplies()
 		n.collectReplies()
 	}
 	if n.isDown {

@@ -5,7 +5,7 @@ import zzprotocol "raftarium/shared/protocol"
 func zzGreeting() zzprotocol.Greeting {
 	greeting := zzprotocol.Greeting{Name: "TinyKV", Faults: "tinykv", Stage: zzStage, Written: zzWritten, Base: 5}
 	greeting.Untested = map[string]string{
-		"elections":   "there is no code yet that sends, takes and commits entries (part 2AB)",
+		"elections":   "there is no code yet that sends and accepts entries (part 2AB)",
 		"replication": "they need RawNode (part 2AC)",
 		"persistence": "handleSnapshot is empty and nothing sends a MsgSnapshot (part 2C)",
 	}[zzWritten]
