@@ -35,7 +35,7 @@ def test_the_skeletons_start_is_no_sign_of_replication(attach, lab):
     report = text(attach("--fuzz", "--runs", 8, lab=lab, habit="skeleton-start"))
     assert (
         "No failure in 8 runs that tested elections; log replication, restarts, and snapshots "
-        "were not tested, because Start still returns -1, -1, true"
+        "were not tested, because Start still returns index -1"
     ) in report
 
 

@@ -31,7 +31,7 @@ package struct AttachNarrator: Localizing {
     func reason(forLimitOf probe: StageProbe, _ greeting: Greeting) -> String? {
         guard probe.stage < .snapshots else { return nil }
         let isAdaptersStage = probe.stage == min(greeting.written ?? greeting.stage, greeting.stage)
-        if isAdaptersStage, [.adapter, .notSeen].contains(probe.limit),
+        if isAdaptersStage, [.adapter, .notSeen, .notReached].contains(probe.limit),
             let reason = greeting.untestedReason
         {
             return reason

@@ -95,7 +95,7 @@ package struct AttachReport {
     package var verdict: Verdict {
         guard failures.isEmpty else { return .broken }
         guard let tally = effort?.tally else { return .none }
-        return tally.runCount > max(tally.unfinishedCount, tally.abandonedCount / 10)
+        return tally.runCount > tally.unfinishedCount + tally.abandonedCount
             && probe.limit != .cutShort
             ? .none : .unfinished
     }

@@ -45,7 +45,9 @@ extension StepChecker {
             return
         }
         if index < 1 {
-            report(.service(.outOfOrder(index: index, expected: applied + 1)), by: node)
+            report(
+                .service(.outOfOrder(index: index, expected: applied + 1)), by: node,
+                isWarning: toleratesReapplying)
         } else if index <= self[node].restored, transition.old != nil {
             let violation = ApplyViolation.againAfterRestart(
                 index: index, snapshot: self[node].restored)
@@ -99,6 +101,13 @@ extension StepChecker {
         committed.append(entry)
         guard let count = holderCount(of: entry), count < majority else { return }
         if transition.new?.role == .leader { checkAcknowledgments(of: entry) }
+        if transition.new?.role == .follower, transition.isExact,
+            let commit = transition.new?.commit,
+            let told = transition.step.delivered?.message.commit,
+            transition.old?.commit ?? .max < index, told < index
+        {
+            report(.commit(.beyondLeader(commit: commit, leader: told)), by: node)
+        }
         let share = VoteShare(count: count, voters: nodes.count)
         report(.commit(.withoutMajority(index: index, share)), by: node)
     }

@@ -118,7 +118,11 @@ package struct AttachFuzzer: Sendable {
             failure = bare
         }
         let isMinor = failure.finding.isWarning || failure.ignoredRules != ignoredRules
-        let budget = ScheduleShrinker.budget / (isMinor ? 6 : 1)
+        // A step with a long log costs several times as much, and such a run has few commands.
+        let isLong = failure.schedule.commands.contains {
+            if case .burst = $0 { true } else { false }
+        }
+        let budget = ScheduleShrinker.budget / (isMinor || isLong ? 6 : 1)
         var best = ScheduleShrinker.shrink(
             failure, on: AnswerTree(adapter, shouldStop: shouldStop), budget: budget)
         if best.failing.ignoredRules != ignoredRules, best.isRepeatable,
@@ -129,8 +133,7 @@ package struct AttachFuzzer: Sendable {
             best = ShrunkFailure(alone, isRepeatable: true)
         }
         // A loop, a deadlock or a long log takes seconds each time.
-        guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic,
-            failure.finding.stall?.goal != .catchUp
+        guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic, !isLong
         else { return best }
         var (seed, spare) = (failure.schedule.setup.seed, budget / 4)
         // Whether a bug needs its pause shows in runs that have none.

@@ -229,7 +229,7 @@ extension FailingSchedule {
                 cluster.run(command)
                 return true
             } + schedule.commands.suffix(1)
-        return result.withoutStrictness(on: tree).withBursts
+        return result.withBursts
     }
 
     /// The same run with one command for three or more proposals in a row.
@@ -248,13 +248,6 @@ extension FailingSchedule {
         return result
     }
 
-    /// Leaves the option out of a story that does not need it. A stall ends sooner with it.
-    private func withoutStrictness(on tree: AnswerTree) -> FailingSchedule {
-        guard finding.rule != nil, finding.stall == nil else { return self }
-        var plain = schedule
-        plain.setup.isStrict = false
-        return trying(plain, on: tree).flatMap { $0.finding == finding ? $0 : nil } ?? self
-    }
 }
 
 /// A failure after shrinking.

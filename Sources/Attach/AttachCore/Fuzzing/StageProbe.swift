@@ -14,8 +14,8 @@ package struct StageProbe: Sendable {
         /// The calm run showed no sign of its code.
         case notSeen
         case noLeader
-        /// No command was applied, so no snapshot could be taken.
-        case nothingApplied
+        /// The calm run got stuck in an earlier stage.
+        case notReached
         /// The code failed before the calm run could show it.
         case failed
         /// The calm run used up its steps or its time.
@@ -65,7 +65,7 @@ package struct StageProbe: Sendable {
             case _ where obstacle != nil: .failed
             case _ where trial.cluster.isCutShort: .cutShort
             case _ where working == nil: .noLeader
-            case .persistence where working == .elections: .nothingApplied
+            case _ where working != stage: .notReached
             default: .notSeen
             }
     }
@@ -91,8 +91,10 @@ package struct StageProbe: Sendable {
                 trial = compacting
             }
             if outcome != .noSign { stage = max(stage, next) }
-            guard outcome == .works else { return }
-            working = next
+            if outcome == .works, working == next.previous { working = next }
+            // An adapter that reports its own signs makes further trials of broken code needless.
+            guard outcome == .works || outcome == .sign && tree.adapter.greeting.written == nil
+            else { return }
         }
     }
 

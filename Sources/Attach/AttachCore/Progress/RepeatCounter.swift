@@ -17,8 +17,10 @@ struct RepeatCounter {
             from: flight.from, message: flight.message, sender: cluster[flight.from].state,
             receiver: cluster[flight.to].state)
         arrival.message.call = nil
-        // Some requests carry a serial number or the time, for the log.
-        if flight.message.index != nil { arrival.message.data = [] }
+        // Some calls carry a serial number or the time, for the log.
+        if flight.message.call != nil, flight.message.kind == .append, flight.message.index != nil {
+            arrival.message.data = []
+        }
         let count = counts[arrival, default: 0] + 1
         counts[arrival] = count
         return count

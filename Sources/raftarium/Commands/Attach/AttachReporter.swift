@@ -78,9 +78,11 @@ struct AttachReporter {
             var store = AttachRun(try options.launch(next), ignoring: rules, isQuiet: options.json)
             hasStarted = true
             var search = search
-            let outdoesStore = raft.report.probe.outdoes(store.report.probe)
             let hasPassed = raft.report.verdict == .none
-            search.raftPackage = hasPassed ? .passed : .failed(outdoesStore: outdoesStore)
+            let outdoesStore = hasPassed || raft.report.probe.outdoes(store.report.probe)
+            // It may have passed only because a rule is ignored.
+            search.raftPackage =
+                hasPassed && rules.isEmpty ? .passed : .failed(outdoesStore: outdoesStore)
             try store.fuzz(search)
             raft.report.store = .tested(store.report)
             return (next, store)

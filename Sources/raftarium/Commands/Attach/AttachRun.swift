@@ -67,7 +67,9 @@ struct AttachRun {
             failures.append(failure)
         }
         // The raft package has passed by itself, so this is the only report of its bug.
-        if failures.isEmpty, case .passed = search.raftPackage, let failure = tally.firstAbandoned {
+        if failures.isEmpty, case .passed = search.raftPackage,
+            let failure = tally.firstAbandoned ?? failureInTrial
+        {
             (failures, fuzzer.raftPackage) = ([failure], nil)
         }
         let own = failures.filter { $0.ignoredRules == ignoredRules }

@@ -17,8 +17,8 @@ type startResult struct {
 	isLeader    bool
 }
 
-// skeletonResult is what Start returns on every node until the student begins part B.
-var skeletonResult = startResult{-1, -1, true}
+// isSkeletons reports whether Start has claimed a command with the index that the skeleton returns.
+func (r startResult) isSkeletons() bool { return r.isLeader && r.index == -1 }
 
 // How many ticks the role field may disagree with GetState, in case it is updated separately.
 const roleLagTicks = 8

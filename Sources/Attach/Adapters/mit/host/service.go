@@ -163,7 +163,7 @@ func (s *service) installSnapshot(message reflect.Value) {
 }
 
 func (s *service) mayInstall(term, index int64, data []byte) bool {
-	if !s.node.lab.hasCondInstallSnapshot() {
+	if !s.node.lab.hasCondInstallSnapshot() || s.node.server.isStrict && !s.node.lab.year.callsCondInstall() {
 		return true
 	}
 	monitor.Reach(monitor.BeforeCondInstall)
@@ -187,12 +187,10 @@ func (l *lab) hasSnapshots() bool {
 		method.Type.In(1) == reflect.TypeFor[int]() && method.Type.In(2) == reflect.TypeFor[[]byte]()
 }
 
-// hasCondInstallSnapshot reports whether the solution has this method of 2021 and 2022, and its
-// tester calls it.
+// hasCondInstallSnapshot reports whether the solution has this method of 2021 and 2022.
 func (l *lab) hasCondInstallSnapshot() bool {
 	method, ok := l.methods["CondInstallSnapshot"]
-	return ok && l.year.callsCondInstall() &&
-		reflect.Zero(l.raftType).Method(method.Index).Type() == reflect.TypeFor[func(int, int, []byte) bool]()
+	return ok && reflect.Zero(l.raftType).Method(method.Index).Type() == reflect.TypeFor[func(int, int, []byte) bool]()
 }
 
 // snapshotMarker lets the service find its snapshot inside a struct in which a solution has saved it.

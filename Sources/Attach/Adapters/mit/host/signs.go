@@ -19,7 +19,7 @@ type signs struct {
 
 func (s *signs) look(n *node) {
 	s.accepts = s.accepts || n.lastStart.index >= 1 || len(n.answer.Applied) > 0
-	s.hasSkeletonStart = s.hasSkeletonStart || n.lastStart == skeletonResult
+	s.hasSkeletonStart = s.hasSkeletonStart || n.lastStart.isSkeletons()
 	s.saves = s.saves || len(n.server.savedState()) > 0
 	s.hasCalledSnapshot = s.hasCalledSnapshot || n.server.hasSeenSnapshot
 	s.compacts = s.compacts || n.server.hasSeenSnapshot && len(n.server.savedSnapshot()) > 0
@@ -30,7 +30,7 @@ func (s *signs) look(n *node) {
 func (s *signs) conclude(p *profile, hasSnapshots bool) {
 	switch {
 	case s.hasSkeletonStart && !s.accepts:
-		p.Written, p.Untested = "elections", "Start still returns -1, -1, true, as in the skeleton"
+		p.Written, p.Untested = "elections", "Start still returns index -1, as in the skeleton"
 	case s.compacts:
 		p.Written = "snapshots"
 	case s.saves && !hasSnapshots:
