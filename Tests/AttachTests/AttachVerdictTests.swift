@@ -107,7 +107,7 @@ struct AttachVerdictTests {
         let plans = (1...50).map { RunPlan(seed: $0, Greeting(), .snapshots) }
         let expected: [RunPlan] = [
             .idle, .returningLeader, .blackout, .lossDuringCompaction, .unheardFollower,
-            .matchingTail, .staleSnapshot,
+            .matchingTail, .staleSnapshot, .compactedConflict,
         ]
         #expect(expected.filter { !plans.contains($0) } == [])
     }

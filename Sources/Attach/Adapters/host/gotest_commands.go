@@ -92,9 +92,9 @@ func (c *zzCluster) stabilize(commits bool, group ...uint64) {
 	}
 }
 
-// idle fails if four leaders in a row are deposed although nothing happens.
+// idle fails if one leader after another is deposed although nothing happens.
 func (c *zzCluster) idle() {
-	for deposed := 0; deposed < 4; deposed++ {
+	for start := c.ticks; c.ticks-start < zzPatience; {
 		c.stabilize(false)
 		term := c.states[c.leader()].term
 		for i := 0; c.leader() != 0 && c.states[c.leader()].term == term; i++ {

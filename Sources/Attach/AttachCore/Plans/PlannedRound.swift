@@ -45,6 +45,7 @@ struct PlannedRound {
         case .lossDuringCompaction: loseDuringCompaction(&random)
         case .unheardFollower: compactUnheard(&random)
         case .matchingTail: sendSnapshotOverTail(&random)
+        case .compactedConflict: compactConflict(&random)
         case .staleSnapshot: sendStaleSnapshot(&random)
         case .overtakenBySnapshot: overtake(&random)
         case .longDivergence: diverge
@@ -169,6 +170,24 @@ struct PlannedRound {
         }
         steps += [election, election, election, .awaitMessage(from: leader, to: follower)]
         return steps + [.deliver(from: leader, to: follower)]
+    }
+
+    /// The first leader keeps entries of its own. A later one starts at the end of its log, and has
+    /// to back up into what it compacts before it asks, or while the rejection is on its way.
+    private func compactConflict(_ random: inout Random) -> Steps {
+        let rest = all.subtracting([leader])
+        let commit = proposals(2) + [.replicate(among: rest)]
+        let compaction: Steps = rest.map { .run(.compact($0)) }
+        var steps = proposals(random.next(below: 3)) + [.replicate()]
+        steps +=
+            proposals(6, at: leader) + [.message(.drop, .from(leader)), .run(.elect(among: rest))]
+        steps += commit + random.pick([[], compaction]) + commit + rest.map { .run(.restart($0)) }
+        let rejection = PlanStep.then { cluster, _ in
+            let sender = cluster.leader ?? follower
+            return [.awaitMessage(from: sender, to: leader), .deliver(from: sender, to: leader)]
+        }
+        steps += [.message(.drop, .to(leader)), .run(.elect(among: rest)), rejection]
+        return steps + random.pick([[], commit, commit + compaction])
     }
 
     private func overtake(_ random: inout Random) -> Steps {

@@ -22,6 +22,8 @@ enum RunPlan: Equatable {
     case unheardFollower
     /// A snapshot arrives at a follower whose log matches it and is longer.
     case matchingTail
+    /// A follower reports a conflict at an index that the leader has compacted by then.
+    case compactedConflict
     /// The snapshot of a deposed leader arrives at its successor.
     case staleSnapshot
     /// One goroutine of a follower waits while that follower falls behind and gets a snapshot.
@@ -41,7 +43,7 @@ enum RunPlan: Equatable {
         if stage == .snapshots {
             plans += [.fallingBehind, .fallingBehind, .fallingBehind, .fallingBehind]
             plans += [.lossDuringCompaction, .unheardFollower]
-            if !greeting.hasStore { plans += [.matchingTail, .staleSnapshot] }
+            if !greeting.hasStore { plans += [.matchingTail, .staleSnapshot, .compactedConflict] }
             if !greeting.points.isEmpty { plans += [.overtakenBySnapshot, .overtakenBySnapshot] }
         }
         let points = greeting.pointsToInterrupt
@@ -84,7 +86,7 @@ enum RunPlan: Equatable {
         case .fallingBehind, .overtakenBySnapshot, .lossDuringCompaction:
             setup.snapshotEvery = random.pick([2, 3])
         case .unheardFollower: setup.snapshotEvery = setup.hasStore ? 2 : 0
-        case .matchingTail, .staleSnapshot, .interrupted: setup.nodeCount = 3
+        case .matchingTail, .staleSnapshot, .compactedConflict, .interrupted: setup.nodeCount = 3
         case .returningLeader: setup.nodeCount = random.pick([3, 5, 5])
         // The lab's test delays most replies by far more.
         case .longDivergence: (setup.nodeCount, setup.replyDelay) = (3, 50)

@@ -22,8 +22,8 @@ struct ProgressCheck {
     private static let catchUpTime = 24
     /// A cycle of calls that has lasted this long has outlived every timer and another proposal.
     private static let cycleTime = 100
-    /// An idle cluster may lose this many leaders, each within this many ticks, by bad luck.
-    private static let (unluckyLeaders, idleReign) = (3, 100)
+    /// A leader that stays for this many ticks has outlasted every election timeout.
+    private static let idleReign = 100
     /// How long the lab's tests wait for a command that they do not retry, and between two.
     private static let (agreementTime, idleTime) = (2_000, 1_000)
 
@@ -84,7 +84,7 @@ struct ProgressCheck {
     /// Fails if one leader after another is deposed, although nothing happens.
     mutating func idle(_ cluster: inout AttachedCluster) {
         let first = start
-        for _ in 0...ProgressCheck.unluckyLeaders {
+        while cluster.ticks - first < AttachedCluster.patience {
             start = cluster.ticks
             stabilize(&cluster)
             let end = cluster.ticks + ProgressCheck.idleReign

@@ -138,7 +138,8 @@ func (s *service) installSnapshot(message reflect.Value) {
 	data := message.FieldByName("Snapshot").Bytes()
 	if index <= 0 && len(data) == 0 {
 		// Only the tests that take snapshots look at this message.
-		if server := s.node.server; server.isStrict && server.snapshotEvery > 0 && s.mayInstall(term, index, data) {
+		server := s.node.server
+		if server.isStrict && (server.snapshotEvery > 0 || server.hasSeenSnapshot) && s.mayInstall(term, index, data) {
 			s.node.reject("TestSnapshotBasic", "an ApplyMsg has SnapshotValid set, but its Snapshot is empty")
 		}
 		return
