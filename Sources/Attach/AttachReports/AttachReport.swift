@@ -92,8 +92,16 @@ package struct AttachReport {
         (ignoredRules, self.hasOwnAdapter) = (rules, hasOwnAdapter)
     }
 
-    package var verdict: Verdict {
-        guard failures.isEmpty else { return .broken }
+    package var verdict: Verdict { failures.isEmpty ? ownVerdict : .broken }
+
+    /// Whether a failure is reported with a store only because no run without one has shown it.
+    func belongsToRaftPackage(_ item: Case) -> Bool {
+        effort?.tally.firstAbandoned != nil && item.failing.finding.isInRaftPackage
+    }
+
+    /// The verdict on the code of this layer itself.
+    var ownVerdict: Verdict {
+        guard failures.allSatisfy(belongsToRaftPackage) else { return .broken }
         guard let tally = effort?.tally else { return .none }
         return tally.runCount > tally.unfinishedCount + tally.abandonedCount
             && probe.limit != .cutShort

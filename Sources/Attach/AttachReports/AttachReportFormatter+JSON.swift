@@ -34,7 +34,7 @@ extension AttachReportFormatter {
             case .notBuilt(let reason): json.object("raftstore") { $0.field("problem", reason) }
             case .tested(let store):
                 json.object("raftstore") { json in
-                    json.field("verdict", store.verdict.rawValue)
+                    json.field("verdict", store.ownVerdict.rawValue)
                     layers.last?.writeEffort(to: &json)
                 }
             }
@@ -61,7 +61,8 @@ extension AttachReportFormatter {
     private func write(_ item: AttachReport.Case, to json: inout JSONText) {
         let (failing, finding) = (item.failing, item.failing.finding)
         json.field("rule", finding.ruleName)
-        json.field("layer", report.greeting.hasStore ? "raftstore" : "raft")
+        let isStores = report.greeting.hasStore && !report.belongsToRaftPackage(item)
+        json.field("layer", isStores ? "raftstore" : "raft")
         json.text("function", finding.function?.rawValue)
         json.text("statement", narrator.rule(of: finding))
         json.text("node", finding.node?.description)
