@@ -168,14 +168,19 @@ extension Simulation {
     /// another one.
     package func nobodyCanWin(_ term: Term) -> Bool {
         let rivals = campaigns.all.filter { $0.term == term && !$0.isPreVote }
-        guard !hasHadLeader(term), let quorum = rivals.last?.quorum,
+        guard !hasHadLeader(term), !rivals.isEmpty,
             rivals.allSatisfy({ $0.outcome == .ended && $0.isComplete || cannotWin($0) })
         else { return false }
-        let free = quorum.voters.filter { voter in
-            !rivals.contains {
-                $0.votes.granted.contains(voter) || $0[voter].reply?.isGranted == true
+        let everyone = NodeSet(first: nodes.count)
+        // A crash can undo a vote until a message has been sent on the strength of it.
+        let free = everyone.filter { voter in
+            !rivals.contains { rival in
+                voter == rival.candidate
+                    ? rival.ballots.contains { !$0.messages.isEmpty }
+                    : rival[voter].reply?.isGranted == true
             }
         }
-        return !quorum.isReached(by: NodeSet(free))
+        // During a membership change, each node may have another quorum.
+        return !everyone.contains { quorum(of: $0).isReached(by: NodeSet(free)) }
     }
 }

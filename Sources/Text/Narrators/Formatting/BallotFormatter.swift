@@ -7,7 +7,7 @@ package struct BallotFormatter: Localizing {
     package let l10n: Localizer
     private let campaign: Campaign
     private let cannotWin: Bool
-    /// Whether it is known that an unsent reply waits for a write.
+    /// Whether it is known that an unsent vote waits for a write.
     private let knowsDisks: Bool
 
     package init(_ campaign: Campaign, in world: Simulation, _ l10n: Localizer) {
@@ -155,7 +155,8 @@ package struct BallotFormatter: Localizing {
         case (_, .reply(.lost)): return forms("ballot.replyLost")
         case (.ignored, _), (.interrupted, _): return forms("ballot.noReply")
         case (_, .decided) where campaign.isComplete:
-            return forms(knowsDisks && !campaign.isPreVote ? "ballot.writing" : "ballot.unsent")
+            let isWriting = knowsDisks && !campaign.isPreVote && ballot.answer == .yes
+            return forms(isWriting ? "ballot.writing" : "ballot.unsent")
         case (_, .decided), (_, .reply(.unknown)): return forms("ballot.arrivalUnknown")
         case (_, .unasked), (_, .request(.unknown)): return []
         }
@@ -205,13 +206,13 @@ extension Ballot {
 }
 
 extension Simulation {
-    /// The campaigns that still matter: the running ones, those of the newest term, those that a
-    /// leader owes its term to, and the rivals of all these.
+    /// The campaigns that still matter: those that can win, those of the newest term, those that
+    /// a leader owes its term to, and the rivals of all these.
     package var currentCampaigns: [Campaign] {
         let newest = campaigns.all.map { $0.rank }.max()
         let ranks = campaigns.all.filter { campaign in
             guard campaign.outcome == .won, !campaign.isPreVote else {
-                return campaign.outcome == .running
+                return campaign.outcome == .running && !cannotWin(campaign)
             }
             let state = state(of: campaign.candidate)
             return state.role == .leader && state.term == campaign.term

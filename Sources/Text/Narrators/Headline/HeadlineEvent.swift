@@ -20,6 +20,9 @@ package struct HeadlineEvent: Sendable {
         switch event.kind {
         case .network(let change): return holds(change, in: world)
         case .termLost(let term, _):
+            // The event assumes that no link is restored before a request is resent.
+            let isOpen = world.contenders.contains { world.campaigns.latest(of: $0)?.term == term }
+            if isOpen { return false }
             return world.leader.map { world.nodes[$0.arrayIndex].peer.raft.term < term } ?? true
         case .order(.timersAligned):
             let running = world.nodes.count { world.timer(of: $0.id)?.kind == .election }

@@ -103,7 +103,10 @@ struct BallotColumnView {
         let forms = format.label(of: voter).flatMap {
             isRequest ? ["\(tip) \($0) "] : ["\($0) \(tip)", "\($0)\(tip)"]
         }
-        let text = TextMetrics.fitting(forms, columns: isRequest ? room - 1 : room, glyphs: glyphs)
+        // A shorter form leaves room to move, unless that would cost a refusal its reason.
+        let text =
+            forms.dropLast(isRequest ? 1 : 4).first { canvas.width($0) + 3 <= room }
+            ?? TextMetrics.fitting(forms, columns: isRequest ? room - 1 : room, glyphs: glyphs)
         let slack = room - canvas.width(text)
         let offset = FlightProgress(flight, at: cluster.world.now).head(in: slack + 1)
         let x = column.x + (isRequest ? slack - offset : offset)

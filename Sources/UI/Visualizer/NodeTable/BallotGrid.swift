@@ -133,9 +133,12 @@ struct BallotGrid: Localizing {
 
     /// Writes `last` below the entries that the voters of the newest campaign have compared.
     func markComparedEntries(on axis: LogAxis, _ canvas: inout Canvas) {
-        guard metrics.lines > 1, let campaign = columns.shown.last?.campaign else { return }
+        // A leader's matchIndex and nextIndex use the same line.
+        guard metrics.lines > 1, cluster.leaders.isEmpty,
+            let campaign = columns.shown.last?.campaign
+        else { return }
         let own = layout.nodes.lazy.compactMap { campaign[$0.id].differingLogs }.first?.candidate
-        for (node, y) in layout.nodes where cluster.progress(of: node) == nil {
+        for (node, y) in layout.nodes {
             guard let last = node == campaign.candidate ? own : campaign[node].differingLogs?.voter,
                 last == cluster.status(of: node).last, let cell = axis.column(of: last.index)
             else { continue }

@@ -126,18 +126,20 @@ struct Legend: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard !rect.isEmpty else { return }
         let glyphs = buffer.glyphs
-        let items = LegendSymbol.allCases.filter(symbols.contains).map { symbol in
-            (
-                symbol.sample(term: term, l10n, glyphs, hasTints: hasTints),
-                symbol.meanings(l10n)
-            )
-        }
+        let items = LegendSymbol.allCases.filter(symbols.contains)
+        // Only the symbols that there is room for are looked up, and each only once.
+        var known: [(sample: [StyledLine.Span], width: Int, meanings: [String])] = []
         func lines(longer count: Int) -> [StyledLine] {
             var (lines, used) = ([StyledLine()], 0)
-            for (index, (sample, meanings)) in items.enumerated() {
+            for index in items.indices where lines.count <= rect.height {
+                if index == known.count {
+                    let sample = items[index].sample(term: term, l10n, glyphs, hasTints: hasTints)
+                    let width = sample.reduce(2) { $0 + TextMetrics.width($1.text, glyphs: glyphs) }
+                    known.append((sample, width, items[index].meanings(l10n)))
+                }
+                let (sample, start, meanings) = known[index]
                 let meaning = meanings[index < count && !isWatched ? 1 : meanings.count - 1]
-                let width =
-                    TextMetrics.width(sample.map(\.text).joined() + meaning, glyphs: glyphs) + 2
+                let width = start + TextMetrics.width(meaning, glyphs: glyphs)
                 if used + width > rect.width {
                     lines.append(StyledLine())
                     used = 0
@@ -150,7 +152,9 @@ struct Legend: View {
             return lines
         }
         // Use the longer meanings for all, or for the entries. What does not fit at all is in help.
-        let fitting = [items.count, 3].map(lines).first { $0.count <= rect.height }
-        buffer.write(fitting ?? lines(longer: 0), in: rect)
+        for count in [items.count, 3, 0] {
+            let lines = lines(longer: count)
+            if lines.count <= rect.height || count == 0 { return buffer.write(lines, in: rect) }
+        }
     }
 }
