@@ -42,8 +42,8 @@ let neverOptimized = flags(.release, "-Onone", "-no-emit-module-separately-wmo")
 /// Removes the run-time exclusivity checks from the inner loops of text scanners.
 let uncheckedExclusivity = flags(.release, "-enforce-exclusivity=unchecked")
 
-/// The ncurses in macOS is older than 6.1, so `CNcurses` uses Homebrew's. Only its C files see those
-/// headers, and without modules, because the SDK has a module with headers of the same names.
+/// The ncurses in macOS is older than 6.1, so `CNcurses` uses Homebrew's. Only its C files see
+/// those headers, and without modules, because the SDK has a module with the same header names.
 let homebrewNcurses: [String] = [
     Context.environment["HOMEBREW_PREFIX"], "/opt/homebrew", "/usr/local",
 ]
