@@ -120,8 +120,8 @@ def test_goroutines_may_spin_after_kill(fuzz, lab):
 
 
 def test_no_ops_without_a_command_index_leave_the_checks_on(fuzz, lab):
-    report = fuzz(100, lab=lab, habit="hidden-no-ops", bug="figure-8", code=1)
-    assert report["failure"]["rule"] == "commitOnlyOwnTerm"
+    report = fuzz(100, lab=lab, habit="hidden-no-ops", bug="always-truncates", code=1)
+    assert report["failure"]["rule"] == "truncateOnlyConflict"
 
 
 # Plans
