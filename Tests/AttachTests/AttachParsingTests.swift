@@ -68,7 +68,7 @@ struct AttachParsingTests {
     func roundTrip() throws {
         let lines = [
             "cluster nodes=5 seed=7 base=5 snapshot-every=2 faults=lab blocking=7000ms "
-                + "reply-delay=50ms stagger=1 max-inflight=2 pre-vote=1", "step", "tick",
+                + "reply-delay=50ms stagger=1 strict=1 max-inflight=2 pre-vote=1", "step", "tick",
             "tick n2 3",
             "tick until sent", "timeout n1", "run 200ms n1 n2", "elect", "settle n4 n5", "recover",
             "recover leader", "propose leader", "propose n1 put x 1", "deliver n1 -> n2 3",
@@ -77,7 +77,7 @@ struct AttachParsingTests {
             "isolate n1", "cut n1 -> n2", "heal n1 -> n2", "heal n1", "heal", "stabilize",
             "stabilize leader n1 n2 n3",
             "task n1", "batch n1 3", "pause n2 applier/2", "resume n2", "resume",
-            "burst leader 250",
+            "burst leader 250", "idle",
         ]
         let schedule = try ScheduleParser.schedule(
             lines.joined(separator: " # comment\r\n"), defaultSetup: AttachSetup())
