@@ -387,6 +387,8 @@ function beginArticle() {
     event.currentTarget.href = `#step=${encodeURI(names[stopOf(article.at)])}`;
   });
   $('to-article').addEventListener('click', (event) => {
+    // Otherwise the player could still write its own URL before the hashchange event.
+    player.isOpen = false;
     const place = moments.findLastIndex((_, other) => stopOf(other) <= player.stop);
     event.currentTarget.href = `#at=${Math.max(0, place) + 1}`;
   });
