@@ -117,8 +117,14 @@ extension StepChecker {
         for follower in NodeSet(first: nodes.count) {
             let key = NodeTerm(node: follower, term: entry.committedIn)
             guard let state = self[follower].state, state.term == key.term,
-                (entry.index ..< .max).contains(acknowledged[key] ?? 0),
-                let term = entry.term, let own = state.log?.term(at: entry.index), own != term
+                (entry.index ..< .max).contains(acknowledged[key] ?? 0)
+            else { continue }
+            if let lost = self[follower].lostTail, lost.term == key.term, lost.to < entry.index,
+                entry.index <= lost.from, state.log.map(entry.isHeld) == false
+            {
+                report(.log(.lostByRestart(from: lost.from, to: lost.to)), by: follower)
+            }
+            guard let term = entry.term, let own = state.log?.term(at: entry.index), own != term
             else { continue }
             report(
                 .acceptedOtherEntry(leader: entry.node, index: entry.index, term: term, own: own),

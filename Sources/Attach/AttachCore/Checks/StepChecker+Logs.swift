@@ -69,6 +69,7 @@ extension StepChecker {
         let node = transition.node
         let entry = committed[first].flatMap { $0.isHeld(by: before) ? $0 : nil }
         if transition.isRestart {
+            self[node].lostTail = (old.term, before.lastIndex, first - 1)
             // A leader may commit with other nodes' copies before it has saved its own.
             guard let entry, holderCount(of: entry) ?? majority < majority else { return }
             return report(.log(.lostByRestart(from: before.lastIndex, to: first - 1)), by: node)

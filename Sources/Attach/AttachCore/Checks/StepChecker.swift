@@ -23,6 +23,8 @@ struct StepChecker {
         var ownVoteTerm: Int?
         /// The term in which it has restarted without a vote that it had reported.
         var lostVoteTerm: Int?
+        /// How its log ended before and after the last restart that shortened it, in which term.
+        var lostTail: (term: Int, from: Int, to: Int)?
         /// The latest term in which it has sent an AppendEntries.
         var appendTerm = 0
         /// Whether it has received something that may be a vote of any term.

@@ -173,7 +173,7 @@ struct PlannedRound {
     }
 
     /// The first leader keeps entries of its own. A later one starts at the end of its log, and has
-    /// to back up into what it compacts before it asks, or while the rejection is on its way.
+    /// to back up into what it compacts before it asks, or while the rejection is in flight.
     private func compactConflict(_ random: inout Random) -> Steps {
         let rest = all.subtracting([leader])
         let commit = proposals(2) + [.replicate(among: rest)]

@@ -14,14 +14,15 @@ import (
 type zzHanded struct {
 	zzprotocol.Handed
 	applied  uint64
-	advanced uint64 // RaftLog.applied after the last batch
+	advanced uint64            // RaftLog.applied after the last batch
+	terms    map[uint64]uint64 // of the committed entries, by index
 }
 
 func init() { zzraft.ZZOnReady = func(ready zzraft.Ready) { zzCurrent.takeReady(ready) } }
 
 func (d *zzDisk) handed() zzHanded {
 	hard, last := d.local.HardState, d.local.LastIndex
-	return zzHanded{applied: d.apply.AppliedIndex, Handed: zzprotocol.Handed{
+	return zzHanded{applied: d.apply.AppliedIndex, terms: map[uint64]uint64{}, Handed: zzprotocol.Handed{
 		Term: hard.GetTerm(), Vote: hard.GetVote(), Last: last, LastTerm: d.term(last),
 	}}
 }
@@ -55,7 +56,7 @@ func (n *zzNode) takeReady(ready zzraft.Ready) {
 		case entry.Index > h.applied+1, entry.Index != 0 && entry.Index <= h.advanced:
 			refuse("CommittedEntries", entry.Index, "the next index to apply is", h.applied+1)
 		case entry.Index > h.applied:
-			h.applied = entry.Index
+			h.applied, h.terms[entry.Index] = entry.Index, entry.Term
 		}
 	}
 }

@@ -25,10 +25,14 @@ func (n *zzNode) refuseApplyWorker() {
 
 // refuseIfNothingApplies notices that the node's first write has gone to a worker that never runs.
 func (n *zzNode) refuseIfNothingApplies() {
-	if zzApplyWorker == "" || n.hasWrittenData {
+	if zzApplyWorker == "" || n.hasWrittenData || len(n.answer.Problems) > 0 {
 		return
 	}
 	for _, entry := range n.answer.Applied {
+		// The command is read from the disk, and a faulty Raft may have committed another entry.
+		if index := uint64(entry.Index); n.handed.terms[index] != n.disk.term(index) {
+			continue
+		}
 		for _, call := range n.calls {
 			if call.isWrite && call.command == entry.Command {
 				n.refuseApplyWorker()

@@ -26,7 +26,7 @@ func standingFields(raft reflect.Type) []*field {
 		pick(fields, isBool, leaderFlagName))
 }
 
-// standing returns a text that changes with the node's role or term.
+// standing returns a string that changes with the node's role or term.
 func (n *node) standing() (text string) {
 	for _, f := range n.lab.standingFields {
 		v := f.value(n.raft)

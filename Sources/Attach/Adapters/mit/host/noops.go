@@ -12,7 +12,7 @@ import (
 // satisfy them by counting only commands in Start, applyCh and Snapshot. The service then puts
 // those no-ops back, so that all that the adapter reports is in the indexes of the log.
 
-// hiddenNoOp stands in the service's state for an entry that has no command index.
+// hiddenNoOp marks an entry of the service's state that has no command index.
 const hiddenNoOp = -1
 
 // commandCount returns the command index of the last of these entries.
