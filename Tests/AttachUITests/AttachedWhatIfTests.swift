@@ -41,6 +41,14 @@ struct AttachedWhatIfTests {
         #expect(screen[1].isAlive && !screen[2].isAlive)
     }
 
+    @Test("a command says why the code could not run it")
+    func brokenDriver() throws {
+        let screen = try AttachedScreen()
+        screen.model.runner = try lostElection().model.runner
+        screen.type("crash n2")
+        #expect(screen.model.input.hasError)
+    }
+
     @Test("a recording says that it needs the code")
     func recording() throws {
         var model = Model(walkthrough: try open(lostElection().recording()))

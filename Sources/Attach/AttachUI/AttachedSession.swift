@@ -10,9 +10,9 @@ import Visualizer
 package final class AttachedSession: LiveCluster, @unchecked Sendable {
     package typealias Build = () throws(AttachedCode.BuildFailure) -> AttachedCode
 
-    private(set) var driver: ClusterDriver
-    /// What went wrong since the user was last told.
-    var failure: ClusterDriver.Failure?
+    private(set) var runner: AttachedRunner
+    package var nodes: any AttachedNodes { runner }
+    var driver: ClusterDriver { runner.driver }
 
     private let name: String
     private let arguments: String
@@ -59,20 +59,8 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
         arguments =
             (isCommand ? "--command " : "") + ShellWord.quoted(name)
             + (driver.setup.hasStore && !isCommand ? " --layer raftstore" : "")
-        (self.driver, self.name, self.startBuild) = (driver, name, startBuild)
+        (runner, self.name, self.startBuild) = (AttachedRunner(driver), name, startBuild)
         showsIntroduction = showsNotes
-    }
-
-    package func extend(_ runner: inout SessionRunner, until end: VirtualTime) -> Bool {
-        advance(&runner, until: end)
-    }
-
-    func advance(_ runner: inout SessionRunner, until end: VirtualTime?) -> Bool {
-        guard failure == nil else { return false }
-        do { return try driver.advance(&runner, until: end) } catch {
-            failure = error
-            return false
-        }
     }
 
     package func catchUp(_ model: inout Model) -> Bool {
@@ -108,14 +96,12 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
         return true
     }
 
-    /// Tells the user what went wrong in the steps that were added since the last call.
-    /// - Returns: false if there is nothing to tell.
     @discardableResult
-    func announce(in model: inout Model) -> Bool {
+    package func announce(in model: inout Model) -> Bool {
         let (l10n, before) = (model.l10n, announced)
         let finding = model.world.missteps.last
         announced = (driver.stepCount, driver.departures, finding)
-        if let failure = failure.take() {
+        if let failure = runner.failure.take() {
             model.pause()
             model.showError(failure.message(l10n))
         } else if driver.departures > before.departures {
@@ -200,7 +186,7 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
     }
 
     private func show(_ runner: SessionRunner, of new: ClusterDriver, in model: inout Model) {
-        (driver, unfinished) = (new, nil)
+        (self.runner, unfinished) = (AttachedRunner(new), nil)
         model.replaceSession(with: runner)
         announced = (new.stepCount, new.departures, model.world.missteps.last)
     }

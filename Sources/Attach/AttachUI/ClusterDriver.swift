@@ -45,6 +45,13 @@ final class ClusterDriver {
         narrator = AttachNarrator(l10n)
     }
 
+    /// A driver that knows the same steps, and keeps its new ones to itself.
+    init(copying other: ClusterDriver) {
+        (code, setup, ignoredRules) = (other.code, other.setup, other.ignoredRules)
+        (tree, narrator, points) = (other.tree, other.narrator, other.points)
+        details = other.details
+    }
+
     var greeting: Greeting { code.adapter.greeting }
     /// How many steps have been added, on all branches.
     var stepCount: Int { points.count }
@@ -132,11 +139,6 @@ final class ClusterDriver {
             }
         try run(.run(command), in: &runner)
         return true
-    }
-
-    /// How long `run until` waits for its condition.
-    func span(ofWait limit: Duration) -> Duration {
-        limit < Command.patience ? limit : .milliseconds(greeting.tick * AttachedCluster.patience)
     }
 
     // MARK: The history

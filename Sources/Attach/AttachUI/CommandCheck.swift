@@ -4,18 +4,8 @@ import Narrators
 import RaftSim
 
 /// Says why a command does nothing. The prompt refuses such a command, and a replay reports it.
-package struct CommandCheck: Localizing {
-    package let l10n: Localizer
-
-    package init(_ l10n: Localizer) { self.l10n = l10n }
-
-    /// Runs a command.
-    /// - Returns: why it did nothing; nil if it did what it says.
-    package func run(_ command: ClusterCommand, on cluster: inout AttachedCluster) -> String? {
-        let (reason, before) = (refusal(of: command, in: cluster), cluster)
-        cluster.run(command)
-        return reason ?? shortfall(of: command, from: before, to: cluster)
-    }
+struct CommandCheck: Localizing {
+    let l10n: Localizer
 
     /// What a command has not achieved, although it ran.
     func shortfall(

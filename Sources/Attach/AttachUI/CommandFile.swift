@@ -2,6 +2,7 @@ import AttachCore
 import AttachReports
 import Narrators
 import RaftSim
+import Visualizer
 
 /// A list of commands for `attach --replay`.
 package struct CommandFile {
@@ -71,115 +72,52 @@ package struct CommandFile {
         -> Result
     {
         var result = Result(schedule: Schedule(setup.fitting(adapter.greeting)))
-        var session = LazySession(
+        let runner = AttachedRunner(
             ClusterDriver(AttachedCode(adapter), setup, ignoring: rules, l10n))
-        var sources: [Line] = []
-        var notes: [(line: Line, reason: String)] = []
+        // Nothing is recorded, so the limits of a recording don't apply.
+        var session =
+            (try? runner.driver.newSession())?.history.map(SessionRunner.init) ?? SessionRunner()
+        session.history?.remainingMoves = nil
         for line in lines {
-            do {
-                let commands = try session.commands(for: line.command, after: result.schedule, l10n)
-                result.schedule.commands += commands.all
-                // What follows from one line need not all have an effect.
-                sources += commands.all.map { _ in
-                    (commands.all.count == 1 ? line.number : 0, line.text, line.command)
-                }
-                if let reason = commands.note { notes.append((line, reason)) }
-            } catch {
-                notes.append((line, error.reason))
+            guard session.history != nil, !session.hasStoppingFinding else {
+                // Keep the commands that need no cluster, for a build that gets further.
+                guard case .own(let text) = line.command else { continue }
+                var parser = ScheduleParser(text, nodeCount: setup.nodeCount)
+                if let command = try? parser.command() { result.schedule.commands.append(command) }
+                continue
             }
-        }
-        var cluster = AttachedCluster(setup, on: AnswerTree(adapter), ignoring: rules)
-        var last = Int.max
-        for (command, line) in zip(result.schedule.commands, sources) {
-            let reason = CommandCheck(l10n).run(command, on: &cluster)
-            if let reason, line.number > 0 { notes.append((line, reason)) }
-            guard cluster.failure != nil else { continue }
-            last = line.number > 0 ? line.number : last
-            break
-        }
-        result.notes = notes.filter { $0.line.number <= last }.sorted {
-            $0.line.number < $1.line.number
-        }.map {
-            let text = PrintedOutput.line(
-                String($0.line.text.drop(while: \.isWhitespace)), limit: 60)
-            return l10n.say(
-                isRecorded ? "live.idleCommand" : "live.idleLine",
-                [
-                    "line": $0.line.number, "command": text,
-                    "reason": $0.reason.hasSuffix(".") ? String($0.reason.dropLast()) : $0.reason,
-                ])
+            let (commands, outcome) = runner.resolve(line.command, in: &session, l10n)
+            result.schedule.commands += commands
+            guard var reason = outcome.problem else { continue }
+            if reason.hasSuffix(".") { reason.removeLast() }
+            let text = PrintedOutput.line(String(line.text.drop(while: \.isWhitespace)), limit: 60)
+            result.notes.append(
+                l10n.say(
+                    isRecorded ? "live.idleCommand" : "live.idleLine",
+                    ["line": line.number, "command": text, "reason": reason]))
         }
         return result
     }
 }
 
-/// A session that runs the commands of a file only once a line needs the state of the cluster.
-private struct LazySession {
-    private let driver: ClusterDriver
-    private var runner: SessionRunner?
-    /// How many commands it has run.
-    private var count = 0
-
-    init(_ driver: ClusterDriver) { self.driver = driver }
-
-    /// - Returns: the commands, and a note if they fall short of what the line asks for.
-    mutating func commands(for line: AttachedLine, after schedule: Schedule, _ l10n: Localizer)
-        throws(CommandTranslator.Refusal) -> (all: [ClusterCommand], note: String?)
+extension AttachedRunner {
+    /// Runs a line of a file, and returns the commands that repeat it.
+    fileprivate func resolve(
+        _ line: AttachedLine, in session: inout SessionRunner, _ l10n: Localizer
+    )
+        -> (commands: [ClusterCommand], outcome: CommandOutcome)
     {
-        if case .own(let text) = line {
-            var parser = ScheduleParser(text, nodeCount: schedule.setup.nodeCount)
-            if let command = try? parser.command() { return ([command], nil) }
+        guard case .script(let script) = line, case .runUntil = script.command else {
+            return act(line, isForced: true, in: &session, l10n)
         }
-        let cluster: AttachedCluster
-        var session: SessionRunner
-        do throws(ClusterDriver.Failure) {
-            if let known = runner.take() {
-                session = known
-            } else {
-                session = try driver.newSession()
-            }
-            try driver.run(schedule.commands[count...].map(SessionCommand.run), in: &session)
-            cluster = try driver.cluster(in: &session)
-        } catch {
-            count = 0
-            throw CommandTranslator.Refusal(reason: error.message(l10n))
-        }
-        (runner, count) = (session, schedule.commands.count)
-        guard let world = session.history?.world, cluster.failure == nil else { return ([], nil) }
-        if case .script(let script) = line,
-            case .runUntil(let condition, let limit) = script.command
-        {
-            if let refusal = world.refusal(toAwait: condition) {
-                throw CommandTranslator.Refusal(reason: ErrorFormatter(l10n).message(refusal))
-            }
-            return commands(until: condition, within: limit, from: session, l10n)
-        }
-        return (
-            try CommandTranslator(cluster: cluster, world: world, l10n: l10n).commands(for: line),
-            nil
-        )
-    }
-
-    /// Tries on a copy how far the cluster has to run, as the prompt would.
-    private func commands(
-        until condition: Condition, within limit: Duration, from start: SessionRunner,
-        _ l10n: Localizer
-    ) -> (all: [ClusterCommand], note: String?) {
-        guard let before = start.history else { return ([], nil) }
-        var trial = start
-        let (span, steps) = (driver.span(ofWait: limit), driver.stepCount)
-        defer { driver.discardSteps(after: steps) }
-        let (end, sent) = (before.world.now + span, before.world.network.sentByKind)
-        while !trial.holds(condition, since: sent), trial.history?.world.now ?? end < end,
-            (try? driver.advance(&trial, until: end)) == true
-        {}
-        guard let history = trial.history else { return ([], nil) }
-        let entries = RecordedBranch(history.branch, in: history).entries
-        let added = entries.drop { $0.lastStep <= before.stepCount }.compactMap(
-            \.command.clusterCommand)
-        let isDone = trial.holds(condition, since: sent) || history.world.verdict.isStopped
-        let note = l10n.say("notice.notWithin", ["condition": condition, "span": span])
-        return (joiningTicks(added), isDone ? nil : note)
+        var trial = session
+        let start = session.history?.stepCount ?? 0
+        let outcome = advance(script.command, isTickByTick: true, in: &trial, l10n)
+        let entries = trial.history.map { RecordedBranch($0.branch, in: $0).entries } ?? []
+        let commands = joiningTicks(
+            entries.drop { $0.lastStep <= start }.compactMap(\.command.clusterCommand))
+        try? driver.run(commands.map(SessionCommand.run), in: &session)
+        return (commands, outcome)
     }
 
     /// Writes the ticks after which every message was delivered as one `run`.

@@ -393,12 +393,16 @@ struct ActionFixture: Sendable {
 }
 
 /// Stands in for attached code, and shows the lines that it gets.
-private final class EchoingCluster: LiveCluster {
+private final class EchoingCluster: LiveCluster, AttachedNodes {
+    var nodes: any AttachedNodes { self }
+    func copy() -> any AttachedNodes { self }
+    func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
+    func announce(in model: inout Model) -> Bool { false }
     func takes(_ word: String) -> Bool { false }
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String? { nil }
     func refusal(of action: Action, _ l10n: Localizer) -> String? { nil }
     func step(to level: Detail, at node: NodeID?, in model: inout Model) {}
-    func extend(_ runner: inout SessionRunner, until end: VirtualTime) -> Bool { false }
+    func extend(_ runner: inout SessionRunner, until end: VirtualTime?) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
     let isBuilding = false
     func cancelBuild(in model: inout Model) {}

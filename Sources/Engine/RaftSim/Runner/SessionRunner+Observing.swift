@@ -65,6 +65,10 @@ extension SessionRunner {
             all.first { word == "S\($0.rawValue)" }
         }
         switch keyword {
+        // Playing adds `step` and `tick`.
+        case "DO" where subject != "cluster" && fields != "step" && fields != "tick":
+            return .action(fields)
+        case "AIM": return .intent(fields)
         case "PRINT": return nodes.first.map { .printed($0, text) }
         case "FINDING", "WARNING":
             return .finding(

@@ -39,6 +39,14 @@ extension History {
         fork(named: name, from: branch, moves: self.moves, step: world.steps, time: world.now)
     }
 
+    /// Starts a branch after a move of the current one, and lifts all limits. This is for a copy of
+    /// the history that is thrown away.
+    package mutating func forkTrial(afterMove move: Int) {
+        (limits, exceededLimit, remainingMoves) = (nil, nil, nil)
+        go(toMove: move, clock: .start)
+        fork(named: freeName(), from: branch, moves: moves, step: world.steps, time: world.now)
+    }
+
     public mutating func switchBranch(to name: String) throws(BranchError) {
         switchBranch(to: try found(name).id)
     }

@@ -117,6 +117,7 @@ struct WatchedLog: Sendable {
     private(set) var reported: KnownFields = []
     /// The name of the user's code, if the cluster is attached.
     var attachedName: String?
+    private(set) var actionSteps: [Int] = []
 
     var count: Int { items.count }
 
@@ -125,6 +126,7 @@ struct WatchedLog: Sendable {
     mutating func append(_ line: ObservedLine, parts: [AttachedPart] = []) {
         if case .event(let event, _) = line.meaning { note(event) }
         for case .event(let event, _) in parts { note(event) }
+        if case .action = parts.first { actionSteps.append(count + 1) }
         let time = VirtualTime(
             microseconds: min(Microseconds(line.time), VirtualTime.end.microseconds))
         items.append(Item(time: max(items.last?.time ?? .start, time), line: line, parts: parts))
@@ -139,6 +141,7 @@ struct WatchedLog: Sendable {
     func forked(atStep step: Int) -> WatchedLog {
         var log = self
         if attachedName != nil { log.items.removeEnd(from: step) }
+        log.actionSteps.removeAll { $0 > step }
         return log
     }
 }

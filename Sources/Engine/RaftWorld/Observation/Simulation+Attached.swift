@@ -3,6 +3,10 @@ import RaftCore
 
 /// One thing that happened during a step of an attached cluster.
 package enum AttachedPart: Sendable {
+    /// The step begins an action of the user, as it ran.
+    case action(String)
+    /// That action as the user gave it, such as `crash leader`.
+    case intent(String)
     case event(ObservedEvent, command: String?)
     /// A change to the network, a timer that fired, or the end of a stop.
     case input(Input)
@@ -93,6 +97,7 @@ extension Simulation {
         _ part: AttachedPart, answering request: Flight?, into trace: inout [Event]
     ) {
         switch part {
+        case .action, .intent: break
         case .event(let event, let command):
             take(event, command, "", into: &trace)
             if case .state = event.kind {} else { observation?.store?.take(event) }
@@ -165,9 +170,19 @@ extension AttachedPart {
     fileprivate var followsChanges: Bool {
         switch self {
         case .sent, .finding: true
-        case .event, .input, .entry, .indexes, .printed, .store: false
+        case .action, .intent, .event, .input, .entry, .indexes, .printed, .store: false
         }
     }
+}
+
+extension Branch {
+    /// What happened in a step of an attached cluster; empty for any other cluster.
+    package func attachedParts(ofStep step: Int) -> [AttachedPart] {
+        watchedLog.item(at: step - 1)?.parts ?? []
+    }
+
+    /// The steps of an attached cluster that begin an action of the user.
+    package var actionSteps: [Int] { watchedLog.actionSteps }
 }
 
 extension History {

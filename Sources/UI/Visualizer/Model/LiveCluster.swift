@@ -1,22 +1,22 @@
 import Narrators
 import RaftSim
 
-/// The user's own code behind an attached cluster. It runs the model's commands, and adds what the
-/// nodes did to the model's history. Only the main loop calls it.
+/// Connects the screen to the user's own code. Only the main loop calls it.
 package protocol LiveCluster: AnyObject, Sendable {
+    var nodes: any AttachedNodes { get }
     /// Whether a line that begins with this word is for the cluster itself.
     func takes(_ word: String) -> Bool
     /// Why the nodes cannot do what this script command or action asks for; nil if they can.
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String?
     func refusal(of action: Action, _ l10n: Localizer) -> String?
-    /// Runs a line.
-    /// - Returns: false if the model should run it, as it does captions and branch commands.
+    /// Runs `rebuild` and `cluster`, which replace the session.
+    /// - Returns: false for any other line.
     func perform(_ line: String, in model: inout Model) -> Bool
     /// Steps forward to the next row of a level of detail and, if one is given, of a node.
     func step(to level: Detail, at node: NodeID?, in model: inout Model)
-    /// Extends the current branch by what happens next.
-    /// - Returns: false if nothing happens by `end`.
-    func extend(_ runner: inout SessionRunner, until end: VirtualTime) -> Bool
+    /// Tells the user what went wrong in the steps that were added since the last call.
+    /// - Returns: false if there is nothing to tell.
+    @discardableResult func announce(in model: inout Model) -> Bool
     /// Tells the user about new findings, and about a build that has ended.
     /// - Returns: whether the model has changed.
     func catchUp(_ model: inout Model) -> Bool

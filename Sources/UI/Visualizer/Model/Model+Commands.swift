@@ -60,60 +60,49 @@ extension Model {
     /// - Parameter echo: what the notice calls the line.
     package mutating func perform(_ text: String, echo: String? = nil) {
         if live?.perform(text, in: &self) == true { return }
-        do throws(ParseError) {
-            guard let line = try SessionParser().parseLine(text) else { return }
-            perform(line, text: echo ?? text)
-        } catch {
-            showError(ParseErrorFormatter(l10n).message(error))
+        let (branch, parent) = (history.current, history.branch.name)
+        let (options, requestCount) = (world.options, world.requests.count)
+        let echo = l10n.withDisplayNames(echo ?? text)
+        guard let outcome = player.run(text, with: commands) else { return }
+        if world.requests.count > requestCount,
+            case .propose = (try? SessionParser().parseLine(text))?.command
+        {
+            why.request = world.requests.count
         }
+        applyOptions(changedFrom: options)
+        switch outcome {
+        case .done(let line):
+            confirm(line, text: echo, branchedFrom: history.current > branch ? parent : nil)
+        case .advanced(let condition):
+            pause()
+            if let condition { showNotice(l10n.say("notice.stopped", ["condition": condition])) }
+        case .newCluster(let plan): restart(plan, typedAs: text)
+        case .refused(let reason): showNotice(reason, of: echo, isError: true)
+        case .failed(let message): showError(message)
+        }
+        live?.announce(in: &self)
         synchronize()
         updateForecast()
     }
 
     /// Runs the command of a key or a menu item.
     mutating func perform(_ command: Command) {
-        if live?.perform("\(command)", in: &self) == true { return }
-        var text = "\(command)"
         // A key's crash always loses the unsynced writes, so its echo need not say so.
-        if case .crash(let node, 0, _) = command {
-            text = l10n.say("status.crash", ["target": node])
-        }
-        perform(SessionLine(command), text: text)
-        synchronize()
-        updateForecast()
+        guard case .crash(let node, 0, _) = command else { return perform("\(command)") }
+        perform("\(command)", echo: l10n.say("status.crash", ["target": node]))
     }
 
-    private mutating func perform(_ line: SessionLine, text: String) {
-        let text = l10n.withDisplayNames(text)
-        if case .cluster(var plan) = line.command {
-            // Use the `ordered` default of a new session, unless the line sets it.
-            let isNamed = text.split(separator: " ").contains { $0.hasPrefix("ordered=") }
-            if !isNamed { plan.options.ordered = Options.ofNewSession.ordered }
-            do {
-                if !plan.namesRules, let rules = preferences.rules { try plan.adopt(rules) }
-            } catch {
-                return showError(ErrorFormatter(l10n).message(error))
-            }
-            return restart(plan)
+    private mutating func restart(_ plan: ClusterPlan, typedAs text: String) {
+        var plan = plan
+        // Use the `ordered` default of a new session, unless the line sets it.
+        let isNamed = text.split(separator: " ").contains { $0.hasPrefix("ordered=") }
+        if !isNamed { plan.options.ordered = Options.ofNewSession.ordered }
+        do {
+            if !plan.namesRules, let rules = preferences.rules { try plan.adopt(rules) }
+        } catch {
+            return showError(ErrorFormatter(l10n).message(error))
         }
-        let branch = history.current
-        let parent = history.branch.name
-        let before = world.options
-        let requestCount = world.requests.count
-        let outcome = player.run(line)
-        if case .propose = line.command, world.requests.count > requestCount {
-            why.request = world.requests.count
-        }
-        if let failure = outcome.failure {
-            showError(ErrorFormatter(l10n).message(failure))
-        } else if let refusal = outcome.refusal {
-            let reason =
-                refusal == .wrongState ? line.command.disabledReason(in: world, l10n) : nil
-            showNotice(reason ?? ErrorFormatter(l10n).message(refusal), of: text, isError: true)
-        } else {
-            confirm(line, text: text, branchedFrom: history.current > branch ? parent : nil)
-        }
-        applyOptions(changedFrom: before)
+        restart(plan)
     }
 
     /// Runs a command without confirming it, and returns whether it succeeded.
@@ -124,10 +113,12 @@ extension Model {
     }
 
     /// Confirms what a line did. Most lines are just echoed.
-    private mutating func confirm(_ line: SessionLine, text: String, branchedFrom parent: String?) {
-        switch (line.command, world.leaderOfTimers, world.verdict) {
-        case (.narration(.say(let narration)), _, _) where line.moment == nil: showNotice(narration)
-        case (.narration(.look(let target)), _, _) where line.moment == nil:
+    private mutating func confirm(_ line: SessionLine?, text: String, branchedFrom parent: String?)
+    {
+        switch (line?.command, world.leaderOfTimers, world.verdict) {
+        case (.narration(.say(let narration)), _, _) where line?.moment == nil:
+            showNotice(narration)
+        case (.narration(.look(let target)), _, _) where line?.moment == nil:
             look(at: target)
             showNotice(text)
         case (.timers(.align), let leader?, _):
@@ -137,9 +128,11 @@ extension Model {
                     "notice.noSplitVote", ["leader": leader, "crash": keys.0, "align": keys.1]))
         case (.goOn, _, .overruled(let violation)):
             showNotice(l10n.say("notice.wentOn", ["invariant": l10n.name(violation.invariant)]))
+        case (.goOn, _, .found) where parent == nil: showNotice(l10n.say("live.wentOn"))
         case (.branch, _, _): showNotice(text)
         default:
-            let text = PartialCompaction(line.command, in: world)?.sentence(l10n) ?? text
+            let text =
+                line.flatMap { PartialCompaction($0.command, in: world) }?.sentence(l10n) ?? text
             guard let parent else { return showNotice(text) }
             // Acting in the past starts a branch that the user did not ask for, so say so.
             let branch = history.branch.name

@@ -136,7 +136,7 @@ struct Player: Sendable {
     mutating func playMove(until end: VirtualTime) -> VirtualTime? {
         if let live, history.isAtTip {
             playback.sentBefore = world.network.sentByKind
-            if live.extend(&runner, until: end) { return world.now }
+            if live.nodes.extend(&runner, until: end) { return world.now }
         }
         guard let due = runner.history?.nextStepTime(), due <= end else {
             runner.history?.advance(to: end)
@@ -223,9 +223,9 @@ struct Player: Sendable {
     // MARK: Commands
 
     /// Runs a script line so that one step back undoes it.
-    mutating func run(_ line: SessionLine) -> SessionRunner.Outcome {
+    mutating func run(_ line: String, with commands: CommandRunner) -> CommandOutcome? {
         let (origin, changes) = (history.moves, StepChanges(before: world))
-        let outcome = runner.run(line)
+        let outcome = commands.run(line, in: &runner)
         guard history.moves > origin else { return outcome }
         if !playback.isPlaying { stepOrigins.append(origin) }
         playback.changes = playback.isPlaying ? nil : changes

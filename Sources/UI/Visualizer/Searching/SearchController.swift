@@ -14,7 +14,7 @@ package struct SearchController: Sendable {
     private final class Job: @unchecked Sendable {
         var shrinker: Shrinker?
         var explorer: Explorer?
-        var whatIf: WhatIf?
+        var whatIf: EditedReplay?
 
         init(shrinker: Shrinker? = nil, explorer: Explorer? = nil) {
             self.shrinker = shrinker
@@ -28,7 +28,7 @@ package struct SearchController: Sendable {
         case story(String)
         case page(TextPage)
         case notice(Notice)
-        case whatIf(WhatIf)
+        case whatIf(EditedReplay)
         /// The session with a new branch that follows the path, and where the path's steps end.
         case path(SessionRunner, start: Place, stops: [Place], answer: String)
     }
@@ -42,7 +42,7 @@ package struct SearchController: Sendable {
 
     mutating func start(_ shrinker: Shrinker) { job = Job(shrinker: shrinker) }
 
-    mutating func start(_ whatIf: WhatIf) {
+    mutating func start(_ whatIf: EditedReplay) {
         job = Job()
         job?.whatIf = whatIf
     }

@@ -25,7 +25,7 @@ extension Model {
     /// Goes to the next or the previous caption.
     /// - Returns: false if the branch has no captions.
     mutating func turnPage(forward: Bool) -> Bool {
-        let places = narrationHere.filter(\.narration.isCaption).map(\.place.moves)
+        let places = runner.narrationHere.filter(\.narration.isCaption).map(\.place.moves)
         let here = history.moves
         if let moves = forward
             ? places.first(where: { $0 > here }) : places.last(where: { $0 < here })
@@ -103,17 +103,18 @@ extension Model {
             }
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
-        let whatIf = try WhatIf(
-            replacing: first..<end, with: line, at: isAtCursor ? world.now : old?.time, in: self,
-            title: l10n.withDisplayNames(title))
+        var whatIf = try EditedReplay(
+            replacing: first..<end, with: line, at: isAtCursor ? world.now : old?.time, in: runner,
+            commands)
+        whatIf.notes = [l10n.withDisplayNames(title)]
         searches.start(whatIf)
         advanceSearch()
     }
 
     /// Continues on the new branch, and compares it with the original.
-    mutating func adopt(_ whatIf: WhatIf) {
+    mutating func adopt(_ whatIf: EditedReplay) {
         let (original, options) = (history.place, world.options)
-        runner = whatIf.model.runner
+        runner = whatIf.session
         _ = selection.stepOut()
         why.forgetPath()
         playback.jumps.leave(original)

@@ -17,6 +17,9 @@ struct PastAction {
     let resolved: String
     /// Nil for attached code, whose actions follow the previous step at once.
     var time: VirtualTime?
+
+    /// `resolved` as a command; nil if only attached code has that command.
+    var command: Command? { (try? SessionParser().parseLine(resolved))?.command }
 }
 
 extension History {
@@ -30,35 +33,32 @@ extension History {
             let resolved = line.hasPrefix("set ") ? line : "\(entry.input)"
             return PastAction(line: line, resolved: resolved, time: entry.time)
         }
-        // AttachedSessions.md describes these parts. Playing adds the commands that are left out.
-        guard world.source.isAttached, step > 1, let text = world.logLine(ofStep: step)?.text
-        else { return nil }
-        let parts = text.split(separator: "\n", maxSplits: 3)
-        func part(_ keyword: String) -> String? {
-            parts.first { $0.hasPrefix(keyword) }.map { String($0.dropFirst(keyword.count)) }
-        }
-        guard let command = part("DO "), command != "step", command != "tick" else { return nil }
-        return PastAction(line: part("AIM ") ?? command, resolved: command)
+        let parts = branch.attachedParts(ofStep: step)
+        guard case .action(let command) = parts.first else { return nil }
+        for case .intent(let line) in parts { return PastAction(line: line, resolved: command) }
+        return PastAction(line: command, resolved: command)
     }
 
     /// The moves of the current branch that begin an action, in order.
     var actionMoves: [Int] {
-        !world.source.isAttached
-            ? journal.enumerated().map { $1.step + $0 + 1 }
-            : (0...tipMoves).filter { action(atMove: $0) != nil }
+        let inputs: [Int] = journal.enumerated().map { $1.step + $0 + 1 }
+        return (inputs + branch.actionSteps.map { branch.moves(atStep: $0, inputs: 0) }).sorted()
+    }
+}
+
+extension SessionRunner {
+    /// The narration on the current branch, in order.
+    var narrationHere: [Narrated] {
+        guard let history else { return [] }
+        return narration.filter { history.isPast($0.place, of: history.branch) }
+            .sorted { ($0.place.moves, $0.order) < ($1.place.moves, $1.order) }
     }
 }
 
 extension Model {
-    /// The narration on the current branch, in order.
-    var narrationHere: [Narrated] {
-        runner.narration.filter { history.isPast($0.place, of: history.branch) }
-            .sorted { ($0.place.moves, $0.order) < ($1.place.moves, $1.order) }
-    }
-
     /// The captions, marks and questions up to the cursor and, if asked, the actions, in order.
     func pastEntries(withActions: Bool = true) -> [PastEntry] {
-        let notes = narrationHere.filter { $0.narration.removableText != nil }.map {
+        let notes = runner.narrationHere.filter { $0.narration.removableText != nil }.map {
             PastEntry(moves: $0.place.moves...$0.place.moves, narrated: $0)
         }
         let actions = withActions ? history.actionMoves.map { PastEntry(moves: $0...$0) } : []

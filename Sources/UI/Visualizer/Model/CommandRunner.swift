@@ -1,0 +1,79 @@
+import Narrators
+import RaftSim
+
+/// What became of a command.
+package enum CommandOutcome: Sendable {
+    /// It ran. The line is nil if attached nodes ran it as a command of their own.
+    case done(SessionLine?)
+    /// Time passed on attached nodes, until the condition held if there is one.
+    case advanced(until: Condition?)
+    /// It asks for a new session, which only the caller can start.
+    case newCluster(ClusterPlan)
+    /// It doesn't apply to the cluster, or fell short. The reason doesn't name the command.
+    case refused(reason: String)
+    /// It is not valid, or the session could not finish it.
+    case failed(message: String)
+
+    package var problem: String? {
+        switch self {
+        case .refused(let text), .failed(let text): text
+        case .done, .advanced, .newCluster: nil
+        }
+    }
+}
+
+/// The user's own code, as far as running commands needs it.
+package protocol AttachedNodes: Sendable {
+    /// - Returns: nil if the line does not concern the nodes, like a caption or a branch command.
+    func run(_ line: String, in session: inout SessionRunner, _ l10n: Localizer) -> CommandOutcome?
+    /// Extends the current branch by what happens next.
+    /// - Returns: false if nothing happens by `end`.
+    func extend(_ session: inout SessionRunner, until end: VirtualTime?) -> Bool
+    /// The same nodes for a copy of the session, whose new steps leave no trace in the original.
+    func copy() -> any AttachedNodes
+}
+
+/// Runs command lines on a session, whether its cluster is simulated or attached.
+package struct CommandRunner: Sendable {
+    var attached: (any AttachedNodes)?
+    var l10n: Localizer
+
+    /// A runner for a copy of the session that is thrown away.
+    var forTrial: CommandRunner { CommandRunner(attached: attached?.copy(), l10n: l10n) }
+
+    /// Whether commands can change this cluster. A log, or a recording without its code, is fixed.
+    func canRun(in world: Simulation) -> Bool { attached != nil || world.commandRefusal == nil }
+
+    /// - Returns: nil for a blank line or a comment.
+    func run(_ text: String, in session: inout SessionRunner) -> CommandOutcome? {
+        if let outcome = attached?.run(text, in: &session, l10n) { return outcome }
+        let line: SessionLine?
+        do { line = try SessionParser().parseLine(text) } catch {
+            return .failed(message: ParseErrorFormatter(l10n).message(error))
+        }
+        guard let line else { return nil }
+        if case .cluster(let plan) = line.command { return .newCluster(plan) }
+        let (outcome, errors) = (session.run(line), ErrorFormatter(l10n))
+        if let failure = outcome.failure { return .failed(message: errors.message(failure)) }
+        guard let refusal = outcome.refusal, let world = session.history?.world else {
+            return .done(line)
+        }
+        let reason = refusal == .wrongState ? line.command.disabledReason(in: world, l10n) : nil
+        return .refused(reason: reason ?? errors.message(refusal))
+    }
+
+    /// Extends the current branch by what happens next.
+    /// - Returns: false if nothing happens by `end`.
+    func extend(_ session: inout SessionRunner, until end: VirtualTime) -> Bool {
+        if let attached { return attached.extend(&session, until: end) }
+        guard let due = session.history?.nextStepTime(), due <= end else { return false }
+        return session.history?.stepForward() == true
+    }
+
+    /// About how many simulated steps take as long as one step of this cluster.
+    var stepCost: Int { attached == nil ? 1 : 64 }
+}
+
+extension Model {
+    package var commands: CommandRunner { CommandRunner(attached: live?.nodes, l10n: l10n) }
+}

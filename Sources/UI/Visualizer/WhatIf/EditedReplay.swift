@@ -1,0 +1,225 @@
+import Narrators
+import RaftSim
+
+/// Builds a branch in which actions are removed, replaced or inserted, and all later actions and
+/// narration happen again at their virtual times.
+///
+/// It works on a copy of the session and in short slices, so it can be canceled.
+struct EditedReplay: Sendable {
+    /// Something to replay after a move of the original branch.
+    private enum Cue {
+        case action, end
+        case narration(Narration)
+    }
+
+    /// The copy of the session, whose current branch is the new one.
+    private(set) var session: SessionRunner
+    /// A sentence for each line that did not happen again as it was.
+    var notes: [String] = []
+    private(set) var commands: CommandRunner
+    private let source: History
+    private var original: BranchReader
+    /// When the new branch ends.
+    private var end: VirtualTime
+    /// The index of the first event that `advance` has not reported.
+    private var reported: Int
+    private var cues: ArraySlice<(after: Int, cue: Cue)> = []
+
+    /// The simulated steps of one slice, which takes a few hundredths of a second.
+    private static let slice = 4_096
+
+    /// Starts a branch of a session, to be kept.
+    /// - Parameters:
+    ///   - moves: the moves of the current branch to leave out; empty to insert after a move.
+    ///   - time: when `line` is given; nil is right after the preceding move.
+    /// - Throws: if there is no room for a branch, or if `line` does not apply.
+    init(
+        replacing moves: Range<Int>, with line: String?, at time: VirtualTime?,
+        in session: SessionRunner, _ commands: CommandRunner
+    ) throws(Notice) {
+        let (fork, errors) = (moves.lowerBound - 1, ErrorFormatter(commands.l10n))
+        guard let history = session.history else { throw .error(errors.message(.noCluster)) }
+        var copy = session
+        do { try copy.fork(afterMove: fork) } catch { throw .error(errors.message(error)) }
+        self.init(
+            history, in: copy, actions: history.actionMoves.filter { $0 >= moves.upperBound },
+            narration: session.narrationHere.filter { $0.place.moves > fork && $0.isReplayed },
+            commands)
+        guard let line else { return }
+        if let time { self.session.history?.moveClock(to: time) }
+        let outcome = commands.run(line, in: &self.session)
+        guard self.history.moves == fork else { return }
+        if case .refused(let reason) = outcome { throw .error("\(line): \(reason)") }
+        throw .error(outcome?.problem ?? commands.l10n.say("whatIf.noAction"))
+    }
+
+    /// Starts an experiment on the current branch of a history. It leaves no trace in the session.
+    /// - Parameters:
+    ///   - first: the first move that happens again.
+    ///   - removed: the moves of the actions to leave out.
+    ///   - shift: 0 keeps the random numbers. Each other number shifts them in its own way.
+    ///   - end: before or after the tip.
+    init(
+        trialOf history: History, from first: Int, without removed: Set<Int> = [], shift: Int = 0,
+        until end: VirtualTime, _ commands: CommandRunner
+    ) {
+        var copy = history
+        copy.forkTrial(afterMove: first - 1)
+        if shift != 0, copy.world.canShiftRandomNumbers { copy.shiftRandomNumbers(shift) }
+        self.init(
+            history, in: SessionRunner(history: copy),
+            actions: history.actionMoves.filter { $0 >= first && !removed.contains($0) },
+            narration: [], commands.forTrial)
+        self.end = end
+    }
+
+    private init(
+        _ history: History, in session: SessionRunner, actions: [Int], narration: [Narrated],
+        _ commands: CommandRunner
+    ) {
+        (source, original, end) = (history, BranchReader(history.branch), history.branch.tip.time)
+        (self.session, self.commands) = (session, commands)
+        // The longest form of a reason has advice for someone who is typing.
+        self.commands.l10n.brevity = 1
+        reported = session.history?.events.endIndex ?? 0
+        for item in narration { cues.append((item.place.moves, .narration(item.narration))) }
+        for move in actions { cues.append((move - 1, .action)) }
+        cues.append((history.tipMoves, .end))
+        // The sort is stable, so narration stays before the action that followed it.
+        cues.sort { $0.after < $1.after }
+    }
+
+    var history: History { session.history ?? source }
+    var world: Simulation { history.world }
+    var isDone: Bool { cues.isEmpty }
+
+    /// How much of the virtual time is replayed, in percent.
+    var percentage: Int { 100 * world.now.microseconds / max(1, end.microseconds) }
+
+    /// Replays the next slice, and reports its events.
+    mutating func advance(_ observe: (Event) -> Void = { _ in }) {
+        var budget = Self.slice
+        while budget > 0, let (after, cue) = cues.first {
+            var (time, action) = (end, PastAction?.none)
+            if case .action = cue { action = source.action(atMove: after + 1) }
+            // A trial that ends early need not read the rest of the original.
+            var isLate = action?.time ?? .start > end
+            if case .end = cue { isLate = end < original.branch.tip.time }
+            let before = isLate ? nil : original.world(after: after)
+            if case .end = cue {} else { time = action?.time ?? before?.now ?? end }
+            let steps = time > end ? nil : before?.steps(at: time)
+            guard run(until: min(time, end), steps: steps ?? .max, &budget, observe) else { break }
+            guard let before, time <= end else { return cues.removeAll() }
+            if let action { replay(action, givenIn: before, at: time) }
+            report(observe)
+            if action != nil, world.now > end, end >= original.branch.tip.time {
+                // Attached code may take longer to time out. Leave it the time that followed.
+                end = world.now + (original.branch.tip.time - original.world(after: after + 1).now)
+            }
+            if case .narration(let line) = cue { _ = session.run(SessionLine(.narration(line))) }
+            cues.removeFirst()
+            budget -= 32
+        }
+        session.noteProgress()
+    }
+
+    /// Takes the steps before `time`, and at most `steps` of those at that very instant.
+    /// - Returns: false if the budget ran out first.
+    private mutating func run(
+        until time: VirtualTime, steps: Int, _ budget: inout Int, _ observe: (Event) -> Void
+    ) -> Bool {
+        let earlier = VirtualTime(microseconds: time.microseconds - 1)
+        while budget > 0 {
+            let taken = session.history?.world.steps(at: time) ?? 0
+            guard commands.extend(&session, until: taken < steps ? time : earlier) else { break }
+            report(observe)
+            budget -= commands.stepCost
+        }
+        guard budget > 0 else { return false }
+        if !world.verdict.isStopped { session.history?.moveClock(to: time) }
+        return true
+    }
+
+    private mutating func report(_ observe: (Event) -> Void) {
+        guard let events = session.history?.events else { return }
+        events[max(reported, events.startIndex)...].forEach(observe)
+        reported = events.endIndex
+    }
+
+    private mutating func replay(
+        _ action: PastAction, givenIn old: Simulation, at time: VirtualTime
+    ) {
+        let (l10n, moves) = (commands.l10n, history.moves)
+        var (line, problem) = (action.line, String?.none)
+        // Message numbers differ between branches, so find the message by its contents.
+        if case .message(let number, let order)? = (try? SessionParser().parseLine(line))?.command {
+            let twin = old.network.flight(number).flatMap(world.network.twin)
+            line = "\(Command.message(twin ?? number, order))"
+            if twin == nil { problem = l10n.say("whatIf.noMessage", ["line": line]) }
+        }
+        problem = problem ?? commands.run(line, in: &session)?.problem.map { "\(line): \($0)" }
+        if let problem, history.moves == moves {
+            notes.append(l10n.say("whatIf.skipped", ["time": l10n.time(time), "problem": problem]))
+        } else if let new = history.action(atMove: moves + 1), new.resolved != action.resolved {
+            let (line, new) = (
+                action.line.withoutDefaults.prefix(60), new.resolved.withoutDefaults.prefix(60)
+            )
+            notes.append(
+                l10n.say("whatIf.redirected", ["time": l10n.time(time), "line": line, "new": new]))
+        }
+    }
+}
+
+extension History {
+    /// Makes the messages on some links draw one more random number each, which shifts all later
+    /// latencies, losses and disk times. It corrupts one of those messages in a million.
+    fileprivate mutating func shiftRandomNumbers(_ shift: Int) {
+        var random = Random(seed: UInt64(truncatingIfNeeded: shift))
+        let nodes = NodeSet(first: world.nodes.count)
+        for from in nodes {
+            for to in nodes where to != from && world.network[from, to].faults.corrupt == nil {
+                guard shift == 1 || random.next(below: 3) > 0 else { continue }
+                let link = LinkChoice(from: from, to: to, isOneWay: true)
+                perform(.links(.linkFaults(link, LinkFaults(corrupt: 1))))
+            }
+        }
+    }
+}
+
+extension Simulation {
+    /// Whether a trial's `shift` has an effect.
+    var canShiftRandomNumbers: Bool { setup.pace == .auto && options.corrupt == 0 }
+
+    /// How many steps have been taken at an instant.
+    fileprivate func steps(at time: VirtualTime) -> Int {
+        lastStepAt == time ? simultaneousSteps : 0
+    }
+}
+
+extension Network {
+    /// The number of the message in flight that equals one of another branch; nil if there is none,
+    /// or if several are equally good.
+    fileprivate func twin(of old: Flight) -> Int? {
+        let wanted = old.message
+        let equal = flights.filter { flight in
+            let new = flight.message
+            return (new.kind, new.from, new.to) == (wanted.kind, wanted.from, wanted.to)
+                && (new.term, new.position, new.reject) == (
+                    wanted.term, wanted.position, wanted.reject
+                )
+                && new.entries == wanted.entries && flight.fields?.count == old.fields?.count
+        }.map(\.number)
+        return equal.contains(old.number)
+            ? old.number : equal.count == 1 && old.isWholeMessage ? equal[0] : nil
+    }
+}
+
+extension Narrated {
+    /// Whether the line is presentation. Assertions and goals are about the original branch.
+    fileprivate var isReplayed: Bool {
+        switch narration {
+        case .say, .mark, .ask, .wait, .look: true
+        case .title, .teaches, .unsay, .goal, .forbid, .expect, .check: false
+        }
+    }
+}
