@@ -60,7 +60,8 @@ struct SessionReplay {
             let new = RecordedBranch(history.branch, in: history)
             for item in narration where item.place.branch == old.id {
                 let moment = Moment.step(new.step(like: item.step, of: old))
-                _ = runner.run(SessionLine(moment: moment, .narration(item.narration)))
+                _ = runner.run(
+                    SessionLine(moment: moment, item.narration, isUnchecked: item.isUnchecked))
             }
             replayed.append(new)
         }

@@ -107,6 +107,7 @@ struct WhatIfTests {
             states[model.history.branch.name] = new
         }
         let replay = try reopened(&model)
+        #expect(replay.tidied() != nil)
         for (name, old) in states {
             #expect(try state(of: name, in: replay.runner) == old, "\(name)")
         }

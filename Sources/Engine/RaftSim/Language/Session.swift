@@ -26,12 +26,19 @@ public struct SessionLine: Hashable, Sendable {
     public var command: Command
     /// Whether the next line expects a violation, which allows this line to cause one.
     var mayViolate = false
+    /// Whether the line is a caption that was written for another branch, and may be false here.
+    package var isUnchecked = false
 
     public init(number: Int = 0, column: Int = 1, moment: Moment? = nil, _ command: Command) {
         self.number = number
         self.column = column
         self.moment = moment
         self.command = command
+    }
+
+    package init(moment: Moment? = nil, _ narration: Narration, isUnchecked: Bool) {
+        self.init(moment: moment, .narration(narration))
+        self.isUnchecked = isUnchecked
     }
 }
 
@@ -49,7 +56,7 @@ extension Session {
 
 extension SessionLine: CustomStringConvertible {
     public var description: String {
-        moment.map { "\($0) \(command)" } ?? command.description
+        (moment.map { "\($0) " } ?? "") + (isUnchecked ? "unchecked " : "") + command.description
     }
 
     /// The canonical text, but keeping options that were explicitly set to their default.

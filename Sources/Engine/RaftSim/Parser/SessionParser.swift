@@ -141,11 +141,16 @@ public struct SessionParser: Sendable {
         var reader = TokenReader(tokens, endColumn: lexer.column)
         let moment = try reader.moment()
         let column = reader.column
+        let isUnchecked = reader.take("unchecked")
+        if isUnchecked, reader.bareWord != "say", reader.bareWord != "ask" {
+            throw reader.fail(.misplaced, expected: .oneOf(["say", "ask"]))
+        }
         let command = try Grammar.command(&reader)
         if isRecorded, command.takesFreeText, tokens.contains(where: \.isInTypographicQuotes) {
             return try parseExactly(text, range: range, number: number, isRecorded: false)
         }
-        let line = SessionLine(number: number, column: column, moment: moment, command)
+        var line = SessionLine(number: number, column: column, moment: moment, command)
+        line.isUnchecked = isUnchecked
         switch moment {
         case .mark, .first, .amongInputs:
             if !command.isNarration {

@@ -10,10 +10,14 @@ public struct Narrated: Hashable, Sendable {
     /// The number of steps before its place.
     public let step: Int
     public let narration: Narration
+    /// Whether it was written for another branch, and its author has not confirmed it here.
+    package var isUnchecked = false
 
     /// A copy at another place within the same step.
     package func moved(to place: Place) -> Narrated {
-        Narrated(line: line, order: order, place: place, step: step, narration: narration)
+        Narrated(
+            line: line, order: order, place: place, step: step, narration: narration,
+            isUnchecked: isUnchecked)
     }
 }
 
@@ -150,7 +154,8 @@ extension SessionRunner {
         narration.append(
             Narrated(
                 line: line.number, order: order, place: place,
-                step: branch?.steps(atMove: place.moves) ?? 0, narration: command))
+                step: branch?.steps(atMove: place.moves) ?? 0, narration: command,
+                isUnchecked: line.isUnchecked))
         switch command {
         case .mark(let name):
             lastMarks[name] = place
@@ -181,7 +186,7 @@ extension SessionRunner {
             if !forbidden.contains(name) { forbidden.append(name) }
         case .title, .teaches, .say, .wait, .ask, .unsay, .look, .goal: break
         }
-        recordNarration(command, at: place)
+        recordNarration(command, at: place, isUnchecked: line.isUnchecked)
     }
 
     mutating func world(at place: Place) -> Simulation? {

@@ -108,11 +108,13 @@ extension SessionRunner {
     }
 
     /// Records narration as it was given.
-    mutating func recordNarration(_ narration: Narration, at place: Place) {
+    mutating func recordNarration(
+        _ narration: Narration, at place: Place, isUnchecked: Bool = false
+    ) {
         guard record != nil else { return }
         if case .check = narration { return }
         guard let history, let branch = history.branch(place.branch) else {
-            record?.append(SessionLine(.narration(narration)))
+            record?.append(SessionLine(narration, isUnchecked: isUnchecked))
             return
         }
         let isHere = place == history.place && history.isAtTip
@@ -122,7 +124,7 @@ extension SessionRunner {
         } else {
             recordSwitch(on: branch)
         }
-        record?.append(SessionLine(moment: moment, .narration(narration)))
+        record?.append(SessionLine(moment: moment, narration, isUnchecked: isUnchecked))
     }
 
     /// Records an `unsay`; `step` refers to the cursor's branch.

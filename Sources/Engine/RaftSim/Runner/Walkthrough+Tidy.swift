@@ -4,19 +4,20 @@ extension Walkthrough {
     /// The path from the start to the final position as a linear script, without side branches,
     /// digests or options that have their default value.
     ///
-    /// The script has no step counts, so that it can be edited. It names no engine if the newest
-    /// one takes the same path.
+    /// So that it can be edited, the script has step counts and names an engine only if it takes
+    /// another path without them.
     /// - Returns: nil if no such script leads to the same end.
     package func tidied() -> Session? {
         guard let history = runner.history, !history.world.isObserved else { return nil }
-        let body = LinearizedBranch(history, bodyItems).lines
         let teachesLines = presentedItems.map(\.narration).filter {
             if case .teaches = $0 { true } else { false }
         }
         let header = ((title.map { [.title($0)] } ?? []) + teachesLines).map {
             SessionLine(.narration($0))
         }
-        for engine in [nil, history.world.setup.engine] {
+        let own: Engine? = history.world.setup.engine
+        for (engine, isExact) in [(nil, false), (own, false), (own, true)] {
+            let body = LinearizedBranch(history, bodyItems, isExact: isExact).lines
             var plan = ClusterPlan(history.world.setup)
             plan.options.engine = engine
             let session = Session(
@@ -32,11 +33,11 @@ extension Walkthrough {
         return nil
     }
 
-    /// The narration after the `cluster` line: all but the header and the recorder's digests.
+    /// The narration after the `cluster` line: all but the header and what the recorder adds.
     private var bodyItems: [Narrated] {
         presentedItems.filter { item in
             switch item.narration {
-            case .title, .teaches, .check: false
+            case .title, .teaches, .check, .expect(.violation): false
             default: true
             }
         }
@@ -58,9 +59,12 @@ private struct LinearizedBranch {
     private let history: History
     private var now = VirtualTime.start
     private var steps = 0
+    private var violations = 0
 
-    /// - Parameter items: The narration along the branch.
-    init(_ history: History, _ items: [Narrated]) {
+    /// - Parameters:
+    ///   - items: The narration along the branch.
+    ///   - isExact: Whether an input names its step where `run` cannot reach its exact time.
+    init(_ history: History, _ items: [Narrated], isExact: Bool) {
         self.history = history
         var next = 0
         for (number, entry) in history.journal.enumerated() {
@@ -72,7 +76,10 @@ private struct LinearizedBranch {
             guard let world = world(at: moves) else { continue }
             advance(to: entry.time, in: world)
             if let command = LinearizedBranch.command(entry.input, changing: world.options) {
-                lines.append(SessionLine(command))
+                let isEarly = isExact && now < entry.time
+                let moment = Moment.step(steps, later: entry.time - world.lastStepAt)
+                lines.append(SessionLine(moment: isEarly ? moment : nil, command))
+                if isEarly { now = entry.time }
             }
         }
         for item in items[next...] { append(item) }
@@ -86,7 +93,7 @@ private struct LinearizedBranch {
     private mutating func append(_ item: Narrated) {
         guard let world = world(at: item.place.moves) else { return }
         advance(to: max(now, world.now), in: world)
-        lines.append(SessionLine(.narration(item.narration)))
+        lines.append(SessionLine(item.narration, isUnchecked: item.isUnchecked))
     }
 
     /// Advances with `run`, or with `step` where more events are due at the same instant.
@@ -97,8 +104,15 @@ private struct LinearizedBranch {
             lines.append(SessionLine(.step(count: world.steps - steps, .event)))
             now = world.lastStepAt
         }
-        if time > now { lines.append(SessionLine(.run(time - now))) }
-        (now, steps) = (max(now, time), world.steps)
+        // `run` would also take the steps that are due at its end, so it stops just before them.
+        let end = isLastAtInstant ? time : VirtualTime(microseconds: time.microseconds - 1)
+        if end > now { lines.append(SessionLine(.run(end - now))) }
+        (now, steps) = (max(now, end), world.steps)
+        // A line may cause a violation only if the very next line expects it.
+        if world.violation != nil, world.overruled.count == violations {
+            lines.append(SessionLine(.narration(.expect(.violation))))
+            violations += 1
+        }
     }
 
     private static func command(_ input: Input, changing options: Options) -> Command? {
