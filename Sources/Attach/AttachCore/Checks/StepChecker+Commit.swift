@@ -116,7 +116,7 @@ extension StepChecker {
     private mutating func checkAcknowledgments(of entry: CommittedLog.Entry) {
         for follower in NodeSet(first: nodes.count) {
             let key = NodeTerm(node: follower, term: entry.committedIn)
-            guard let state = self[follower].state, state.term == key.term,
+            guard let state = self[follower].state,
                 (entry.index ..< .max).contains(acknowledged[key] ?? 0)
             else { continue }
             if let lost = self[follower].lostTail, lost.term == key.term, lost.to < entry.index,
@@ -124,7 +124,8 @@ extension StepChecker {
             {
                 report(.log(.lostByRestart(from: lost.from, to: lost.to)), by: follower)
             }
-            guard let term = entry.term, let own = state.log?.term(at: entry.index), own != term
+            guard state.term == key.term, let term = entry.term,
+                let own = state.log?.term(at: entry.index), own != term
             else { continue }
             report(
                 .acceptedOtherEntry(leader: entry.node, index: entry.index, term: term, own: own),
