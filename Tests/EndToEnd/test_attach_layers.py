@@ -25,10 +25,11 @@ def test_each_layer_has_its_first_finding(program, checkout):
 
 def test_the_store_is_not_blamed_for_the_raft_package(program, checkout):
     bug = {"MINIKV_BUG": "overwrite-not-saved"}
-    result = report(program, checkout, "--fuzz", "--runs", 40, code=1, **bug)
+    result = report(program, checkout, "--fuzz", "--runs", 15, code=1, **bug)
     assert [failure["layer"] for failure in result["failures"]] == ["raft"]
     assert (result["verdict"], result["raftstore"]["verdict"]) == ("broken", "none")
     assert result["raftstore"]["abandonedRuns"] > 0
+    assert result["raftstore"]["runs"] == 15
 
 
 def test_a_raft_need_not_work_in_term_0(program, checkout):

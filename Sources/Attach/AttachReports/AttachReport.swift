@@ -103,7 +103,7 @@ package struct AttachReport {
     var ownVerdict: Verdict {
         guard failures.allSatisfy(belongsToRaftPackage) else { return .broken }
         guard let tally = effort?.tally else { return .none }
-        return tally.runCount > tally.unfinishedCount + tally.abandonedCount
+        return tally.isConclusive
             && probe.limit != .cutShort
             ? .none : .unfinished
     }

@@ -18,19 +18,33 @@ package struct FuzzTally: Sendable {
 
     private let keepsGoing: Bool
     /// The number of the first run that is not needed.
-    private var limit: Int
+    private var limit = Int.max
+    /// How many runs were asked for.
+    private let wanted: Int?
+    /// For each of those, up to this many abandoned runs are replaced with other seeds.
+    private static let replacements = 3
     private var (claimed, counted) = (0, 0)
     /// The results that wait for earlier runs to end.
     private var early: [Int: AttachFuzzer.Run] = [:]
 
     /// - Parameter runs: nil for no limit.
     package init(runs: Int?, keepsGoing: Bool) {
-        (limit, self.keepsGoing) = (runs ?? .max, keepsGoing)
+        (wanted, self.keepsGoing) = (runs, keepsGoing)
+    }
+
+    /// Whether enough of the runs have finished to say that there is no failure.
+    package var isConclusive: Bool {
+        runCount > unfinishedCount + abandonedCount / FuzzTally.replacements
     }
 
     /// The number of the next run, counted from 0; nil if no more are needed.
     package mutating func claim() -> Int? {
         guard claimed < limit else { return nil }
+        if let wanted,
+            max(claimed - abandonedCount, claimed / (1 + FuzzTally.replacements)) >= wanted
+        {
+            return nil
+        }
         claimed += 1
         return claimed - 1
     }
