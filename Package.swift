@@ -99,7 +99,7 @@ let package = Package(
         module(
             "Engine/RaftSim",
             uses: ["RaftWorld", "RaftStore", "RaftCore", "LogChecker", "LogEvents"]),
-        module("Engine/RaftTrials", uses: ["RaftSim"]),
+        module("Engine/RaftTrials", uses: ["RaftSim", "RaftWorld"]),
 
         module("Logs/LogEvents", uses: ["RaftCore"]),
         module(
@@ -107,7 +107,7 @@ let package = Package(
             // Rounding needs libm, which a client of the libraries may not link.
             linking: [.linkedLibrary("m", .when(platforms: [.linux]))]),
         module("Logs/Incidents", settings: wholeModule + uncheckedExclusivity),
-        module("Logs/Forecasts", uses: ["Incidents", "RaftSim"]),
+        module("Logs/Forecasts", uses: ["Incidents", "RaftSim", "RaftWorld"]),
         module(
             "Logs/LogReports",
             uses: [
@@ -191,7 +191,7 @@ let package = Package(
             swiftSettings: fileByFile + neverOptimized),
 
         // A test target, so that only `swift test` compiles it.
-        testTarget("TestSupport", uses: ["RaftSim", "TerminalUI"]),
+        testTarget("TestSupport", uses: ["RaftSim", "RaftWorld", "TerminalUI"]),
         testTarget("RaftCoreTests", uses: ["RaftCore", "TestSupport"]),
         testTarget("RaftStoreTests", uses: ["RaftStore", "RaftCore"]),
         testTarget(

@@ -61,6 +61,24 @@ struct EverySourceTests {
     }
 
     @Test(
+        "attached logs with the same terms differ if their commands do", arguments: ["x=1", "x=2"])
+    func commands(second: String) throws {
+        func step(_ node: Int, _ command: String) -> String {
+            #"observe \#(node + 1) "1 ENTRY 1 1 \#(command)\nSTAT S\#(node) role=F term=1 applied=0 log=1:1..1""#
+        }
+        let lines = [
+            "cluster nodes=2 pace=observed names=n1,n2", #"observe 1 "0 ATTACH lab""#,
+            step(1, "x=1"),
+            step(2, second),
+        ]
+        let world = try KnownCluster.model(of: lines.joined(separator: "\n")).world
+        for text in ["log n1 == log n2", "agree"] {
+            let condition = try SessionParser.condition(in: text[...])
+            #expect(world.answer(condition, since: SentCounts()) == (second == "x=1"))
+        }
+    }
+
+    @Test(
         "nothing waits for what is never known", arguments: [Source.attached, .log, .sparseLog],
         ["run until", "stop when", "back until", "goal"])
     func waiting(source: Source, command: String) throws {

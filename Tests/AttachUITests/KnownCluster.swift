@@ -42,8 +42,7 @@ struct KnownCluster {
                 .recording()
         case .log, .sparseLog:
             var lines: [String] = []
-            var writer = TraceWriter(history)
-            writer.write { lines.append($0) }
+            TraceWriter.write(history) { lines.append($0) }
             if source == .sparseLog { lines = lines.compactMap(KnownCluster.roleAndTerm) }
             text =
                 "raftarium 1\ncluster nodes=3 pace=observed names=S1,S2,S3 strict=on\n"

@@ -80,8 +80,8 @@ def test_a_saved_failure_opens_without_the_code_and_shows_a_fix(program, folder)
     faulty, saved = python_raft("forget-vote"), folder / "bug.raft"
     attach(program, *faulty, "--fuzz", "--runs", "200", "--save", saved, code=1)
     program.output("verify", saved)
-    for command in ("tidy", "shorten"):
-        assert "needs a simulated cluster" in program.run(command, saved).stderr
+    for command in (["tidy"], ["shorten"], ["fuzz", "--crash-sweep"]):
+        assert "needs a simulated cluster" in program.run(*command, saved).stderr
     same = json.loads(attach(program, *faulty, "--replay", saved, "--json", code=1).stdout)
     fixed = json.loads(attach(program, *python_raft(), "--replay", saved, "--json").stdout)
     assert same["departsAt"] is None

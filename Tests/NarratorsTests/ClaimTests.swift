@@ -268,7 +268,7 @@ private struct Audit {
             if case .readNeedsQuorum(let leader, _, _) = claim { leader } else { nil }
         }
         note("every waiting read", readers == NodeSet(named), "reads wait at \(readers)")
-        let outlook = ElectionOutlook(world)
+        guard let outlook = ElectionOutlook(world) else { preconditionFailure("not simulated") }
         for claim in outlook.whyNoVictory(of: id) + (truth.hasLeader ? [] : outlook.whyNoLeader) {
             note(claim: claim, truth.confirms(claim)) { ElectionExplainer(l10n).line(claim) }
             if case .cannotWin(let campaign, _) = claim { predictDefeat(of: [campaign], but: []) }
@@ -285,7 +285,8 @@ private struct Audit {
     }
 
     private mutating func checkHeadline() {
-        let (claim, l10n) = (HeadlineClaim(of: truth.world, truth.events), l10n)
+        guard let access = truth.world.access else { preconditionFailure("not simulated") }
+        let (claim, l10n) = (HeadlineClaim(of: truth.world, access, truth.events), l10n)
         func text() -> String {
             let headline = HeadlineFormatter(l10n).headline(claim)
             return "\(headline.text) / \(headline.more)"

@@ -13,7 +13,7 @@ struct DepartureTests {
     /// The notes on every step of a run.
     private func notes(_ rules: String, _ lines: String) throws -> [String] {
         let history = try history("nodes=3 rules=\(rules)", lines)
-        let explainer = DepartureExplainer(Localizer(), in: history.world)
+        let explainer = try #require(DepartureExplainer(Localizer(), in: history.world))
         return Dictionary(grouping: history.events, by: \.step).values.flatMap(explainer.notes)
     }
 

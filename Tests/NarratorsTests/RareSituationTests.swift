@@ -30,7 +30,8 @@ struct RareSituationTests {
         #expect(model.world.nodes[0].peer.raft.refusals == [NodeID(2)])
         #expect(model.world.possibleWinners == [NodeID(1)])
         let headline = HeadlineFormatter(l10n).headline(
-            HeadlineClaim(of: model.world, model.history.events))
+            HeadlineClaim(
+                of: model.world, try SimulatorAccess(to: model.world), model.history.events))
         #expect(!headline.more.contains("voted no") && !whyNoLeader(model).contains("denied"))
         let why = WhyViewModel(try #require(model.story.lastRow(at: .messages)), in: model)
         #expect(why.sentence.contains("for a term before"))

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// One simulated run of an episode, with its own random seed.
 ///

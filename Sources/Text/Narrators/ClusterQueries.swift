@@ -16,8 +16,8 @@ extension Simulation {
     }
 
     /// The live members that are in a later term than this node.
-    func members(beyondTermOf raft: Raft) -> NodeSet {
-        NodeSet(nodes.filter { $0.isUp && $0.peer.raft.term > raft.term }.map(\.id))
+    func members(beyondTermOf raft: Raft, _ access: SimulatorAccess) -> NodeSet {
+        NodeSet(nodes.filter { $0.isUp && $0.peer(access).raft.term > raft.term }.map(\.id))
             .intersection(raft.configuration.members)
     }
 
@@ -41,8 +41,8 @@ extension Simulation {
     /// A leader with a different entry at this index replaces it only on the nodes that its
     /// AppendEntries reach. If one of these nodes is elected first, the entry survives (Figure 8).
     package func electableHolders(of position: Position) -> NodeSet {
-        let statuses = nodes.map(NodeStatus.init)
-        let quorum = Quorum(of: nodes[bestInformed].peer.raft.configuration)
+        guard let statuses = statuses(knowing: .log) else { return [] }
+        let quorum = Quorum(of: newestConfiguration)
         let electable = quorum.voters.filter { candidate in
             let log = statuses[candidate.arrayIndex].log
             let supporters = quorum.voters.filter {
@@ -104,7 +104,7 @@ extension Node {
 
     /// Whether a message with this entry has arrived, and waits in the node's queue.
     func hasQueued(_ entry: Position) -> Bool {
-        peer.queue.contains { inbound in
+        (simulatedPeer?.queue ?? []).contains { inbound in
             if case .message(let message) = inbound { message.carries(entry) } else { false }
         }
     }
@@ -113,6 +113,7 @@ extension Node {
     /// sender does not know yet.
     package func holds(chunk number: Int, of transfer: OutgoingSnapshot) -> Bool {
         if number < transfer.acknowledged { return true }
+        guard let peer = simulatedPeer else { return false }
         let incoming = peer.incoming.first {
             $0.from == transfer.message.from && $0.position == transfer.position
         }

@@ -92,7 +92,7 @@ package struct Localizer: Sendable {
     // MARK: Names
 
     /// What stands for a value that an observed cluster does not reveal.
-    package var unknown: String { say(source.isAttached ? "live.unknown" : "seen.notLogged") }
+    package var unknown: String { say(source.phrases.unknown) }
 
     package func name(_ node: NodeID) -> String {
         node != .none && node.arrayIndex < names.count ? names[node.arrayIndex] : node.description

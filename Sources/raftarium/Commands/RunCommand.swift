@@ -70,8 +70,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
     private func printTrace() throws {
         let source = try ScriptSource.load(file).running(under: rules)
         guard let history = NonStoppingRunner.run(source.session) else { return }
-        var writer = TraceWriter(history)
-        writer.write { printOut($0) }
+        TraceWriter.write(history) { printOut($0) }
     }
 
     private func report(

@@ -148,12 +148,16 @@ struct ScriptSource {
         throw reportError(say("cli.file.noCluster", ["file": name]))
     }
 
-    /// Refuses an observed cluster, which cannot run a changed script. The exit code is the one for
-    /// a script that cannot be improved.
-    func checkSimulated(_ runner: SessionRunner) throws {
+    /// Refuses an observed cluster, which cannot run a changed script.
+    /// - Parameter status: by default, the exit code for a script that cannot be improved.
+    func checkSimulated(_ runner: SessionRunner, status: Int32 = 1) throws {
         try checkCluster(runner)
-        guard runner.history?.world.isObserved == true else { return }
-        throw reportError(say("cli.file.notSimulated", ["file": name]), status: 1)
+        guard let world = runner.history?.world else { return }
+        do {
+            _ = try SimulatorAccess(to: world)
+        } catch {
+            throw reportError("\(name): \(ErrorFormatter(l10n).message(error))", status: status)
+        }
     }
 
     /// Runs the script up to its first failure, and leaves `runner` in that state.

@@ -1,3 +1,4 @@
+import TestSupport
 import RaftSim
 
 @testable import Visualizer

@@ -1,4 +1,5 @@
 import RaftTrials
+import TestSupport
 import Testing
 
 @testable import RaftSim

@@ -21,8 +21,7 @@ struct DamagedLogTests {
             let history = NonStoppingRunner.run(session)
         else { return nil }
         var lines: [String] = []
-        var writer = TraceWriter(history)
-        writer.write { if lines.count < 1_000 { lines.append($0) } }
+        TraceWriter.write(history) { if lines.count < 1_000 { lines.append($0) } }
         return lines
     }
 

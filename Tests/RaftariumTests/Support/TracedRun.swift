@@ -12,9 +12,10 @@ enum TracedRun {
         on text: String, where isLogged: (String) -> Bool = { _ in true }
     ) throws -> RunReport {
         let session = try SessionParser(file: "test").parse(Array(text.utf8))
-        var writer = TraceWriter(try #require(NonStoppingRunner.run(session)))
         var log = ""
-        writer.write { if isLogged($0) { log += $0 + "\n" } }
+        TraceWriter.write(try #require(NonStoppingRunner.run(session))) {
+            if isLogged($0) { log += $0 + "\n" }
+        }
         var rest = Array(log.utf8)
         var lines = LogLineSplitter {
             defer { rest = [] }

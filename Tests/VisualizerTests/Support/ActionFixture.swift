@@ -1,3 +1,4 @@
+import TestSupport
 import RaftSim
 import Narrators
 import TerminalUI

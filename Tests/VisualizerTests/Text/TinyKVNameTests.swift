@@ -1,5 +1,6 @@
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Visualizer
@@ -60,7 +61,8 @@ struct TinyKVNameTests {
         model.perform("propose n1 put x 2")
         var names: [String] = []
         while model.world.nodes[0].peer.raft.log.entries.base.index == 0, model.world.steps < 999 {
-            let loop = LoopViewModel(model.world.nodes[0], in: model.world, model.l10n)
+            let loop = try #require(
+                LoopViewModel(model.world.nodes[0], in: model.world, model.l10n))
             if loop.phase == .apply { names.append(loop.name(of: .apply)) }
             model.perform("step")
         }

@@ -1,5 +1,6 @@
 import RaftSim
 import Narrators
+import TestSupport
 import Testing
 
 @testable import Visualizer

@@ -1,5 +1,6 @@
 import RaftSim
 import Narrators
+import TestSupport
 import Testing
 
 @testable import Visualizer
@@ -59,7 +60,8 @@ struct WhyPredictionTests {
         #expect(leader.peer.raft.role == .leader)
         #expect(leader.peer.raft.log.committed == leader.peer.raft.log.entries.lastIndex)
         #expect(
-            HeadlineFormatter(model.l10n).leadsWithoutVote(leader).contains("it accepts commands"))
+            HeadlineFormatter(model.l10n).leadsWithoutVote(leader.peer.raft).contains(
+                "it accepts commands"))
     }
 
     @Test("the cause of a commit names the committed entry, not a simultaneous event")

@@ -1,6 +1,7 @@
 import RaftSim
 import Narrators
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Visualizer

@@ -1,5 +1,6 @@
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Visualizer

@@ -4,12 +4,12 @@ import RaftStore
 /// The JSON report of a node's disk, record by record, and of its in-memory state.
 enum DiskReport {
     static func write(_ node: Node, to json: inout JSONText) {
-        guard NodeStatus(node).knows(.inside) else {
+        guard let peer = node.simulatedPeer else {
             json.field("disk", raw: "null")
             return json.field("memory", raw: "null")
         }
         json.object("disk") { json in
-            let disk = node.peer.disk
+            let disk = peer.disk
             json.object("raft") { json in
                 let records = disk.raft.durable
                 let hardState = records.local.hardState
@@ -39,12 +39,12 @@ enum DiskReport {
             json.objects("files", of: disk.files) { json, file in write(file, to: &json) }
         }
         guard node.isUp else { return json.field("memory", raw: "null") }
-        json.object("memory") { json in write(memoryOf: node, to: &json) }
+        json.object("memory") { json in write(memoryOf: peer, to: &json) }
     }
 
     /// Writes the in-memory state, which a crash would lose.
-    private static func write(memoryOf node: Node, to json: inout JSONText) {
-        let raft = node.peer.raft
+    private static func write(memoryOf peer: Peer, to json: inout JSONText) {
+        let raft = peer.raft
         json.field("term", raft.term)
         json.field("vote", raft.vote)
         json.field("commit", raft.log.committed)
@@ -52,11 +52,11 @@ enum DiskReport {
         json.field("stable", raft.log.stable)
         json.field("dummy", raft.log.entries.base)
         json.field("last", raft.log.entries.last)
-        json.field("machine", node.peer.machine.position)
-        json.field("keys", node.peer.machine.data.count)
-        json.field("phase", String(describing: node.peer.phase))
-        json.field("queue", node.peer.queue.count)
-        json.array("proposals", of: node.peer.proposals.waiting) { json, waiting in
+        json.field("machine", peer.machine.position)
+        json.field("keys", peer.machine.data.count)
+        json.field("phase", String(describing: peer.phase))
+        json.field("queue", peer.queue.count)
+        json.array("proposals", of: peer.proposals.waiting) { json, waiting in
             let numbers = [waiting.request, waiting.position.index, waiting.position.term]
             json.array { json in for number in numbers { json.value(number) } }
         }

@@ -71,7 +71,7 @@ extension Simulation {
             }
         case .value(let key, _, _, let subset), .noValue(let key, let subset):
             nodeIndices(of: subset).map { index in
-                let value = nodes[index].peer.machine.data[key]
+                let value = nodes[index].simulatedPeer?.machine.data[key]
                 return .value(key: key, value.map { Array($0.prefix(80)) }, nodes[index].id)
             }
         case .logsEqual(let one, let other):

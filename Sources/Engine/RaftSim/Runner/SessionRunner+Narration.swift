@@ -166,7 +166,7 @@ extension SessionRunner {
                 throw .expectationFailed(
                     condition, found: world.findings(condition, since: sentAtMark))
             }
-            if world.isObserved, !world.holds(condition, since: sentAtMark) {
+            if !world.holds(condition, since: sentAtMark) {
                 unchecked += narration.suffix(1)
             }
         case .check(let expected):

@@ -42,10 +42,13 @@ extension SessionRunner {
     /// - Returns: false if the cluster is not attached. The first step says that it is.
     private mutating func attach(_ text: String, line: Int) -> Bool {
         let (time, text) = text.splittingFirstWord
-        let isFirst = history?.tipStepCount == 0 && text.hasPrefix("ATTACH ")
-        var name = isFirst ? String(text.dropFirst(7).prefix { $0 != "\n" }) : nil
-        if case .attached(let known) = history?.world.source { name = name ?? known }
-        guard let name, history?.world.isObserved == true else { return false }
+        let name: String
+        switch history?.world.source {
+        case .attached(let known): name = known
+        case .log where history?.tipStepCount == 0 && text.hasPrefix("ATTACH "):
+            name = String(text.dropFirst(7).prefix { $0 != "\n" })
+        case .log, .simulated, nil: return false
+        }
         keepEngine()
         recordCurrentBranch()
         let microseconds = Double(time).flatMap { Int(exactly: ($0 * 1_000).rounded()) } ?? 0

@@ -6,18 +6,39 @@ extension Simulation {
     /// Returns whether `condition` is known to hold now.
     /// - Parameter before: The message counts at the start of the period that `sent` covers.
     public func holds(_ condition: Condition, since before: SentCounts) -> Bool {
-        isObserved ? answer(condition, since: before) == true : evaluate(condition, since: before)
+        answer(condition, since: before) == true
     }
 
-    /// Evaluates a condition as if everything were known, which is true only of a simulation.
-    func evaluate(_ condition: Condition, since before: SentCounts) -> Bool {
+    /// - Returns: nil if the answer depends on something unknown.
+    package func answer(_ condition: Condition, since before: SentCounts) -> Bool? {
+        condition.combine { unknowns(in: $0).isEmpty ? test($0, since: before) : nil }
+    }
+
+    /// Whether a line of a script passes. Recordings that are not strict may have lines that were
+    /// accepted by reading placeholders, and those must still open.
+    func accepts(_ condition: Condition, since before: SentCounts, isWritten: Bool) -> Bool {
+        if holds(condition, since: before) { return true }
+        guard isWritten, isObserved, !setup.isStrict else { return false }
+        let formerAnswer = condition.combine { part in
+            switch part {
+            case .violation: false
+            case .committed(let index): peersHaveCommitted(index)
+            default: test(part, since: before, comparesDigests: true)
+            }
+        }
+        return formerAnswer == true
+    }
+
+    /// Tests a condition whose values are known.
+    private func test(
+        _ condition: Condition, since before: SentCounts, comparesDigests: Bool = false
+    ) -> Bool {
         switch condition {
-        case .not(let inner): !evaluate(inner, since: before)
-        case .and(let all): all.allSatisfy { evaluate($0, since: before) }
-        case .or(let any): any.contains { evaluate($0, since: before) }
-        case .violation: violation != nil
+        case .not, .and, .or: holds(condition, since: before)
+        case .violation: violation != nil || missteps.contains { !$0.isDoubtful }
         case .sent(let kind): network.sentByKind[kind] > before[kind]
-        case .quiet: network.isEmpty && nodes.allSatisfy { !$0.isUp || $0.peer.isAtRest }
+        case .quiet:
+            network.isEmpty && nodes.allSatisfy { !$0.isUp || $0.simulatedPeer?.isAtRest != false }
         case .count(let word, let comparison, let number): comparison.holds(count(of: word), number)
         case .leader: leader != nil
         case .leaderIs(let equality, let id): leader.map { equality.holds($0, id) } ?? false
@@ -30,56 +51,69 @@ extension Simulation {
             status(of: node).map { equality.holds(field == .vote ? $0.vote : $0.leader, id) }
                 ?? false
         case .alive(let node, let isAlive): status(of: node)?.isAlive == isAlive
-        case .committed(let index): hasCommitted(index)
+        case .committed(let index):
+            isObserved ? lastCommitted.index >= index : peersHaveCommitted(index)
         case .applied(let index, let subset):
             statuses(of: subset).allSatisfy { $0.applied >= index }
-        case .agree: liveNodesAgree
+        case .agree: liveNodesAgree(comparesDigests)
         case .value(let key, let equality, let value, let subset):
             values(of: key, on: subset).allSatisfy { [expected = value.bytes] in
                 equality.holds($0, expected)
             }
         case .noValue(let key, let subset): values(of: key, on: subset).allSatisfy { $0 == nil }
-        case .logsEqual(let one, let other): isSameLog(status(of: one), status(of: other))
+        case .logsEqual(let one, let other):
+            isSameLog(status(of: one), status(of: other), comparesDigests)
         }
     }
 
     /// How many nodes consider themselves leader.
     var leaderCount: Int { nodes.count { NodeStatus($0).role == .leader } }
 
-    private func hasCommitted(_ index: LogIndex) -> Bool {
+    private func peersHaveCommitted(_ index: LogIndex) -> Bool {
         if setup.engine >= .ninth { return highestCommitted >= index }
         // Older recordings ask whether a majority knows that the entry is committed.
-        let quorum = Quorum(of: nodes[bestInformed].peer.raft.configuration)
+        let quorum = Quorum(of: newestConfiguration)
         let holders = quorum.voters.filter { node($0).map(NodeStatus.init)?.commit ?? 0 >= index }
         return quorum.isReached(by: NodeSet(holders))
     }
 
-    private var liveNodesAgree: Bool {
+    private func liveNodesAgree(_ comparesDigests: Bool) -> Bool {
         let live = nodes.filter({ $0.isUp }).map(NodeStatus.init)
         guard let first = live.first else { return false }
         // A node that is still loading a snapshot has not applied any of it yet.
-        return live.allSatisfy { isSameLog($0, first) && $0.applied == first.applied }
-            && nodes.allSatisfy { !$0.isUp || !$0.peer.raft.holdsApply }
+        return live.allSatisfy {
+            isSameLog($0, first, comparesDigests) && $0.applied == first.applied
+        }
+            && nodes.allSatisfy { !$0.isUp || $0.simulatedPeer?.raft.holdsApply != true }
             && (setup.engine == .first || !isSendingSnapshots)
     }
 
     private func values(of key: [UInt8], on subset: NodeSetReference) -> [[UInt8]?] {
-        nodeIndices(of: subset).map { nodes[$0].peer.machine.data[key] }
+        nodeIndices(of: subset).map { nodes[$0].simulatedPeer?.machine.data[key] }
     }
 
     /// Whether a live node is still waiting for a live node's reply to a snapshot.
     private var isSendingSnapshots: Bool {
         nodes.contains { sender in
-            sender.isUp
-                && sender.peer.outgoing.contains { node($0.message.to)?.isUp == true }
+            sender.outgoingSnapshots.contains { node($0.message.to)?.isUp == true }
         }
     }
 
     /// Whether two logs match and end at the same entry; one may be compacted further.
-    private func isSameLog(_ one: NodeStatus?, _ other: NodeStatus?) -> Bool {
-        guard let one, let other else { return false }
-        return one.log.last == other.log.last
-            && one.log.digest(at: one.log.lastIndex) == other.log.digest(at: other.log.lastIndex)
+    private func isSameLog(_ one: NodeStatus?, _ other: NodeStatus?, _ comparesDigests: Bool)
+        -> Bool
+    {
+        guard let one = one?.log, let other = other?.log else { return false }
+        if comparesDigests || !isObserved {
+            return one.last == other.last
+                && one.digest(at: one.lastIndex) == other.digest(at: other.lastIndex)
+        }
+        // The digest of an observed log begins at its base, so compare the entries that both have.
+        let start = max(one.firstIndex, other.firstIndex)
+        return one.lastIndex == other.lastIndex
+            && one.entries(from: start).elementsEqual(other.entries(from: start)) {
+                $0.mayEqual($1)
+            }
     }
 
     func status(of reference: NodeReference) -> NodeStatus? {
@@ -120,7 +154,7 @@ extension Simulation {
         case .voters: configuration.voters.count
         case .outgoing: configuration.outgoing.count
         case .learners: configuration.learners.count
-        case .transfers: nodes.reduce(0) { $0 + ($1.isUp ? $1.peer.outgoing.count : 0) }
+        case .transfers: nodes.reduce(0) { $0 + $1.outgoingSnapshots.count }
         }
     }
 
@@ -193,6 +227,26 @@ extension History {
 }
 
 extension Condition {
+    /// Combines the answers for its parts, where nil is unknown: `false and nil` is false, `true or
+    /// nil` is true, and anything else with nil is nil.
+    fileprivate func combine(_ answer: (Condition) -> Bool?) -> Bool? {
+        func first(_ deciding: Bool, in parts: [Condition]) -> Bool? {
+            var result: Bool? = !deciding
+            for part in parts {
+                let own = part.combine(answer)
+                if own == deciding { return deciding }
+                if own == nil { result = nil }
+            }
+            return result
+        }
+        return switch self {
+        case .not(let inner): inner.combine(answer).map { !$0 }
+        case .and(let all): first(false, in: all)
+        case .or(let any): first(true, in: any)
+        default: answer(self)
+        }
+    }
+
     /// Roughly how many node lookups one test takes; a large value counts as several.
     var cost: Int {
         switch self {

@@ -21,52 +21,8 @@ extension Finding {
     }
 }
 
-/// Conditions on an observed cluster, which are true, false or unknown.
+/// What a condition needs to know.
 extension Simulation {
-    /// - Returns: nil if the answer depends on something unknown.
-    package func answer(_ condition: Condition, since before: SentCounts) -> Bool? {
-        func combine(_ parts: [Condition], deciding: Bool) -> Bool? {
-            let answers = parts.map { answer($0, since: before) }
-            return answers.contains(deciding) ? deciding : answers.contains(nil) ? nil : !deciding
-        }
-        guard isObserved else { return evaluate(condition, since: before) }
-        switch condition {
-        case .not(let inner): return answer(inner, since: before).map { !$0 }
-        case .and(let all): return combine(all, deciding: false)
-        case .or(let any): return combine(any, deciding: true)
-        case _ where !unknowns(in: condition).isEmpty: return nil
-        case .violation: return missteps.contains { !$0.isDoubtful }
-        case .quiet: return network.isEmpty
-        case .committed(let index): return lastCommitted.index >= index
-        case .logsEqual(let one, let other):
-            return haveSameLog([one, other].map { status(of: $0) })
-        case .agree:
-            let live = nodes.filter { $0.isUp }.map(NodeStatus.init)
-            return haveSameLog(live.map { .some($0) })
-                && live.allSatisfy { $0.applied == live[0].applied }
-        default: return evaluate(condition, since: before)
-        }
-    }
-
-    /// Compares the entries that are not compacted. An observed log's digest begins at its base.
-    private func haveSameLog(_ statuses: [NodeStatus?]) -> Bool {
-        let logs = statuses.compactMap { $0?.log }
-        guard let first = logs.first, logs.count == statuses.count else { return false }
-        return logs.allSatisfy { log in
-            let start = max(log.firstIndex, first.firstIndex)
-            return log.lastIndex == first.lastIndex
-                && log.entries(from: start).map { $0.term }
-                    == first.entries(from: start).map { $0.term }
-        }
-    }
-
-    /// Whether a line of a script passes. A written line also does if it did before unknown values
-    /// were refused, unless the script is strict.
-    func accepts(_ condition: Condition, since before: SentCounts, isWritten: Bool) -> Bool {
-        holds(condition, since: before)
-            || isWritten && isObserved && !setup.isStrict && evaluate(condition, since: before)
-    }
-
     /// Why there is no point in waiting for a condition: it needs something that is never known.
     package func refusal(toAwait condition: Condition) -> SessionRunner.Failure? {
         let never = needs(of: condition).first { !reportedFields.contains($0.field) }

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// Three nodes with log compaction, one of which is isolated while the others commit. Measures the
 /// cost of catching it up with a snapshot, and how short the logs stay in the meantime.

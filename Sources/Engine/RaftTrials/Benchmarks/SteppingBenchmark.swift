@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// Five nodes under a steady load. Measures the cost of a step with facts and invariants on.
 package struct SteppingBenchmark {

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// A test from TinyKV's cluster suite that runs rounds of load and faults: GenericTest with its
 /// parameters. Each client writes only its own keys, and its reads must return what it wrote. After

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// Crashes every node at every write of a scenario, in every way that a write can be interrupted,
 /// and checks that the cluster recovers.

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 extension FuzzRun {
     /// Makes a leader resend its log from the beginning to a node whose log diverges further on.

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 extension FuzzRun {
     /// Injects one fault into a random target.

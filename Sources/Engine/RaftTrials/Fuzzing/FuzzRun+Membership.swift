@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// Membership changes, leadership transfers and ReadIndex requests.
 extension FuzzRun {

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// Faults in the layers around the Raft module: full disks, nodes that need snapshots, and
 /// disrupted snapshot transfers.

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// A running fuzz case. Every decision depends only on the case's generator and on the world.
 ///

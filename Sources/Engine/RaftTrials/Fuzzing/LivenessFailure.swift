@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// What keeps a cluster from converging.
 package enum LivenessFailure: Hashable, Sendable {

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// One thing that can happen next in a world without time. Kept small: every state stores one.
 enum SearchMove: Hashable, Sendable {

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// A kind of action to try while shrinking. Raft must tolerate all of them except `again`, so a
 /// counterexample never gains a cause of failure that the original run did not have.

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// The result of shrinking: a cluster and the commands that make it fail.
 package struct Counterexample: Sendable {

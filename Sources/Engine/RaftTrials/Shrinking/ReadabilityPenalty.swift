@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// Something in a counterexample that makes its reader ask why it is there.
 ///

@@ -1,4 +1,5 @@
 import RaftSim
+import RaftWorld
 
 /// Runs a schedule and records what actually happened, which becomes the next schedule.
 struct ScheduleRunner {

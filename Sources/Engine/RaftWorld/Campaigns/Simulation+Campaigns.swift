@@ -8,10 +8,14 @@ extension Simulation {
             id: event, candidate: id, term: term, isPreVote: isPreVote, quorum: quorum(of: id),
             isComplete: source != .log, ballots: Array(repeating: Ballot(), count: nodes.count))
         let state = state(of: id)
-        if !isObserved || isPreVote || state.term != term || state.vote ?? id == id {
+        switch source {
+        case .simulated:
+            // The node reports when it counts its own vote.
             campaign.ballots[id.arrayIndex].decide(.yes, in: event)
-            // A simulated node reports when it counts its own vote.
-            if isObserved { campaign.votes.granted = [id] }
+        case .attached, .log:
+            guard isPreVote || state.term != term || state.vote ?? id == id else { break }
+            campaign.ballots[id.arrayIndex].decide(.yes, in: event)
+            campaign.votes.granted = [id]
         }
         campaigns.begin(campaign)
     }

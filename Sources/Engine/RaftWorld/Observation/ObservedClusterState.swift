@@ -70,6 +70,14 @@ struct ObservedClusterState: Sendable {
     }
 }
 
+extension Entry {
+    /// Whether two observed entries have the same term, and the same command if both are known.
+    package func mayEqual(_ other: Entry) -> Bool {
+        let isUnknown = [payload, other.payload].contains(ObservedClusterState.unknownCommand)
+        return term == other.term && (isUnknown || payload == other.payload)
+    }
+}
+
 extension NodeStatus {
     /// The status of an observed server, from a single line of its log output.
     /// - Parameter log: its entries, or only its last position.
@@ -161,5 +169,5 @@ extension History {
 
 extension Simulation {
     /// Updates the log, because an earlier copy of the world lacks the lines written since.
-    mutating func setWatchedLog(_ log: WatchedLog) { if isObserved { observation?.log = log } }
+    mutating func setWatchedLog(_ log: WatchedLog) { observation?.log = log }
 }

@@ -101,6 +101,9 @@ extension Simulation {
     /// The quorum as this node sees it.
     package func quorum(of id: NodeID) -> Quorum { nodes[id.arrayIndex].peer.raft.quorum }
 
+    /// The newest configuration that any node has.
+    package var newestConfiguration: Configuration { nodes[bestInformed].peer.raft.configuration }
+
     /// The replies in a node's current or victorious election; nil if they are unknown.
     package func votes(for id: NodeID) -> ReceivedVotes? {
         campaigns.latest(of: id).flatMap { $0.isComplete ? $0.votes : nil }

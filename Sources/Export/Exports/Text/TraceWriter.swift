@@ -9,6 +9,7 @@ import RaftSim
 /// different server with the same name.
 package struct TraceWriter {
     private var history: History
+    private let access: SimulatorAccess
     /// The world at the current step. Emptied while stepping, so that the world is not copied.
     private var current: [Simulation]
     var world: Simulation { _read { yield current[0] } }
@@ -42,10 +43,25 @@ package struct TraceWriter {
     /// The nodes whose next start is as a new server with an empty disk.
     private var newcomers: NodeSet = []
 
-    package init(_ history: History) {
-        self.history = history
-        self.history.switchBranch(to: history.branches[0].id, moves: 0)
-        current = [self.history.world]
+    /// Calls `line` with each line of the trace of a history's first branch.
+    package static func write(_ history: History, _ line: (String) -> Void) {
+        var history = history
+        history.switchBranch(to: history.branches[0].id, moves: 0)
+        if let access = history.world.access {
+            var writer = TraceWriter(history, access)
+            return writer.write(line)
+        }
+        // An observed cluster already has a log, so its lines are passed on.
+        while !history.isAtTip, history.stepForward() {
+            let world = history.world
+            for part in world.logLine(ofStep: world.steps)?.text.split(separator: "\n") ?? [] {
+                line("\(WorldReport.milliseconds(world.now)) \(part)")
+            }
+        }
+    }
+
+    private init(_ history: History, _ access: SimulatorAccess) {
+        (self.history, self.access, current) = (history, access, [history.world])
         let configuration = history.world.setup.configuration
         voters = configuration.voters
         members = configuration.voters.union(configuration.learners)
@@ -54,27 +70,19 @@ package struct TraceWriter {
         peers = Array(repeating: RegionLocalState.firstPeer, count: states.count)
     }
 
-    /// Calls `line` with each line of the trace.
-    package mutating func write(_ line: (String) -> Void) {
-        // An observed cluster already has a log, so its lines are passed on.
-        if world.isObserved {
-            while stepForward() {
-                guard let logged = world.logLine(ofStep: world.steps)?.text else { continue }
-                for part in logged.split(separator: "\n") { line("\(time) \(part)") }
-            }
-            return
-        }
+    private mutating func write(_ line: (String) -> Void) {
         line(time + " CLUSTER n=\(voters.count)")
         line(limits)
         for index in states.indices where isMember(index) {
             line("\(time) BOOT \(name(world.nodes[index].id))")
-            writeState(state(of: world.nodes[index].peer), of: index, line)
+            writeState(state(of: world.nodes[index].peer(access)), of: index, line)
         }
         while stepForward() { writeStep(line) }
         // Log the final states: no crash can undo them now, though the disks may still be behind.
         for index in states.indices where isMember(index) && world.nodes[index].isUp {
             line(
-                "\(time) STAT \(name(world.nodes[index].id)) \(state(of: world.nodes[index].peer))")
+                "\(time) STAT \(name(world.nodes[index].id)) \(state(of: world.nodes[index].peer(access)))"
+            )
         }
     }
 
@@ -101,7 +109,7 @@ package struct TraceWriter {
         for event in events { writeCause(event, line) }
         // A destroyed peer has no state to log, unless a new peer has started on that node.
         let removed = events.filter(\.kind.isDestruction).map(\.node)
-            .filter { world.nodes[$0.arrayIndex].peer.isDestroyed }
+            .filter { world.nodes[$0.arrayIndex].peer(access).isDestroyed }
         for node in nodes where !removed.contains(node) {
             writeDurableState(of: node.arrayIndex, after: events, line)
         }
@@ -130,7 +138,8 @@ package struct TraceWriter {
             newcomers.insert(node)
             guard world.nodes[node.arrayIndex].isUp else { continue }
             writeBoot(of: node, line)
-            writeState(state(of: world.nodes[node.arrayIndex].peer), of: node.arrayIndex, line)
+            writeState(
+                state(of: world.nodes[node.arrayIndex].peer(access)), of: node.arrayIndex, line)
         }
     }
 
@@ -139,7 +148,7 @@ package struct TraceWriter {
     private mutating func hasSuccessor(_ event: Event) -> Bool {
         guard case .network(.delivered) = event.kind else { return false }
         let index = event.node.arrayIndex
-        let number = world.nodes[index].peer.region.peer
+        let number = world.nodes[index].peer(access).region.peer
         guard number > peers[index] else { return false }
         peers[index] = number
         return !isMember(index) || !states[index].contains(" term=0 ")
@@ -172,7 +181,7 @@ package struct TraceWriter {
         case .order(.restarted): writeBoot(of: event.node, line)
         case .order(.cannotStart(.appliedBeyondCommit(let applied, let commit))):
             // Log the state that the node reads from disk before it gives up.
-            let disk = world.nodes[event.node.arrayIndex].peer.disk.raft.durable
+            let disk = world.nodes[event.node.arrayIndex].peer(access).disk.raft.durable
             line("\(time) BOOT \(name(event.node))")
             line(
                 "\(time) STAT \(name(event.node)) role=F term=\(disk.local.hardState.term) "
@@ -209,7 +218,7 @@ package struct TraceWriter {
             messages[number] = text
             if !copies.contains(number) { line("\(time) SEND \(text)") }
         case .loop(.applied(let from, let to)):
-            let log = world.nodes[event.node.arrayIndex].peer.raft.log.entries
+            let log = world.nodes[event.node.arrayIndex].peer(access).raft.log.entries
             for index in stride(from: from, through: to, by: 1) {
                 // The entry may have been truncated in the same step.
                 let term = log.term(at: index).map { " term=\($0)" } ?? ""
@@ -229,7 +238,7 @@ package struct TraceWriter {
     ) {
         guard world.nodes[index].isUp else { return }
         let node = world.nodes[index].id
-        let peer = world.nodes[index].peer
+        let peer = world.nodes[index].peer(access)
         let isWriting = peer.raft.isWriting
         let count = isWriting ? max(1, peer.writes.count) : 0
         // Each finished write made one state durable.
@@ -361,7 +370,7 @@ extension TraceWriter {
 
     /// The fields of an acknowledgment: its match index, and the entry on disk at that index.
     func match(_ message: Message) -> String {
-        let peer = world.nodes[message.from.arrayIndex].peer
+        let peer = world.nodes[message.from.arrayIndex].peer(access)
         // A removed peer has no disk left.
         guard !peer.isDestroyed else { return " match=\(message.index)" }
         let log = peer.disk.raft.durable.entries
@@ -380,7 +389,7 @@ extension TraceWriter {
 
     /// The hashes of a command that clients may retry, and of the service's answer to it.
     func answer(at index: LogIndex, of node: NodeID) -> String? {
-        let peer = world.nodes[node.arrayIndex].peer
+        let peer = world.nodes[node.arrayIndex].peer(access)
         let sessions = peer.machine.data.sessions.all
         guard let session = sessions.first(where: { $0.position.index == index }),
             !session.replies.isEmpty, peer.raft.log.entries.holds(index)
@@ -426,17 +435,17 @@ extension TraceWriter {
         }
         switch event.kind {
         case .fact(.leader(.proposalAppended(let first, let count))):
-            let log = world.nodes[event.node.arrayIndex].peer.raft.log.entries
+            let log = world.nodes[event.node.arrayIndex].peer(access).raft.log.entries
             for index in first.index..<first.index + count
             where log.holds(index) && log[index].kind == .change {
                 line("\(time) CHANGE \(server) index=\(index) term=\(first.term)")
             }
         case .fact(.leadership(.transferBegun(let next, _, _))):
-            let term = world.nodes[event.node.arrayIndex].peer.raft.term
+            let term = world.nodes[event.node.arrayIndex].peer(access).raft.term
             line("\(time) HAND \(server) to=\(next.arrayIndex + 1) term=\(term)")
         case .fact(.leadership(.transferEnded)): line("\(time) HAND \(server) to=-")
         case .fact(.leader(.proposalDropped(.transferring, let term))):
-            let next = world.nodes[event.node.arrayIndex].peer.raft.transferee
+            let next = world.nodes[event.node.arrayIndex].peer(access).raft.transferee
             guard next != .none else { return }
             line("\(time) HAND \(server) to=\(next.arrayIndex + 1) term=\(term) ok=0")
         case .order(.proposed):
@@ -466,7 +475,7 @@ extension TraceWriter {
 
     /// Writes a `WRITE` line for each key that an applied entry changes.
     func writeChangedKeys(of index: LogIndex, at node: NodeID, _ line: (String) -> Void) {
-        let log = world.nodes[node.arrayIndex].peer.raft.log.entries
+        let log = world.nodes[node.arrayIndex].peer(access).raft.log.entries
         // A region that has only some of the keys refuses the others.
         guard log.holds(index), !skipped.contains(index),
             world.options.region == .all,

@@ -72,12 +72,13 @@ package struct EntryLifecycle: Sendable {
     ///   - node: whose log to look at. If it has no entry at `index`, the leader's entry is used,
     ///     or else any node's entry at that index.
     ///   - events: the events to search; nil for those that the history still holds.
-    /// - Returns: nil if no log holds an entry there.
+    /// - Returns: nil if no log holds an entry there, or the cluster is not simulated.
     package init?(
         _ index: LogIndex, on node: NodeID, in history: History, events: Window<Event>? = nil
     ) {
         let world = history.world
-        let statuses = world.nodes.map(NodeStatus.init)
+        guard let access = world.access else { return nil }
+        let statuses = world.statuses(access)
         guard statuses.indices.contains(node.arrayIndex) else { return nil }
         let own = statuses[node.arrayIndex]
         let leader = world.leader.map { statuses[$0.arrayIndex] }
@@ -96,7 +97,7 @@ package struct EntryLifecycle: Sendable {
         electableHolders = rival == nil ? [] : world.electableHolders(of: position)
         holders = NodeSet(statuses.filter { $0.log.matches(position) }.map(\.id))
         self.statuses = statuses
-        let raft = world.leader.flatMap(world.node)?.peer.raft
+        let raft = world.leader.flatMap(world.node)?.peer(access).raft
         let isRival = rival != nil
         quorum = raft?.quorum ?? world.quorum
         acknowledged = isRival ? [] : raft?.voters(matching: index) ?? []

@@ -10,6 +10,8 @@ package struct ErrorFormatter: Localizing {
         say(.member("\(refusal)", of: "refusal"))
     }
 
+    package func message(_: SimulatorAccess.Refusal) -> String { say("seen.needsSimulation") }
+
     package func message(_ failure: SessionRunner.Failure) -> String {
         switch failure {
         case .expectationFailed(let condition, let found) where found.first?.unknown != nil,

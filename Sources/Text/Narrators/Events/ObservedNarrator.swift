@@ -25,10 +25,8 @@ package struct ObservedNarrator: Localizing {
             return command.map {
                 say("seen.tookCommandNamed", ["node": node, "index": index, "command": $0])
             } ?? say("seen.tookCommand", ["node": node, "index": index])
-        case .started where l10n.source.isAttached: return say("live.restarts", ["node": node])
-        case .killed where l10n.source.isAttached: return say("event.crashed", ["node": node])
-        case .started: return say("seen.started", ["node": node])
-        case .killed: return say("seen.killed", ["node": node])
+        case .started: return say(l10n.source.phrases.nodeStarts, ["node": node])
+        case .killed: return say(l10n.source.phrases.nodeStops, ["node": node])
         case .lostSight(let message): return say("seen.lostSight", ["message": message])
         case .noted(let text):
             return node == .none ? text : say("seen.printed", ["node": node, "text": text])
@@ -63,7 +61,7 @@ package struct ObservedNarrator: Localizing {
     /// Who leads, as far as that is known.
     func leadership(_ world: Simulation) -> String {
         guard let leader = world.leader else {
-            return say(world.source.isAttached ? "live.nobodyLeads" : "seen.nobodyLeads")
+            return say(world.source.phrases.nobodyLeads)
         }
         return roleChange(.leader, in: world.state(of: leader).term, at: leader)
     }

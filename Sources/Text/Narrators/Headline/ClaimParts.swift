@@ -9,8 +9,8 @@ package struct CrashLoss: Hashable, Sendable {
     package private(set) var vote: NodeID?
 
     /// - Parameter node: a node that is down. Its `Raft` value still shows what was in its memory.
-    package init(of node: Node) {
-        let (raft, disk) = (node.peer.raft, NodeStatus(node))
+    package init(of node: Node, _ access: SimulatorAccess) {
+        let (raft, disk) = (node.peer(access).raft, node.status(access))
         let log = raft.log.entries
         var lastStored = log.lastIndex
         while lastStored > max(log.base.index, disk.log.base.index),
@@ -185,15 +185,15 @@ package struct FollowerLag: Sendable {
     package let nodes: NodeSet
 
     init(behind leader: NodeID, in world: Simulation) {
-        let statuses = world.nodes.map(NodeStatus.init)
+        let statuses = world.states
         let own = statuses[leader.arrayIndex]
         let others = statuses.filter {
             $0.id != leader && own.configuration.members.contains($0.id)
         }
-        let differences: [(Kind, [NodeStatus])] = [
-            (.late, others.filter { $0.isAlive && world.lacks(own.log.last, at: $0.id) }),
-            (.down, others.filter { !$0.isAlive }),
-            (.ahead, others.filter { $0.log.last != own.log.last }),
+        let differences: [(Kind, [NodeState])] = [
+            (.late, others.filter { $0.isUp && world.lacks(own.last ?? .zero, at: $0.id) }),
+            (.down, others.filter { !$0.isUp }),
+            (.ahead, others.filter { $0.last != own.last }),
         ]
         let found = differences.first { !$0.1.isEmpty }
         let same: Kind = others.count + 1 == statuses.count ? .equal : .membersEqual

@@ -47,9 +47,11 @@ package enum HeadlineClaim: Sendable {
     /// What can be done about a node that lacks entries which it had acknowledged.
     package enum Remedy: Sendable { case notMember, replace, noMajority, unknown }
 
-    package init(of world: Simulation, _ events: Window<Event>) {
-        let news = HeadlineTopic.newest(in: events, of: world)
-        self = news.map { Self.claim($0, world).onlyNewCommits(events) } ?? Self.state(of: world)
+    package init(of world: Simulation, _ access: SimulatorAccess, _ events: Window<Event>) {
+        let news = HeadlineTopic.newest(in: events, of: world, access)
+        self =
+            news.map { Self.claim($0, world, access).onlyNewCommits(events) }
+            ?? Self.state(of: world, access)
     }
 
     /// Leaves out entries that a stale leader committed in the step in which it stepped down. The
@@ -68,7 +70,9 @@ package enum HeadlineClaim: Sendable {
     }
 
     /// The news together with the present state of what it reports.
-    private static func claim(_ news: HeadlineEvent, _ world: Simulation) -> Self {
+    private static func claim(_ news: HeadlineEvent, _ world: Simulation, _ access: SimulatorAccess)
+        -> Self
+    {
         switch news.event.kind {
         case .network(.held(let number)):
             let message = world.network.flight(number)?.message
@@ -77,16 +81,19 @@ package enum HeadlineClaim: Sendable {
         case .network where [.rejoined, .healed, .linkMended].contains(news.topic):
             return .reconnection(news, world.leader.map { FollowerLag(behind: $0, in: world) })
         default:
-            return world.node(news.subject).flatMap { claim(news, at: $0, world) } ?? .event(news)
+            return world.node(news.subject).flatMap { claim(news, at: $0, world, access) }
+                ?? .event(news)
         }
     }
 
-    private static func claim(_ news: HeadlineEvent, at node: Node, _ world: Simulation) -> Self? {
-        let raft = node.peer.raft
+    private static func claim(
+        _ news: HeadlineEvent, at node: Node, _ world: Simulation, _ access: SimulatorAccess
+    ) -> Self? {
+        let raft = node.peer(access).raft
         switch news.topic {
         case .crashed, .crashedWriting:
-            let loss = CrashLoss(of: node)
-            let lost = world.lostRequests { loss.includes($0, of: raft) }.filter {
+            let loss = CrashLoss(of: node, access)
+            let lost = world.lostRequests(access) { loss.includes($0, of: raft) }.filter {
                 world.fate(of: $0.position ?? .zero) == .undecided
             }
             return lost.last.map { .commandLost(node.id, $0) } ?? .crash(node.id, loss)
@@ -112,17 +119,20 @@ package enum HeadlineClaim: Sendable {
         case .readWaits:
             let acknowledged = raft.reads.waiting.first?.followers ?? []
             return .readWaits(node.id, acknowledged: acknowledged, raft.quorum)
-        default: return claim(aboutEntries: news, at: node, world)
+        default: return claim(aboutEntries: news, at: node, world, access)
         }
     }
 
-    private static func claim(aboutEntries news: HeadlineEvent, at node: Node, _ world: Simulation)
+    private static func claim(
+        aboutEntries news: HeadlineEvent, at node: Node, _ world: Simulation,
+        _ access: SimulatorAccess
+    )
         -> Self?
     {
         switch news.event.kind {
         case .fact(.leader(.commitAdvanced(let from, let to, let term, let holders))):
             // A new leader's commitIndex also passes entries that were committed before.
-            let log = node.peer.raft.log.entries
+            let log = node.peer(access).raft.log.entries
             let first = (from + 1...to.index).first { index in
                 let entry = Position(index: index, term: log.term(at: index) ?? term)
                 return world.fate(of: entry) == .committed(in: term)
@@ -130,14 +140,14 @@ package enum HeadlineClaim: Sendable {
             return .commit(node.id, (first ?? to.index)...to.index, holders: holders)
         case .fact(.leader(.commitHeldBack(let entry, _, _)))
         where world.fate(of: entry) != .undecided:
-            return .backlog(UncommittedEntries(of: node.peer.raft, in: world))
+            return .backlog(UncommittedEntries(of: node.peer(access).raft, in: world))
         case .fact(.follower(.conflictTruncated(_, let from, let through, _))):
-            let lost = world.lostRequests {
+            let lost = world.lostRequests(access) {
                 (from.index...through).contains($0.index) && $0.term >= from.term
             }
             return .deletion(news, lost: lost)
         case .fact(.snapshot(.snapshotChosen(let peer, _, _, _))):
-            let chunks = node.peer.outgoing.first { $0.to == peer }.map {
+            let chunks = node.peer(access).outgoing.first { $0.to == peer }.map {
                 (received: world.nodes[peer.arrayIndex].received(of: $0), count: $0.count)
             }
             return .snapshot(news, chunks: chunks)
@@ -145,7 +155,7 @@ package enum HeadlineClaim: Sendable {
             let outsider = world.leader.flatMap { voters.union(old).contains($0) ? nil : $0 }
             return .configuration(news, voters: voters, nonvotingLeader: outsider)
         case .cluster(.readAnswered(let number, let index)):
-            let (key, machine) = (world.reads[number - 1].context, node.peer.machine)
+            let (key, machine) = (world.reads[number - 1].context, node.peer(access).machine)
             return machine.position.index < index
                 ? .readWaitsForApply(node.id, index)
                 : .readResult(node.id, key: key, value: machine.data[key])
@@ -161,21 +171,21 @@ package enum HeadlineClaim: Sendable {
 
     // MARK: When there is no news
 
-    private static func state(of world: Simulation) -> Self {
-        let statuses = world.nodes.map(NodeStatus.init)
+    private static func state(of world: Simulation, _ access: SimulatorAccess) -> Self {
+        let statuses = world.statuses(access)
         let leaders = statuses.filter { $0.role == .leader }.sorted { $0.term > $1.term }
         guard let leader = leaders.first else { return withoutLeader(in: world) }
         if leaders.count > 1 {
             return .twoLeaders(leader.id, stale: leaders[1].id, staleTerm: leaders[1].term)
         }
         let node = world.nodes[leader.id.arrayIndex]
-        let later = world.members(beyondTermOf: node.peer.raft)
+        let later = world.members(beyondTermOf: node.peer(access).raft, access)
         if !later.isEmpty { return .staleLeader(leader.id, leader.term, later: later) }
         if node.isFrozen { return .frozenLeader(leader.id) }
         if !leader.configuration.electors.contains(leader.id) { return .nonvotingLeader(leader.id) }
-        if let wait = JointWait(at: node.peer.raft) { return .joint(wait) }
+        if let wait = JointWait(at: node.peer(access).raft) { return .joint(wait) }
         let reachesAll = world.nodes.allSatisfy { other in
-            other.isRunning && !other.lacksRoom && other.peer.raft.leader == leader.id
+            other.isRunning && !other.lacksRoom && other.peer(access).raft.leader == leader.id
                 && leader.configuration.members.contains(other.id)
                 && !world.network[leader.id, other.id].isCut
         }
@@ -202,7 +212,9 @@ package enum HeadlineClaim: Sendable {
 extension Simulation {
     /// The requests with such an entry that is not committed, and is in no log and no message any
     /// more. A request that its client has sent again does not count.
-    fileprivate func lostRequests(where matches: (Position) -> Bool) -> [RequestRecord] {
+    fileprivate func lostRequests(_ access: SimulatorAccess, where matches: (Position) -> Bool)
+        -> [RequestRecord]
+    {
         requests.records.filter { record in
             guard let entry = record.position, matches(entry), !fate(of: entry).isCommitted
             else { return false }
@@ -213,7 +225,7 @@ extension Simulation {
                 }
             guard !isRetried else { return false }
             return fate(of: entry) != .undecided
-                || !nodes.contains { $0.mayRecover(entry) }
+                || !nodes.contains { $0.mayRecover(entry, access) }
                     && !network.flights.contains { $0.message.carries(entry) }
         }
     }
@@ -221,7 +233,8 @@ extension Simulation {
 
 extension Node {
     /// Whether an entry is in its log, still on its disk, or in its queue.
-    fileprivate func mayRecover(_ entry: Position) -> Bool {
-        NodeStatus(self).log.matches(entry) || peer.disk.log.matches(entry) || hasQueued(entry)
+    fileprivate func mayRecover(_ entry: Position, _ access: SimulatorAccess) -> Bool {
+        status(access).log.matches(entry) || peer(access).disk.log.matches(entry)
+            || hasQueued(entry)
     }
 }

@@ -16,14 +16,15 @@ package struct HeadlineEvent: Sendable {
 
     /// Whether the topic's texts describe the present. Nodes are read field by field here, because
     /// this runs for every frame and a copy of a node is large.
-    fileprivate func holds(in world: Simulation) -> Bool {
+    fileprivate func holds(in world: Simulation, _ access: SimulatorAccess) -> Bool {
         switch event.kind {
         case .network(let change): return holds(change, in: world)
         case .termLost(let term, _):
             // The event assumes that no link is restored before a request is resent.
             let isOpen = world.contenders.contains { world.campaigns.latest(of: $0)?.term == term }
             if isOpen { return false }
-            return world.leader.map { world.nodes[$0.arrayIndex].peer.raft.term < term } ?? true
+            return world.leader.map { world.nodes[$0.arrayIndex].peer(access).raft.term < term }
+                ?? true
         case .order(.timersAligned):
             let running = world.nodes.count { world.timer(of: $0.id)?.kind == .election }
             return world.steps == event.step && running == world.nextTimeout?.nodes.count ?? 0
@@ -33,26 +34,28 @@ package struct HeadlineEvent: Sendable {
         }
         let index = subject.arrayIndex
         guard world.nodes.indices.contains(index) else { return false }
-        let role = world.nodes[index].isUp ? world.nodes[index].peer.raft.role : nil
+        let role = world.nodes[index].isUp ? world.nodes[index].peer(access).raft.role : nil
         switch topic {
         case .cannotStart, .lacksCommitted, .crashed, .crashedWriting: return role == nil
         case .wiped:
-            let status = NodeStatus(world.nodes[index])
+            let status = world.nodes[index].status(access)
             return status.log.isEmpty && status.term <= status.log.base.term
-        case .added: return NodeStatus(world.nodes[index]).log.lastIndex == 0
-        case .destroyed: return world.nodes[index].peer.isDestroyed
+        case .added: return world.nodes[index].status(access).log.lastIndex == 0
+        case .destroyed: return world.nodes[index].peer(access).isDestroyed
         case .frozen: return world.nodes[index].isFrozen
         case .thawed: return world.nodes[index].isRunning
         case .asksFirst: return role == .preCandidate
         case .campaigns: return role == .candidate
-        case .handsOver: return role == .leader && world.nodes[index].peer.raft.transferee != .none
+        case .handsOver:
+            return role == .leader && world.nodes[index].peer(access).raft.transferee != .none
         case .readWaits:
-            return role == .leader && !world.nodes[index].peer.raft.reads.waiting.isEmpty
+            return role == .leader && !world.nodes[index].peer(access).raft.reads.waiting.isEmpty
         case .pending:
             return role == .leader
-                && world.nodes[index].peer.raft.log.entries.lastIndex
-                    > world.nodes[index].peer.raft.log.committed
-        default: return role != nil && holds(at: world.nodes[index].peer.raft, in: world)
+                && world.nodes[index].peer(access).raft.log.entries.lastIndex
+                    > world.nodes[index].peer(access).raft.log.committed
+        default:
+            return role != nil && holds(at: world.nodes[index].peer(access).raft, in: world, access)
         }
     }
 
@@ -78,7 +81,7 @@ package struct HeadlineEvent: Sendable {
     }
 
     /// - Parameter raft: the state of the event's node, which is up.
-    private func holds(at raft: Raft, in world: Simulation) -> Bool {
+    private func holds(at raft: Raft, in world: Simulation, _ access: SimulatorAccess) -> Bool {
         switch event.kind {
         case .order(.restarted(let term, _)): raft.term == term
         case .transfer(.transferFailed(_, let to, _)):
@@ -89,7 +92,7 @@ package struct HeadlineEvent: Sendable {
         case .fact(.follower(.appendRejected(let previous, _, _, let leader))):
             // A node rejects each empty AppendEntries until its snapshot has arrived.
             world.leads(leader, in: raft.term) && world.lacks(previous, at: raft.id)
-                && world.nodes[leader.arrayIndex].peer.raft.progress(of: raft.id)?.state
+                && world.nodes[leader.arrayIndex].peer(access).raft.progress(of: raft.id)?.state
                     != .snapshot
         case .fact(.leader(.commitAdvanced(_, let to, let term, _))):
             world.fate(of: to) == .committed(in: term)
@@ -104,7 +107,7 @@ package struct HeadlineEvent: Sendable {
             raft.role == .leader && raft.progress(of: peer)?.pendingSnapshot == snapshot.index
                 && world.lacks(snapshot, at: peer)
         case .fact(.membership(.configurationAdopted(_, _, _, _, let version))):
-            version == world.nodes[world.bestInformed].peer.raft.configuration.version
+            version == world.newestConfiguration.version
         case .fact(.membership(.changeRefused(_, let reason, let pending, _))):
             (reason != .pending || raft.log.applied < pending)
                 && (reason != .joint || raft.configuration.isJoint)
@@ -132,7 +135,7 @@ package struct HeadlineEvent: Sendable {
             case .knowsLeader: world.leads(other, in: raft.term)
             case .logBehind:
                 raft.log.entries.last == ours
-                    && NodeStatus(world.nodes[candidate.arrayIndex]).log.last == theirs
+                    && world.state(of: candidate).last == theirs
             }
         default: return true
         }
@@ -146,7 +149,9 @@ extension HeadlineTopic {
     /// The most important news of the latest moment that has any.
     ///
     /// Brief news lasts for at most two heartbeat intervals, or until later news replaces it.
-    static func newest(in events: Window<Event>, of world: Simulation) -> HeadlineEvent? {
+    static func newest(in events: Window<Event>, of world: Simulation, _ access: SimulatorAccess)
+        -> HeadlineEvent?
+    {
         let span = world.options.tick * (2 * world.options.heartbeat)
         var best: HeadlineEvent?
         var later: HeadlineEvent?
@@ -165,7 +170,9 @@ extension HeadlineTopic {
             let news = HeadlineEvent(topic: topic, event: event)
             if !isReplaced, !topic.endsWithNews { later = news }
             // On a tie the earliest event wins, and the later ones are merged into it.
-            if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true, news.holds(in: world) {
+            if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true,
+                news.holds(in: world, access)
+            {
                 best = HeadlineEvent(
                     topic: topic, event: best.map { event.merged(with: $0.event) } ?? event)
             }
@@ -221,7 +228,7 @@ extension Event {
 
 extension Simulation {
     fileprivate func leads(_ id: NodeID, in term: Term) -> Bool {
-        node(id).map { $0.isUp && $0.peer.raft.role == .leader && $0.peer.raft.term == term }
+        node(id).map(NodeState.init).map { $0.role == .leader && $0.term == term }
             ?? false
     }
 

@@ -30,10 +30,10 @@ package struct HeadlineFormatter: Localizing {
         case (.found(let finding, isStopped: true), _): return headline(stoppedBy: finding)
         case (_, .attached):
             return AttachedHeadline(world: world, l10n: l10n).headline(after: events)
-        case (_, .log): return loggedHeadline(world, events)
-        case (_, .simulated): break
+        case (_, .log), (_, .simulated): break
         }
-        let claim = HeadlineClaim(of: world, events)
+        guard let access = world.access else { return loggedHeadline(world, events) }
+        let claim = HeadlineClaim(of: world, access, events)
         if !tellsNext, case .nextTimeout(let nodes) = claim, !nodes.isEmpty {
             return Headline(text: say("headline.whoIsNext"), more: say("headline.whoIsNextMore"))
         }
@@ -366,8 +366,8 @@ package struct HeadlineFormatter: Localizing {
 
     /// What happens at this moment, in one line that stays the same until something changes.
     package func commentary(_ world: Simulation) -> String {
-        if world.isObserved { return ObservedNarrator(l10n).leadership(world) }
-        if let leader = world.leader.flatMap(world.node) { return leads(leader, world) }
+        guard let access = world.access else { return ObservedNarrator(l10n).leadership(world) }
+        if let leader = world.leader.flatMap(world.node) { return leads(leader, world, access) }
         return headline(HeadlineClaim.withoutLeader(in: world)).text
     }
 
@@ -391,26 +391,25 @@ package struct HeadlineFormatter: Localizing {
     }
 
     /// Describes a leader that was removed or became a learner, and what to do about it.
-    package func leadsWithoutVote(_ leader: Node) -> String {
-        let raft = leader.peer.raft
-        let isLearner = raft.configuration.members.contains(leader.id)
+    package func leadsWithoutVote(_ leader: Raft) -> String {
+        let isLearner = leader.configuration.members.contains(leader.id)
         return say(
             isLearner ? "why.leadsAsLearner" : "why.leadsAsNoMember",
-            ["id": leader.id, "term": raft.term])
+            ["id": leader.id, "term": leader.term])
     }
 
-    private func leads(_ leader: Node, _ world: Simulation) -> String {
-        let raft = leader.peer.raft
+    private func leads(_ leader: Node, _ world: Simulation, _ access: SimulatorAccess) -> String {
+        let raft = leader.peer(access).raft
         let log = raft.log
         let start = say("why.leadsTerm", ["id": leader.id, "term": raft.term])
         guard raft.configuration.electors.contains(leader.id) else {
-            return leadsWithoutVote(leader)
+            return leadsWithoutVote(raft)
         }
         let last = log.entries.lastIndex
         guard last > log.committed else { return say("why.pressToProposeA", ["start": start]) }
         let voters = raft.configuration.electors
         let copies = voters.compactMap(world.node).count {
-            NodeStatus($0).holds(log.entries.last)
+            $0.status(access).holds(log.entries.last)
         }
         let known = raft.voters(matching: last).count
         return say(

@@ -71,11 +71,13 @@ package struct ScriptAnnotator {
         let outcome = runner.run(SessionLine(command))
         if case .invariantBroken = outcome.failure {} else { failure = failure ?? outcome.failure }
         guard let after = runner.history?.world else { return }
-        if isTold {
+        if isTold, let access = before.access {
             let events = Array(runner.events(since: outcome))
-            var moments = StoryNarrator(l10n, context: context).moments(events, before, after)
-            compare(&moments, and: events, of: command, from: before, to: after)
-            let order = StoryNarrator(l10n, context: context).part(ordering: command, in: before)
+            var moments = StoryNarrator(l10n, context: context, access).moments(
+                events, before, after)
+            compare(&moments, and: events, of: command, from: before, to: after, access)
+            let order = StoryNarrator(l10n, context: context, access).part(
+                ordering: command, in: before)
             for var part in [order].compactMap(\.self) + moments.flatMap(\.parts) {
                 part.cue = cues.count
                 parts.append(part)
@@ -89,7 +91,7 @@ package struct ScriptAnnotator {
     /// Points out where a bug first shows: in a node's actions, or else in its damaged state.
     private mutating func compare(
         _ moments: inout [StoryMoment], and events: [Event], of command: Command,
-        from before: Simulation, to after: Simulation
+        from before: Simulation, to after: Simulation, _ access: SimulatorAccess
     ) {
         if case .breakRule = command { return }
         let same: Command =
@@ -104,16 +106,16 @@ package struct ScriptAnnotator {
         if case .crash = command {
         } else {
             divergence = moments.divergence(
-                from: StoryNarrator(l10n, context: context).moments(
+                from: StoryNarrator(l10n, context: context, access).moments(
                     other.events(since: outcome), start, end),
                 stop: after.violation == nil ? .max : after.steps)
         }
         if !hasShownBug {
             let damage =
                 after.steps > before.steps
-                ? SilentEffectFinder(l10n).firstEffect(
+                ? SilentEffectFinder(l10n: l10n, access: access).firstEffect(
                     in: before, beside: start, upToStep: after.steps)
-                : SilentEffectFinder(l10n).firstEffect(in: after, beside: end)
+                : SilentEffectFinder(l10n: l10n, access: access).firstEffect(in: after, beside: end)
             if let damage, damage.step < divergence?.step ?? .max {
                 // The verdict that follows at once says the same.
                 let isEnding =
@@ -143,8 +145,11 @@ package struct ScriptAnnotator {
 
     /// If an invariant is violated, explains what is wrong on separate pages.
     package mutating func narrateVerdict() {
-        guard let world = runner.history?.world, let violation = world.violation else { return }
-        var pages = VerdictNarrator(l10n: l10n, violation: violation, world: world).pages(context)
+        guard let world = runner.history?.world, let violation = world.violation,
+            let access = world.access
+        else { return }
+        var pages = VerdictNarrator(l10n: l10n, violation: violation, world: world, access: access)
+            .pages(context)
         if !hasShownBug, let bug = context.bug {
             let node = violation.node == culprit ? culprit : nil
             let narrator = BugNarrator(l10n)

@@ -12,9 +12,8 @@ struct SilentBugEffect {
 /// Finds where a bug has corrupted a node's state, by comparing with a run without the bug.
 struct SilentEffectFinder: Localizing {
     let l10n: Localizer
+    let access: SimulatorAccess
     private var phrases: StoryPhrases { StoryPhrases(l10n) }
-
-    init(_ l10n: Localizer) { self.l10n = l10n }
 
     /// Steps two worlds side by side while their clocks agree, and finds the first difference that
     /// lasts beyond the instant in which it appears.
@@ -46,7 +45,9 @@ struct SilentEffectFinder: Localizing {
                     ["node": node.id, "value": own.value, "usual": usual.value])
                 return effect(sentence)
             }
-            let counts = [node, twin].map(\.peer.disk.keyValue.durable.data.sessions.all.count)
+            let counts = [node, twin].map {
+                $0.peer(access).disk.keyValue.durable.data.sessions.all.count
+            }
             if counts[0] < counts[1] {
                 return effect(say("tale.damage.sessions", ["node": node.id]))
             }
@@ -56,9 +57,9 @@ struct SilentEffectFinder: Localizing {
 
     /// The parts of a node's state that are compared, the most revealing first.
     private func comparedFields(of node: Node) -> [(name: String, value: String)] {
-        let raft = node.peer.disk.raft.durable
-        let store = node.peer.disk.keyValue.durable
-        let log = node.peer.raft.log
+        let raft = node.peer(access).disk.raft.durable
+        let store = node.peer(access).disk.keyValue.durable
+        let log = node.peer(access).raft.log
         let stable = Position(index: log.stable, term: log.entries.term(at: log.stable) ?? 0)
         let isMistaken = raft.entries.term(at: stable.index).map { $0 != stable.term } ?? false
         let mistaken =
@@ -67,10 +68,10 @@ struct SilentEffectFinder: Localizing {
             phrases.entries($0.index, $0.index + raft.orphans.count - 1)
         }
         let inMemory: [(name: String, value: String)] = [
-            ("term", "\(node.peer.raft.term)"), ("last", "\(log.entries.lastIndex)"),
+            ("term", "\(node.peer(access).raft.term)"), ("last", "\(log.entries.lastIndex)"),
             ("stable", mistaken),
-            ("voters", phrases.clause(voters: node.peer.raft.configuration.voters)),
-            ("data", phrases.contents(of: node.peer.machine.data)),
+            ("voters", phrases.clause(voters: node.peer(access).raft.configuration.voters)),
+            ("data", phrases.contents(of: node.peer(access).machine.data)),
         ]
         let onDisk: [(name: String, value: String)] = [
             ("termOnDisk", "\(raft.local.hardState.term)"),

@@ -5,6 +5,7 @@ import RaftSim
 struct StoryActionBuilder: Localizing {
     let l10n: Localizer
     let context: StoryContext
+    let access: SimulatorAccess
     private var phrases: StoryPhrases { StoryPhrases(l10n) }
 
     /// The history's own sentence for an event, if it is good enough for a story.
@@ -50,7 +51,7 @@ struct StoryActionBuilder: Localizing {
                 context.append.map { phrases.message($0, context) } ?? phrases.message(kind)
             return StoryAction("arrivesLate", ["message": message, "other": from])
         case .fact(.membership(.configurationAdopted(let voters, let old, _, _, _))):
-            let isLeader = world.node(event.node)?.peer.raft.role == .leader
+            let isLeader = world.node(event.node)?.peer(access).raft.role == .leader
             return StoryAction(
                 old.isEmpty ? "counts" : "countsBoth",
                 [
@@ -65,7 +66,7 @@ struct StoryActionBuilder: Localizing {
     /// What a node does to keep its log and its data up to date.
     private func action(keepingUp event: Event, in world: Simulation) -> StoryAction? {
         let isInBackground = context.isInBackground(event.node)
-        let log = world.node(event.node)?.peer.raft.log.entries
+        let log = world.node(event.node)?.peer(access).raft.log.entries
         switch event.kind {
         case .fact(.follower(.appendAccepted(_, let last, let count, let leader, _))):
             let isBlamed = context.ending?.other == event.node
@@ -102,7 +103,7 @@ struct StoryActionBuilder: Localizing {
                         || context.decidesAnswer(from + 1, to)),
                 gist: entries)
         case .loop(.applied(let from, let to)):
-            let peer = world.nodes[event.node.arrayIndex].peer
+            let peer = world.nodes[event.node.arrayIndex].peer(access)
             let entries = phrases.entries(from, to, of: log, context)
             let showsData =
                 context.isStory && context.isAbout(.appliedWithData)
@@ -126,7 +127,7 @@ struct StoryActionBuilder: Localizing {
         let isSlow = node.diskFaults.latency ?? .zero != .zero
         switch event.kind {
         case .loop(.persisted(let count, let last, _, _)) where count > 0 && isSlow:
-            let stored = node.peer.disk.raft.durable.entries
+            let stored = node.peer(access).disk.raft.durable.entries
             return StoryAction(
                 "hasWritten",
                 ["entries": phrases.entries(last - count + 1, last, of: stored, context)],
@@ -134,20 +135,22 @@ struct StoryActionBuilder: Localizing {
         case .store(.stepped(let count)) where count > 1 && isSlow:
             return StoryAction("catchesUp", isAside: isInBackground, claim: .backlog)
         case .store(.truncated(let index)):
-            let isFollower = node.peer.raft.role != .leader
+            let isFollower = node.peer(access).raft.role != .leader
             return StoryAction(
                 "truncates", ["entries": phrases.entries(upTo: index)],
                 isAside: isFollower && isInBackground)
         case .store(.logDeleted(let from, let through)):
-            let last = max(from, min(through, node.peer.raft.log.entries.lastIndex))
+            let last = max(from, min(through, node.peer(access).raft.log.entries.lastIndex))
             return StoryAction(
                 "deletes", ["entries": phrases.entries(from, last)],
                 isAside: isInBackground || !context.isAbout(.logIsWhole))
-        case .order(.crashed) where node.peer.raft.failure != nil: return StoryAction("panics")
+        case .order(.crashed) where node.peer(access).raft.failure != nil:
+            return StoryAction("panics")
         case .order(.crashed(let lost)):
-            let store = node.peer.disk.keyValue.durable
+            let store = node.peer(access).disk.keyValue.durable
             guard store.region.status == .applying else { return action(crashing: node, lost) }
-            let isLogMoved = node.peer.disk.raft.durable.entries.matches(store.apply.applied)
+            let isLogMoved = node.peer(access).disk.raft.durable.entries.matches(
+                store.apply.applied)
             return StoryAction(isLogMoved ? "crashesLoading" : "crashesInstalling")
         case .order(.ticked(let count)):
             let tick = world.options.tick
@@ -159,7 +162,7 @@ struct StoryActionBuilder: Localizing {
 
     /// Writes without an entry, a term or a vote matter only in a story about the disk itself.
     private func action(crashing node: Node, _ lostWrites: Int) -> StoryAction {
-        let loss = CrashLoss(of: node)
+        let loss = CrashLoss(of: node, access)
         let isAboutDisk =
             context.isStory && context.isAbout(.appliedWithData, .recoverable, .logIsWhole)
         guard loss.count == 0 else {
@@ -185,7 +188,7 @@ struct StoryActionBuilder: Localizing {
                 isAside: context.isEnding && context.isAboutVotes, gist: gist,
                 claim: .opening(phrases.entry(position, context)))
         }
-        let log = world.nodes[node.arrayIndex].peer.raft.log.entries
+        let log = world.nodes[node.arrayIndex].peer(access).raft.log.entries
         let entry =
             log.matches(position) && position.index >= log.firstIndex ? log[position.index] : nil
         let payload =
@@ -416,8 +419,8 @@ struct StoryActionBuilder: Localizing {
         -> StoryAction?
     {
         guard context.isStory, ["getsRequest", "answersRead", "allowsRead"].contains(action.name),
-            let raft = world.node(id)?.peer.raft, raft.role == .leader,
-            let newest = world.nodes.map({ NodeStatus($0).term }).max(), newest > raft.term
+            let raft = world.node(id)?.peer(access).raft, raft.role == .leader,
+            let newest = world.nodes.map({ $0.status(access).term }).max(), newest > raft.term
         else { return nil }
         return StoryAction("stillLeads", ["term": newest], claim: .staleLeader(newest: newest))
     }
@@ -431,12 +434,12 @@ struct StoryActionBuilder: Localizing {
         }
         switch event.kind {
         case .fact(.messageIgnored(_, let from, let old, let term, .staleLeaderTold))
-        where event.node == ending.node && world.node(from)?.peer.raft.term == term
-            && world.node(from)?.peer.raft.role == .leader:
+        where event.node == ending.node && world.node(from)?.peer(access).raft.term == term
+            && world.node(from)?.peer(access).raft.role == .leader:
             return StoryAction("tellsOld", ["old": old, "term": term])
         case .fact(.leader(.acknowledged(ending.node, _, 0)))
-        where world.node(event.node)?.peer.raft.log.committed ?? 0 > 0:
-            let term = world.node(event.node)?.peer.raft.term ?? 0
+        where world.node(event.node)?.peer(access).raft.log.committed ?? 0 > 0:
+            let term = world.node(event.node)?.peer(access).raft.term ?? 0
             return StoryAction("startsOver", ["other": ending.node, "term": term])
         default: return nil
         }

@@ -46,7 +46,7 @@ struct StoryContext {
             for event in runner.events(since: outcome) {
                 guard case .fact(.leader(.proposalAppended(let position, let count))) = event.kind
                 else { continue }
-                let log = runner.history?.world.node(event.node)?.peer.raft.log.entries
+                let log = runner.history?.world.node(event.node)?.simulatedPeer?.raft.log.entries
                 payloads[position] = log?.payload(at: position)
                 for index in position.index..<position.index + count
                 where terms.updateValue(position.term, forKey: index) ?? position.term

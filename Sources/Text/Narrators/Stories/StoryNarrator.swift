@@ -5,10 +5,11 @@ import RaftSim
 struct StoryNarrator: Localizing {
     let l10n: Localizer
     private let context: StoryContext
+    private let access: SimulatorAccess
     private var phrases: StoryPhrases { StoryPhrases(l10n) }
 
-    init(_ l10n: Localizer, context: StoryContext) {
-        (self.l10n, self.context) = (l10n, context)
+    init(_ l10n: Localizer, context: StoryContext, _ access: SimulatorAccess) {
+        (self.l10n, self.context, self.access) = (l10n, context, access)
     }
 
     /// The events between two worlds as sentences, instant by instant. Nothing is reported twice.
@@ -77,7 +78,7 @@ struct StoryNarrator: Localizing {
             context.isEnding =
                 context.isStory && after.violation != nil && event.step == after.steps
             context.append = appends[event.number] ?? appends[event.cause]
-            let builder = StoryActionBuilder(l10n: l10n, context: context)
+            let builder = StoryActionBuilder(l10n: l10n, context: context, access: access)
             guard
                 let action = builder.action(of: event, in: event.step < after.steps ? world : after)
             else { continue }
@@ -142,13 +143,13 @@ struct StoryNarrator: Localizing {
         case .propose(_, let proposed, _), .client(_, let proposed):
             return .order(phrases.quoted(proposed.payload))
         case .campaign(let node)
-        where context.isStory && world.nodes.contains { $0.peer.raft.term > 0 }:
+        where context.isStory && world.nodes.contains { $0.peer(access).raft.term > 0 }:
             guard let id = world.resolve(node), let own = world.node(id), own.isRunning,
-                own.peer.raft.campaignRefusal == nil
+                own.peer(access).raft.campaignRefusal == nil
             else { return .other }
             let roles = world.nodes.filter {
                 $0.isUp && $0.id != id && !world.network[$0.id, id].isCut
-            }.map(\.peer.raft.role)
+            }.map { $0.peer(access).raft.role }
             return .timeout(id, reachedBy: [Role.leader, .candidate].first(where: roles.contains))
         case .partition(let named):
             let sides = named.map(world.resolve)

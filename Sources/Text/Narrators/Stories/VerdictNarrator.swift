@@ -6,6 +6,7 @@ struct VerdictNarrator: Localizing {
     let l10n: Localizer
     let violation: Violation
     let world: Simulation
+    let access: SimulatorAccess
     private var phrases: StoryPhrases { StoryPhrases(l10n) }
 
     /// The last pages of a story: what is wrong now, without the screen's short forms.
@@ -28,11 +29,11 @@ struct VerdictNarrator: Localizing {
         let isOnDisk =
             [.logMatching, .matchIsDurable].contains(violation.invariant)
             && [violation.node, violation.other].compactMap(world.node).contains { node in
-                let stored = node.peer.disk.raft.durable.entries.term(at: index)
-                return stored != nil && stored != node.peer.raft.log.entries.term(at: index)
+                let stored = node.peer(access).disk.raft.durable.entries.term(at: index)
+                return stored != nil && stored != node.peer(access).raft.log.entries.term(at: index)
             }
         let logs = world.nodes.map {
-            isOnDisk ? $0.peer.disk.raft.durable.entries : $0.peer.raft.log.entries
+            isOnDisk ? $0.peer(access).disk.raft.durable.entries : $0.peer(access).raft.log.entries
         }
         guard aboutLogs.contains(violation.invariant), logs.count <= 5,
             logs.allSatisfy({ $0.base.index < index })
@@ -75,7 +76,9 @@ struct VerdictNarrator: Localizing {
         guard let action else { return nil }
         let (index, term) = (violation.position.index, violation.position.term)
         let payload: [UInt8]? =
-            world.nodes.compactMap { $0.peer.raft.log.entries.payload(at: violation.position) }
+            world.nodes.compactMap {
+                $0.peer(access).raft.log.entries.payload(at: violation.position)
+            }
             .first
         let location = say("tale.place", ["index": index, "term": term])
         let entry = payload.map {
@@ -108,10 +111,10 @@ struct VerdictNarrator: Localizing {
         where own.index == violation.position.index && own.term != violation.position.term:
             return StoryAction("commitsOther", ["own": own.term])
         case .missingAtElectable(let all) where all.count > 1:
-            let last = world.nodes[violation.node.arrayIndex].peer.raft.log.entries.last
+            let last = world.nodes[violation.node.arrayIndex].peer(access).raft.log.entries.last
             let voters = all.subtracting([violation.node])
             let isLater = voters.allSatisfy {
-                world.nodes[$0.arrayIndex].peer.raft.log.entries.last.term < last.term
+                world.nodes[$0.arrayIndex].peer(access).raft.log.entries.last.term < last.term
             }
             return StoryAction(
                 isLater ? "electableByTerm" : "electable",
@@ -127,7 +130,7 @@ struct VerdictNarrator: Localizing {
 
     private func simplified(_ breach: LeadingBreach) -> StoryAction? {
         let tick = world.options.tick
-        let first = world.nodes[violation.node.arrayIndex].peer.raft.log.entries.firstIndex
+        let first = world.nodes[violation.node.arrayIndex].peer(access).raft.log.entries.firstIndex
         return switch breach {
         case .inVain(let times): StoryAction("inVain", ["times": times])
         case .unheard(let ticks, _): StoryAction("unheard", ["span": tick * ticks])
@@ -144,7 +147,7 @@ struct VerdictNarrator: Localizing {
 
     private func withoutOld(_ voters: NodeSet, _ old: NodeSet) -> StoryAction {
         let unaware = old.subtracting(voters).filter { id in
-            guard let raft = world.node(id)?.peer.raft else { return false }
+            guard let raft = world.node(id)?.peer(access).raft else { return false }
             return raft.configuration.voters == old && raft.log.committed < violation.position.index
         }
         let rivals = NodeSet(unaware)
@@ -174,7 +177,7 @@ struct VerdictNarrator: Localizing {
     }
 
     private func simplified(_ breach: AnswerBreach) -> StoryAction? {
-        let log = world.nodes[violation.node.arrayIndex].peer.raft.log.entries
+        let log = world.nodes[violation.node.arrayIndex].peer(access).raft.log.entries
         let isReplaced =
             log.term(at: violation.position.index).map { $0 != violation.position.term } ?? false
         let (name, number): (String?, Int) =
@@ -221,21 +224,21 @@ struct VerdictNarrator: Localizing {
 
     /// Describes wrong data, next to the data of another node with the same applied index, if any.
     private func wrongData(isOnDisk: Bool) -> StoryAction {
-        let peer = world.nodes[violation.node.arrayIndex].peer
+        let peer = world.nodes[violation.node.arrayIndex].peer(access)
         let data = isOnDisk ? peer.disk.keyValue.durable.data : peer.machine.data
         let own = phrases.contents(of: data)
         let twin = world.nodes.first {
             $0.id != violation.node && $0.isUp
-                && $0.peer.machine.position.index == violation.position.index
+                && $0.peer(access).machine.position.index == violation.position.index
         }
         guard let twin else { return StoryAction(isOnDisk ? "dataOnDisk" : "data", ["data": own]) }
-        let theirs = phrases.contents(of: twin.peer.machine.data)
+        let theirs = phrases.contents(of: twin.peer(access).machine.data)
         if own != theirs {
             return StoryAction(
                 isOnDisk ? "dataOnDiskBeside" : "dataBeside",
                 ["data": own, "twin": twin.id, "theirs": theirs])
         }
-        let forgets = data.sessions.all.count < twin.peer.machine.data.sessions.all.count
+        let forgets = data.sessions.all.count < twin.peer(access).machine.data.sessions.all.count
         return StoryAction(
             forgets ? "sessions" : isOnDisk ? "dataOnDisk" : "data", ["data": own, "twin": twin.id])
     }

@@ -68,7 +68,7 @@ extension CommitClaim {
     /// Why an entry is not committed.
     /// - Parameter id: the node whose entry is meant; the leader's is meant if it has none.
     package static func whyNot(_ index: LogIndex, on id: NodeID?, in world: Simulation) -> [Self] {
-        let statuses = world.nodes.map(NodeStatus.init)
+        guard let statuses = world.statuses(knowing: [.log, .commit]) else { return [] }
         let longest = statuses.map { $0.log.lastIndex }.max() ?? 0
         guard index <= longest else { return [.noEntry(index, longestLog: longest)] }
         func entry(at node: NodeID?) -> Position? {
@@ -99,14 +99,14 @@ extension CommitClaim {
             let last = statuses[leader.id.arrayIndex].log.last
             return [holders, .notAtLeader(index, leader: leader.id, last: last)]
         }
-        return AttachedOutlook(world)?.count(leading, at: leader.id)
-            ?? count(leading, at: leader, world)
+        if let access = world.access { return count(leading, at: leader, world, access) }
+        return AttachedOutlook(world)?.count(leading, at: leader.id) ?? [holders]
     }
 
     private static func conflict(
         _ own: Position, with rival: Position, at leader: NodeID, _ world: Simulation
     ) -> [Self] {
-        let holders = NodeSet(world.nodes.filter { NodeStatus($0).log.matches(own) }.map(\.id))
+        let holders = NodeSet(world.states.filter { $0.log?.matches(own) == true }.map(\.id))
         var claims: [Self] = [.conflict(own, holders: holders, leader: leader, rival: rival)]
         if case .superseded(let other) = world.fate(of: own) {
             claims.append(.superseded(own, by: other))
@@ -122,11 +122,13 @@ extension CommitClaim {
         return claims + flights.map { .replacement($0, rival: rival) }
     }
 
-    private static func count(_ entry: Position, at leader: Node, _ world: Simulation) -> [Self] {
-        let raft = leader.peer.raft
+    private static func count(
+        _ entry: Position, at leader: Node, _ world: Simulation, _ access: SimulatorAccess
+    ) -> [Self] {
+        let raft = leader.peer(access).raft
         let voters = raft.configuration.electors
         // Ask the disks: a node does not count a write that ends after its term has changed.
-        let stored = world.nodes.filter { $0.peer.disk.raft.durable.entries.matches(entry) }
+        let stored = world.nodes.filter { $0.peer(access).disk.raft.durable.entries.matches(entry) }
         let holders = NodeSet(stored.map(\.id).filter { !world.lacks(entry, at: $0) })
             .intersection(voters)
         var claims: [Self] = [
@@ -152,14 +154,15 @@ extension CommitClaim {
     static func blocker(
         of entry: Position, at node: Node, _ leader: Node, _ world: Simulation
     ) -> Blocker {
-        let term = NodeStatus(leader).term
+        guard let statuses = world.statuses(knowing: [.log, .term]) else { return .silent }
+        let term = statuses[leader.id.arrayIndex].term
         func flight(from: NodeID, to: NodeID, _ matches: (Message) -> Bool) -> Flight? {
             world.network.flights.first {
                 $0.message.from == from && $0.message.to == to && $0.message.term == term
                     && matches($0.message)
             }
         }
-        let status = NodeStatus(node)
+        let status = statuses[node.id.arrayIndex]
         let reply = flight(from: node.id, to: leader.id) {
             $0.kind == .appendResponse && !$0.reject && $0.index >= entry.index
         }
@@ -172,13 +175,13 @@ extension CommitClaim {
         if status.log.matches(entry) { return .writing(isDiskFull: node.lacksRoom) }
         if node.lacksRoom { return .stalled }
         let own = status.log.term(at: entry.index).map { Position(index: entry.index, term: $0) }
-        let progress = leader.simulatedPeer?.raft.progress(of: node.id)
-        let transfer = leader.simulatedPeer?.outgoing.first { $0.to == node.id }
-        var route: Route = progress?.isFlowPaused == true ? .paused : .idle
-        if let transfer, progress?.state == .snapshot { route = .snapshot(transfer.position) }
-        if world.isObserved,
-            let whole = flight(from: leader.id, to: node.id, { $0.kind == .snapshot })
-        {
+        var route = Route.idle
+        if let peer = leader.simulatedPeer {
+            let progress = peer.raft.progress(of: node.id)
+            if progress?.isFlowPaused == true { route = .paused }
+            let transfer = peer.outgoing.first { $0.to == node.id }
+            if let transfer, progress?.state == .snapshot { route = .snapshot(transfer.position) }
+        } else if let whole = flight(from: leader.id, to: node.id, { $0.kind == .snapshot }) {
             route = .snapshot(whole.message.position)
         }
         if leader.unsentMessages.contains(where: {
@@ -203,10 +206,10 @@ extension CommitClaim {
 
     /// What waits although it is not an uncommitted entry of the current leader.
     package static func waiting(in world: Simulation) -> [Self] {
-        guard world.source == .simulated else { return [] }
+        guard let access = world.access else { return [] }
         var claims: [Self] = []
-        for node in world.nodes where node.isUp && node.peer.raft.role == .leader {
-            let raft = node.peer.raft
+        for node in world.nodes where node.isUp && node.peer(access).raft.role == .leader {
+            let raft = node.peer(access).raft
             let backlog = UncommittedEntries(of: raft, in: world)
             if backlog.open == nil, let known = backlog.committed {
                 let entry = raft.log.entries[known.upperBound].position
@@ -225,7 +228,7 @@ extension CommitClaim {
             claims += reads(at: raft, in: world)
         }
         if let read = world.reads.last, let node = world.node(read.node), node.isUp,
-            let index = read.index, node.peer.machine.position.index < index
+            let index = read.index, node.peer(access).machine.position.index < index
         {
             claims.append(.readNeedsApply(node.id, index))
         }

@@ -180,10 +180,10 @@ package struct CommitExplainer: Localizing {
     }
 
     package func noEntry(_ index: LogIndex, in world: Simulation) -> String {
-        let statuses = world.nodes.map(NodeStatus.init)
-        let last = statuses.map { $0.log.lastIndex }.max() ?? 0
+        let statuses = world.states
+        let last = statuses.compactMap { $0.lastIndex }.max() ?? 0
         if index > last { return say("story.noLogHoldsAn", ["index": index, "last": last]) }
-        return statuses.contains { $0.snapshot.index >= index }
+        return statuses.contains { $0.snapshot?.index ?? 0 >= index }
             ? say("story.entryIsInThe", ["index": index])
             : say("story.entryIsTruncated", ["index": index])
     }

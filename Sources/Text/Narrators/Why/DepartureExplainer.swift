@@ -4,14 +4,16 @@ import RaftSim
 package struct DepartureExplainer: Localizing {
     package let l10n: Localizer
     private let world: Simulation
+    private let access: SimulatorAccess
 
-    package init(_ l10n: Localizer, in world: Simulation) {
-        (self.l10n, self.world) = (l10n, world)
+    /// - Returns: nil for a cluster that follows rules of its own.
+    package init?(_ l10n: Localizer, in world: Simulation) {
+        guard let access = world.access else { return nil }
+        (self.l10n, self.world, self.access) = (l10n, world, access)
     }
 
     /// One sentence for each way in which the events of one decision depart from the paper.
     package func notes(on events: [Event]) -> [String] {
-        guard !world.isObserved else { return [] }
         // A granted vote or a leader's message resets the timer in the paper too.
         let isTimerDue = events.contains {
             switch $0.kind {
@@ -34,7 +36,8 @@ package struct DepartureExplainer: Localizing {
         case .fact(.election(.roleChanged(let change))): note(on: change, isTimerDue: isTimerDue)
         case .fact(.membership(.configurationAdopted)): noteOnChange(at: event.node)
         case .fact(let fact):
-            world.node(event.node).flatMap { note(on: fact, at: $0.peer.raft) } ?? note(on: fact)
+            world.node(event.node).flatMap { note(on: fact, at: $0.peer(access).raft) }
+                ?? note(on: fact)
         case .network(.lost(_, let kind, _, _, _)) where kind == .vote || kind == .voteResponse:
             rules == .paper && !world.options.resend ? say("departure.noRetry") : nil
         case .timer(.heartbeatDue) where !world.follows(.emptyAppendHeartbeats),
@@ -103,7 +106,7 @@ package struct DepartureExplainer: Localizing {
     }
 
     private func noteOnChange(at id: NodeID) -> String {
-        if let raft = world.node(id)?.peer.raft, raft.role == .leader,
+        if let raft = world.node(id)?.peer(access).raft, raft.role == .leader,
             !raft.configuration.electors.contains(id)
         {
             return say("departure.keepsLeading")

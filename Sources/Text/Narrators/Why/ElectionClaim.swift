@@ -85,8 +85,12 @@ package enum ElectionClaim: Sendable {
 /// Finds the claims about elections that are true of a world.
 package struct ElectionOutlook {
     private let world: Simulation
+    private let access: SimulatorAccess
 
-    package init(_ world: Simulation) { self.world = world }
+    package init?(_ world: Simulation) {
+        guard let access = world.access else { return nil }
+        (self.world, self.access) = (world, access)
+    }
 
     package var whyNoLeader: [ElectionClaim] {
         let quorum = world.quorum
@@ -115,7 +119,7 @@ package struct ElectionOutlook {
 
     private func noteOnRetries(by candidates: [NodeID]) -> [ElectionClaim] {
         guard world.options.rules == .paper, !world.options.resend else { return [] }
-        let rafts = candidates.compactMap { world.node($0)?.peer.raft }
+        let rafts = candidates.compactMap { world.node($0)?.peer(access).raft }
         return rafts.flatMap(obstacles).contains(where: \.isLoss) ? [.notResent] : []
     }
 
@@ -127,9 +131,11 @@ package struct ElectionOutlook {
 
     /// The claim that applies while no running voter campaigns.
     private var idleClaim: ElectionClaim {
-        let outsiders = world.nodes.filter { $0.isRunning && $0.peer.raft.role != .follower }
+        let outsiders = world.nodes.filter {
+            $0.isRunning && $0.peer(access).raft.role != .follower
+        }
         guard outsiders.isEmpty else { return .outsiders(NodeSet(outsiders.map(\.id))) }
-        let term = world.nodes.map { NodeStatus($0).term }.max() ?? 0
+        let term = world.nodes.map { $0.status(access).term }.max() ?? 0
         let votes = votes(in: term, among: world.quorum.voters)
         let isWon = votes.contains { vote in
             world.quorum.isReached(
@@ -141,14 +147,14 @@ package struct ElectionOutlook {
 
     /// The votes of one term, as recorded in the nodes' memory or on their disks.
     private func votes(in term: Term, among voters: NodeSet) -> [ElectionClaim.Vote] {
-        world.nodes.map(NodeStatus.init).filter {
+        world.statuses(access).filter {
             $0.term == term && $0.vote != .none && voters.contains($0.id)
         }.map { ElectionClaim.Vote(voter: $0.id, candidate: $0.vote) }
     }
 
     private func standing(of node: Node, isVain: Bool) -> ElectionClaim.Standing? {
         guard node.isRunning else { return node.isUp ? .frozen : .down }
-        let raft = node.peer.raft
+        let raft = node.peer(access).raft
         return switch raft.role {
         case .leader: .leads(raft.term)
         case .follower where isVain:
@@ -171,11 +177,11 @@ package struct ElectionOutlook {
     }
 
     private func reason(of voter: Node, against raft: Raft) -> ElectionClaim.Reason? {
-        let other = voter.peer.raft
+        let other = voter.peer(access).raft
         // A candidate asks in its own term; a node that starts an election now asks in the next.
         let isCandidate = raft.role == .candidate
         let term = isCandidate ? raft.term : raft.term + 1
-        let stored = voter.peer.disk.raft.durable.local.hardState
+        let stored = voter.peer(access).disk.raft.durable.local.hardState
         let lacksRoom = voter.isDiskFull && (stored.term < term || stored.vote == .none)
         if isCandidate, !raft.denials.contains(voter.id), !lacksRoom || stored.term > term,
             world.isGrantInFlight(from: voter.id, to: raft), !world.network[voter.id, raft.id].isCut
@@ -217,7 +223,7 @@ package struct ElectionOutlook {
     /// Why a node grants no vote in a term, whatever log the candidate has.
     private func veto(of voter: Node, in term: Term, to candidate: NodeID) -> ElectionClaim.Reason?
     {
-        let raft = voter.peer.raft
+        let raft = voter.peer(access).raft
         if raft.term > term { return .laterTerm(raft.term, asked: term) }
         if raft.options.isSticky, !raft.options.checkQuorum, raft.role == .leader {
             return .stickyLeader
@@ -238,9 +244,9 @@ package struct ElectionOutlook {
     package func whyNoVictory(of id: NodeID) -> [ElectionClaim] {
         guard let node = world.node(id) else { return [] }
         guard node.isRunning else { return [.stopped(id, isFrozen: node.isFrozen)] }
-        let raft = node.peer.raft
+        let raft = node.peer(access).raft
         guard raft.role != .leader else {
-            return [.leads(id, raft.term, later: world.members(beyondTermOf: raft))]
+            return [.leads(id, raft.term, later: world.members(beyondTermOf: raft, access))]
         }
         var claims: [ElectionClaim] = []
         let contact = world.leader.flatMap(world.node).flatMap { self.contact(of: raft, with: $0) }
@@ -268,14 +274,14 @@ package struct ElectionOutlook {
                 && ([.vote, .snapshot, .timeoutNow].contains($0.message.kind)
                     || !$0.message.entries.isEmpty)
         }
-        let isWriting = world.nodes.contains { $0.isRunning && !$0.peer.isAtRest }
+        let isWriting = world.nodes.contains { $0.isRunning && !$0.peer(access).isAtRest }
         return claims + (flights.isEmpty && !isWriting ? [] : [.mayChange(flights)])
     }
 
     /// - Returns: nil unless the node follows this leader in its term, and is one of its members.
     private func contact(of raft: Raft, with leader: Node) -> ElectionClaim.Contact? {
-        guard raft.leader == leader.id, raft.term == leader.peer.raft.term,
-            leader.peer.raft.configuration.members.contains(raft.id)
+        guard raft.leader == leader.id, raft.term == leader.peer(access).raft.term,
+            leader.peer(access).raft.configuration.members.contains(raft.id)
         else { return nil }
         if world.network[leader.id, raft.id].isCut { return .cut }
         return leader.isFrozen ? .frozen : raft.isPromotable ? .resetsTimer : .withoutTimer

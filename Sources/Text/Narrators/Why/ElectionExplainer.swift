@@ -7,8 +7,9 @@ package struct ElectionExplainer: Localizing {
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
     package func whyNoVote(of id: NodeID, in world: Simulation) -> TextPage {
-        guard let node = world.node(id) else { return TextPage(title: l10n.name(id), lines: []) }
-        let status = NodeStatus(node)
+        guard let node = world.node(id),
+            let status = world.statuses(knowing: [.term, .vote])?[id.arrayIndex]
+        else { return TextPage(title: l10n.name(id), lines: []) }
         var lines = [say("why.hasDecidedAboutNo", ["id": id])]
         if !node.isRunning {
             lines.append(WhyExplainer(l10n).stopped(id, isFrozen: node.isFrozen))
@@ -40,7 +41,7 @@ package struct ElectionExplainer: Localizing {
     {
         page(
             say("why.whyNobodyLeads2"),
-            AttachedOutlook(world)?.whyNoLeader ?? ElectionOutlook(world).whyNoLeader
+            AttachedOutlook(world)?.whyNoLeader ?? ElectionOutlook(world)?.whyNoLeader ?? []
         )
     }
 
@@ -50,7 +51,7 @@ package struct ElectionExplainer: Localizing {
         page(
             say("why.whatNeedsToLead2", ["id": id]),
             AttachedOutlook(world)?.whyNoVictory(of: id)
-                ?? ElectionOutlook(world).whyNoVictory(of: id))
+                ?? ElectionOutlook(world)?.whyNoVictory(of: id) ?? [])
     }
 
     private func page(_ title: String, _ claims: [ElectionClaim]) -> TextPage {
@@ -179,7 +180,7 @@ package struct ElectionExplainer: Localizing {
         case .follows(let term, let left):
             let timer = left.map { say("why.itsTimerRunsOut", ["left": l10n.milliseconds($0)]) }
             return say("why.followsInTerm", ["term": term]) + " "
-                + (timer ?? say(l10n.source.isAttached ? "live.ownTimer" : "why.noTimerRuns"))
+                + (timer ?? say(l10n.source.phrases.noTimer))
         case .campaigns(let campaign, let obstacles):
             let asks = say(
                 campaign.isPreVote ? "why.asksAboutTerm" : "why.asksInTermOf",

@@ -61,8 +61,8 @@ extension ActionMenuViewModel {
         ])
         let commands = [lease, .isolate(.node(leader)), .freeze(.node(leader))]
         // A leader serves no read before it has committed an entry of its term.
-        let status = NodeStatus(world.nodes[leader.arrayIndex])
-        let canRead = status.log.term(at: status.commit) == status.term
+        let state = world.state(of: leader)
+        let canRead = state.commit.flatMap(state.term(at:)) == state.term
         return item(
             "L", say("screen.freezeOnLease", ["node": leader]), .commands(commands),
             canRead ? nil : say("screen.noLeaseYet", ["propose": l10n.key(.propose)]))
@@ -70,23 +70,23 @@ extension ActionMenuViewModel {
 
     /// Compacts the entries that a node lacks, and brings it back over slow links.
     private func slowSnapshotItem(_ node: NodeID, from leader: NodeID) -> MenuItem {
-        let statuses = world.nodes.map(NodeStatus.init)
         var commands = [Command.set([OptionSetting(named: "chunk", .size(Self.slowChunk))])]
         commands += limitLinks(to: node, Self.slowBandwidth)
         // Every log is compacted, because the returning node may cause an election.
         for id in others(than: node) where world.nodes[id.arrayIndex].isRunning {
-            let status = statuses[id.arrayIndex]
-            if world.options.machine == .volatile, status.snapshot.index < status.applied {
+            let state = world.state(of: id)
+            guard let applied = state.applied, let log = state.log else { continue }
+            if world.options.machine == .volatile, state.snapshot?.index ?? 0 < applied {
                 commands.append(.snapshot(.node(id)))
             }
-            if status.log.base.index < status.applied - 1 {
-                commands.append(.compact(.node(id), status.applied - 1))
+            if log.base.index < applied - 1 {
+                commands.append(.compact(.node(id), applied - 1))
             }
         }
         if world.isIsolated(node) { commands.append(.rejoin(.node(node))) }
         if world.node(node)?.isUp == false { commands.append(.restart(.node(node))) }
         let isBehind =
-            statuses[node.arrayIndex].log.lastIndex < statuses[leader.arrayIndex].applied - 1
+            (world.state(of: node).lastIndex ?? 0) < (world.state(of: leader).applied ?? 0) - 1
         let keys = (l10n.key(.fault), l10n.key(.proposeTen))
         return item(
             "S", say("screen.slowSnapshot", ["node": node]), .commands(commands),

@@ -32,8 +32,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
         }
         let row = model.story.rows[index]
         let time = say("linear.step6", ["step": row.step, "time": format.time(row.time)])
-        if model.world.isObserved {
-            let viewModel = ObservedRowViewModel(index, in: model)
+        if let viewModel = ObservedRowViewModel(index, in: model) {
             return ["\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)"]
                 + (viewModel.rule.map { [format.rule($0)] } ?? [])
                 + viewModel.explanations.map { format.line(.why, $0) }
@@ -87,8 +86,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
         let forecast = UpcomingEvents(
             model.history, model.latest, detail: model.playback.detail, count: 6)
         guard !forecast.rows.isEmpty else {
-            if model.world.isObserved { return [format.line(.next, model.endOfObserved)] }
-            return [format.line(.next, say("linear.nothingButTimersAnd"))]
+            return [format.line(.next, model.endOfObserved ?? say("linear.nothingButTimersAnd"))]
         }
         return forecast.rows.map { row in
             let viewModel = EventRowViewModel(row, of: forecast.events, l10n)

@@ -135,9 +135,10 @@ struct LinearNetworkPresenter: ModelLocalizing {
     // MARK: Snapshots
 
     func snapshots() -> [String] {
+        guard let access = world.access else { return [] }
         let rows = SnapshotRow.all(in: world).map(summary)
         let files = world.nodes.flatMap { node in
-            node.peer.disk.files.map { file in
+            node.peer(access).disk.files.map { file in
                 say("linear.fileOn", ["id": node.id]) + " "
                     + format.fields([
                         (say("linear.name"), file.name),

@@ -196,7 +196,7 @@ struct LinearNodePresenter: ModelLocalizing {
         guard node.isUp else {
             return [format.line(.now, say("linear.isDownItsQueue", ["id": id]))]
         }
-        let loop = LoopViewModel(node, in: world, l10n)
+        guard let loop = LoopViewModel(node, in: world, l10n) else { return [] }
         let workers = [LoopPhase.logGC, .region].map {
             (header: loop.name(of: $0), value: loop.contents(of: $0).first ?? "")
         }
@@ -217,7 +217,7 @@ struct LinearNodePresenter: ModelLocalizing {
 
     func disk(of id: NodeID, from first: Int) -> [String] {
         guard let node = world.node(id) else { return [] }
-        let inspection = DiskViewModel(node, l10n)
+        guard let inspection = DiskViewModel(node, l10n) else { return [] }
         let records = inspection.records
         let start = min(first, max(0, records.count - 1))
         let shown = records.dropFirst(start).prefix(Self.recordLimit)

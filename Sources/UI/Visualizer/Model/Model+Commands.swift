@@ -254,7 +254,7 @@ extension Model {
             searches.start(shrinker)
             playback.isPlaying = false
         } else {
-            showError(l10n.say(world.isObserved ? "shorten.noStory" : "shorten.nothingHere"))
+            showError(l10n.say(world.source.phrases.nothingToShorten))
         }
         return true
     }

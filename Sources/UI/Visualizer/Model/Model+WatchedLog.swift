@@ -41,11 +41,10 @@ extension Model {
         return true
     }
 
-    /// What a forecast says after the last known step.
-    var endOfObserved: String {
-        l10n.say(
-            world.source == .log
-                ? "seen.logEnds" : live == nil ? "live.recordingEnds" : "live.future")
+    /// What a forecast says after the last known step; nil for a simulation, which has no end.
+    var endOfObserved: String? {
+        live == nil
+            ? world.source.phrases.endOfRecord.map { l10n.say($0) } : l10n.say("live.future")
     }
 
     /// Whether the newest line is on the screen.

@@ -59,7 +59,7 @@ extension Model {
         if let step = stepBeforeAnswer, let notice = input.notice {
             showNotice(
                 l10n.say(
-                    world.isObserved ? "notice.answerSeen" : "notice.answerElsewhere",
+                    world.source.phrases.answerElsewhere,
                     ["place": notice.text, "key": l10n.key(.back), "step": step]))
         }
     }

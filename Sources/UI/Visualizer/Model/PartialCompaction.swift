@@ -10,11 +10,11 @@ package struct PartialCompaction {
 
     /// - Parameter world: the simulation after the command.
     package init?(_ command: Command, in world: Simulation) {
-        guard case .compact(let reference, let index) = command, world.source == .simulated,
+        guard case .compact(let reference, let index) = command, let access = world.access,
             let found = world.resolve(reference).flatMap(world.node), found.isRunning
         else { return nil }
-        (node, requested) = (NodeStatus(found), index)
-        needsSnapshot = world.setup.pace == .manual || !found.peer.isDurable
+        (node, requested) = (found.status(access), index)
+        needsSnapshot = world.setup.pace == .manual || !found.peer(access).isDurable
         let limit = needsSnapshot ? node.snapshot.index : node.applied - 1
         guard (limit..<max(limit, requested)).contains(node.log.base.index) else { return nil }
     }

@@ -29,9 +29,7 @@ struct CardView: View {
         let isAsking = model.lessonState.presentation.map { $0.question != nil && !$0.isAnswered }
         guard model.selection.focus == .log, let index = model.selection.logCursor, isAsking != true
         else { return nil }
-        if !model.world.isObserved,
-            let lifecycle = EntryLifecycle(index, on: model.target, in: model.history)
-        {
+        if let lifecycle = EntryLifecycle(index, on: model.target, in: model.history) {
             page = EntryNarrator(l10n, story: lifecycle).page(in: model.world)
         } else if let line = model.entryLine(columns: model.size.width - 4) {
             page = TextPage(title: l10n.say("headline.entry", ["index": index]), lines: [line])

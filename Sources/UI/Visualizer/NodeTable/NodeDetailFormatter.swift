@@ -19,9 +19,7 @@ struct NodeDetailFormatter: Localizing {
         guard !missing.isEmpty else { return nil }
         guard missing.count < fields.count - (status.isUp ? 0 : 1) else { return l10n.unknown }
         let list = missing.joined(separator: ", ")
-        return say(
-            l10n.source.isAttached ? "live.unknownFields" : "seen.fieldsNotLogged", ["fields": list]
-        )
+        return say(l10n.source.phrases.unknownFields, ["fields": list])
     }
 
     /// - Parameters:
@@ -87,8 +85,11 @@ struct NodeDetailFormatter: Localizing {
         guard status.role == .leader else {
             guard let (leader, known) = cluster.progress(of: node.id) else {
                 let isHidden =
-                    cluster.world.source == .log
-                    || cluster.world.isObserved && !cluster.leaders.isEmpty
+                    switch cluster.world.source {
+                    case .simulated: false
+                    case .attached: !cluster.leaders.isEmpty
+                    case .log: true
+                    }
                 return isHidden ? unknown : say("nodePage.noIndexes")
             }
             return say(
@@ -99,7 +100,7 @@ struct NodeDetailFormatter: Localizing {
         let peers = others.compactMap { id in
             cluster.world.indexes(of: id, at: node.id).map { (id: id, progress: $0) }
         }
-        if peers.isEmpty, cluster.world.isObserved { return unknown }
+        if peers.isEmpty, !others.isEmpty { return unknown }
         // Peers with the same value are listed together, which keeps a large cluster short.
         func array(_ value: (FollowerIndexes) -> LogIndex) -> String {
             let groups = Set(peers.map { value($0.progress) }).sorted(by: >).map { index in
@@ -140,9 +141,8 @@ struct NodeDetailFormatter: Localizing {
     // MARK: Current activity
 
     func work(of node: Node, in world: Simulation) -> [String] {
-        guard node.isUp, let peer = node.simulatedPeer else { return [] }
-        let loop = LoopViewModel(node, in: world, l10n)
-        let isIdle = loop.isIdle
+        guard node.isUp, let loop = LoopViewModel(node, in: world, l10n) else { return [] }
+        let (peer, isIdle) = (loop.peer, loop.isIdle)
         let forms = [loop.blocker, isIdle ? nil : loop.doing, isIdle ? nil : loop.waiting]
         var lines = forms.compactMap { $0?.first }.filter { !$0.isEmpty }
         if !peer.queue.isEmpty {

@@ -27,7 +27,7 @@ struct NodeSummary {
         for slot in columns.slots {
             let isText = slot.field == .timer || slot.field == .store
             guard isText || !columns.hasLabels else { continue }
-            if slot.field == .timer, cluster.world.source.isAttached { continue }
+            if slot.field == .timer, !cluster.world.source.appearance.hasTimerTitle { continue }
             let room = columns.hasLabels && slot.field == .timer ? 20 : slot.width
             let title = canvas.fitting(labels[slot.field] ?? [], room)
             canvas.put(title, isText ? slot.x : slot.end - canvas.width(title), y, .textDim)

@@ -71,8 +71,7 @@ package struct Playback: Sendable {
 extension Simulation {
     /// The divisor at automatic speed: playback is faster while there is nothing to watch.
     package var autoDivisor: Int {
-        // The messages of an attached cluster arrive within a tenth of a tick.
-        let (idle, busy) = (25, source.isAttached ? 250 : 100)
+        let (idle, busy) = (25, source.appearance.busyDivisor)
         return network.isEmpty && nodes.allSatisfy { $0.simulatedPeer?.isAtRest != false }
             ? idle : busy
     }

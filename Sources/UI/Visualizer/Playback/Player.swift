@@ -443,12 +443,13 @@ struct Player: Sendable {
 
     /// Whether there is no earlier step to go back to.
     var isAtStart: Bool {
-        history.moves == 0 || (world.source.isAttached && history.stepCount <= 1)
+        let first = world.source.appearance.firstStep
+        return history.moves == 0 || first > 0 && history.stepCount <= first
     }
 
     /// Moves to an attached cluster's first step. Before it, nothing is known about the nodes.
     mutating func skipUnstartedNodes() {
-        while history.stepCount == 0, world.source.isAttached, !history.isAtTip {
+        while history.stepCount < world.source.appearance.firstStep, !history.isAtTip {
             guard runner.history?.stepForward() == true else { return }
         }
     }

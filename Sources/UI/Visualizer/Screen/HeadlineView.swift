@@ -22,8 +22,7 @@ struct HeadlineView: View {
             of: model.world, model.history.events, tellsNext: model.playback.revealsNextElection)
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text
         var lines = [headline.text, headline.more]
-        // A finding in attached code ends with where to look, which matters more than its rule.
-        if headline.isViolation, model.world.source.isAttached, rect.height > 1 {
+        if headline.isViolation, model.world.source.appearance.wrapsFindings, rect.height > 1 {
             let parts = TextMetrics.wrap(
                 headline.text, columns: rect.width - 2 - badge, glyphs: buffer.glyphs)
             if parts.count > 1 {

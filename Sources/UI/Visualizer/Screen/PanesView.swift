@@ -46,7 +46,8 @@ struct PanesView: ModelLocalizing {
             buffer.fill(layout.legend)
             Legend(
                 symbols: Set(panes.flatMap(\.symbols)), term: table.cluster.exampleTerm,
-                hasTints: model.hasTints, isWatched: model.world.isObserved, l10n: l10n
+                hasTints: model.hasTints,
+                isWatched: !model.world.source.appearance.hasDetailedLegend, l10n: l10n
             ).render(in: layout.legend, on: &buffer)
         }
         cache.store(panes, new: new, on: buffer)
@@ -83,7 +84,7 @@ struct PanesView: ModelLocalizing {
         case .messages:
             model.selection.side.pane(in: model.world).init(model: model).render(
                 in: inside, on: &buffer)
-        case .snapshots where model.world.isObserved:
+        case .snapshots where model.world.attachedStore != nil:
             AttachedStoreView<AttachedTaskRows>(model: model).render(in: inside, on: &buffer)
         case .snapshots:
             SnapshotsView(model: model, offset: model.selection.snapshotsOffset).render(

@@ -38,8 +38,11 @@ struct StatusLine: View, ModelLocalizing {
             parts.append(([say("status.term", ["term": term])], .term(term), .bold))
         }
         parts.append((Self.leadership(leaders, l10n), .text, .bold))
-        if case .attached(let name) = world.source { return parts + [([name], .textDim, [])] }
-        guard !world.isObserved else { return parts }
+        switch world.source {
+        case .attached(let name): return parts + [([name], .textDim, [])]
+        case .log: return parts
+        case .simulated: break
+        }
         let quorum = world.quorum
         let majority =
             quorum.outgoing.map { old in

@@ -128,7 +128,11 @@ package struct SearchFormatter: Localizing {
 
     /// Why this condition cannot be searched for in this world; nil if it can.
     package func objection(to condition: Condition, in world: Simulation) -> String? {
-        if world.isObserved { return say("explore.onlyWatched") }
+        do {
+            _ = try SimulatorAccess(to: world)
+        } catch {
+            return ErrorFormatter(l10n).message(error)
+        }
         return condition.stranger(in: world).map {
             say("explore.noSuchNode", ["node": $0, "last": NodeID(world.nodes.count)])
         }

@@ -18,7 +18,7 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
         -> Bool
     {
         let (options, isTimed) = (world.options, world.setup.pace == .auto)
-        let nodes = world.nodes.map(NodeStatus.init)
+        guard let nodes = world.statuses(knowing: [.log, .commit]) else { return false }
         let links = nodes.flatMap { from in nodes.map { world.network[from.id, $0.id].faults } }
         switch self {
         case .stands: return world.violation != nil

@@ -6,15 +6,14 @@ import RaftTrials
 extension FuzzCommand {
     /// Runs a scenario, then replays it with a power failure at each write of each node.
     func sweep(_ file: String) throws {
-        let session = try ScriptSource.load(file).session
+        let source = try ScriptSource.load(file)
         var runner = SessionRunner()
-        for line in session.lines {
+        for line in source.session.lines {
             guard let failure = runner.run(line).failure else { continue }
             throw reportFailure(failure, in: file, line: line.number)
         }
-        guard let history = runner.history else {
-            throw reportError(say("cli.file.noCluster", ["file": file]))
-        }
+        try source.checkSimulated(runner, status: 2)
+        guard let history = runner.history else { return }
         let sweep = CrashSweep(
             setup: history.world.setup, journal: history.journal, end: history.world.now,
             bugs: bug)

@@ -62,7 +62,8 @@ struct ComparisonView: View, ModelLocalizing {
         }
         Legend(
             symbols: symbols, term: NodeTableViewModel(sides.one.world).exampleTerm,
-            hasTints: model.hasTints, isWatched: model.world.isObserved, l10n: l10n
+            hasTints: model.hasTints, isWatched: !model.world.source.appearance.hasDetailedLegend,
+            l10n: l10n
         ).render(in: rest.prefix(rows: 2), on: &buffer)
         if offset > 0 { details.render(in: screen, on: &buffer) }
     }

@@ -8,8 +8,9 @@ struct DiskView: View, ModelLocalizing {
     @Shared var model: Model
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        guard let node = model.world.node(model.target) else { return }
-        let disk = DiskViewModel(node, l10n)
+        guard let node = model.world.node(model.target), let disk = DiskViewModel(node, l10n) else {
+            return
+        }
         let titles = ["", say("disk.memory"), say("disk.disk"), say("disk.unsynced")]
         render(titles, .textDim, in: rect.row(0), on: &buffer)
         let rows = disk.rows
@@ -32,8 +33,9 @@ struct DiskView: View, ModelLocalizing {
 
     /// How far the records can be scrolled below their titles.
     func lastOffset(in rect: Rect) -> Int {
-        guard let node = model.world.node(model.target) else { return 0 }
-        let disk = DiskViewModel(node, l10n)
+        guard let node = model.world.node(model.target), let disk = DiskViewModel(node, l10n) else {
+            return 0
+        }
         let rows = DiskView.list(of: disk, in: rect).height - 1
         return max(0, disk.records.count - max(1, rows))
     }

@@ -22,6 +22,7 @@ struct DiskViewModel: Localizing {
     }
 
     let node: Node
+    private let peer: Peer
     let l10n: Localizer
     private let raft: StoreOnDisk<RaftRecords>
     private let keyValue: StoreOnDisk<KeyValueRecords>
@@ -29,11 +30,12 @@ struct DiskViewModel: Localizing {
 
     private var format: DiskRecordFormatter { DiskRecordFormatter(l10n) }
 
-    init(_ node: Node, _ l10n: Localizer) {
-        self.node = node
+    init?(_ node: Node, _ l10n: Localizer) {
+        guard let peer = node.simulatedPeer else { return nil }
+        (self.node, self.peer) = (node, peer)
         self.l10n = l10n
-        raft = node.peer.disk.raft
-        keyValue = node.peer.disk.keyValue
+        raft = peer.disk.raft
+        keyValue = peer.disk.keyValue
         written = (raft.written, keyValue.written)
     }
 
@@ -44,7 +46,7 @@ struct DiskViewModel: Localizing {
         let newLocal = written.raft.local.hardState
         let apply = keyValue.durable.apply
         let newApply = written.keyValue.apply
-        let memory = node.peer.raft
+        let memory = peer.raft
         func row<Value: Equatable>(
             _ name: String, _ here: Value, _ disk: Value, _ new: Value,
             _ text: (Value) -> String
@@ -75,7 +77,7 @@ struct DiskViewModel: Localizing {
                 say("disk.truncated"), memory.log.entries.base, apply.truncated,
                 newApply.truncated, position),
             row(
-                say("disk.keys"), node.peer.machine.data.count, keyValue.durable.data.count,
+                say("disk.keys"), peer.machine.data.count, keyValue.durable.data.count,
                 written.keyValue.data.count, number),
         ]
     }
@@ -85,7 +87,7 @@ struct DiskViewModel: Localizing {
     var notes: [String] {
         var notes: [String] = []
         if node.isUp {
-            let base = node.peer.raft.log.entries.base
+            let base = peer.raft.log.entries.base
             notes.append(
                 say(
                     "disk.dummy",
@@ -107,7 +109,7 @@ struct DiskViewModel: Localizing {
 
     /// Unsynced changes, then the Raft store (newest entry first), the key-value store, the files.
     var records: [Record] {
-        let disk = node.peer.disk
+        let disk = peer.disk
         let truncated = keyValue.durable.apply.truncated.index
         let last = raft.durable.local.last.index
         var rows: [Record] = []

@@ -159,9 +159,7 @@ struct HistoryView: View {
         var body = rect
         if rect.height > 1 {
             buffer.horizontalRule(at: rect.origin, width: rect.width)
-            let below = model.l10n.say(
-                model.world.source == .log
-                    ? "seen.nowBelowIsWhat" : "screen.nowBelowIsWhat")
+            let below = model.l10n.say(model.world.source.phrases.forecast)
             let text = forecast == nil ? model.l10n.say("screen.now") : below
             buffer.put(
                 " \(text) ", at: Point(x: rect.x + 3, y: rect.y), style: .textDim,
@@ -173,9 +171,7 @@ struct HistoryView: View {
         var l10n = model.l10n
         l10n.brevity = 1
         if forecast.rows.isEmpty {
-            let text =
-                model.world.isObserved
-                ? model.endOfObserved : model.l10n.say("screen.nothingButTimersAnd")
+            let text = model.endOfObserved ?? model.l10n.say("screen.nothingButTimersAnd")
             buffer.put(
                 "  \(text)", at: body.origin,
                 style: .eventFuture, modifiers: .italic, maxWidth: body.width)

@@ -99,7 +99,7 @@ struct LoopList: View {
         let room = pen.take(pen.remaining - (gauge == nil ? 0 : 20))
         buffer.write(contents(of: part, columns: room.width - 1, buffer.glyphs), .text, in: room)
         gauge?.render(in: pen.take(19), on: &buffer)
-        let isInMemory = part == .apply && !loop.node.peer.isDurable
+        let isInMemory = part == .apply && !loop.peer.isDurable
         let purpose = isInMemory ? loop.l10n.say("loop.inMemory") : loop.format.purpose(part)
         buffer.write(purpose, .textDim, in: rect.row(1).dropFirst(columns: 10))
     }

@@ -14,7 +14,7 @@ struct LoopView: View {
                 model.l10n.say("loop.down", ["node": node.id]), .roleDown
             ).render(in: rect, on: &buffer)
         }
-        let loop = LoopViewModel(node, in: world, model.l10n)
+        guard let loop = LoopViewModel(node, in: world, model.l10n) else { return }
         if rect.width < LoopStrip(loop: loop).leastWidth || rect.height < 6 {
             return LoopRows(loop: loop).render(in: rect, on: &buffer)
         }
@@ -132,7 +132,7 @@ struct LoopRows {
         }
         let isUrgent = loop.state(of: .send) == .waiting && !loop.ready.messages.isEmpty
         let isBroken =
-            loop.hasSentBeforeDisk || loop.phase == .send && loop.node.peer.raft.isWriting
+            loop.hasSentBeforeDisk || loop.phase == .send && loop.peer.raft.isWriting
         let style: StyleRole = isBroken ? .invariantBroken : isUrgent ? .messageDelayed : .text
         put(loop.waiting, loop.isIdle ? .textDim : style, in: rect, on: &buffer)
     }

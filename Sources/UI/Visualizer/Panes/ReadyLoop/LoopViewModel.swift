@@ -28,26 +28,29 @@ struct LoopViewModel: Localizing {
     enum State { case idle, waiting, running, done }
 
     let node: Node
+    private let access: SimulatorAccess
     let l10n: Localizer
     let now: VirtualTime
     /// Whether no phase takes any time.
     let isInstant: Bool
 
-    init(_ node: Node, in world: Simulation, _ l10n: Localizer) {
-        self.node = node
+    init?(_ node: Node, in world: Simulation, _ l10n: Localizer) {
+        guard let access = world.access else { return nil }
+        (self.node, self.access) = (node, access)
         self.l10n = l10n
         now = world.now
         let latency = node.diskFaults.latency ?? world.options.disk
         isInstant = world.setup.pace == .manual || latency.high == .zero
     }
 
-    var phase: ReadyPhase { node.peer.phase }
-    var ready: Ready { node.peer.ready }
-    var batches: BatchSizes { node.peer.batches }
+    var peer: Peer { node.peer(access) }
+    var phase: ReadyPhase { peer.phase }
+    var ready: Ready { peer.ready }
+    var batches: BatchSizes { peer.batches }
     /// The number of asynchronous writes in progress.
-    var asyncWriteCount: Int { node.peer.writes.count }
+    var asyncWriteCount: Int { peer.writes.count }
     /// Whether neither the loop nor an asynchronous write is in progress.
-    var isIdle: Bool { node.peer.isAtRest }
+    var isIdle: Bool { peer.isAtRest }
 
     var format: LoopFormatter { LoopFormatter(l10n) }
 
@@ -60,7 +63,7 @@ struct LoopViewModel: Localizing {
 
     private var appliesCompaction: Bool {
         guard phase != .idle, let range = ready.committed else { return false }
-        let log = node.peer.raft.log.entries
+        let log = peer.raft.log.entries
         return range.contains { index in
             guard index >= log.firstIndex, index <= log.lastIndex,
                 case .compactLog = KeyValueCommand(payload: log[index].payload)?.operations.first
@@ -73,14 +76,14 @@ struct LoopViewModel: Localizing {
 
     func state(of part: LoopPhase) -> State {
         switch part {
-        case .queue: return node.peer.queue.isEmpty ? .idle : .waiting
+        case .queue: return peer.queue.isEmpty ? .idle : .waiting
         case .step, .ready: return phase == .idle ? .idle : .done
         case .persist: return persistState
         case .send: return sendState
         case .apply: return stateOfLast(.apply, after: [.install, .persist, .send])
         case .advance: return stateOfLast(.advance, after: [.install, .persist, .send, .apply])
-        case .logGC: return node.peer.logGC.current == nil ? .idle : .running
-        case .region: return node.peer.regionWorker.current == nil ? .idle : .running
+        case .logGC: return peer.logGC.current == nil ? .idle : .running
+        case .region: return peer.regionWorker.current == nil ? .idle : .running
         }
     }
 
@@ -89,7 +92,7 @@ struct LoopViewModel: Localizing {
         return switch phase {
         case .idle: .idle
         case .install, .persist: .running
-        case .send: node.peer.raft.isWriting ? .waiting : .done
+        case .send: peer.raft.isWriting ? .waiting : .done
         case .apply, .advance: .done
         }
     }
@@ -118,16 +121,16 @@ struct LoopViewModel: Localizing {
     func elapsed(of part: LoopPhase) -> TaskProgress? {
         switch part {
         case .logGC:
-            guard node.peer.logGC.current != nil else { return nil }
+            guard peer.logGC.current != nil else { return nil }
             return TaskProgress(from: node.deletion.start, to: node.deletion.end, now: now)
         case .region:
-            guard node.peer.regionWorker.current != nil else { return nil }
+            guard peer.regionWorker.current != nil else { return nil }
             return TaskProgress(from: node.regionTask.start, to: node.regionTask.end, now: now)
         case .persist where asyncWriteCount > 0:
             return node.write.end > now
                 ? TaskProgress(from: node.write.start, to: node.write.end, now: now) : nil
         case .queue, .step, .ready, .persist, .send, .apply, .advance:
-            guard state(of: part) == .running, node.peer.isWaitingForDisk else { return nil }
+            guard state(of: part) == .running, peer.isWaitingForDisk else { return nil }
             return TaskProgress(from: node.phaseStartedAt, to: node.phaseEndsAt, now: now)
         }
     }
@@ -139,7 +142,7 @@ struct LoopViewModel: Localizing {
         let snapshot = ready.snapshot.map { say("loop.snapshot", ["place": $0.position]) }
         if phase == .install, let snapshot { return [snapshot] }
         let parts = [snapshot, format.entries(ready.entries)].compactMap(\.self)
-        let old = node.peer.disk.raft.durable.local.hardState
+        let old = peer.disk.raft.durable.local.hardState
         let changes = format.changes(ready.hardState, from: old)
         let all = (parts + changes).joined(separator: ", ")
         guard let first = parts.first else { return changes.isEmpty ? nothing : [all] }
@@ -151,7 +154,7 @@ struct LoopViewModel: Localizing {
         let isBusy = phase != .idle
         switch part {
         case .queue:
-            let queue = node.peer.queue
+            let queue = peer.queue
             guard !queue.isEmpty else { return l10n.forms("loop.queue.empty") }
             let all = queue.map(format.inbound).joined(separator: ", ")
             return l10n.forms("loop.queue.waits", count: queue.count, ["all": all])
@@ -183,8 +186,8 @@ struct LoopViewModel: Localizing {
             guard let range = ready.committed else { return nothing }
             return [format.entries(range), format.indexes(range)]
         case .advance: return [""]
-        case .logGC: return [format.task(node.peer.logGC)]
-        case .region: return [format.task(node.peer.regionWorker)]
+        case .logGC: return [format.task(peer.logGC)]
+        case .region: return [format.task(peer.regionWorker)]
         }
     }
 
@@ -260,20 +263,20 @@ extension LoopViewModel {
         case .install: l10n.forms("loop.next.log")
         case .persist: waitingForDisk
         case .send: leaving
-        case .apply: l10n.forms(node.peer.isDurable ? "loop.batch" : "loop.inMemory")
+        case .apply: l10n.forms(peer.isDurable ? "loop.batch" : "loop.inMemory")
         case .advance: l10n.forms("loop.next.queue")
         }
     }
 
     private var waitingBeside: [String] {
-        let count = node.peer.writes.reduce(0) { $0 + $1.answers.count }
+        let count = peer.writes.reduce(0) { $0 + $1.answers.count }
         return count == 0
             ? l10n.forms("loop.besideAlone") : l10n.forms("loop.besideWaits", count: count)
     }
 
     private var leaving: [String] {
         let number = ready.messages.count
-        if node.peer.raft.isWriting { return l10n.forms("loop.leaveBeforeDisk", count: number) }
+        if peer.raft.isWriting { return l10n.forms("loop.leaveBeforeDisk", count: number) }
         return l10n.forms(ready.mustSync ? "loop.leave" : "loop.leaveUnsynced", count: number)
     }
 

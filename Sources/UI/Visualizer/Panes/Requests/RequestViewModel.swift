@@ -116,10 +116,10 @@ struct RequestViewModel: Localizing {
 
     /// The nodes whose disks hold the request's entry now, in the log or in a snapshot.
     var holders: NodeSet {
-        guard let entry = record.position, !world.isObserved else { return record.holders }
+        guard let entry = record.position, let access = world.access else { return record.holders }
         let isCommitted = world.fate(of: entry).isCommitted
         let nodes = world.nodes.filter { node in
-            let log = node.peer.disk.raft.durable.entries
+            let log = node.peer(access).disk.raft.durable.entries
             return log.matches(entry) || isCommitted && entry.index <= log.base.index
         }
         return NodeSet(nodes.map(\.id))
@@ -177,7 +177,7 @@ struct RequestViewModel: Localizing {
         }
         if server.isFrozen { return say("request.nodeIsFrozen", ["node": node]) }
         if server.lacksRoom { return say("request.diskIsFull", ["node": node]) }
-        return nextStep(at: server.peer)
+        return server.simulatedPeer.map(nextStep) ?? l10n.unknown
     }
 
     /// What the request waits for at a node that is working.

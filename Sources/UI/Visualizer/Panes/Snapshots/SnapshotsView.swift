@@ -33,9 +33,10 @@ struct SnapshotsView: View {
     }
 
     private func renderFiles(_ world: Simulation, in rect: Rect, on buffer: inout ScreenBuffer) {
-        let nodes = world.nodes.filter { !$0.peer.disk.files.isEmpty }
+        guard let access = world.access else { return }
+        let nodes = world.nodes.filter { !$0.peer(access).disk.files.isEmpty }
         let lines = nodes.prefix(rect.height).map { node in
-            let files = node.peer.disk.files.map { file in
+            let files = node.peer(access).disk.files.map { file in
                 "\(file.name) \(model.l10n.size(file.bytes.count))"
                     + (file.isApplied ? " " + model.l10n.say("snapshots.takenOver") : "")
             }
@@ -67,22 +68,25 @@ struct SnapshotRow {
 
     /// The rows for all running nodes, transfers first.
     static func all(in world: Simulation) -> [SnapshotRow] {
+        guard let access = world.access else { return [] }
         let up = world.nodes.filter(\.isUp)
         let transfers = up.flatMap { node in
-            node.peer.outgoing.map { transfer in
+            node.peer(access).outgoing.map { transfer in
                 SnapshotRow(
                     node: node.id, peer: transfer.to, position: transfer.position,
                     size: transfer.size, state: .sending(TransferViewModel(transfer, node, world)),
                     outcome: world.node(transfer.to).map {
-                        TransferOutcome(of: transfer.position, at: $0)
+                        TransferOutcome(of: transfer.position, at: $0, access)
                     })
             }
         }
-        return transfers + up.compactMap { task(of: $0, world) }
+        return transfers + up.compactMap { task(of: $0, world, access) }
     }
 
-    private static func task(of node: Node, _ world: Simulation) -> SnapshotRow? {
-        let worker = node.peer.regionWorker
+    private static func task(of node: Node, _ world: Simulation, _ access: SimulatorAccess)
+        -> SnapshotRow?
+    {
+        let worker = node.peer(access).regionWorker
         let elapsed = TaskProgress(
             from: node.regionTask.start, to: node.regionTask.end, now: world.now)
         switch worker.current {
@@ -93,7 +97,8 @@ struct SnapshotRow {
         case .apply(let position):
             return SnapshotRow(
                 node: node.id, position: position,
-                size: node.peer.disk.file(at: position)?.bytes.count, state: .applying(elapsed))
+                size: node.peer(access).disk.file(at: position)?.bytes.count,
+                state: .applying(elapsed))
         case nil:
             if worker.isApplying { return SnapshotRow(node: node.id, state: .applying(nil)) }
             guard worker.isWanted else { return nil }

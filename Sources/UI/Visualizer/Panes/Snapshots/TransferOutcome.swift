@@ -11,8 +11,10 @@ enum TransferOutcome: Hashable {
     case replacesLog(dropped: ClosedRange<LogIndex>?, commit: LogIndex, to: LogIndex)
     case receiverDown
 
-    init(of snapshot: Position, at node: Node) {
-        self = node.isUp ? TransferOutcome(of: snapshot, in: node.peer.raft.log) : .receiverDown
+    init(of snapshot: Position, at node: Node, _ access: SimulatorAccess) {
+        self =
+            node.isUp
+            ? TransferOutcome(of: snapshot, in: node.peer(access).raft.log) : .receiverDown
     }
 
     /// Works out the outcome from the receiver's log.

@@ -11,14 +11,15 @@ struct ObservedRowViewModel: Sendable {
     /// Whether an earlier row has caused this one.
     private(set) var hasCause = false
 
-    init(_ index: Int, in model: Model) {
+    /// - Returns: nil for a simulated cluster, whose rows have a `WhyViewModel`.
+    init?(_ index: Int, in model: Model) {
         let around = model.why.context(ofRow: index, in: model.player)
         let viewModel = EventRowViewModel(around.row, of: around.events, model.l10n)
         (sentence, rule) = (viewModel.sentence, viewModel.rule)
-        if model.world.source.isAttached {
-            explainStep(around, after: model.player.world(ofRow: index), in: model)
-        } else {
-            quoteLog(around, in: model)
+        switch model.world.source {
+        case .simulated: return nil
+        case .attached: explainStep(around, after: model.player.world(ofRow: index), in: model)
+        case .log: quoteLog(around, in: model)
         }
     }
 
@@ -110,8 +111,7 @@ extension Event.Kind {
 
 extension WhyView {
     /// The paragraphs about a row of an observed cluster.
-    func observedParagraphs(_ index: Int) -> [WhyParagraph] {
-        let viewModel = ObservedRowViewModel(index, in: model)
+    func observedParagraphs(_ viewModel: ObservedRowViewModel, at index: Int) -> [WhyParagraph] {
         let headline = model.story.events[model.story.rows[index].headline].kind
         var paragraphs = [WhyParagraph(row: viewModel.sentence, headline.style, rank: 0)]
         let rules = [viewModel.rule].compactMap(\.self).map { rule in

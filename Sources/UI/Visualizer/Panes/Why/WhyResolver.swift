@@ -61,15 +61,17 @@ struct WhyResolver: Localizing {
             let lines = waiting.map(commits.line)
             return .page(TextPage(title: say("why.whatIsWaiting"), lines: lines))
         }
-        if world.isObserved { return .notice(Notice(say("why.nothingIsMissingThere"))) }
+        guard let access = world.access, let outlook = ElectionOutlook(world) else {
+            return .notice(Notice(say("why.nothingIsMissingThere")))
+        }
         if let leader = world.leader.flatMap(world.node),
             !NodeState(leader).configuration.electors.contains(leader.id)
         {
-            return .notice(Notice(HeadlineFormatter(l10n).leadsWithoutVote(leader)))
+            return .notice(
+                Notice(HeadlineFormatter(l10n).leadsWithoutVote(leader.peer(access).raft)))
         }
         // A request that was just sent may not have reached a log yet.
         guard let record = request, record.isOpen else {
-            let outlook = ElectionOutlook(world)
             let leader = outlook.whyNoVictory(of: world.leader ?? .none).first
             // The leader may be frozen or stale.
             let allIsWell = say("why.nothingIsMissingThere")
@@ -220,7 +222,7 @@ struct WhyResolver: Localizing {
         case .leader where world.leader != nil: break
         default: if AttachedOutlook(world) != nil { return nil }
         }
-        return .notice(.error(say(world.source.isAttached ? "live.noAnswer" : "seen.noAnswer")))
+        return .notice(.error(say(world.source.phrases.noAnswer)))
     }
 
     private func loggedEvent(answering question: WhyQuestion) -> History.FoundEvent? {

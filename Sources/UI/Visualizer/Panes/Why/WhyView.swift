@@ -40,10 +40,10 @@ struct WhyView: View, ModelLocalizing {
     }
 
     var paragraphs: [WhyParagraph] {
-        if model.world.isObserved, model.selection.focus != .log,
-            let index = model.explainedRowNumber
+        if viewModel == nil, model.selection.focus != .log, let index = model.explainedRowNumber,
+            let row = ObservedRowViewModel(index, in: model)
         {
-            return observedParagraphs(index)
+            return observedParagraphs(row, at: index)
         }
         let formatter = RuleFormatter(l10n)
         var result: [WhyParagraph] = []

@@ -70,9 +70,8 @@ struct WhyViewModel: Sendable {
         steps =
             (race.map(ElectionExplainer(l10n).steps) ?? [])
             + decisions.filter { !$0.operands.isEmpty || $0.outcome != headline }
-            + DepartureExplainer(l10n, in: world).notes(
-                on: events.related(in: row).map { events[$0] }
-            )
+            + (DepartureExplainer(l10n, in: world)?.notes(
+                on: events.related(in: row).map { events[$0] }) ?? [])
             .map { WhyStep("", $0) }
         holders = WhyViewModel.holders(of: row, events, l10n)
         let decided = WhyViewModel.rules(facts.map(\.fact), first: viewModel.rule)
@@ -98,9 +97,10 @@ struct WhyViewModel: Sendable {
 
     /// Names what a crash has lost; nil for other events, and if it lost no entry, term or vote.
     private static func crash(_ event: Event, in world: Simulation, _ l10n: Localizer) -> String? {
-        guard case .order(.crashed) = event.kind, let node = world.node(event.node), !node.isUp
+        guard case .order(.crashed) = event.kind, let node = world.node(event.node), !node.isUp,
+            let access = world.access
         else { return nil }
-        let loss = CrashLoss(of: node)
+        let loss = CrashLoss(of: node, access)
         guard loss.count > 0 else { return nil }
         return l10n.say(
             "event.crashedLosing", count: loss.count,

@@ -1,0 +1,43 @@
+import Localization
+import RaftSim
+
+/// The messages that are worded differently for each source of a cluster.
+package struct SourcePhrases {
+    /// What stands for one value, and for a list of fields, that the cluster doesn't reveal.
+    var unknown: MessageKey = "seen.notLogged"
+    package var unknownFields: MessageKey = "seen.fieldsNotLogged"
+    var nodeStarts: MessageKey = "seen.started"
+    var nodeStops: MessageKey = "seen.killed"
+    var nobodyLeads: MessageKey = "seen.nobodyLeads"
+    var noTimer: MessageKey = "why.noTimerRuns"
+    /// The heading of the coming events, and what stands there if there are none.
+    package var forecast: MessageKey = "screen.nowBelowIsWhat"
+    package var endOfRecord: MessageKey?
+    package var noAnswer: MessageKey = "seen.noAnswer"
+    package var answerElsewhere: MessageKey = "notice.answerSeen"
+    package var nothingToShorten: MessageKey = "shorten.noStory"
+
+    fileprivate init(for source: ClusterSource) {
+        switch source {
+        case .simulated:
+            answerElsewhere = "notice.answerElsewhere"
+            nothingToShorten = "shorten.nothingHere"
+        case .attached:
+            unknown = "live.unknown"
+            unknownFields = "live.unknownFields"
+            nodeStarts = "live.restarts"
+            nodeStops = "event.crashed"
+            nobodyLeads = "live.nobodyLeads"
+            noTimer = "live.ownTimer"
+            endOfRecord = "live.recordingEnds"
+            noAnswer = "live.noAnswer"
+        case .log:
+            forecast = "seen.nowBelowIsWhat"
+            endOfRecord = "seen.logEnds"
+        }
+    }
+}
+
+extension ClusterSource {
+    package var phrases: SourcePhrases { SourcePhrases(for: self) }
+}
