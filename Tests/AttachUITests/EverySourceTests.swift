@@ -64,10 +64,12 @@ struct EverySourceTests {
         "attached logs with the same terms differ if their commands do", arguments: ["x=1", "x=2"])
     func commands(second: String) throws {
         func step(_ node: Int, _ command: String) -> String {
-            #"observe \#(node + 1) "1 ENTRY 1 1 \#(command)\nSTAT S\#(node) role=F term=1 applied=0 log=1:1..1""#
+            let state = "STAT S\(node) role=F term=1 applied=0 log=1:1..1"
+            return #"observe \#(node + 1) "1 ENTRY 1 1 \#(command)\n\#(state)""#
         }
         let lines = [
-            "cluster nodes=2 pace=observed names=n1,n2", #"observe 1 "0 ATTACH lab""#,
+            "raftarium 1", "cluster nodes=2 pace=observed names=n1,n2",
+            #"observe 1 "0 ATTACH lab""#,
             step(1, "x=1"),
             step(2, second),
         ]

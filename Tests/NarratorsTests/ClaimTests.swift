@@ -301,7 +301,7 @@ private struct Audit {
         case .deletion(_, let lost): doomed.formUnion(lost.compactMap(\.position))
         default: break
         }
-        let news = HeadlineTopic.newest(in: truth.events, of: truth.world)
+        let news = HeadlineTopic.newest(in: truth.events, of: truth.world, access)
         let number = news.flatMap { $0.topic.isLasting ? nil : $0.event.number }
         if let number, !isShowing || number != shown.last {
             // Commands at one instant may undo each other, and so restore an earlier headline.

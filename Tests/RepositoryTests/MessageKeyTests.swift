@@ -1,4 +1,5 @@
 import Localization
+import TestSupport
 import Testing
 
 @Suite("Message keys")
@@ -88,7 +89,10 @@ struct MessageKeyTests {
     func said() throws {
         let calls = try MessageKeyTests.calls.get()
         let told = try MessageKeyTests.told()
-        let keys = Set(calls.flatMap(\.keys)).union(told.phrases)
+        let table = try Repository.text("Sources/Text/Narrators/Formatting/SourcePhrases.swift")
+        let bySource = Set(table.matches(of: /"(.+)"/).map { String($0.1) })
+        #expect(bySource.subtracting(MessageCatalog.english.keys.map(\.key)) == [])
+        let keys = Set(calls.flatMap(\.keys)).union(told.phrases).union(bySource)
         let families = (Set(calls.compactMap(\.family)).union(told.families)).map { $0 + "." }
         // The headings of the docs' tables, and two keys that stay for existing translations.
         let unused = ["help.table.", "caption.besideStep", "caption.besideStop"]

@@ -56,7 +56,7 @@ struct TinyKVNameTests {
     }
 
     @Test("only the round that applies a CompactLog is in processAdminRequest")
-    func adminRequest() {
+    func adminRequest() throws {
         var model = Self.model(words: "tinykv")
         model.perform("propose n1 put x 2")
         var names: [String] = []

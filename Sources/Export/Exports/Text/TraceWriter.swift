@@ -80,9 +80,8 @@ package struct TraceWriter {
         while stepForward() { writeStep(line) }
         // Log the final states: no crash can undo them now, though the disks may still be behind.
         for index in states.indices where isMember(index) && world.nodes[index].isUp {
-            line(
-                "\(time) STAT \(name(world.nodes[index].id)) \(state(of: world.nodes[index].peer(access)))"
-            )
+            let node = world.nodes[index]
+            line("\(time) STAT \(name(node.id)) \(state(of: node.peer(access)))")
         }
     }
 
