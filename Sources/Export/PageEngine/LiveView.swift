@@ -20,7 +20,8 @@ struct LiveView {
         json.field("headline", TextMetrics.escaped(headline.text))
         json.field("more", TextMetrics.escaped(headline.more))
         json.field("isBroken", headline.isViolation)
-        json.field("news", HeadlineTopic.newest(in: history.events, of: world)?.event.number ?? 0)
+        let news = world.access.flatMap { HeadlineTopic.newest(in: history.events, of: world, $0) }
+        json.field("news", news?.event.number ?? 0)
         json.array("forbidden", of: cluster.runner.forbidden) { $0.value($1) }
         json.array("goals", of: cluster.goals) { json, goal in
             json.object { json in
