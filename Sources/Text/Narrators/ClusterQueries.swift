@@ -102,6 +102,13 @@ extension Node {
         return peer.ready.messages + next.messages.prefix(count)
     }
 
+    /// Whether the entry is in its log, and is on the way to its disk.
+    func isWriting(_ entry: Position) -> Bool {
+        guard let peer = simulatedPeer, isRunning, !isDiskFull else { return false }
+        return peer.raft.log.entries.matches(entry)
+            && !peer.disk.raft.durable.entries.matches(entry)
+    }
+
     /// Whether a message with this entry has arrived, and waits in the node's queue.
     func hasQueued(_ entry: Position) -> Bool {
         (simulatedPeer?.queue ?? []).contains { inbound in

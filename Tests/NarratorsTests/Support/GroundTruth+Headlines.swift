@@ -141,9 +141,15 @@ extension GroundTruth {
                 senders.allSatisfy { sender in
                     isInFlight(.appendResponse, from: sender, to: id) { $0.index >= first.index }
                 }
+            case .writes(let writers):
+                writers.allSatisfy {
+                    world.state(of: $0).log?.matches(first.position) == true
+                        && !hasOnDisk($0, first.position)
+                }
             case .appends(let receivers):
                 receivers.allSatisfy { receiver in
                     isInFlight(.append, from: id, to: receiver) { $0.entries.contains(first) }
+                        && world.state(of: receiver).log?.matches(first.position) == false
                 }
             }
         }

@@ -24,11 +24,26 @@ struct AttachedHeadline: Localizing {
             return headline
         }
         let state =
-            stateClaim.map(format.headline)
+            stateClaim.map(headline(ofState:))
             ?? Headline(text: ObservedNarrator(l10n).leadership(world))
         guard let change = step.last(where: { $0.kind.isPlainNews }) else { return state }
         return Headline(
             text: EventNarrator(l10n).sentence(change.kind, at: change.node), more: state.text)
+    }
+
+    /// If the rules allow the next step, says that only the code has yet to take it.
+    private func headline(ofState claim: HeadlineClaim) -> Headline {
+        var headline = HeadlineFormatter(l10n).headline(claim)
+        if case .campaign(let campaign) = claim, world.isUnpromoted(campaign.node) {
+            headline.more = say("live.notPromotedShort")
+        }
+        if case .backlog(let backlog) = claim, let first = backlog.open?.first.position,
+            case .notAdvanced(let entry, _, _)? =
+                AttachedOutlook(world)?.count(first, at: backlog.leader).last
+        {
+            headline.more = say("live.notAdvancedShort", ["index": entry.index])
+        }
+        return headline
     }
 
     private func claim(_ news: HeadlineEvent) -> HeadlineClaim? {

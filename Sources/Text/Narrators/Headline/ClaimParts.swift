@@ -112,6 +112,7 @@ package struct UncommittedEntries: Sendable {
     package enum Next: Sendable {
         case ownWrite, nothing
         case replies(from: NodeSet)
+        case writes(at: NodeSet)
         case appends(to: NodeSet)
     }
 
@@ -165,12 +166,17 @@ package struct UncommittedEntries: Sendable {
             .intersection(missing)
         // A later leader may send the same entry, but the reply to that goes to the later leader.
         let own = world.network.flights.map(\.message).filter { $0.term == term }
+        // A leader may send an entry again after it has arrived.
+        let arrived = missing.compactMap(world.node).filter {
+            NodeStatus($0).log.matches(entry) || $0.hasQueued(entry)
+        }
         let appends = NodeSet(own.filter { $0.carries(entry) }.map(\.to)).intersection(missing)
-        let next: Next =
-            known.isEmpty && stable < entry.index
-            ? .ownWrite
-            : !replies.isEmpty
-                ? .replies(from: replies) : appends.isEmpty ? .nothing : .appends(to: appends)
+            .subtracting(NodeSet(arrived.map(\.id)))
+        let writers = arrived.filter { $0.id != leader && $0.isWriting(entry) }
+        var next: Next = writers.isEmpty ? .nothing : .writes(at: NodeSet(writers.map(\.id)))
+        if !appends.isEmpty { next = .appends(to: appends) }
+        if !replies.isEmpty { next = .replies(from: replies) }
+        if known.isEmpty, stable < entry.index { next = .ownWrite }
         return .acknowledgments(known, quorum, next)
     }
 }

@@ -313,6 +313,10 @@ package struct HeadlineFormatter: Localizing {
         case .nothing: ""
         case .ownWrite: say("headline.isWritten", ["node": leader])
         case .replies(let nodes): say("headline.moreComing", ["nodes": l10n.names(nodes, most: 3)])
+        case .writes(let nodes):
+            say(
+                "headline.isBeingWritten", count: nodes.count,
+                ["nodes": l10n.names(nodes, most: 3)])
         case .appends(let nodes): say("headline.isSent", ["nodes": l10n.names(nodes, most: 3)])
         }
     }

@@ -2,6 +2,8 @@ import RaftSim
 
 /// Finds the claims about elections and commits that are true of attached code. They say what the
 /// paper's rules would allow in the reported state, and never what the code is going to do.
+///
+/// They name a fault only if it would stop correct code too, so that it never hides a bug.
 package struct AttachedOutlook {
     private let world: Simulation
     private let states: [NodeState]
@@ -20,6 +22,9 @@ package struct AttachedOutlook {
     // MARK: Elections
 
     var whyNoLeader: [ElectionClaim] {
+        if let winner = states.first(where: { world.isUnpromoted($0.id) }) {
+            return whyNoVictory(of: winner.id)
+        }
         let running = NodeSet(states.filter { $0.isUp }.map { $0.id })
         let isEnough = world.quorum.isReached(by: running)
         let isIdle = states.allSatisfy { !$0.isUp || $0.role == .follower }
@@ -36,6 +41,7 @@ package struct AttachedOutlook {
             let later = states.filter { $0.isUp && $0.term ?? 0 > term }.map { $0.id }
             return [.leads(id, term, later: NodeSet(later))]
         }
+        if world.isUnpromoted(id) { return [.notPromoted(id, term)] }
         let obstacles = obstacles(to: state)
         let open = world.quorum.voters.subtracting(NodeSet(obstacles.map { $0.voter }))
         return [.openVotes(id, open, world.quorum)] + obstacles.map { .obstacle(candidate: id, $0) }
@@ -57,18 +63,24 @@ package struct AttachedOutlook {
         let coming = world.senders(of: .voteResponse, term, to: node.id)
         let settled = coming.union(votes?.granted ?? []).union([node.id])
         return states.filter { !settled.contains($0.id) }.compactMap { voter in
-            var reason = veto(of: voter, against: node, in: term)
-            if reason == nil, votes?.denied.contains(voter.id) == true { reason = .refused }
+            // A fault that came after a denial does not explain it.
+            let veto = veto(of: voter, against: node, in: term)
+            let reason =
+                votes?.denied.contains(voter.id) == true
+                ? veto ?? .refused : fault(between: node.id, and: voter.id) ?? veto
             return reason.map { ElectionClaim.Obstacle(voter: voter.id, reason: $0) }
         }
+    }
+
+    private func fault(between node: NodeID, and voter: NodeID) -> ElectionClaim.Reason? {
+        guard states[voter.arrayIndex].isUp else { return .down }
+        if world.network[node, voter].isCut { return .requestCut }
+        return world.network[voter, node].isCut ? .replyCut : nil
     }
 
     private func veto(of voter: NodeState, against node: NodeState, in term: Term)
         -> ElectionClaim.Reason?
     {
-        guard voter.isUp else { return .down }
-        if world.network[node.id, voter.id].isCut { return .requestCut }
-        if world.network[voter.id, node.id].isCut { return .replyCut }
         if let own = node.last, let theirs = voter.last, !own.isUpToDate(with: theirs) {
             return .moreUpToDate(theirs, than: own)
         }
@@ -96,14 +108,14 @@ package struct AttachedOutlook {
         }
         // Without matchIndex, only the copies themselves can be counted.
         func known(_ entry: Position) -> NodeSet {
-            world.acknowledgers(of: entry.index, at: leader) ?? holders(entry)
+            let stored = holders(entry)
+            return stored.intersection(world.acknowledgers(of: entry.index, at: leader) ?? stored)
         }
         var claims: [CommitClaim] = [
             .copies(log[entry.index], holders: holders(entry), world.quorum)
         ]
-        if let nodes = world.acknowledgers(of: entry.index, at: leader) {
-            claims.append(.acknowledged(entry, leader: leader, by: nodes))
-        }
+        let hasIndexes = world.acknowledgers(of: entry.index, at: leader) != nil
+        if hasIndexes { claims.append(.acknowledged(entry, leader: leader, by: known(entry))) }
         var target = entry
         if entry.term < term {
             let companion = CurrentTermEntry(leader, term, log) {
@@ -115,12 +127,31 @@ package struct AttachedOutlook {
             }
             target = own
         }
-        return claims
-            + world.quorum.voters.subtracting(known(target)).map { voter in
-                let blocker = CommitClaim.blocker(
-                    of: target, at: world.nodes[voter.arrayIndex], world.nodes[leader.arrayIndex],
-                    world)
-                return .voter(voter, leader: leader, target, blocker)
-            }
+        guard world.quorum.isReached(by: known(target)) else {
+            return claims + blockers(of: target, at: leader, besides: known(target))
+        }
+        return claims + [.notAdvanced(target, leader: leader, isAcknowledged: hasIndexes)]
+    }
+
+    private func blockers(of entry: Position, at leader: NodeID, besides known: NodeSet)
+        -> [CommitClaim]
+    {
+        let missing = world.quorum.voters.subtracting(known)
+        let reachable = NodeSet(missing.filter { fault(between: leader, and: $0) == nil })
+        return (world.quorum.isReached(by: known.union(reachable)) ? reachable : missing).map {
+            var blocker = CommitClaim.blocker(
+                of: entry, at: world.nodes[$0.arrayIndex], world.nodes[leader.arrayIndex], world)
+            if case .unacknowledged(nil) = blocker { blocker = .uncounted }
+            return .voter($0, leader: leader, entry, blocker)
+        }
+    }
+}
+
+extension Simulation {
+    /// Whether a node is still a candidate, although it has received a majority of the votes.
+    func isUnpromoted(_ id: NodeID) -> Bool {
+        CampaignProgress(of: id, in: self).map {
+            !$0.isPreVote && $0.quorum.isReached(by: $0.grants)
+        } == true
     }
 }

@@ -23,6 +23,9 @@ package enum CommitClaim: Sendable {
     case olderTerm(Position, CurrentTermEntry)
     case needsOwnEntry(leader: NodeID, Term)
     case needsMajority(Position, CurrentTermEntry, Quorum)
+    /// Attached code could commit this entry of its own term. `isAcknowledged` is false if the
+    /// copies were counted, because matchIndex is unknown.
+    case notAdvanced(Position, leader: NodeID, isAcknowledged: Bool)
     /// Why the leader has no acknowledgment of the entry from this voter.
     case voter(NodeID, leader: NodeID, Position, Blocker)
 
@@ -50,6 +53,8 @@ package enum CommitClaim: Sendable {
         case replyCut
         /// It has the entry on disk; this is its acknowledgment, if that is in flight.
         case unacknowledged(Flight?)
+        /// It has the entry, and attached code may have received its acknowledgment already.
+        case uncounted
         /// `own` is its entry at that index or, if it has none, its last one.
         case lacks(own: Position, Route)
     }

@@ -105,6 +105,10 @@ package struct CommitExplainer: Localizing {
             say(
                 "why.aMajorityMustHold", count: companion.acknowledged.count,
                 ["place": l10n.entry(entry), "needed": QuorumFormatter(l10n).areNeeded(quorum)])
+        case .notAdvanced(let entry, let leader, let isAcknowledged):
+            say(
+                isAcknowledged ? "live.notAdvanced" : "live.notAdvancedStored",
+                ["index": entry.index, "node": leader])
         case .voter(let node, let leader, let entry, let blocker):
             "\(l10n.name(node)) " + clause(blocker, leader: leader, index: entry.index)
         default: line(ofWaiting: claim)
@@ -157,6 +161,7 @@ package struct CommitExplainer: Localizing {
             return say("why.isInLaterTerm", ["term": term, "id": leader, "leaderTerm": own])
         case .writing(let isFull): return say(isFull ? "why.cannotWriteIt" : "why.isStillWritingIt")
         case .replyCut: return say("why.holdsItButIts", ["id": leader])
+        case .uncounted: return say("live.notCounted", ["id": leader])
         case .unacknowledged(let reply):
             return say("why.holdsItHasNot", ["id": leader])
                 + (reply.map(inFlight) ?? " " + say("why.yet"))

@@ -84,6 +84,9 @@ package struct DepartureExplainer: Localizing {
             say("departure.forwards", ["author": author])
         case .snapshot(.snapshotChosen) where rules == .paper:
             say(world.follows(.chunksResetTimer) ? "departure.oneSnapshot" : "departure.chunks")
+        case .snapshot(.snapshotIgnored(_, _, _, .logHasIt)),
+            .snapshot(.snapshotIgnored(_, _, _, .notNewer)):
+            say("departure.snapshotNotSaved")
         case .read(.queued) where rules == .paper: say("departure.readIndex")
         default: nil
         }

@@ -10,6 +10,8 @@ package enum ElectionClaim: Sendable {
     /// No candidate has a majority of these votes.
     case lostTerm(Term, [Vote], Quorum)
     case canWin(CampaignProgress)
+    /// Attached code has received a majority of the votes, and is still a candidate.
+    case notPromoted(NodeID, Term)
     /// With the votes that went to other candidates.
     case cannotWin(CampaignProgress, [Vote])
     /// The candidates of one term.

@@ -78,6 +78,8 @@ package struct ElectionExplainer: Localizing {
                 "why.onlyOfRunAnd", count: nodes.count,
                 ["votersCount": quorum.voters.count, "needed": needed])
         case .nobodyElectable: return say("why.nobodyCanEverWin")
+        case .notPromoted(let node, let term):
+            return say("live.notPromoted", ["node": node, "term": term])
         case .notResent: return say("why.notResent")
         case .noCandidate: return say("why.nobodyAsksForVotes")
         case .outsiders(let nodes):

@@ -20,13 +20,23 @@ package struct ReasonExplainer: Localizing {
         (self.history, self.l10n) = (history, l10n)
     }
 
+    /// - Parameter effect: the event whose cause this one is, if the user came from there.
     /// - Returns: nil if the event's trigger is also its reason.
-    package func reason(for event: Event) -> Reason? {
+    package func reason(for event: Event, leadingTo effect: Event? = nil) -> Reason? {
         guard history.world.source != .log else { return nil }
+        // Whichever message completed the majority, the chain of a commit is about its entry.
+        if case .fact(.leader(.commitAdvanced(_, let entry, _, _)))? = effect?.kind {
+            return creation(of: entry, before: event)
+        }
+        return refusal(event) ?? replication(event) ?? silence(before: event)
+    }
+
+    private var finder: CauseFinder { CauseFinder { history.event(numbered: $0)?.event } }
+
+    private func refusal(_ event: Event) -> Reason? {
         switch event.kind {
         case .fact(.election(.voteRefused(let theirs, _, _, let candidate, _, .logBehind, _))):
             // The candidate may have received the entry since it asked.
-            let finder = CauseFinder { history.event(numbered: $0)?.event }
             let asked = finder.cause(of: event).sent ?? event
             guard let log = log(at: event) else { return nil }
             let index = (log.base.index..<log.lastIndex).partitioningIndex {
@@ -64,10 +74,39 @@ package struct ReasonExplainer: Localizing {
             let crash = history.lastEvent(upTo: move(of: event)) { $0.node == node && $0.stops }
             return Reason(sentence: say("why.reason.down", ["node": node]), event: crash?.event)
         case .network(.lost(_, _, _, _, .dropped)):
-            return Reason(sentence: say("why.reason.dropped"))
+            let isOrdered = history.command(ofStep: event.step)?.text.hasPrefix("drop") ?? true
+            return Reason(sentence: say(isOrdered ? "why.reason.dropped" : "why.reason.overdue"))
         case .fact(.election(.roleChanged(let change))) where change.reason == .electionTimeout:
-            return history.event(numbered: event.cause).flatMap { silence(before: $0.event) }
-        default: return silence(before: event)
+            let timeout = history.lastEvent(upTo: move(of: event)) {
+                $0.node == event.node && $0.kind.isElectionTimeout
+            }
+            return timeout.flatMap { silence(before: $0.event) }
+        default: return nil
+        }
+    }
+
+    /// A heartbeat often triggers these events, and its own chain would lead to the last election.
+    private func replication(_ event: Event) -> Reason? {
+        switch event.kind {
+        case .fact(.snapshot(.snapshotChosen(let peer, _, let next, let compacted))),
+            .fact(.snapshot(.snapshotUnavailable(let peer, let next, let compacted))):
+            return next <= compacted ? reason(why: peer, needs: compacted, at: event) : nil
+        case .network(.sent(_, .snapshot, let peer)) where history.world.source.isAttached:
+            return log(at: event).flatMap { reason(why: peer, needs: $0.base.index, at: event) }
+        case .fact(.follower(.conflictTruncated(let leader, let entry, _, _))):
+            return reason(why: leader, lacks: entry, at: event)
+        case .fact(.follower(.appendAccepted(_, let last, 1..., _, _))):
+            return creation(of: last, before: event)
+        case .fact(.follower(.commitLearned(_, let index, _, _, _, _))):
+            guard finder.cause(of: event).event?.commits(index) != true else { return nil }
+            return reason(say("why.reason.committed", ["index": index]), for: event) {
+                $0.commits(index)
+            }
+        case .timer(.heartbeatDue) where event.cause == 0:
+            return reason(say("why.reason.leads", ["node": event.node]), for: event) {
+                $0.node == event.node && $0.roleChange?.to == .leader
+            }
+        default: return nil
         }
     }
 
@@ -108,18 +147,56 @@ package struct ReasonExplainer: Localizing {
     private func reason(why node: NodeID, lacks index: LogIndex, of log: EntryLog, at event: Event)
         -> Reason?
     {
-        guard let term = log.term(at: index) else { return nil }
-        let entry = Position(index: index, term: term)
+        log.term(at: index).map {
+            reason(why: node, lacks: Position(index: index, term: $0), at: event)
+        }
+    }
+
+    private func reason(why node: NodeID, lacks entry: Position, at event: Event) -> Reason {
         let found = obstacle(between: entry, and: node, upTo: move(of: event) - 1)
+        let isForgotten = found?.kind == .observed(.started)
         return Reason(
             sentence: say(
-                found == nil ? "why.reason.notYet" : "why.reason.lacks",
-                ["node": node, "index": index, "term": term]), event: found)
+                found == nil
+                    ? "why.reason.notYet"
+                    : isForgotten ? "why.reason.notRestored" : "why.reason.lacks",
+                ["node": node, "index": entry.index, "term": entry.term]), event: found)
+    }
+
+    /// Why a follower needs a snapshot of the entries that its leader has compacted.
+    private func reason(why node: NodeID, needs compacted: LogIndex, at event: Event) -> Reason? {
+        guard let term = log(at: event)?.term(at: compacted), term > 0 else { return nil }
+        let (entry, end) = (Position(index: compacted, term: term), move(of: event))
+        guard world(after: end).has(entry, at: node) else {
+            return reason(why: node, lacks: entry, at: event)
+        }
+        let loss = origin(of: entry, upTo: end).flatMap { origin in
+            last(after: origin.event, end) {
+                guard case .network(.lost(_, _, node, event.node, _)) = $0.kind else {
+                    return false
+                }
+                return true
+            }
+        }
+        let sentence = say(
+            "why.reason.unacknowledged", ["node": node, "index": compacted, "leader": event.node])
+        return Reason(sentence: sentence, event: loss)
+    }
+
+    /// Leads to where an entry was created; nil if the event's trigger leads there anyway.
+    private func creation(of entry: Position, before event: Event) -> Reason? {
+        let trigger = finder.cause(of: event).event
+        guard trigger?.creates(entry) != true,
+            let origin = origin(of: entry, upTo: move(of: event))?.event, origin.step < event.step
+        else { return nil }
+        let sentence = say("why.reason.created", ["leader": origin.node, "index": entry.index])
+        return Reason(sentence: sentence, event: origin)
     }
 
     /// The event that kept an entry from a node's log, or removed it; nil if there is none.
     private func obstacle(between entry: Position, and node: NodeID, upTo end: Int) -> Event? {
-        guard let (origin, leader) = origin(of: entry, upTo: end) else { return nil }
+        guard let origin = origin(of: entry, upTo: end) else { return nil }
+        let leader = origin.event.node
         func last(_ matches: (Event) -> Bool) -> Event? {
             self.last(after: origin.event, end, matches)
         }
@@ -144,26 +221,21 @@ package struct ReasonExplainer: Localizing {
         if let flight, isRunning { return last { $0.postpones == flight.number } }
         // Nothing was sent, so the oldest of the reasons for that decides.
         let stop = isRunning ? nil : history.lastEvent(upTo: end) { $0.node == node && $0.stops }
-        let cut =
-            world.network[leader, node].isCut
-            ? history.lastEvent(upTo: end) {
-                $0.kind == .network(.linkChanged(from: leader, to: node, isCut: true))
-            } : nil
-        return [stop?.event, cut?.event, last { endsLeadership(of: leader, $0) }].compactMap { $0 }
+        let cut = cut(from: leader, to: node, upTo: end)
+        return [stop?.event, cut, last { endsLeadership(of: leader, $0) }].compactMap { $0 }
             .min { $0.number < $1.number }
     }
 
-    /// The event after which a leader had created an entry, and that leader.
-    private func origin(of entry: Position, upTo end: Int) -> (History.FoundEvent, NodeID)? {
+    /// The event in which a leader created an entry.
+    private func origin(of entry: Position, upTo end: Int) -> History.FoundEvent? {
         guard history.world.source.isAttached else {
-            return history.lastEvent(upTo: end) { $0.creates(entry) }.map { ($0, $0.event.node) }
+            return history.lastEvent(upTo: end) { $0.creates(entry) }
         }
-        // Attached code reports only its logs, so take the last event before the entry appeared.
+        // Attached code reports only its logs, so take the step in which the entry appeared.
         let moves = history.lastMove(of: history.current, before: end + 1) { world, _ in
-            world.holder(of: entry) != nil
+            world.nodes.contains { world.has(entry, at: $0.id) }
         }
-        guard let moves, let leader = world(after: moves).holder(of: entry) else { return nil }
-        return history.lastEvent(upTo: moves - 1) { _ in true }.map { ($0, leader) }
+        return moves.flatMap { history.lastEvent(upTo: $0) { $0.kind.isFact && !$0.isOutput } }
     }
 
     private func removes(_ entry: Position, _ event: Event) -> Bool {
@@ -207,15 +279,19 @@ package struct ReasonExplainer: Localizing {
 
     /// Why a follower stopped hearing from its leader; nil for any other event or timeout.
     private func silence(before timeout: Event) -> Reason? {
-        guard timeout.kind.isElectionTimeout, let reset = history.event(numbered: timeout.cause)
+        guard timeout.kind.isElectionTimeout,
+            history.command(ofStep: timeout.step)?.text.hasPrefix("timeout") != true
         else { return nil }
         let (end, node) = (move(of: timeout) - 1, timeout.node)
-        // The node may have forgotten its leader since the reset, when it learned of a later term.
-        let leaders = [end, reset.moves].compactMap {
-            world(after: $0).node(node).map(NodeState.init)?.leader
+        let (reset, known) = lastReset(before: timeout)
+        let world = world(after: end)
+        if known == nil, let reason = failedElection(at: node, since: reset.step, upTo: end) {
+            return reason
         }
-        guard let leader = leaders.first(where: { $0 != .none && $0 != node }) else {
-            return failedElection(at: node, since: reset.event.step, upTo: end)
+        guard let leader = known ?? world.leader, leader != node else {
+            let isFirst = reset.number == 0 || reset.kind == .observed(.started)
+            guard isFirst, world.source.isAttached else { return nil }
+            return Reason(sentence: say("why.reason.neverHeard", ["node": node]))
         }
         func loss(_ event: Event) -> LossReason? {
             guard case .network(.lost(_, let kind, leader, node, let reason)) = event.kind,
@@ -224,19 +300,55 @@ package struct ReasonExplainer: Localizing {
             return reason
         }
         // A late message may have reset the timer after the leader had stopped.
-        let leads = world(after: end).node(leader).map {
-            $0.isRunning && NodeState($0).role == .leader
-        }
+        let leads = world.node(leader).map { $0.isRunning && NodeState($0).role == .leader }
         let stop =
             leads == true ? nil : history.lastEvent(upTo: end) { endsLeadership(of: leader, $0) }
+        let flights = world.network.flights.filter {
+            $0.message.from == leader && $0.message.to == node
+        }
         let found =
-            last(after: reset.event, end) { loss($0) == .linkCut } ?? stop?.event
-            ?? last(after: reset.event, end) { $0.node == node && $0.raisesTerm }
-            ?? last(after: reset.event, end) { loss($0) != nil }
-        guard found != nil || reset.event.cause > 0 else { return nil }
-        let sentence = say(
-            "why.reason.silence", ["node": node, "leader": leader, "step": reset.event.step])
+            last(after: reset, end) { loss($0) == .linkCut } ?? stop?.event
+            ?? last(after: reset, end) { $0.node == node && $0.raisesTerm }
+            ?? last(after: reset, end) { loss($0) != nil }
+            ?? last(after: reset, end) { event in flights.contains { $0.number == event.postpones }
+            }
+            ?? cut(from: leader, to: node, upTo: end)
+        var sentence = say(
+            "why.reason.silence", ["node": node, "leader": leader, "step": reset.step])
+        if found == nil, world.source.isAttached, known != nil, leads == true, flights.isEmpty {
+            let span = Duration(microseconds: timeout.time.microseconds - reset.time.microseconds)
+            sentence +=
+                " "
+                + say(
+                    "why.reason.nothingSent",
+                    ["node": node, "leader": leader, "span": l10n.milliseconds(span)])
+        }
+        guard found != nil || known != nil && reset.cause > 0 else { return nil }
         return Reason(sentence: sentence, event: found)
+    }
+
+    /// The event that last reset a timer, or one numbered 0, and the leader that the node followed.
+    private func lastReset(before timeout: Event) -> (event: Event, leader: NodeID?) {
+        let (end, node) = (move(of: timeout) - 1, timeout.node)
+        let start = Event(step: 0, time: .start, node: node, kind: timeout.kind)
+        guard history.world.source.isAttached else {
+            guard let reset = history.event(numbered: timeout.cause) else { return (start, nil) }
+            // The node may have forgotten its leader since, when it learned of a later term.
+            let leaders = [end, reset.moves].compactMap {
+                world(after: $0).node(node).map(NodeState.init)?.leader
+            }
+            return (reset.event, leaders.first { $0 != .none && $0 != node })
+        }
+        // Attached code does not report its timer, so take the last reset that Figure 2 requires.
+        var found = history.lastEvent(upTo: end) { $0.node == node && $0.mayResetTimer }
+        while let reset = found, case .network(.delivered(_, _, let from)) = reset.event.kind {
+            let world = world(after: reset.moves)
+            let isStale =
+                world.endedFlights.first?.fields?.term ?? .max < world.state(of: node).term ?? 0
+            guard isStale else { return (reset.event, from) }
+            found = history.lastEvent(upTo: reset.moves - 1) { $0.node == node && $0.mayResetTimer }
+        }
+        return (found?.event ?? start, nil)
     }
 
     /// Why a node's vote did not give it a leader; nil if it has not voted since a step.
@@ -251,6 +363,10 @@ package struct ReasonExplainer: Localizing {
         guard let vote, vote.event.step >= step else { return nil }
         let candidacy = history.lastEvent(upTo: end) { $0.castsVote(at: candidate, in: term) }
         guard let start = candidacy else { return nil }
+        if world.isUnpromoted(candidate) {
+            return Reason(
+                sentence: say("why.reason.notPromoted", ["node": candidate, "term": term]))
+        }
         var failures: [(node: NodeID, event: Event)] = []
         for voter in world.quorum.voters {
             let failure = last(after: start.event, end) { $0.withholds(voter, from: candidate) }
@@ -280,6 +396,13 @@ package struct ReasonExplainer: Localizing {
         return found.flatMap { $0.number > first.number ? $0 : nil }
     }
 
+    /// The event that cut a link; nil if the link is not cut.
+    private func cut(from: NodeID, to: NodeID, upTo end: Int) -> Event? {
+        guard world(after: end).network[from, to].isCut else { return nil }
+        let change = Event.Kind.network(.linkChanged(from: from, to: to, isCut: true))
+        return history.lastEvent(upTo: end) { $0.kind == change }?.event
+    }
+
     private func move(of event: Event) -> Int { history.event(numbered: event.number)?.moves ?? 0 }
 
     private func world(after moves: Int) -> Simulation {
@@ -300,11 +423,21 @@ extension ReasonExplainer.Reason {
     }
 }
 
-extension Simulation {
-    fileprivate func holder(of entry: Position) -> NodeID? {
-        nodes.map { $0.id }.first { has(entry, at: $0) }
+extension History {
+    /// The command that attached code was running at a step, and the step at which it began.
+    package func command(ofStep step: Int) -> (text: Substring, step: Int)? {
+        for step in stride(from: step, to: 0, by: -1) {
+            guard let parts = world.logLine(ofStep: step)?.text.split(separator: "\n", maxSplits: 2)
+            else { break }
+            if let part = parts.first(where: { $0.hasPrefix("DO ") }) {
+                return (part.dropFirst(3), step)
+            }
+        }
+        return nil
     }
+}
 
+extension Simulation {
     fileprivate func has(_ entry: Position, at id: NodeID) -> Bool {
         guard let log = node(id).map(NodeState.init)?.log else { return false }
         return log.matches(entry) || entry.index < log.base.index && fate(of: entry).isCommitted
@@ -356,6 +489,23 @@ extension Event {
         }
         return first.term == entry.term && (first.index..<first.index + count).contains(entry.index)
     }
+
+    fileprivate func commits(_ index: LogIndex) -> Bool {
+        guard case .fact(.leader(.commitAdvanced(let from, let to, _, _))) = kind else {
+            return false
+        }
+        return from < index && index <= to.index
+    }
+
+    fileprivate var mayResetTimer: Bool {
+        switch kind {
+        case .network(.delivered(_, let kind, _)): kind.isFromLeader
+        case .fact(.election(.voteGranted)), .timer(.electionTimedOut), .observed(.started): true
+        default: roleChange.map { $0.isStepDown && $0.leader == .none } == true
+        }
+    }
+
+    fileprivate var isOutput: Bool { if case .observed(.noted) = kind { true } else { false } }
 
     fileprivate func castsVote(at voter: NodeID, in term: Term) -> Bool {
         if case .fact(.election(.voteGranted(_, _, term, _, false))) = kind { return node == voter }

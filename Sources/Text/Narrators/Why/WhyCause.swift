@@ -176,6 +176,7 @@ extension Event.Kind {
             true
         case .fact(.election(.roleChanged(let change))):
             change.term == term && change.to == .candidate
+                || change.oldTerm <= term && change.term > term
         default: false
         }
     }
