@@ -211,7 +211,7 @@ let package = Package(
             "VisualizerTests",
             uses: [
                 "Visualizer", "Narrators", "RaftSim", "RaftTrials", "LogChecker", "TerminalUI",
-                "Localization", "ContentLibrary", "TestSupport",
+                "RaftWorld", "Localization", "ContentLibrary", "TestSupport",
             ],
             excluding: ["Snapshots"]),
         testTarget(

@@ -56,10 +56,10 @@ def search_path(path_with_go):
 def attach(program, search_path):
     """Runs `attach`. Keyword arguments such as `bug` select a variant of the Raft."""
 
-    def run(*arguments, lab=LAB, code=0, **variant):
+    def run(*arguments, lab=LAB, code=0, input="", **variant):
         variables = {f"LAB_{name.upper()}": value for name, value in variant.items()}
         variables.update(PATH=search_path, GOPROXY="off", GOTOOLCHAIN="local", CGO_ENABLED="0")
-        result = program.run("attach", lab, *arguments, **variables)
+        result = program.run("attach", lab, *arguments, input=input, **variables)
         assert code is None or result.code == code, result
         return result
 
@@ -536,3 +536,28 @@ def test_an_old_go_is_named_before_anything_is_built(program, folder):
     result = program.run("attach", LAB, "--fuzz", PATH=f"{folder}:{os.environ['PATH']}")
     assert result.code == 2 and "1.25" in result.stderr and "1.24" in result.stderr
     assert set((folder / "calls").read_text().split()) == {"version"}
+
+
+@pytest.mark.parametrize(
+    "bug, lines, expected",
+    [
+        ("", "crash leader; elect" + "; why" * 4, "You did this. In a replay without 'crash n3'"),
+        ("", "isolate n3; time", "Inputs: 3"),
+        ("", "propose n3; deliver n3 -> n1; crash n3; timeout n1; settle; why not", "5.4.2"),
+        (
+            "commit-needs-everyone",
+            "crash n2; propose leader; settle; why not",
+            "Your code has not advanced commitIndex yet",
+        ),
+        ("quorum-is-everyone", "crash n2; timeout n1; settle; why not", "not made it leader yet"),
+        (
+            "round-waits-for-replies",
+            "crash n2; run until n1.role == candidate; why",
+            "your code sent n1 no heartbeat",
+        ),
+    ],
+)
+def test_why_blames_a_fault_only_if_it_would_stop_correct_code(attach, bug, lines, expected):
+    text = f"elect; settle; {lines}".replace("; ", "\n")
+    answer = attach("--linear", "--seed", 3, bug=bug, input=text).stdout.split("\n> ")[-1]
+    assert expected in answer and "is down" not in answer

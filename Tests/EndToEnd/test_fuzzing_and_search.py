@@ -111,6 +111,11 @@ def test_benchmark_runs(program):
     assert program.run("bench", *sizes.split()).code == 0
 
 
+def test_why_benchmark_confirms_a_cause_in_a_long_session(program):
+    results = json.loads(program.output("bench", "--why", "--repetitions", 1, "--json"))["why"]
+    assert results["steps"] >= 10_000 and results["check"]["median"] > 0
+
+
 def test_export_benchmark_measures_every_export_at_two_sizes(program):
     results = json.loads(program.output("bench", "--exports", "--steps", 40, "--json"))["exports"]
     assert [result["size"] for result in results] == ([1] * 5 + [10] * 5) * 3

@@ -36,6 +36,15 @@ extension Simulation {
         quorum.isReached(by: NodeSet(nodes.filter(\.isRunning).map(\.id)))
     }
 
+    /// Whether a running node can exchange messages with a majority of the voters.
+    package func reachesMajority(_ id: NodeID) -> Bool {
+        let reached = nodes.filter {
+            $0.isRunning && !network[id, $0.id].isCut && !network[$0.id, id].isCut
+        }
+        return node(id)?.isRunning == true
+            && quorum(of: id).isReached(by: NodeSet(reached.map(\.id)))
+    }
+
     /// The nodes that hold an entry and could win an election with the logs as they are (§5.4.1).
     ///
     /// A leader with a different entry at this index replaces it only on the nodes that its

@@ -38,6 +38,7 @@ extension GroundTruth {
                     }
         case .acknowledged(let entry, let leader, let voters):
             return leads(leader) && voters == matched(entry.index, by: leader)
+        case .notAdvanced: return false
         case .frozenLeader(let id): return leads(id) && node(id).isFrozen
         case .olderTerm(let entry, let companion):
             return leads(companion.leader, companion.term) && entry.term < companion.term
@@ -80,6 +81,7 @@ extension GroundTruth {
             return isUp(id) && raft(id).term == term && leads(leader, own) && own < term
         case .frozen: return isInTerm && node(id).isFrozen
         case .partitioned: return isInTerm && (isCut(id, leader) || isCut(leader, id))
+        case .uncounted: return false
         case .stalled: return isInTerm && node(id).isDiskFull
         case .silent:
             return isInTerm && node(id).isRunning && !isCut(leader, id) && !node(id).lacksRoom
@@ -120,6 +122,13 @@ extension GroundTruth {
         case .tooFewRunning(let running, let quorum):
             return running == nodes { node($0).isRunning && quorum.voters.contains($0) }
                 && !quorum.isReached(by: running)
+        case .notPromoted: return false
+        case .noConnectedMajority:
+            let running = all.filter { node($0).isRunning }
+            return running.allSatisfy { id in
+                let reached = running.filter { !isCut(id, $0) && !isCut($0, id) }
+                return !world.quorum(of: id).isReached(by: NodeSet(reached))
+            }
         case .nobodyElectable: return nobodyIsElectable
         case .noCandidate: return all.allSatisfy { !node($0).isRunning || role($0) == .follower }
         case .outsiders(let nodes):

@@ -2,6 +2,22 @@
 extension WhyAnswerTests {
     static let causes = [
         AskedQuestion(
+            "a term is lost because its last hopeful candidate starts the next one",
+            text(
+                "cluster nodes=3 seed=7 latency=5ms; run 400ms; isolate n1; campaign n1; "
+                    + "campaign n3; run 3ms; campaign n3"), ask: "why",
+            says: ["Nobody can win term 2", "candidate in term 3"], neverSays: ["is lost"]),
+        AskedQuestion(
+            "an entry that is sent again has arrived all the same",
+            text(
+                "cluster nodes=3 seed=7 rules=paper latency=5ms disk=2ms; run 400ms; "
+                    + "propose leader put x 1; run 3ms; propose leader put x 2; run 5ms"),
+            ask: "nodes", says: ["n1 and n3 are writing it"], neverSays: ["in flight to"]),
+        AskedQuestion(
+            "an isolated leader misses something, although its log is committed",
+            text("cluster nodes=3; run 400ms; isolate leader"), ask: "why not",
+            says: ["cannot reach a majority"], neverSays: ["nothing is missing"]),
+        AskedQuestion(
             "a split vote goes back to what settled it, not to the last vote that was given",
             lines(
                 "cluster nodes=3 seed=1; cut n2 -> n1; campaign n1; run 6ms; campaign n3; "

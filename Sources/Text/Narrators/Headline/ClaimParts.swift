@@ -168,7 +168,7 @@ package struct UncommittedEntries: Sendable {
         let own = world.network.flights.map(\.message).filter { $0.term == term }
         // A leader may send an entry again after it has arrived.
         let arrived = missing.compactMap(world.node).filter {
-            NodeStatus($0).log.matches(entry) || $0.hasQueued(entry)
+            NodeState($0).log?.matches(entry) == true || $0.hasQueued(entry)
         }
         let appends = NodeSet(own.filter { $0.carries(entry) }.map(\.to)).intersection(missing)
             .subtracting(NodeSet(arrived.map(\.id)))

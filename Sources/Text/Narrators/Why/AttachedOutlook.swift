@@ -22,14 +22,14 @@ package struct AttachedOutlook {
     // MARK: Elections
 
     var whyNoLeader: [ElectionClaim] {
-        if let winner = states.first(where: { world.isUnpromoted($0.id) }) {
-            return whyNoVictory(of: winner.id)
-        }
         let running = NodeSet(states.filter { $0.isUp }.map { $0.id })
         let isEnough = world.quorum.isReached(by: running)
         let isIdle = states.allSatisfy { !$0.isUp || $0.role == .follower }
-        let summary: [ElectionClaim] =
+        var summary: [ElectionClaim] =
             !isEnough ? [.tooFewRunning(running, world.quorum)] : isIdle ? [.noCandidate] : []
+        if isEnough, !running.contains(where: world.reachesMajority) {
+            summary = [.noConnectedMajority]
+        }
         return summary
             + states.compactMap { state in standing(of: state).map { .node(state.id, $0) } }
     }
@@ -41,7 +41,6 @@ package struct AttachedOutlook {
             let later = states.filter { $0.isUp && $0.term ?? 0 > term }.map { $0.id }
             return [.leads(id, term, later: NodeSet(later))]
         }
-        if world.isUnpromoted(id) { return [.notPromoted(id, term)] }
         let obstacles = obstacles(to: state)
         let open = world.quorum.voters.subtracting(NodeSet(obstacles.map { $0.voter }))
         return [.openVotes(id, open, world.quorum)] + obstacles.map { .obstacle(candidate: id, $0) }
@@ -58,6 +57,7 @@ package struct AttachedOutlook {
 
     private func obstacles(to node: NodeState) -> [ElectionClaim.Obstacle] {
         let votes = node.role == .follower ? nil : world.votes(for: node.id)
+        guard !world.isUnpromoted(node.id) else { return [] }
         // A candidate asks in its own term; a node that starts an election now asks in the next.
         let term = (node.term ?? 0) + (node.role == .candidate ? 0 : 1)
         let coming = world.senders(of: .voteResponse, term, to: node.id)
@@ -149,7 +149,7 @@ package struct AttachedOutlook {
 
 extension Simulation {
     /// Whether a node is still a candidate, although it has received a majority of the votes.
-    func isUnpromoted(_ id: NodeID) -> Bool {
+    package func isUnpromoted(_ id: NodeID) -> Bool {
         CampaignProgress(of: id, in: self).map {
             !$0.isPreVote && $0.quorum.isReached(by: $0.grants)
         } == true

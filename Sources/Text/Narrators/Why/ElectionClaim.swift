@@ -4,6 +4,7 @@ import RaftSim
 package enum ElectionClaim: Sendable {
     case tooFewRunning(NodeSet, Quorum)
     case nobodyElectable
+    case noConnectedMajority
     case noCandidate
     /// They campaign, but are not voters in the newest configuration.
     case outsiders(NodeSet)
@@ -101,6 +102,9 @@ package struct ElectionOutlook {
         let isUnwinnable = isEnough && world.electable == nil
         var claims: [ElectionClaim] = isEnough ? [] : [.tooFewRunning(running, quorum)]
         if isUnwinnable { claims.append(.nobodyElectable) }
+        if claims.isEmpty, !world.nodes.contains(where: { world.reachesMajority($0.id) }) {
+            claims.append(.noConnectedMajority)
+        }
         func campaigns(_ role: Role) -> [CampaignProgress] {
             CampaignProgress.all(role, in: world).filter { running.contains($0.node) }
         }

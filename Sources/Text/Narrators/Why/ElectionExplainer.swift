@@ -80,6 +80,7 @@ package struct ElectionExplainer: Localizing {
         case .nobodyElectable: return say("why.nobodyCanEverWin")
         case .notPromoted(let node, let term):
             return say("live.notPromoted", ["node": node, "term": term])
+        case .noConnectedMajority: return say("why.noConnectedMajority")
         case .notResent: return say("why.notResent")
         case .noCandidate: return say("why.nobodyAsksForVotes")
         case .outsiders(let nodes):

@@ -4,7 +4,7 @@ import RaftSim
 /// Finds the reason for a refusal or a silence, which is not the event that triggered it. A vote is
 /// denied when a RequestVote arrives, but the reason may be an AppendEntries that was lost earlier.
 package struct ReasonExplainer: Localizing {
-    package struct Reason {
+    package struct Reason: Sendable {
         package let sentence: String
         /// The event that is responsible; nil if the chain of causes ends here.
         package var event: Event?
@@ -187,7 +187,8 @@ package struct ReasonExplainer: Localizing {
     private func creation(of entry: Position, before event: Event) -> Reason? {
         let trigger = finder.cause(of: event).event
         guard trigger?.creates(entry) != true,
-            let origin = origin(of: entry, upTo: move(of: event))?.event, origin.step < event.step
+            let origin = origin(of: entry, upTo: move(of: event))?.event, origin.step < event.step,
+            origin.step != trigger?.step || history.world.access != nil
         else { return nil }
         let sentence = say("why.reason.created", ["leader": origin.node, "index": entry.index])
         return Reason(sentence: sentence, event: origin)
@@ -285,6 +286,14 @@ package struct ReasonExplainer: Localizing {
         let (end, node) = (move(of: timeout) - 1, timeout.node)
         let (reset, known) = lastReset(before: timeout)
         let world = world(after: end)
+        let state = world.state(of: node)
+        let candidate = [node, state.vote ?? node].first { $0 != .none && world.isUnpromoted($0) }
+        if world.access == nil, known == nil, let candidate,
+            let term = world.state(of: candidate).term
+        {
+            return Reason(
+                sentence: say("why.reason.notPromoted", ["node": candidate, "term": term]))
+        }
         if known == nil, let reason = failedElection(at: node, since: reset.step, upTo: end) {
             return reason
         }
@@ -314,9 +323,10 @@ package struct ReasonExplainer: Localizing {
             }
             ?? cut(from: leader, to: node, upTo: end)
         var sentence = say(
-            "why.reason.silence", ["node": node, "leader": leader, "step": reset.step])
+            known == nil ? "why.reason.unheard" : "why.reason.silence",
+            ["node": node, "leader": leader, "step": reset.step])
         if found == nil, world.source.isAttached, known != nil, leads == true, flights.isEmpty {
-            let span = Duration(microseconds: timeout.time.microseconds - reset.time.microseconds)
+            let span = timeout.time - reset.time
             sentence +=
                 " "
                 + say(
@@ -363,10 +373,6 @@ package struct ReasonExplainer: Localizing {
         guard let vote, vote.event.step >= step else { return nil }
         let candidacy = history.lastEvent(upTo: end) { $0.castsVote(at: candidate, in: term) }
         guard let start = candidacy else { return nil }
-        if world.isUnpromoted(candidate) {
-            return Reason(
-                sentence: say("why.reason.notPromoted", ["node": candidate, "term": term]))
-        }
         var failures: [(node: NodeID, event: Event)] = []
         for voter in world.quorum.voters {
             let failure = last(after: start.event, end) { $0.withholds(voter, from: candidate) }

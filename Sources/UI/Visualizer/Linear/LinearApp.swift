@@ -192,6 +192,7 @@ package struct LinearApp: Sendable {
         if isShown, explained != model.explainedRowNumber { model.selection.focus = .nodes }
         let row = model.selectedRow
         model.update(.why)
+        while model.isCheckingCause { model.advanceCauseCheck() }
         explained = model.explainedRowNumber
         // If the pane or the row changed, `report` describes that change instead.
         let isReported = !isShown || row != model.selectedRow || model.input.notice != nil

@@ -125,7 +125,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
                 (say("linear.left"), fork ?? ""),
                 (say("linear.beginsWith"), first.map { "\($0.input)" } ?? ""),
                 (say("linear.stepsOfItsOwn"), "\(branch.tip.steps - branch.forkStep)"),
-                (say("linear.inputs"), "\(branch.ownInputs)"),
+                (say("linear.inputs"), "\(branch.ownActions)"),
                 (say("linear.until"), format.time(branch.tip.time)),
             ])
     }

@@ -273,10 +273,11 @@ extension Model {
 
     // MARK: A running search
 
-    var isSearching: Bool { searches.isRunning }
+    package var isSearching: Bool { searches.isRunning || isCheckingCause }
 
     /// Advances the search for a few hundredths of a second, and shows its progress.
-    mutating func advanceSearch() {
+    package mutating func advanceSearch() {
+        if !searches.isRunning, isCheckingCause { return advanceCauseCheck() }
         if let progress = searches.advance(l10n) { showNotice(progress) } else { endSearch() }
     }
 

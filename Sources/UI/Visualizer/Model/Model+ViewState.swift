@@ -17,7 +17,7 @@ extension Model {
         ScreenLayout(
             Rect(size).dropLast(columns: SourceView.columns(in: self)), wish: preferences.layout,
             needs: ScreenLayout.Needs(
-                nodes: world.nodes.count, groups: world.partitionGroups.count,
+                nodes: world.nodes.count, groups: pictured.world.partitionGroups.count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: !world.campaigns.all.isEmpty))

@@ -97,37 +97,94 @@ extension Model {
             guard let reason = reasons.reason(whyUncommitted: index, on: node),
                 let found = reason.event.flatMap({ history.event(numbered: $0.number) })
             else { return whyNot() }
-            return show(found, reason.sentence)
+            let effect = WhyEffect(uncommitted: index, on: node, in: history)
+            return go(to: found, of: effect, after: nil, jumping: reason.sentence)
         }
         guard selection.focus == .why else { return focusWhy() }
         guard let explained = explainedRowNumber else {
             return showNotice(WhyExplainer(l10n).noCause)
         }
-        let around = why.context(ofRow: explained, in: player)
-        let effect = why.explainedRow(explained, in: around)
-        let trigger = history.causeFinder(around: around).cause(of: effect, in: around.events).event
-        // The pane explains a step of attached code as a whole, whichever event led to it.
-        let subject = world.source.isAttached ? around.row : effect
-        let reason = reasons.reason(for: around.events[subject.headline])
-        guard let event = reason.map(\.event) ?? trigger else {
-            let canRemove = Action.remove.disabledReason(in: self) == nil
-            return showNotice(
-                canRemove
-                    ? l10n.say("whatIf.chainEnds", ["key": l10n.key(.remove)])
-                    : WhyExplainer(l10n).noCause)
-        }
-        guard let row = player.row(ofEventNumbered: event.number), row != explained else {
-            // The story no longer has a row for the cause.
-            guard let found = history.event(numbered: event.number) else {
-                return showNotice(WhyExplainer(l10n).noCause)
-            }
-            return show(found, l10n.say("why.itsCause"))
-        }
         pause()
-        why.path.go(
-            from: selectedRow, playback.detail, filter, to: row, aim: event.number)
-        select(row: row)
+        let link = WhyLink(explained, in: self)
+        var effect =
+            chainStep?.effect
+            ?? WhyEffect(
+                link.subject, moves: moves(ofRow: explained).upperBound,
+                in: player.world(ofRow: explained))
+        if story.events[story.rows[explained].events.lowerBound].kind.isElectionTimeout {
+            effect.followsTimeout = true
+        }
+        if var check = chainStep?.check, case .otherFault(let fault, let replays)? = check.verdict {
+            go(to: fault, of: effect, after: nil)
+            check.verdict = .confirmed(replays: replays)
+            why.path.updateLast { $0.check = check }
+        } else if let found = link.cause.event.flatMap({ history.event(numbered: $0.number) }) {
+            go(to: found, of: effect, after: link.subject)
+        } else if chainStep == nil, link.needsFault(in: world) {
+            go(
+                to: History.FoundEvent(event: link.subject, moves: effect.moves), of: effect,
+                after: nil)
+        } else if link.action != nil, Action.remove.disabledReason(in: self) == nil {
+            showNotice(l10n.say("whatIf.chainEnds", ["key": l10n.key(.remove)]))
+        } else {
+            showNotice(WhyExplainer(l10n).noCause)
+        }
+    }
+
+    /// Selects the next row of a chain, and starts the check if the chain ends there.
+    /// - Parameter subject: if given, the cursor jumps to the cause with this notice.
+    private mutating func go(
+        to cause: History.FoundEvent, of effect: WhyEffect, after previous: Event?,
+        jumping subject: String? = nil
+    ) {
+        let (from, detail, filter) = (selectedRow, playback.detail, filter)
+        var picture: Player?
+        if subject == nil, let row = player.row(ofEventNumbered: cause.event.number),
+            row != explainedRowNumber || previous == nil
+        {
+            select(row: row)
+            picture = player
+            picture?.travel(
+                to: Place(branch: history.current, moves: moves(ofRow: row).upperBound), clock: nil,
+                l10n)
+        } else {
+            // The story may no longer have a row for the cause.
+            show(cause, subject ?? l10n.say("why.itsCause"))
+        }
         followSelectedRow()
+        guard let row = selectedRow else { return }
+        why.path.add(
+            WhyPath.Step(
+                from: from, detail: detail, filter: filter, to: row, causeEvent: cause.event.number,
+                previous: previous, effect: effect, place: history.place, picture: picture))
+        let link = WhyLink(row, in: self)
+        let isEnd = link.action != nil || link.needsFault(in: world)
+        let check = isEnd ? CauseCheck(of: effect, endingAt: link, in: history) : nil
+        why.path.updateLast { ($0.reason, $0.check) = (link.reason, check) }
+    }
+
+    /// The step of a chain that led to the selected row; nil once the user has moved on.
+    var chainStep: WhyPath.Step? {
+        why.path.last.flatMap { $0.to == selectedRow && $0.place == history.place ? $0 : nil }
+    }
+
+    /// The model that the cluster is drawn from. Along a chain, it shows the moment of the cause.
+    var pictured: Model {
+        guard selection.focus == .why, let picture = chainStep?.picture else { return self }
+        var model = self
+        model.player = picture
+        return model
+    }
+
+    var isCheckingCause: Bool { chainStep?.check.map { $0.verdict == nil } == true }
+
+    package var hasConfirmedCause: Bool {
+        if case .confirmed? = chainStep?.check?.verdict { true } else { false }
+    }
+
+    mutating func advanceCauseCheck() {
+        let (history, commands) = (history, commands)
+        why.path.updateLast { $0.check?.advance(in: history, commands) }
     }
 
     /// Goes to a node's answer or, without one, to the last thing that happened to the request.

@@ -62,6 +62,7 @@ struct ScreenCacheKey: Equatable {
     private let focus: PaneName?
     private let search: String
     private let isRecorded: Bool
+    private let picture: Revision
     private let runner: Revision
     private let latest: Revision
     private let timeline: Revision
@@ -78,6 +79,7 @@ struct ScreenCacheKey: Equatable {
         legend = layout.legend
         focus = layout.tabs.isEmpty ? nil : model.selection.focus
         search = model.input.search
+        picture = model.pictured.player.$runner
         isRecorded = model.recording.problem == nil
         (runner, latest, timeline) = (
             model.player.$runner, model.player.$latest, model.player.$timeline

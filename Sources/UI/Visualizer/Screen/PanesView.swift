@@ -5,6 +5,8 @@ import TerminalUI
 /// The status line, the node table, the legend and all panes, each with its title and contents.
 struct PanesView: ModelLocalizing {
     @Shared var model: Model
+    /// The model at the cursor, for History and Why. The other panes may show an earlier cause.
+    @Shared private var present: Model
     let layout: ScreenLayout
     /// The table of nodes. It is built once and shared within a frame.
     private let table: NodeTableView?
@@ -12,6 +14,8 @@ struct PanesView: ModelLocalizing {
     private let card: CardView?
 
     init(model: Model, layout: ScreenLayout) {
+        _present = Shared(wrappedValue: model)
+        let model = model.pictured
         _model = Shared(wrappedValue: model)
         self.layout = layout
         table = NodeTableView(model, layout)
@@ -29,10 +33,10 @@ struct PanesView: ModelLocalizing {
         let panes = layout.slots.map { slot -> PaneCache.Entry in
             let key = PaneCacheKey(of: slot.pane, layout, in: model)
             let old = cache.pane(at: slot, key: key)
-            let question = slot.pane == .why ? WhyQuestion.missing(in: model) : nil
+            let question = slot.pane == .why ? WhyQuestion.missing(in: present) : nil
             if let old, old.question == question { return old }
             new.insert(slot.pane)
-            let why = slot.pane == .why ? WhyView(model: model, saying: old?.why) : nil
+            let why = slot.pane == .why ? WhyView(model: present, saying: old?.why) : nil
             if cache.screen != nil { buffer.fill(slot.rect) }
             if layout.isTitled(slot.pane) {
                 _ = title(of: slot.pane, why).render(in: slot.rect, on: &buffer)
@@ -91,7 +95,7 @@ struct PanesView: ModelLocalizing {
                 in: inside, on: &buffer)
         case .history where card != nil: card?.render(in: inside, on: &buffer)
         case .history:
-            HistoryView(model: model, titleRow: slot.rect.row(0)).render(in: inside, on: &buffer)
+            HistoryView(model: present, titleRow: slot.rect.row(0)).render(in: inside, on: &buffer)
         case .why: why?.render(in: inside, on: &buffer)
         case .invariants: InvariantsView(model: model).render(in: inside, on: &buffer)
         }
@@ -129,7 +133,7 @@ struct PanesView: ModelLocalizing {
             parts.append(say("screen.filter", ["filter": model.filter.text(l10n)]))
         }
         if let selected = model.selectedRow {
-            let rows = model.visibleRows
+            let rows = present.visibleRows
             if let index = rows.offset(of: selected) { parts.append("\(index + 1)/\(rows.count)") }
         }
         return parts.joined(separator: "  ")

@@ -54,7 +54,7 @@ extension RootView {
         }
     }
 
-    private var table: NodeTableView? { model.layout.flatMap { NodeTableView(model, $0) } }
+    private var table: NodeTableView? { model.layout.flatMap { NodeTableView(model.pictured, $0) } }
 
     private var history: HistoryView { HistoryView(model: model, titleRow: nil) }
 

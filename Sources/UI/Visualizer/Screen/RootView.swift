@@ -21,11 +21,11 @@ package struct RootView: View {
         guard let layout = model.layout else { return renderTooSmall(in: rect, on: &buffer) }
         panes.validate(at: ScreenCacheKey(model, layout, on: buffer))
         PanesView(model: model, layout: layout).render(on: &buffer, keeping: &panes)
-        HeadlineView(model: model).render(in: layout.captions, on: &buffer)
+        HeadlineView(model: model.pictured).render(in: layout.captions, on: &buffer)
         let top = layout.captions.isEmpty ? layout.status : layout.captions.row(0)
         PauseBadge(model: model).render(in: top, on: &buffer)
         if layout.arrangement == .hall {
-            LargeHeadline(model: model).render(in: layout.largeHeadline, on: &buffer)
+            LargeHeadline(model: model.pictured).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)
         }
         SourceView(model: model).render(layout, on: &buffer)

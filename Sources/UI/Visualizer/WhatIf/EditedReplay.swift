@@ -96,8 +96,8 @@ struct EditedReplay: Sendable {
     /// How much of the virtual time is replayed, in percent.
     var percentage: Int { 100 * world.now.microseconds / max(1, end.microseconds) }
 
-    /// Replays the next slice, and reports its events.
-    mutating func advance(_ observe: (Event) -> Void = { _ in }) {
+    /// Replays the next slice, and reports each event with the cluster after it.
+    mutating func advance(_ observe: (Event, Simulation) -> Void = { _, _ in }) {
         var budget = Self.slice
         while budget > 0, let (after, cue) = cues.first {
             var (time, action) = (end, PastAction?.none)
@@ -126,7 +126,8 @@ struct EditedReplay: Sendable {
     /// Takes the steps before `time`, and at most `steps` of those at that very instant.
     /// - Returns: false if the budget ran out first.
     private mutating func run(
-        until time: VirtualTime, steps: Int, _ budget: inout Int, _ observe: (Event) -> Void
+        until time: VirtualTime, steps: Int, _ budget: inout Int,
+        _ observe: (Event, Simulation) -> Void
     ) -> Bool {
         let earlier = VirtualTime(microseconds: time.microseconds - 1)
         while budget > 0 {
@@ -140,9 +141,11 @@ struct EditedReplay: Sendable {
         return true
     }
 
-    private mutating func report(_ observe: (Event) -> Void) {
-        guard let events = session.history?.events else { return }
-        events[max(reported, events.startIndex)...].forEach(observe)
+    private mutating func report(_ observe: (Event, Simulation) -> Void) {
+        guard let events = session.history?.events, let world = session.history?.world else {
+            return
+        }
+        for event in events[max(reported, events.startIndex)...] { observe(event, world) }
         reported = events.endIndex
     }
 

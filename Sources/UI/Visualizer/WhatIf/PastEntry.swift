@@ -46,6 +46,11 @@ extension History {
     }
 }
 
+extension Branch {
+    /// The number of actions since the fork, on simulated or attached nodes.
+    var ownActions: Int { ownInputs + actionSteps.count { $0 > forkStep } }
+}
+
 extension SessionRunner {
     /// The narration on the current branch, in order.
     var narrationHere: [Narrated] {

@@ -35,6 +35,9 @@ struct BenchCommand: ParsableCommand, ValidatedCommand {
     @Flag(help: .say("cli.bench.exports"))
     var exports = false
 
+    @Flag(help: .say("cli.bench.why"))
+    var why = false
+
     @OptionGroup var language: LanguageOptions
 
     func validateOptions() throws {
@@ -51,6 +54,7 @@ struct BenchCommand: ParsableCommand, ValidatedCommand {
         }
         if !Raftarium.isOptimized { printError(say("cli.bench.notOptimised")) }
         if exports { return try measureExports() }
+        if why { return try measureWhy() }
         // Runs first, so that no other benchmark contributes to its peak memory.
         let catchUp = try measureCatchUp()
         show(catchUp.line, catchUp.nanosecondsPerEntry, earlier?.cost(like: catchUp))

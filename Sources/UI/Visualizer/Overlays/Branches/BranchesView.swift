@@ -73,7 +73,7 @@ struct BranchesView: View, ModelLocalizing {
         pen.right(left, Columns.left, .text, on: &buffer)
         let own = branch.tip.steps - branch.forkStep
         pen.right(String(own), Columns.length, .text, on: &buffer)
-        pen.right(String(branch.ownInputs), Columns.inputs, .text, on: &buffer)
+        pen.right(String(branch.ownActions), Columns.inputs, .text, on: &buffer)
         if columns.isWide {
             pen.right(l10n.time(branch.tip.time), Columns.time, .text, on: &buffer)
         }

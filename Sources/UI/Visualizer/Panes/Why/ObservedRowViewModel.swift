@@ -18,23 +18,21 @@ struct ObservedRowViewModel: Sendable {
         (sentence, rule) = (viewModel.sentence, viewModel.rule)
         switch model.world.source {
         case .simulated: return nil
-        case .attached: explainStep(around, after: model.player.world(ofRow: index), in: model)
+        case .attached: explainStep(index, around, in: model)
         case .log: quoteLog(around, in: model)
         }
     }
 
     /// For attached code: the message that arrived, the decisions, the output, and the reply.
-    private mutating func explainStep(
-        _ around: EventRowContext, after world: Simulation, in model: Model
-    ) {
+    private mutating func explainStep(_ index: Int, _ around: EventRowContext, in model: Model) {
+        let (link, world) = (WhyLink(index, in: model), model.player.world(ofRow: index))
         let (row, events, l10n) = (around.row, around.events, model.l10n)
-        let cause = model.history.causeFinder(around: around).cause(of: row, in: events)
-        let isLive = model.playback.isPlaying && model.selectedRow == nil
-        let reason =
-            isLive ? nil : ReasonExplainer(model.history, l10n).reason(for: events[row.headline])
-        hasCause = (reason.map(\.event) ?? cause.event) != nil
-        if let reason { explanations.append(reason.text(l10n)) }
-        if case .message = cause.kind { explanations.append(WhyExplainer(l10n).cause(cause)) }
+        hasCause = link.cause.event != nil
+        if let text = link.explanation ?? link.action.map({ _ in link.author }) {
+            explanations.append(text)
+        } else if link.cause.event != nil {
+            explanations.append(WhyExplainer(l10n).cause(link.cause))
+        }
         func describe(_ number: Int, isReply: Bool) {
             let flight =
                 world.network.flight(number) ?? world.endedFlights.first { $0.number == number }
@@ -61,7 +59,7 @@ struct ObservedRowViewModel: Sendable {
                 guard !step.operands.isEmpty || step.outcome != sentence else { continue }
                 explanations.append(
                     step.operands.isEmpty ? step.outcome : "\(step.operands): \(step.outcome)")
-            case .timer: break
+            case .timer, .observed(.logGrew(_, count: 0)): break
             case _ where index == row.headline: break
             case _ where row.events.contains { events[$0].kind.restates(event.kind) }: break
             default: explanations.append(EventNarrator(l10n).sentence(event.kind, at: event.node))

@@ -61,6 +61,11 @@ struct WhyResolver: Localizing {
             let lines = waiting.map(commits.line)
             return .page(TextPage(title: say("why.whatIsWaiting"), lines: lines))
         }
+        if let leader = world.leader, world.node(leader)?.isRunning == true,
+            !world.reachesMajority(leader), request?.isOpen != true
+        {
+            return .notice(Notice(say("why.leaderIsCutOff", ["node": leader])))
+        }
         guard let access = world.access, let outlook = ElectionOutlook(world) else {
             return .notice(Notice(say("why.nothingIsMissingThere")))
         }
@@ -214,6 +219,14 @@ struct WhyResolver: Localizing {
                 return .event(found, WhyExplainer(l10n).subject(ofEnd: found.event))
             }
             return .event(found, WhyExplainer(l10n).subject(of: question))
+        }
+        if world.source.isAttached,
+            let winner = world.states.first(where: { world.isUnpromoted($0.id) }),
+            let term = winner.term, question == .leader || question == .win(winner.id)
+        {
+            let line = elections.line(.notPromoted(winner.id, term))
+            return .page(
+                TextPage(title: say("why.whatNeedsToLead2", ["id": winner.id]), lines: [line]))
         }
         switch question {
         case .steppedDown: if world.source.isAttached { return nil }

@@ -94,15 +94,30 @@ struct WhyPath: Sendable {
         let filter: HistoryFilter
         let to: Int
         /// The number of the event in row `to` that is the cause.
-        var causeEvent: Int?
+        let causeEvent: Int
+        /// The event that it has caused, and the one at the start of the chain.
+        let previous: Event?
+        let effect: WhyEffect
+        /// Where the cursor is.
+        let place: Place
+        /// The session at row `to`; nil if the cursor has jumped there.
+        let picture: Player?
+        /// The reason for row `to`, which may have taken a replay to find.
+        var reason: ReasonExplainer.Reason?
+        /// Nil unless the chain ends here.
+        var check: CauseCheck?
+    }
+
+    var last: Step? { steps.last }
+
+    mutating func updateLast(_ body: (inout Step) -> Void) {
+        if let index = steps.indices.last { body(&steps[index]) }
     }
 
     /// Records a step from the selected row to its cause.
-    mutating func go(
-        from row: Int?, _ detail: Detail, _ filter: HistoryFilter, to cause: Int, aim: Int? = nil
-    ) {
-        if steps.last?.to != row { steps = [] }
-        steps.append(Step(from: row, detail: detail, filter: filter, to: cause, causeEvent: aim))
+    mutating func add(_ step: Step) {
+        if steps.last?.to != step.from { steps = [] }
+        steps.append(step)
     }
 
     /// The number of the event that the last step led to; nil if that step did not lead to `row`.
@@ -110,18 +125,18 @@ struct WhyPath: Sendable {
         steps.last.flatMap { $0.to == row ? $0.causeEvent : nil }
     }
 
-    /// Removes and returns the last step; nil if another row has been selected since.
+    /// Removes and returns the last step; nil if it was a jump, or another row is selected.
     mutating func goBack(from row: Int?) -> Step? {
         guard let last = steps.popLast() else { return nil }
-        guard last.to == row else {
+        guard last.to == row, last.picture != nil else {
             steps = []
             return nil
         }
         return last
     }
 
-    /// Whether the last step led to `row`.
-    func leads(to row: Int?) -> Bool { row != nil && steps.last?.to == row }
+    /// Whether the last step led to `row` without a jump.
+    func leads(to row: Int?) -> Bool { last?.picture != nil && last?.to == row }
 }
 
 extension History {

@@ -34,8 +34,9 @@ struct WhyViewModel: Sendable {
         let row = model.why.explainedRow(index, in: around).narrowedToLoss(in: events)
         let l10n = model.l10n
         let viewModel = EventRowViewModel(row.withoutViolation(in: events), of: events, l10n)
-        let world = model.player.world(ofRow: index)
-        let finder = model.history.causeFinder(around: around)
+        let world =
+            (index == model.selectedRow ? model.chainStep?.picture?.world : nil)
+            ?? model.player.world(ofRow: index)
         let race = ElectionRace(row, of: events, in: world)
         subject = events[row.withoutViolation(in: events).headline]
         sentence =
@@ -43,21 +44,12 @@ struct WhyViewModel: Sendable {
             ? WhyViewModel.sentence(ofCause: subject, l10n)
             : WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
         style = viewModel.style
-        // Finding a reason replays the past, and while playing there is no time for that.
-        let isLive = model.playback.isPlaying && model.selectedRow == nil
-        let reason =
-            isLive ? nil : ReasonExplainer(model.history, l10n).reason(for: events[row.headline])
-        var cause = finder.cause(of: row, in: events)
-        if let reason { cause.event = reason.event }
+        let link = WhyLink(index, in: model)
         let split: String? = race?.lostTerm.map { l10n.say("why.becauseTermWasLost", ["term": $0]) }
-        (self.cause, hasReason) = (cause, reason != nil && split == nil)
+        (cause, hasReason) = (link.cause, link.explanation != nil && split == nil)
         causeSentence =
-            split ?? reason?.text(l10n)
-            ?? (cause.kind == .outside
-                ? WhyExplainer(l10n).author(
-                    of: events[row.events.lowerBound].kind,
-                    WhyViewModel.author(ofRow: index, in: model))
-                : WhyExplainer(l10n).cause(cause))
+            split ?? link.explanation
+            ?? (cause.kind == .outside ? link.author : WhyExplainer(l10n).cause(cause))
         let facts = WhyViewModel.facts(of: row.withoutViolation(in: events), events)
         let decisions = facts.map {
             DecisionExplainer(
@@ -169,15 +161,6 @@ struct WhyViewModel: Sendable {
             }
             return found.map { WhyExplainer(l10n).held(by: holder, since: $0) }
         }
-    }
-
-    /// Who made the input in a row. An input is a move without a step.
-    private static func author(ofRow row: Int, in model: Model) -> InputAuthor {
-        let (move, branch) = (model.moves(ofRow: row).lowerBound, model.history.branch)
-        guard branch.steps(atMove: move) == branch.steps(atMove: move - 1) else { return .nobody }
-        let isScripted =
-            model.lessonState.scriptExtent?.contains(move: move, in: model.history) == true
-        return isScripted ? .script : .person
     }
 }
 

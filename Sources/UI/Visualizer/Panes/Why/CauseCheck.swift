@@ -1,0 +1,162 @@
+import Narrators
+import RaftSim
+
+/// Tests the end of a chain of causes by experiment. An action is the cause of an effect that never
+/// happens without it, and happens again with it, even under other random numbers.
+///
+/// The chain's own action is tried first, then each of the latest faults, and then both together.
+struct CauseCheck: Sendable {
+    enum Verdict: Sendable {
+        /// Nothing can be replayed, or the replays were too long or ended early.
+        case unchecked
+        case confirmed(replays: Int)
+        /// Other random numbers prevent the effect too, or bring it about without the action.
+        case chance
+        case otherFault(History.FoundEvent, replays: Int)
+        /// It takes the removal of both the action and this fault to prevent the effect.
+        case either(History.FoundEvent)
+        case noSingleCause
+    }
+
+    /// Nil while the check is running.
+    var verdict: Verdict?
+    private let effect: WhyEffect
+    /// The moves of the chain's own action; empty if it has none.
+    private let action: [Int]
+    private let window: ClosedRange<VirtualTime>
+    /// When the chain's last event happened, who led just before, and who does so in the replay.
+    private let origin: (time: VirtualTime, leader: NodeID?)
+    private var replayedLeader: NodeID?
+    /// The actions that no replay repeats.
+    private let omitted: Set<Int>
+    /// The sets of actions that are still to be tried.
+    private var suspects: [[Int]]
+    /// The replays for each suspect, and for those that are done, whether the effect happened.
+    private let plan: [(isRemoved: Bool, shift: Int)]
+    private var results: [Bool] = []
+    private var replay: EditedReplay?
+    /// The verdict if none of the remaining suspects is confirmed.
+    private var fallback = Verdict.noSingleCause
+    private var slicesLeft = 256
+
+    private static let maxFaults = 8
+    private static let faults: Set<Substring> = [
+        "crash", "freeze", "wipe", "isolate", "partition", "cut", "link", "drop", "hold", "delay",
+        "disk", "clock", "set", "break", "pause", "campaign", "timeout", "transfer", "change",
+    ]
+
+    /// - Parameter end: the last link of the effect's chain.
+    init(of effect: WhyEffect, endingAt end: WhyLink, in history: History) {
+        (self.effect, action) = (effect, end.action.map(Array.init) ?? [])
+        window = effect.window(after: action.isEmpty ? .start : end.subject.time)
+        let before = Place(
+            branch: history.current,
+            moves: history.branch.moves(atStep: end.subject.step, inputs: 0) - 1)
+        origin = (end.subject.time, history.world(at: before)?.leader)
+        let actions = history.actionMoves
+        func line(_ move: Int) -> String { history.action(atMove: move)?.resolved ?? "" }
+        // Without its election, `elect` would wait for seconds. Time passes in a replay anyway.
+        omitted = Set(actions.filter { $0 > effect.moves || line($0) == "elect" })
+        let faults = actions.filter {
+            $0 <= effect.moves && end.action?.contains($0) != true
+                && Self.faults.contains(line($0).prefix { $0 != " " })
+        }
+        let recent: [[Int]] = faults.suffix(Self.maxFaults).reversed().map { [$0] }
+        suspects =
+            action.isEmpty ? recent : [action] + recent + recent.map { [action] in $0 + action }
+        let (without, with) = history.world.canShiftRandomNumbers ? (8, 5) : (1, 1)
+        plan = (0..<without).map { (true, $0) } + (0..<with).map { (false, $0) }
+    }
+
+    /// Replays for a few hundredths of a second.
+    mutating func advance(in history: History, _ commands: CommandRunner) {
+        guard let suspect = suspects.first else { return verdict = fallback }
+        guard slicesLeft > 0, commands.canRun(in: history.world) else {
+            return verdict = .unchecked
+        }
+        slicesLeft -= 1
+        let (isRemoved, shift) = plan[results.count]
+        if replay == nil { replayedLeader = origin.leader }
+        var trial =
+            replay.take()
+            ?? EditedReplay(
+                trialOf: history, from: suspect.min() ?? 1,
+                without: isRemoved ? omitted.union(suspect) : omitted, shift: shift,
+                until: window.upperBound, commands)
+        var isSeen = false
+        trial.advance { event, world in
+            if event.time < origin.time { replayedLeader = world.leader }
+            guard !isSeen, window.contains(event.time) else { return }
+            isSeen = effect.matches(
+                event, in: world, loosely: !suspect.contains(where: action.contains))
+        }
+        guard isSeen || trial.isDone else { return replay = trial }
+        // A replay that a violation has stopped does not show that the effect stays away.
+        guard isSeen || !trial.world.verdict.isStopped else { return dismiss(as: .unchecked) }
+        // A fault that only decided who leads has changed what the later actions mean.
+        guard suspect == action || origin.leader == nil || replayedLeader == origin.leader else {
+            return dismiss(as: .chance)
+        }
+        results.append(isSeen != effect.isAbsence)
+        judge(suspect, in: history)
+    }
+
+    private mutating func judge(_ suspect: [Int], in history: History) {
+        let (isRemoved, shift) = plan[results.count - 1]
+        if isRemoved, results.last == true {
+            return dismiss(as: shift == 0 ? .noSingleCause : .chance)
+        }
+        if !isRemoved, shift == 0, results.last == false { return dismiss(as: .unchecked) }
+        // Removing any action prevents a rare event. No chain speaks for a fault that is only a
+        // suspect, so with that fault, the effect must happen every time.
+        let replays = plan.count { $0.isRemoved }
+        let misses = results.dropFirst(replays).count { !$0 }
+        guard misses <= (suspect == action ? 2 : 0) else { return dismiss(as: .chance) }
+        guard results.count == plan.count else { return }
+        guard suspect != action else { return verdict = .confirmed(replays: replays) }
+        history.forEachMove(of: history.current, from: suspect[0] - 1) { events in
+            let fault = events.first.map { History.FoundEvent(event: $0, moves: suspect[0]) }
+            verdict =
+                fault.map { suspect.count > 1 ? .either($0) : .otherFault($0, replays: replays) }
+                ?? .unchecked
+            return false
+        }
+    }
+
+    private mutating func dismiss(as reason: Verdict) {
+        results = []
+        guard suspects.removeFirst() == action else { return }
+        fallback = reason
+        if case .unchecked = reason { verdict = reason }
+        if case .chance = reason { suspects.removeAll { $0.count > 1 } }
+    }
+
+    /// The result so far; nil if the chain ends without an action, and no fault explains it.
+    /// - Parameter author: the sentence that says who gave the action.
+    func sentence(author: String, in history: History, _ l10n: Localizer) -> String? {
+        let name = effect.name(l10n)
+        switch verdict {
+        case .confirmed(let replays):
+            let line = history.action(atMove: suspects[0][0])?.resolved.withoutDefaults ?? ""
+            let action = l10n.say(
+                "why.check.action", count: suspects[0].count,
+                ["line": l10n.withDisplayNames(String(line.prefix(60)))])
+            // An action only exposes a bug.
+            return (effect.isViolation ? l10n.say("why.check.exposed") : author) + " "
+                + l10n.say(
+                    "why.check.confirmed", count: replays, ["effect": name, "action": action])
+        case .otherFault(let fault, _), .either(let fault):
+            let sentence = EventNarrator(l10n).sentence(fault.event.kind, at: fault.event.node)
+            return l10n.say(
+                action.isEmpty
+                    ? "why.check.fault"
+                    : suspects[0].count > 1 ? "why.check.either" : "why.check.otherFault",
+                ["effect": name, "step": fault.event.step, "fault": sentence])
+        case _ where action.isEmpty: return nil
+        case nil: return l10n.say("why.check.running", ["effect": name])
+        case .unchecked: return l10n.say("why.check.unchecked", ["effect": name])
+        case .chance: return l10n.say("why.check.chance", ["effect": name])
+        case .noSingleCause: return l10n.say("why.check.noSingleCause", ["effect": name])
+        }
+    }
+}

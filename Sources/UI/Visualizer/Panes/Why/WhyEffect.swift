@@ -1,0 +1,141 @@
+import Narrators
+import RaftSim
+
+/// What a chain of causes explains, and how to recognize it in another run: as an event of the same
+/// kind and subject, at about the same time.
+struct WhyEffect: Sendable {
+    let event: Event
+    /// The number of moves after which it had happened.
+    let moves: Int
+    /// Whether the question is why the event has not happened.
+    private(set) var isAbsence = false
+    /// Whether the chain passes through an election timeout, which any node could have had.
+    var followsTimeout = false
+    private let signature: Signature
+    private let command: [UInt8]?
+    private let electionTimeout: Duration
+
+    /// An event without the numbers that differ between runs.
+    private struct Signature {
+        var kind: String
+        /// The node that it is about.
+        var subject = NodeID.none
+        /// The nodes that take part in it only because of their roles.
+        var others: [NodeID] = []
+        var entries: ClosedRange<LogIndex>?
+        var isElection = false
+    }
+
+    /// - Parameter world: the cluster right after the event.
+    init(_ event: Event, moves: Int, in world: Simulation) {
+        (self.event, self.moves, signature) = (event, moves, Self.signature(of: event))
+        command = signature.entries.flatMap { world.command(at: $0.upperBound, on: event.node) }
+        electionTimeout = world.options.tick * world.options.election
+    }
+
+    /// The effect that a node's entry is not committed at the cursor.
+    init(uncommitted index: LogIndex, on node: NodeID, in history: History) {
+        let entry = Position(index: index, term: 0)
+        let fact = Fact.leader(.commitAdvanced(from: index - 1, to: entry, term: 0, holders: []))
+        self.init(
+            Event(step: history.stepCount, time: history.world.now, node: node, kind: .fact(fact)),
+            moves: history.moves, in: history.world)
+        isAbsence = true
+    }
+
+    var isViolation: Bool { event.kind.isViolation || event.kind.finding != nil }
+
+    func name(_ l10n: Localizer) -> String {
+        isAbsence
+            ? l10n.say("why.check.stall", ["index": signature.entries?.upperBound ?? 0])
+            : l10n.say("why.check.event", ["step": event.step])
+    }
+
+    /// The times that count as about the same. A randomized timeout may be twice the shortest one.
+    func window(after start: VirtualTime) -> ClosedRange<VirtualTime> {
+        let margin = electionTimeout * (followsTimeout ? 2 : 1)
+        let first = max(start.microseconds, event.time.microseconds - margin.microseconds)
+        return VirtualTime(microseconds: isAbsence ? 0 : first)...event.time + margin
+    }
+
+    /// - Parameter loosely: whether the nodes may have other roles, as after an earlier change.
+    func matches(_ other: Event, in world: Simulation, loosely: Bool) -> Bool {
+        let new = Self.signature(of: other)
+        guard new.kind == signature.kind else { return false }
+        if new.isElection, followsTimeout {
+            // An election on the other side of a partition is another election.
+            guard world.node(event.node) != nil else { return true }
+            return !world.network[other.node, event.node].isCut
+        }
+        guard new.subject == signature.subject, loosely || new.others == signature.others
+        else { return false }
+        guard let entries = new.entries, let wanted = signature.entries else { return true }
+        guard let command, world.command(at: entries.upperBound, on: other.node) != nil else {
+            return entries.upperBound >= wanted.upperBound
+        }
+        return entries.contains { world.command(at: $0, on: other.node) == command }
+    }
+
+    private static func signature(of event: Event) -> Signature {
+        let node = event.node
+        switch event.kind {
+        case .fact(.election(.roleChanged(let change))):
+            return Signature(
+                kind: change.isStepDown ? "stepDown" : change.to.word, others: [node],
+                isElection: change.to != .follower)
+        case .fact(.election(.voteGranted(_, _, _, let candidate, _))):
+            return Signature(kind: "vote", others: [candidate], isElection: true)
+        case .fact(.election(.voteRefused(_, _, _, let candidate, _, let reason, _))):
+            return Signature(
+                kind: "\(reason)", subject: candidate, isElection: reason != .logBehind)
+        case .fact(.leader(.commitAdvanced(let from, let to, _, _))) where from < to.index:
+            return Signature(kind: "commit", entries: from + 1...to.index)
+        case .fact(.follower(.commitLearned(let from, let to, _, _, _, _))) where from < to:
+            return Signature(kind: "learn", others: [node], entries: from + 1...to)
+        case .fact(.follower(.appendAccepted(_, let last, let count, _, _))) where count > 0:
+            return Signature(
+                kind: "append", others: [node], entries: last.index - count + 1...last.index)
+        case .observed(.committed(let last)) where last > 0,
+            .observed(.applied(let last, _)) where last > 0:
+            return Signature(kind: "committed", others: [node], entries: 1...last)
+        case .observed(.logGrew(let last, let count)) where count > 0:
+            return Signature(
+                kind: "append", others: [node], entries: last.index - count + 1...last.index)
+        case .loop(.applied(let first, let last)) where first <= last:
+            return Signature(kind: "apply", others: [node], entries: first...last)
+        case .fact(.follower(.appendRejected)): return Signature(kind: "reject", subject: node)
+        case .fact(.follower(.conflictTruncated)): return Signature(kind: "delete", subject: node)
+        case .fact(.snapshot(.snapshotRestored)): return Signature(kind: "install", subject: node)
+        case .fact(.snapshot(.snapshotChosen(let peer, _, _, _))),
+            .fact(.snapshot(.snapshotUnavailable(let peer, _, _))),
+            .transfer(.transferStarted(_, let peer, _, _)), .network(.sent(_, .snapshot, let peer)):
+            return Signature(kind: "snapshot", subject: peer)
+        case .network(.lost(_, let kind, let from, let to, _)):
+            return Signature(kind: "lost \(kind.word)", others: [from, to])
+        case .violated(let violation): return Signature(kind: violation.rule.name)
+        case .observed(.misstep(let finding)): return Signature(kind: finding.name)
+        default:
+            let descriptor = event.kind.descriptor
+            var signature = Signature(kind: descriptor.name, others: [node])
+            for operand in descriptor.operands {
+                switch operand.value {
+                case .kind(let kind): signature.kind += kind.word
+                case .word(let word), .one(let word, _): signature.kind += word
+                case .node(let id): signature.others.append(id)
+                default: break
+                }
+            }
+            signature.isElection = event.kind.isElectionTimeout
+            return signature
+        }
+    }
+}
+
+extension Simulation {
+    /// The command in a node's entry; nil if the entry is compacted or unknown.
+    fileprivate func command(at index: LogIndex, on node: NodeID) -> [UInt8]? {
+        guard let log = state(of: node).log, index > log.base.index, index <= log.lastIndex
+        else { return nil }
+        return Array(log[index].displayPayload)
+    }
+}

@@ -1,0 +1,209 @@
+import Narrators
+import RaftSim
+import TestSupport
+import Testing
+
+@testable import RaftWorld
+@testable import Visualizer
+
+@Suite("w checks its cause by experiment")
+struct CauseCheckTests {
+    private static let start = "cluster nodes=3 seed=7 gc-limit=4; campaign n1; run 100ms; "
+    private static let writes = (1...6).map { "propose n1 put a \($0); " }.joined()
+
+    /// Selects the last row with this text, and follows its chain until the check begins.
+    private func chain(_ script: String, from text: String) throws -> Model {
+        var model = modelAfter(WhyAnswerTests.lines(Self.start + script))
+        model.scanWholeBranch()
+        let row = model.story.rows.lastIndex { model.headline(of: $0).contains(text) }
+        model.followChain(from: try #require(row))
+        return model
+    }
+
+    private func page(_ model: Model) -> String {
+        LinearHistoryPresenter(model).why().joined(separator: "\n")
+    }
+
+    private static let confirmed: [[String]] = [
+        ["crash n1; run 400ms", "wins a majority", "crash n1"],
+        ["crash n1; campaign n2; run 50ms", "wins a majority", "campaign n2"],
+        [
+            "crash n3; \(writes)run 300ms; campaign n2; run 100ms; restart n3; run 200ms",
+            "its snapshot", "crash n3",
+        ],
+        ["crash n3; \(writes)run 20s; restart n3; run 200ms", "its snapshot", "crash n3"],
+        ["isolate n1; propose n1 put a 1; run 500ms; heal; run 200ms", "n1 deletes", "isolate n1"],
+        [
+            "isolate n1; propose n1 put a 1; run 60ms; heal; run 100ms", "commits entry 2",
+            "propose n1 put a 1",
+        ],
+        [
+            "propose n1 put a 1; run 3ms; propose n1 put a 2; run 50ms", "commits entry 2",
+            "propose n1 put a 1",
+        ],
+    ]
+
+    @Test("a cause is attributed to the user only after the replays", arguments: confirmed)
+    func cause(_ example: [String]) throws {
+        var model = try chain(example[0], from: example[1])
+        #expect(page(model).contains("may have caused") && !page(model).contains("You did"))
+        model.finishCheck()
+        #expect(page(model).contains("You did this. In 8 replays without '\(example[2])'"))
+        #expect(model.history.branches.count == 1)
+    }
+
+    @Test("of two faults that are each enough, neither is the cause")
+    func twoFaults() throws {
+        var model = try chain("isolate n1; run 60ms; crash n1; run 400ms", from: "wins a")
+        model.finishCheck()
+        #expect(page(model).contains("No single action") && !model.hasConfirmedCause)
+        #expect(page(model).contains("left out too: n1 crashes"))
+    }
+
+    @Test("a fault that the chain does not reach is found, and w goes there")
+    func otherFault() throws {
+        var model = try chain(
+            "link n1 -> n3 loss=100%; run until n3.role == candidate", from: "n3 times out")
+        model.finishCheck()
+        #expect(page(model).contains("depends on step"))
+        model.followCause()
+        #expect(page(model).contains("replays without 'link n1 -> n3"))
+    }
+
+    @Test("an old fault that only decided who leads is not the cause")
+    func formerLeader() throws {
+        var model = try chain(
+            "campaign n2; run 1s; isolate n2; run 60ms; crash n2; run 400ms", from: "wins a")
+        model.finishCheck()
+        #expect(page(model).contains("left out too: n2 crashes"))
+    }
+
+    @Test("the winner of a close race owes it to chance")
+    func chance() throws {
+        var model = try chain("campaign n2; run 1ms; campaign n3; run 40ms", from: "wins a")
+        model.finishCheck()
+        #expect(page(model).contains("chance played a part") && !model.hasConfirmedCause)
+    }
+
+    @Test("an uncommitted entry leads to the fault without which it commits")
+    func uncommitted() {
+        var model = modelAfter(
+            WhyAnswerTests.lines(Self.start + "crash n2; crash n3; propose n1 put a 1; run 100ms"))
+        (model.selection.focus, model.selection.logCursor) = (.log, 2)
+        press("ww", on: &model)
+        model.finishCheck()
+        #expect(page(model).contains("without 'crash n3', the stall of entry 2"))
+    }
+
+    @Test("the picture follows the chain, and esc cancels the check and brings the present back")
+    func picture() throws {
+        var model = try chain("crash n1; run 400ms; restart n1; run 100ms", from: "wins a")
+        #expect(model.isSearching && model.history.isAtTip)
+        #expect(screen(of: model).text.hasPrefix(" n1 crashes"))
+        #expect(!screen(of: model).text.contains("LEADER"))
+        press("⎋", on: &model)
+        #expect(!model.isSearching)
+        press("⎋⎋", on: &model)
+        #expect(screen(of: model).text.contains("LEADER"))
+    }
+
+    @Test(
+        "without a confirmed cause, its effect stays away under other random numbers",
+        arguments: RuleSet.allCases)
+    func randomSessions(rules: RuleSet) {
+        var confirmed = 0
+        for seed in 1...tiered(fast: 2, extended: 40) {
+            var random = Random(seed: UInt64(seed))
+            let start = session(seed: seed, rules: rules, &random)
+            let rows = start.story.rows.indices.map {
+                ($0, start.story.events[start.story.rows[$0].headline])
+            }
+            var topics: Set<String> = []
+            for (row, event) in rows.reversed() {
+                guard let topic = event.topic, topics.insert(topic).inserted else { continue }
+                var model = start
+                model.followChain(from: row)
+                model.finishCheck()
+                if case .otherFault? = model.chainStep?.check?.verdict { model.followCause() }
+                guard model.hasConfirmedCause, let cause = model.selectedEntry else { continue }
+                confirmed += 1
+                let again = replay(
+                    start.history, without: cause.moves, around: event, seed: random.next())
+                #expect(
+                    !again.contains { $0.topic == topic }, "seed \(seed): \(event)\n\(page(model))")
+            }
+        }
+        #expect(confirmed >= 4, "too little happened")
+    }
+
+    private func session(seed: Int, rules: RuleSet, _ random: inout Random) -> Model {
+        var model = modelAfter("cluster nodes=3 seed=\(seed) rules=\(rules) gc-limit=4\nrun 400ms")
+        for turn in 0..<6 {
+            let node = NodeID(1 + random.next(below: 3))
+            let leader = model.world.leader ?? node
+            let undo = model.world.nodes.first { !$0.isUp }.map { "restart \($0.id)" } ?? "heal"
+            let lines = [
+                "crash \(node) keep=0", "isolate \(node)", "isolate \(leader)",
+                "cut \(leader) -> \(node)", "campaign \(node)", undo, undo, undo,
+            ]
+            model.perform(lines[random.next(below: lines.count)])
+            for key in 0..<random.next(below: 6) {
+                model.perform("propose \(leader) put k\(key) \(turn)")
+            }
+            model.perform("run \(20 + random.next(below: 300))ms")
+        }
+        return model
+    }
+
+    /// Feeds the inputs before an event to a bare simulation, which gets a new random generator in
+    /// place of the removed ones.
+    /// - Returns: its events from then on that are within 100 ms of that event.
+    private func replay(
+        _ history: History, without moves: ClosedRange<Int>, around event: Event, seed: UInt64
+    ) -> [Event] {
+        var (world, events) = (Simulation(history.world.setup), [Event]())
+        func run(until time: VirtualTime) {
+            while let due = world.nextStepTime(), due <= time { _ = world.step(into: &events) }
+            world.moveClock(to: time)
+        }
+        for (entry, move) in zip(history.journal, history.actionMoves)
+        where entry.time <= event.time {
+            run(until: entry.time)
+            if moves.contains(move) {
+                (world.random, events) = (Random(seed: seed), [])
+            } else {
+                _ = world.apply(entry.input, into: &events)
+            }
+        }
+        run(until: event.time + .milliseconds(100))
+        return events.filter { $0.time + .milliseconds(100) >= event.time }
+    }
+}
+
+extension Model {
+    fileprivate mutating func followChain(from row: Int) {
+        select(row: row)
+        selection.focus = .why
+        for _ in 0..<20 where !isSearching { followCause() }
+    }
+
+    fileprivate mutating func finishCheck() { while isSearching { advanceSearch() } }
+}
+
+extension Event {
+    /// What makes two events the same, independently of `WhyEffect`; nil if it is not tested.
+    fileprivate var topic: String? {
+        switch kind {
+        case .fact(.election(.roleChanged(let change)))
+        where change.isStepDown || change.to != .follower:
+            "\(node) becomes \(change.to)"
+        case .fact(.election(.voteRefused(_, _, _, let candidate, _, .logBehind, _))):
+            "\(candidate) is behind"
+        case .fact(.follower(.appendRejected)): "\(node) rejects"
+        case .fact(.follower(.conflictTruncated)): "\(node) deletes"
+        case .fact(.snapshot(.snapshotRestored)): "\(node) installs"
+        case .network(.lost(_, .append, let from, let to, _)): "\(from) loses to \(to)"
+        default: nil
+        }
+    }
+}
