@@ -24,7 +24,7 @@ struct AttachedWhatIfTests {
         screen.press("-")
         finish(screen)
         #expect(
-            screen.text.contains("what-if-1 ends with n3 as leader of term 2"), "\(screen.text)")
+            screen.text.contains("n3 wins term 2"), "\(screen.text)")
         #expect(try open(screen.recording()).runner.history?.branches.count == 2)
     }
 
@@ -39,6 +39,21 @@ struct AttachedWhatIfTests {
         screen.model.change(screen.model.selectedEntry, to: "campaign n2")
         finish(screen)
         #expect(screen[1].isAlive && !screen[2].isAlive)
+    }
+
+    @Test("the comparison looks ahead without a trace, and a restart needs its crash")
+    func lookAhead() throws {
+        let screen = try AttachedScreen()
+        screen.type("campaign n1;run 20ms;crash n3;crash n2;propose n1 put x 1;restart n3;crash n3")
+        let steps = screen.model.history.tipMoves
+        screen.press("=j-")
+        finish(screen)
+        #expect(screen.text.contains("skipped restart n3: n3 is up"), "\(screen.text)")
+        #expect(screen.text.contains("Neither branch has settled"), "\(screen.text)")
+        screen.press("u=jj-")
+        finish(screen)
+        #expect(screen.text.contains("crash of n2, x=1 is committed"), "\(screen.text)")
+        #expect(screen.model.history.branches.allSatisfy { $0.tip.moves <= steps })
     }
 
     @Test("a command says why the code could not run it")

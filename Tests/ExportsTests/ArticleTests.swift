@@ -111,6 +111,12 @@ struct ArticleTests {
         #expect(html.ranges(of: "data-sides").count == 1)
     }
 
+    @Test("an export knows which of its captions are unchecked")
+    func unchecked() throws {
+        let script = try ExportSourceTests.script("cluster nodes=3\nsay one\nunchecked say two")
+        #expect(script.whole.uncheckedCaptions.map(\.narration) == [.say("two")])
+    }
+
     @Test("a compared branch adds the outcome and steps through both branches")
     func compared() throws {
         var script = try ExportSourceTests.script(
@@ -120,7 +126,8 @@ struct ArticleTests {
         #expect(throws: ExportError.self) { try script.compare(with: "mian") }
         try script.compare(with: "main")
         let html = try #require(PageData.make(script, span: script.whole, name: "").article)
-        #expect(html.contains("other ends with no leader, but main ends with n"))
+        #expect(html.contains("On other, the cluster ends without a leader. On main, n"))
+        #expect(html.contains("Branch other has not settled") && html.contains("class=\"runs\""))
         #expect(html.ranges(of: "data-sides").count > 3)
     }
 

@@ -133,6 +133,11 @@ extension ExportSource {
         var firstLeg = 0
         var legs: [Leg]
 
+        /// Its captions that were written for another branch.
+        package var uncheckedCaptions: [Narrated] {
+            legs.compactMap { if case .item(let item) = $0, item.isUnchecked { item } else { nil } }
+        }
+
         /// How many moves its legs make.
         var moveCount: Int {
             var (count, here) = (0, start.moves)

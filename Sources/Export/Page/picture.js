@@ -44,7 +44,7 @@ function sidesOf(frame) {
 function layoutOf(frame, width, row, alwaysHasLogs = false) {
   const hasLogs = row >= 34 && (alwaysHasLogs
     || frame.nodes.some((node) => node.gone || node.entries.some((entry) => !entry.isEmpty)));
-  const sides = sidesOf(frame);
+  const sides = frame.other ? [frame.nodes.map((node) => node.id)] : sidesOf(frame);
   const y = {};
   const walls = [];
   let top = hasLogs ? 16 : 0;
@@ -320,15 +320,25 @@ function pictureOf(frame, flights, time, place) {
     left + shift + x + width / 2, 9, 12, index, { class: 'mid soft' })).join('');
   const heading = numbers && word(
     left - 4, 9, 12, escaped(say('entry')), { 'text-anchor': 'end', class: 'soft' });
-  const nodes = frame.nodes.map((node) => drawNode(frame, node, time, place, columns)).join('');
+  const nodes = frame.nodes.map((node) => {
+    const drawn = drawNode(frame, node, time, place, columns);
+    return frame.other?.nodes.some((twin) => isTwin(node, twin)) ? tag('g', { class: 'same' }, drawn) : drawn;
+  }).join('');
   return tag('svg', { viewBox: `0 0 ${place.width} ${place.height}`, height: place.height },
     drawWalls(frame, place) + drawCuts(frame, place) + heading + numbers + nodes
     + drawFlights(place, flights, time));
 }
 
+function isTwin(one, other) {
+  const key = ({ id, role, term, entries }) => JSON.stringify([id, role, term, entries]);
+  return key(one) === key(other);
+}
+
 // Two branches, each below its name. No messages are drawn, so the nodes are at the left edge.
 function comparisonOf(sides, width, row) {
-  const figures = sides.map(({ name, frame, time }) => {
+  const figures = sides.map(({ name, frame: own, time }, side) => {
+    // Beside another frame, the rows keep their order, and nodes that don't differ are gray.
+    const frame = { ...own, other: sides[1 - side].frame };
     const place = layoutOf(frame, (width - 16) / 2, row);
     // On a phone the drawing shrinks as a whole.
     place.width = Math.max(place.width, 230);

@@ -31,6 +31,11 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "clients": [
             "more", "title",
         ],
+        "comparison": [
+            "committed", "differsAt", "leader", "noLeader", "noViolation", "outcome", "sameAt",
+            "sameOutcome", "similarOutcome", "violation",
+        ],
+        "whatIf": ["noMessage"],
         "explore": ["deeper"],
         "fact": ["voteCountedAgainst"],
         "firstMinute.key": [

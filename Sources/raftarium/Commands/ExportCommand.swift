@@ -180,6 +180,12 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             script.takeaway = Scenario.point(of: String(decoding: source.text, as: UTF8.self))
             script.progress = { progress.report(percent: $0) }
             let span = try script.span(from: from, to: to)
+            for item in span.uncheckedCaptions {
+                printError(
+                    say(
+                        "cli.export.unchecked",
+                        ["file": source.name, "line": item.line, "caption": item.narration]))
+            }
             try progress.showing(source.name) {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }

@@ -241,13 +241,8 @@ struct JumpHistoryTests {
         guard case .comparison(let sides, _) = model.input.overlay else {
             return #expect(Bool(false))
         }
-        #expect(sides.time == short && !screen(of: model).text.contains("ended at"))
-        model.handle(.end)
-        guard case .comparison(let last, _) = model.input.overlay else {
-            return #expect(Bool(false))
-        }
-        #expect(last.time == end && last.one.world.now == short)
-        #expect(screen(of: model).text.contains("ended at"))
+        #expect(sides.time >= end && sides.one.world.now == sides.time)
+        #expect(model.history.branch.tip.time == short)
     }
 
     @Test("the possible winners are computed from the votes already granted")

@@ -262,7 +262,7 @@ struct BranchScreenTests {
         press("Bk=", on: &model)
         let page = screen(of: model).text
         #expect(page.contains("─ what-if-1 ─") && page.contains("─ main ─"))
-        #expect(page.contains("they differ in n2 (role).") && page.contains("* n2 crashed"))
+        #expect(page.contains("n2's final state is") && page.contains("n2 crashed"))
         press("⎋r!\n", on: &model)
         #expect(model.history.branch(0)?.name != "main" || model.history.branch.name.hasSuffix("!"))
         // The current branch and the first branch cannot be deleted.

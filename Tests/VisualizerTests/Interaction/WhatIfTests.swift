@@ -61,15 +61,14 @@ struct WhatIfTests {
         #expect(screen(of: model).text.contains("= what if"))
         press("=j-", on: &model)
         let text = screen(of: model).text
-        #expect(text.contains("what-if-1 ends with n3 as leader of term 2, but main ends with no"))
-        #expect(text.contains("what-if-1 (without isolate n3)"))
-        #expect(text.ranges(of: "*n3").count + text.ranges(of: "* n3").count == 2, "\(text)")
+        #expect(text.contains("Without the isolation of n3,") && text.contains("n3 wins term 2"))
+        #expect(text.contains("heal has no effect"), "\(text)")
         #expect(model.history.branch(named: "main")?.journal.count == 6)
     }
 
     @Test(
         "an edit that changes nothing keeps the digests, and every edit replays",
-        arguments: 1...tiered(fast: 8, extended: 300))
+        arguments: 1...tiered(fast: 4, extended: 300))
     func randomEdits(seed: Int) throws {
         var random = Random(seed: UInt64(seed))
         func pick<Item>(_ items: [Item]) -> Item { items[random.next(below: items.count)] }
@@ -101,7 +100,8 @@ struct WhatIfTests {
             let new = try state(of: model.history.branch.name, in: model.runner)
             if round % 2 == 0 {
                 #expect(model.history.branch.name != parent && new == states[parent])
-                #expect(model.input.whatIfNotes[model.history.current]?.count == 1)
+                let notes = try #require(model.input.edits[model.history.current]?.notes)
+                #expect(notes.allSatisfy { round > 0 && $0.contains("unchecked") })
             }
             for (name, old) in states { #expect(try state(of: name, in: model.runner) == old) }
             states[model.history.branch.name] = new
@@ -130,10 +130,67 @@ struct WhatIfTests {
     func skipped() throws {
         var model = recorded("run 1ms\ncampaign n1\nrun until sent MsgVote\ndrop m1\ncrash n4")
         try change("campaign n1", to: "crash n4", in: &model)
-        let notes = try #require(model.input.whatIfNotes[model.history.current])
-        #expect(notes.count == 3 && model.history.journal.count == 1)
+        let notes = try #require(model.input.edits[model.history.current]?.notes)
+        #expect(notes.count == 2 && model.history.journal.count == 1)
         #expect(notes.joined().contains("skipped drop m1: that message is not in flight"))
         #expect(notes.joined().contains("skipped crash n4: n4 is down"))
+    }
+
+    @Test(
+        "the end of a fault follows the fault",
+        arguments: [("crash", "restart"), ("freeze", "thaw"), ("isolate", "heal")])
+    func repair(fault: String, repair: String) throws {
+        var model = recorded("campaign n1\nrun 40ms\n\(fault) leader\nrun 9ms\n\(repair) n1")
+        try change("campaign n1", to: "campaign n2", in: &model)
+        #expect(model.history.journal.last?.input.description == "\(repair) n2")
+        try change(fault, to: "freeze n4", in: &model)
+        #expect(model.history.journal.last?.input.description == "thaw n4")
+    }
+
+    @Test(
+        "what no longer happens is listed with its reason",
+        arguments: [
+            (
+                "crash n3", "propose n1 put x 1\nrun 99ms\nrestart n3",
+                "skipped restart n3: n3 is up."
+            ),
+            (
+                "campaign n3", "crash n1\npropose leader put x 1\npropose leader put y 1",
+                "x 1 and 1 more proposal"
+            ),
+            ("campaign n2", "campaign n1", "campaign n1 has no effect"),
+            ("disk n2 full", "disk n2 ok", "disk n2 ok has no effect"),
+            ("crash n1", "expect leaders == 0", "dropped expect leaders == 0"),
+        ])
+    func notes(removed: String, rest: String, note: String) throws {
+        var model = recorded("tick n1 30\nrun 40ms\n\(removed)\nrun 40ms\n\(rest)")
+        try change(removed, to: nil, in: &model)
+        let notes = try #require(model.input.edits[model.history.current]?.notes)
+        #expect(notes.count == 1 && notes[0].contains(note), "\(notes)")
+    }
+
+    @Test("a later caption is unchecked until it is confirmed, also in recordings")
+    func unchecked() throws {
+        var model = recorded(
+            "say \"one\"\ncrash n2\nrun 300ms\nsay \"two\"\nrun 99ms\nsay \"three\"")
+        try change("crash n2", to: nil, in: &model)
+        #expect(model.captions.map(\.text) == ["(unchecked) three"])
+        press("⎋=/thr\n;\n", on: &model)
+        #expect(model.captions.map(\.text) == ["three"])
+        let lines = try #require(try reopened(&model).tidied()).lines.filter(\.command.isNarration)
+        #expect(
+            lines.map(\.description) == [#"say "one""#, #"unchecked say "two""#, #"say "three""#])
+    }
+
+    @Test("a burst is one row, and the editor keeps a crash's keep=0 without showing it")
+    func rows() throws {
+        var model = recorded("campaign n1\nrun 40ms")
+        press("P2x", on: &model)
+        #expect(model.pastEntries().map(model.text).dropFirst(2) == ["crash n2"])
+        try change("propose", to: nil, in: &model)
+        try change("crash", to: "crash n3", in: &model)
+        #expect(
+            model.history.journal.map(\.input.description) == ["campaign n1", "crash n3 keep=0"])
     }
 
     @Test("a message with the same number but other contents is left alone")

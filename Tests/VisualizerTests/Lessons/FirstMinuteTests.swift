@@ -65,7 +65,7 @@ struct FirstMinuteTests {
         #expect(second.id != first && NodeStatus(second).log.term(at: 2) == 1)
         #expect(caption(model).contains("x=1 is still in its log"))
         press("Ssww⎋=j-", on: &model)
-        #expect(screen(of: model).text.contains("(without crash leader)"))
+        #expect(screen(of: model).text.contains("Without the crash of n"))
         press("⎋", on: &model)
         #expect(model.lessonState.tour?.isAtEnd == true)
         press("⎋", on: &model)

@@ -80,6 +80,9 @@ struct PseudoLanguageTests {
             for quoted in stride(from: 1, to: parts.count, by: 2) {
                 words.formUnion(parts[quoted].split { !$0.isLetter }.map(String.init))
             }
+            if line.hasPrefix("set ") {
+                words.formUnion(line.split { !$0.isLetter }.map(String.init))
+            }
             if line.hasPrefix("goal ") || line.contains(" put ") {
                 words.formUnion(line.split(separator: " ").map(String.init))
             }

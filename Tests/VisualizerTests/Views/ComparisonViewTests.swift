@@ -49,15 +49,13 @@ struct ComparisonViewTests {
         model.handle(.end)
         var steps = 0
         while let here = sides(model) {
-            // Occasionally cross-check against the last move up to that time.
+            // Occasionally cross-check against a replay from the start.
             for (side, name) in [(here.one, "on"), (here.other, "off")] where steps % 6 == 0 {
                 let branch = try #require(model.history.branch(named: name))
-                let later = model.history.firstMove(of: branch.id, from: 0) { world, _ in
-                    world.now > here.time
-                }
-                let moves = later.map { $0 - 1 } ?? branch.tip.moves
-                let world = try #require(
-                    model.history.world(at: Place(branch: branch.id, moves: moves)))
+                var history = model.history
+                history.switchBranch(to: branch.id, moves: 0)
+                history.advance(to: here.time)
+                let world = history.world
                 #expect(side.name == name)
                 #expect(ComparisonViewModel.differences(side.world, world).isEmpty)
             }
@@ -85,7 +83,7 @@ struct ComparisonViewTests {
         var model = Self.model(Size(width: width, height: height))
         type("compare off", &model)
         let text = screen(of: model).text
-        #expect(text.contains("on ends with n1 as leader of term 1") && text.contains("LEADER"))
+        #expect(text.contains("n1 stays leader") && text.contains("LEADER"))
         for node in ["n1", "n2", "n3"] where height >= 24 {
             #expect(text.ranges(of: node).count >= 2)
         }
@@ -94,13 +92,38 @@ struct ComparisonViewTests {
         }
     }
 
-    @Test("it opens at the first difference that lasts")
+    @Test("it opens on the outcome, which no branch has reached, and w explains both runs")
     func opening() throws {
-        var model = Self.model()
-        type("compare off", &model)
-        #expect(sides(model)?.differences.contains { $0.subject == .term } == true)
-        model.handle(.character("S"))
-        #expect(sides(model)?.differences.contains { $0.subject == .term } == false)
+        var model = Model(setup: ClusterSetup(nodeCount: 3, seed: 7))
+        press("ssss3i⎋p\n:run 100ms\nxH3es=-", on: &model)
+        let text = screen(of: model).text
+        #expect(text.contains("Without the isolation of n3, n1 votes for n3, and n3 wins term 2."))
+        #expect(text.contains("▼ n1 refuses n3") && !text.contains("chance"), "\(text)")
+        #expect(model.world.leader == nil)
+        press("w", on: &model)
+        #expect(screen(of: model).text.contains("n3 is isolated"))
+        var app = LinearApp(model: model)
+        #expect(app.answer("compare").joined().contains("n3 wins term 2"))
+        #expect(app.answer("why").joined().contains("n3 is isolated"))
+    }
+
+    @Test("s extends a run that has not settled")
+    func unsettled() throws {
+        var model = modelAfter("campaign n1\nrun 40ms\ncrash n1\ncrash n2", nodes: 3)
+        press("=j-", on: &model)
+        #expect(screen(of: model).text.contains("main has not settled after ten election timeouts"))
+        let time = try #require(sides(model)?.time)
+        press("s", on: &model)
+        #expect(try #require(sides(model)?.other.end.now) > time)
+        #expect(model.history.branches.allSatisfy { $0.tip.time.microseconds == 40_000 })
+    }
+
+    @Test("a winner that only the random numbers chose may be chance")
+    func chance() {
+        var model = Model(setup: ClusterSetup(nodeCount: 5, seed: 10))
+        model.acceptLines("run 400ms\nbeat leader\nrun 1s\ncrash leader\nrun 20ms\ntimers align")
+        press("=-", on: &model)
+        #expect(screen(of: model).text.contains("This may be chance"))
     }
 
     @Test("a wrong branch name is reported with the closest match")

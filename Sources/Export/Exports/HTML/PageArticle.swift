@@ -57,7 +57,7 @@ struct PageArticle {
 
     // MARK: Moments
 
-    private mutating func addMoment(
+    mutating func addMoment(
         _ stop: Int, _ world: Simulation, _ body: (inout SVGWriter) -> Void
     ) {
         hasNarration = true
@@ -82,6 +82,8 @@ struct PageArticle {
         let hasCommands = world.nodes.contains { node in
             newest(of: node).contains { !$0.isNoOp }
         }
+        // Compared tables keep their rows in the same order.
+        let groups = comparison == nil ? cluster.groups : [NodeSet(first: world.nodes.count)]
         var table = SVGWriter()
         table.element("table") { table in
             if let caption { table.element("caption", words: caption) }
@@ -97,7 +99,7 @@ struct PageArticle {
                 }
             }
             table.element("tbody") { table in
-                for (number, side) in cluster.groups.enumerated() {
+                for (number, side) in groups.enumerated() {
                     if number > 0 {
                         table.element("tr", ["class": "wall"]) {
                             $0.element("td", ["colspan": "4"], words: l10n.say("rows.wall"))
@@ -123,7 +125,8 @@ struct PageArticle {
         let color = HTMLPage.termClass(facts.status.term ?? 0)
         let isPale = facts.status.role == .candidate || facts.status.role == .preCandidate
         let block = facts.status.role == .leader ? "solid" : isPale ? "pale" : nil
-        table.element("tr") { table in
+        let isSame = comparison.map { PageComparison.isSame(id, on: $0.sides) } == true
+        table.element("tr", ["class": isSame ? "same" : nil]) { table in
             table.element("th", ["scope": "row"], words: l10n.name(id))
             table.element(
                 "td", ["class": block.map { "\($0) \(color)" }],
@@ -183,6 +186,45 @@ struct PageComparison {
         let time = min(branch.tip.time, parent.tip.time)
         sides = [parent, branch].compactMap { branch in
             history.world(of: branch.id, at: time).map { Side(name: branch.name, world: $0) }
+        }
+    }
+
+    static func isSame(_ id: NodeID, on sides: [Side]) -> Bool {
+        let nodes = sides.compactMap { $0.world.node(id) }
+        return nodes.count == 2 && BranchComparison.differences(nodes[0], nodes[1]).isEmpty
+    }
+
+    /// Writes both runs on one time axis, as a grid of 100 columns.
+    static func writeTimeline(
+        _ sides: ComparisonViewModel, _ l10n: Localizer, to text: inout SVGWriter
+    ) {
+        let timeline = ComparisonTimeline(sides, columns: 100, l10n)
+        text.element("div", ["class": "runs"]) { text in
+            func put(_ words: String, _ row: Int, _ columns: Range<Int>, _ style: String) {
+                let area =
+                    "grid-area:\(row)/\(columns.lowerBound + 1)/auto/\(columns.upperBound + 1)"
+                text.element("span", ["class": style, "style": area, "title": words], words: words)
+            }
+            for (side, away) in [(1, -1), (0, 1)] {
+                put(sides.runs[side].name, 5 + 4 * away, 0..<100, "name")
+                for (columns, term, leads, labels) in timeline.reigns(of: sides.runs[side]) {
+                    let label = labels.first { 2 * $0.count <= columns.count } ?? ""
+                    put(
+                        label, 5 + away, columns,
+                        "\(leads ? "solid" : "pale") \(HTMLPage.termClass(term))")
+                }
+                for mark in OutcomeFormatter(sides, l10n).marks(of: side) {
+                    let (x, row) = (
+                        timeline.column(of: mark.time), 5 + (mark.isAction ? 3 : 2) * away
+                    )
+                    put(
+                        mark.text, row, x < 50 ? x..<100 : 0..<x + 1,
+                        (x < 50 ? "from" : "until") + (mark.isAction ? " changed" : ""))
+                }
+            }
+            for x in stride(from: 0, to: 100, by: 25) {
+                put(l10n.time(timeline.time(ofColumn: x)), 5, x..<x + 25, "tick")
+            }
         }
     }
 

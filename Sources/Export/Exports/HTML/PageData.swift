@@ -159,31 +159,45 @@ struct PageData {
         live?.addStop(at: place, world, isChecked: isRead)
     }
 
-    /// Steps through the last branch and another one together, from their first lasting difference.
+    /// Compares the outcomes of the last branch and another one, and then steps through both.
     private mutating func addComparison() {
         guard let other = script.compared, let world = script.history.world(at: place),
-            var sides = ComparisonViewModel(script.history, place.branch, other)
+            var sides = ComparisonViewModel(
+                script.history, place.branch, other, CommandRunner(l10n: l10n))
         else { return }
-        let formatter = ComparisonFormatter(l10n)
+        let (formatter, outcome) = (ComparisonFormatter(l10n), OutcomeFormatter(sides, l10n))
         addStop(step: world.steps, world, isRead: true)
         article.add(
             heading: l10n.say(
                 "comparison.beside", ["one": sides.one.name, "other": sides.other.name]))
-        var (sentences, count) = ([formatter.outcome(sides)], 0)
-        repeat {
-            // A page stays readable: after many steps, only the end follows.
-            count += 1
-            if count == 40 { sides.go(to: .end) }
+        func add(_ sentences: [String], then figure: (inout SVGWriter) -> Void = { _ in }) {
             let comparison = PageComparison(sides)
             article.comparison = (comparison.sides, comparison.json(&texts))
-            sentences +=
-                [formatter.summary(sides)]
-                + [sides.other, sides.one].map {
+            article.addMoment(stops.count - 1, world) {
+                $0.element("p", words: sentences.joined(separator: " "))
+                figure(&$0)
+            }
+        }
+        add(outcome.sentences + outcome.caveats) { [sides, l10n] in
+            PageComparison.writeTimeline(sides, l10n, to: &$0)
+        }
+        guard let divergence = sides.divergence else { return }
+        let reasons = formatter.explanation(sides)
+        sides.go(to: divergence)
+        add([l10n.say("comparison.whyDiverge")]) { text in
+            for line in reasons {
+                text.element(line.hasSuffix(":") ? "b" : "small", ["class": "reason"], words: line)
+            }
+        }
+        for count in 1...40 {
+            // A page stays readable: after many steps, only the end follows.
+            if count == 40 { sides.go(to: .end) }
+            add(
+                [sides.other, sides.one].map {
                     "\($0.name): \(formatter.latest($0, at: sides.time))."
-                }
-            article.add(sentence: sentences.joined(separator: " "), stop: stops.count - 1, world)
-            sentences = []
-        } while sides.stepForward()
+                })
+            guard sides.time < sides.span.upperBound, sides.stepForward() else { break }
+        }
     }
 
     /// Ends a live page that has no narration with an invitation to take control.

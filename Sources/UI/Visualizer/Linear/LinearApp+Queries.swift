@@ -64,13 +64,22 @@ extension LinearApp {
 
     /// Two branches side by side.
     mutating func compare(_ names: [String]) -> [String]? {
-        if names == ["next"] || names == ["back"], model.history.branch(named: names[0]) == nil,
+        if [["next"], ["back"], ["first"]].contains(names),
+            model.history.branch(named: names[0]) == nil,
             var sides = comparison
         {
-            repeatedLine = "compare \(names[0])"
-            let hasMoved = names == ["next"] ? sides.stepForward() : sides.stepBack()
-            comparison = sides
-            return hasMoved ? LinearHistoryPresenter(model).sideBySide(sides) : []
+            let (presenter, before) = (
+                LinearHistoryPresenter(model), OutcomeFormatter(sides, l10n).sentences
+            )
+            repeatedLine = "compare \(names == ["back"] ? "back" : "next")"
+            if names == ["first"] { sides.go(to: sides.divergence ?? .start) }
+            let hasMoved =
+                names == ["first"] || (names == ["next"] ? sides.stepForward() : sides.stepBack())
+            (comparison, isComparing) = (sides, true)
+            guard OutcomeFormatter(sides, l10n).sentences == before else {
+                return presenter.comparison(sides)
+            }
+            return hasMoved ? presenter.sideBySide(sides) : []
         }
         // The comparison that this opens is then reported like any overlay.
         return model.compare(names) ? [] : nil

@@ -20,6 +20,8 @@ package struct LinearApp: Sendable {
     var changes: LinearChangeTracker
     /// The last comparison, which `compare next` and `compare back` step through.
     var comparison: ComparisonViewModel?
+    /// Whether the last answer was about that comparison, so that `why` is too.
+    var isComparing = false
     /// The row that `why` explained last.
     private var explained: Int?
     /// Whether the answer to a query has already described the selection and focus.
@@ -141,7 +143,11 @@ package struct LinearApp: Sendable {
             model.input.prompt = Prompt(.command, text: choice.line)
             return []
         }
+        let compared = isComparing ? comparison : nil
+        isComparing = false
         switch LinearInput.meaning(of: text, in: model) {
+        case .action(.why) where compared != nil:
+            return compared.map(ComparisonFormatter(l10n).explanation) ?? []
         case .action(let action):
             // These words always act on a node, even if a message is selected.
             if ["crash", "restart"].contains(text) { model.selection.focus = .nodes }

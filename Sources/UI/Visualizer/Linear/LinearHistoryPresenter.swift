@@ -21,9 +21,10 @@ struct LinearHistoryPresenter: ModelLocalizing {
 
     /// Explains the selected event: its cause, its decisions with both operands, their rules, and
     /// its effects.
-    func why() -> [String] {
+    /// - Parameter isBrief: whether to give only the event, its cause and its rule.
+    func why(isBrief: Bool = false) -> [String] {
         var lines: [String] = []
-        if case .violated(let violation) = model.world.verdict {
+        if case .violated(let violation) = model.world.verdict, !isBrief {
             let summary = ViolationNarrator(l10n, violation: violation).summary()
             lines = [format.line(.why, summary), format.rule(violation.rule)]
         }
@@ -41,6 +42,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
         lines.append("\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)")
         lines += viewModel.bugs.map { format.line(.why, RuleFormatter(l10n).injectedBug($0)) }
         lines.append(format.line(.why, viewModel.causeSentence))
+        if isBrief { return lines + viewModel.rules.prefix(1).map(format.rule) }
         lines += viewModel.steps.map { step in
             format.line(
                 .why, step.operands.isEmpty ? step.outcome : "\(step.operands): \(step.outcome)")
@@ -140,10 +142,19 @@ struct LinearHistoryPresenter: ModelLocalizing {
             + formatter.details(sides).map { format.line(.difference, $0) }
     }
 
-    /// How the outcomes differ, what a replay has reported, and the first lasting difference.
+    /// How the outcomes differ, where the runs diverge, and what a replay has reported.
     func comparison(_ sides: ComparisonViewModel) -> [String] {
-        [format.line(.difference, ComparisonFormatter(l10n).outcome(sides))]
-            + model.notes(on: sides).dropFirst().map { format.line(.note, $0) } + sideBySide(sides)
+        let outcome = OutcomeFormatter(sides, l10n)
+        let marks = [0, 1].flatMap { side in
+            outcome.marks(of: side).map {
+                say(
+                    $0.isAction ? "comparison.changedAction" : "comparison.firstDecision",
+                    ["name": sides.runs[side].name, "time": format.time($0.time), "text": $0.text])
+            }
+        }
+        let notes = outcome.caveats + (sides.edit?.notes ?? []) + marks
+        return outcome.sentences.map { format.line(.difference, $0) }
+            + notes.map { format.line(.note, $0) } + sideBySide(sides)
             + [format.line(.hint, say("comparison.linearHint"))]
     }
 }

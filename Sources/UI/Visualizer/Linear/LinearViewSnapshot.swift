@@ -87,7 +87,7 @@ extension LinearApp {
             lines.append(format.line(.selected, l10n.say("linear.noMessage")))
         }
         if let entry = new.entry, entry != old.entry {
-            lines.append(format.line(.selected, model.text(of: entry)))
+            lines.append(format.line(.selected, model.label(of: entry)))
         } else if new.row != old.row {
             lines += new.row == nil ? [format.newestRow] : LinearHistoryPresenter(model).why()
         }
@@ -124,7 +124,7 @@ extension LinearApp {
         case .page(let page, _): return format.page(page)
         case .branches: return offerBranches()
         case .comparison(let comparison, _):
-            self.comparison = comparison
+            (self.comparison, isComparing) = (comparison, true)
             return LinearHistoryPresenter(model).comparison(comparison)
         case .lessons(_, let filter): return offerLessons(filter)
         case .themes: return offerThemes()

@@ -38,6 +38,10 @@ package struct CommandRunner: Sendable {
     var attached: (any AttachedNodes)?
     var l10n: Localizer
 
+    package init(attached: (any AttachedNodes)? = nil, l10n: Localizer) {
+        (self.attached, self.l10n) = (attached, l10n)
+    }
+
     /// A runner for a copy of the session that is thrown away.
     var forTrial: CommandRunner { CommandRunner(attached: attached?.copy(), l10n: l10n) }
 

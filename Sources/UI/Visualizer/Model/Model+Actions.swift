@@ -318,11 +318,14 @@ extension Model {
         let needle = input.search.lowercased()
         let ordered = forward ? rows.filter { $0 > here } : rows.filter { $0 < here }.reversed()
         for row in ordered
-        where headline(of: story.rows[row]).lowercased().containsSubstring(needle) {
+        where !selection.listsEntries
+            && headline(of: story.rows[row]).lowercased().containsSubstring(needle)
+        {
             selectedRow = row
             selection.focus = .history
             return
         }
+        if findEntry(forward: forward) { return }
         showError(
             l10n.say(
                 forward ? "notice.noLaterRowSays" : "notice.noEarlierRowSays",

@@ -383,10 +383,12 @@ extension Model {
         compare(current.id, other.id)
     }
 
-    /// Opens the comparison of two branches, at their first lasting difference.
+    /// Opens the comparison of two branches, at their outcomes.
     mutating func compare(_ one: BranchID, _ other: BranchID) {
         playback.isPlaying = false
-        guard var sides = ComparisonViewModel(history, one, other) else { return }
+        guard
+            var sides = ComparisonViewModel(history, one, other, commands, madeBy: input.edits[one])
+        else { return }
         if case .branches = input.overlay { sides.returnsToTree = true }
         input.overlay = .comparison(sides, offset: 0)
     }
@@ -405,6 +407,7 @@ extension Model {
 
     private mutating func handleComparison(_ key: Key, _ sides: ComparisonViewModel, _ offset: Int)
     {
+        let time = sides.time
         var sides = sides
         var offset = offset
         switch key {
@@ -412,7 +415,12 @@ extension Model {
             if !sides.stepForward() { showNotice(l10n.say("comparison.bothBranchesEndHere")) }
         case .character("S"), .left, .character("h"):
             if !sides.stepBack() { showNotice(l10n.say("comparison.theyAreTheSame")) }
-        case .home: sides.go(to: .start)
+        case .home: sides.go(to: sides.divergence ?? .start)
+        case .character("w"):
+            (sides.explanation, offset) = (ComparisonFormatter(l10n).explanation(sides), 1)
+        case .character("u"):
+            input.overlay = nil
+            return perform(.branch(.switchBranch(sides.other.name)))
         case .end, .character("G"): sides.go(to: .end)
         case .escape where offset > 0: offset = 0
         case .escape, .enter, .control("c"), .character("q"):
@@ -421,6 +429,9 @@ extension Model {
         default:
             guard let new = scrolled(offset, by: key) else { return reject(key) }
             offset = new
+        }
+        if sides.explanation != nil, offset == 0 || sides.time != time {
+            (sides.explanation, offset) = (nil, 0)
         }
         let details = ComparisonView(sides: sides, model: self, offset: 1).details
         input.overlay = .comparison(

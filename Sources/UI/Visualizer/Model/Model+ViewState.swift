@@ -173,10 +173,11 @@ extension Model {
                 isPlaying: playback.isPlaying, isTyping: input.prompt != nil, l10n)
         }
         guard let presentation = lessonState.presentation else {
-            return CaptionView.pieces(of: runner.narration, in: history, arrow: glyphs.arrow)
+            return markingUnchecked(
+                CaptionView.pieces(of: runner.narration, in: history, arrow: glyphs.arrow))
         }
         return isAtLessonEnd
             ? lessonState.lessonEndCaptions(l10n)
-            : presentation.captions(at: history.place, arrow: glyphs.arrow, l10n)
+            : markingUnchecked(presentation.captions(at: history.place, arrow: glyphs.arrow, l10n))
     }
 }

@@ -64,6 +64,24 @@ extension Model {
         }
     }
 
+    /// Explains an event, and follows its causes to the end of the chain.
+    mutating func explanation(of found: History.FoundEvent) -> [String] {
+        show(found, "")
+        var lines = LinearHistoryPresenter(self).why(isBrief: true)
+        for link in 0..<12 {
+            let (row, place) = (explainedRowNumber, history.place)
+            followCause()
+            while isSearching { advanceSearch() }
+            let next = LinearHistoryPresenter(self).why(isBrief: true)
+            guard row != explainedRowNumber || place != history.place else {
+                return lines + (link == 0 || chainStep?.check != nil ? [] : next.dropFirst())
+            }
+            // An action comes with the result of its check.
+            lines += chainStep?.check == nil ? next.prefix(1) : next[...]
+        }
+        return lines
+    }
+
     /// The step that esc returns to; nil if the user is not at an answer.
     var stepBeforeAnswer: Int? { why.origin(in: history)?.step }
 

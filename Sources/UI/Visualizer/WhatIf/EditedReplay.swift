@@ -9,14 +9,13 @@ struct EditedReplay: Sendable {
     /// Something to replay after a move of the original branch.
     private enum Cue {
         case action, end
-        case narration(Narration)
+        case narration(Narrated)
     }
 
     /// The copy of the session, whose current branch is the new one.
     private(set) var session: SessionRunner
-    /// A sentence for each line that did not happen again as it was.
-    var notes: [String] = []
-    private(set) var commands: CommandRunner
+    var intent: IntentKeeper
+    private let commands: CommandRunner
     private let source: History
     private var original: BranchReader
     /// When the new branch ends.
@@ -43,12 +42,16 @@ struct EditedReplay: Sendable {
         do { try copy.fork(afterMove: fork) } catch { throw .error(errors.message(error)) }
         self.init(
             history, in: copy, actions: history.actionMoves.filter { $0 >= moves.upperBound },
-            narration: session.narrationHere.filter { $0.place.moves > fork && $0.isReplayed },
+            narration: session.narrationHere.filter { $0.place.moves > fork },
             commands)
         guard let line else { return }
         if let time { self.session.history?.moveClock(to: time) }
         let outcome = commands.run(line, in: &self.session)
-        guard self.history.moves == fork else { return }
+        if let new = self.history.action(atMove: fork + 1) {
+            intent.follow(
+                moves.isEmpty ? nil : history.action(atMove: fork + 1), editedTo: new)
+            return
+        }
         if case .refused(let reason) = outcome { throw .error("\(line): \(reason)") }
         throw .error(outcome?.problem ?? commands.l10n.say("whatIf.noAction"))
     }
@@ -79,10 +82,9 @@ struct EditedReplay: Sendable {
     ) {
         (source, original, end) = (history, BranchReader(history.branch), history.branch.tip.time)
         (self.session, self.commands) = (session, commands)
-        // The longest form of a reason has advice for someone who is typing.
-        self.commands.l10n.brevity = 1
+        intent = IntentKeeper(commands)
         reported = session.history?.events.endIndex ?? 0
-        for item in narration { cues.append((item.place.moves, .narration(item.narration))) }
+        for item in narration { cues.append((item.place.moves, .narration(item))) }
         for move in actions { cues.append((move - 1, .action)) }
         cues.append((history.tipMoves, .end))
         // The sort is stable, so narration stays before the action that followed it.
@@ -107,16 +109,19 @@ struct EditedReplay: Sendable {
             if case .end = cue { isLate = end < original.branch.tip.time }
             let before = isLate ? nil : original.world(after: after)
             if case .end = cue {} else { time = action?.time ?? before?.now ?? end }
-            let steps = time > end ? nil : before?.steps(at: time)
+            let steps =
+                time > end || before?.hasFinished(time) == true ? nil : before?.steps(at: time)
             guard run(until: min(time, end), steps: steps ?? .max, &budget, observe) else { break }
             guard let before, time <= end else { return cues.removeAll() }
-            if let action { replay(action, givenIn: before, at: time) }
+            if let action {
+                intent.replay(action, after: after, of: source, before, at: time, in: &session)
+            }
             report(observe)
             if action != nil, world.now > end, end >= original.branch.tip.time {
                 // Attached code may take longer to time out. Leave it the time that followed.
                 end = world.now + (original.branch.tip.time - original.world(after: after + 1).now)
             }
-            if case .narration(let line) = cue { _ = session.run(SessionLine(.narration(line))) }
+            if case .narration(let item) = cue { intent.replay(item, at: time, in: &session) }
             cues.removeFirst()
             budget -= 32
         }
@@ -148,29 +153,6 @@ struct EditedReplay: Sendable {
         for event in events[max(reported, events.startIndex)...] { observe(event, world) }
         reported = events.endIndex
     }
-
-    private mutating func replay(
-        _ action: PastAction, givenIn old: Simulation, at time: VirtualTime
-    ) {
-        let (l10n, moves) = (commands.l10n, history.moves)
-        var (line, problem) = (action.line, String?.none)
-        // Message numbers differ between branches, so find the message by its contents.
-        if case .message(let number, let order)? = (try? SessionParser().parseLine(line))?.command {
-            let twin = old.network.flight(number).flatMap(world.network.twin)
-            line = "\(Command.message(twin ?? number, order))"
-            if twin == nil { problem = l10n.say("whatIf.noMessage", ["line": line]) }
-        }
-        problem = problem ?? commands.run(line, in: &session)?.problem.map { "\(line): \($0)" }
-        if let problem, history.moves == moves {
-            notes.append(l10n.say("whatIf.skipped", ["time": l10n.time(time), "problem": problem]))
-        } else if let new = history.action(atMove: moves + 1), new.resolved != action.resolved {
-            let (line, new) = (
-                action.line.withoutDefaults.prefix(60), new.resolved.withoutDefaults.prefix(60)
-            )
-            notes.append(
-                l10n.say("whatIf.redirected", ["time": l10n.time(time), "line": line, "new": new]))
-        }
-    }
 }
 
 extension History {
@@ -193,36 +175,14 @@ extension Simulation {
     /// Whether a trial's `shift` has an effect.
     var canShiftRandomNumbers: Bool { setup.pace == .auto && options.corrupt == 0 }
 
+    /// Whether a simulation has taken every step of an instant, as it has after `run`.
+    fileprivate func hasFinished(_ time: VirtualTime) -> Bool {
+        var world = self
+        return access != nil && world.nextStepTime() ?? .end > time
+    }
+
     /// How many steps have been taken at an instant.
     fileprivate func steps(at time: VirtualTime) -> Int {
         lastStepAt == time ? simultaneousSteps : 0
-    }
-}
-
-extension Network {
-    /// The number of the message in flight that equals one of another branch; nil if there is none,
-    /// or if several are equally good.
-    fileprivate func twin(of old: Flight) -> Int? {
-        let wanted = old.message
-        let equal = flights.filter { flight in
-            let new = flight.message
-            return (new.kind, new.from, new.to) == (wanted.kind, wanted.from, wanted.to)
-                && (new.term, new.position, new.reject) == (
-                    wanted.term, wanted.position, wanted.reject
-                )
-                && new.entries == wanted.entries && flight.fields?.count == old.fields?.count
-        }.map(\.number)
-        return equal.contains(old.number)
-            ? old.number : equal.count == 1 && old.isWholeMessage ? equal[0] : nil
-    }
-}
-
-extension Narrated {
-    /// Whether the line is presentation. Assertions and goals are about the original branch.
-    fileprivate var isReplayed: Bool {
-        switch narration {
-        case .say, .mark, .ask, .wait, .look: true
-        case .title, .teaches, .unsay, .goal, .forbid, .expect, .check: false
-        }
     }
 }

@@ -22,6 +22,21 @@ extension Model {
         selection.entry = entry
     }
 
+    /// Selects the next entry that has the search text, and wraps around at the ends.
+    /// - Returns: false if there is none.
+    mutating func findEntry(forward: Bool) -> Bool {
+        var entries = pastEntries(withActions: selection.listsEntries)
+        if !forward { entries.reverse() }
+        let next = selection.entry.flatMap(entries.firstIndex).map { $0 + 1 } ?? 0
+        let found = (entries[next...] + entries[..<next]).first {
+            label(of: $0).lowercased().containsSubstring(input.search.lowercased())
+        }
+        guard let found else { return false }
+        selection.focus = .history
+        select(found)
+        return true
+    }
+
     /// Goes to the next or the previous caption.
     /// - Returns: false if the branch has no captions.
     mutating func turnPage(forward: Bool) -> Bool {
@@ -39,7 +54,8 @@ extension Model {
 
     /// The move after which an action is inserted: that of the selected row, or the cursor's.
     var insertionMove: Int {
-        selection.entry?.move ?? selectedRow.map { moves(ofRow: $0).upperBound } ?? history.moves
+        selection.entry?.moves.upperBound ?? selectedRow.map { moves(ofRow: $0).upperBound }
+            ?? history.moves
     }
 
     /// Replaces an entry with what was typed.
@@ -75,7 +91,9 @@ extension Model {
         if selection.entry != nil { selection.entry?.narrated = edited }
         if edited == nil { selection.entry = nil }
         showNotice(
-            l10n.say(new == nil ? "whatIf.removed" : "whatIf.edited"),
+            new == item.narration
+                ? l10n.say("whatIf.confirmed")
+                : l10n.say(new == nil ? "whatIf.removed" : "whatIf.edited"),
             of: "\(new ?? item.narration)")
     }
 
@@ -94,19 +112,20 @@ extension Model {
         let first = entry?.move ?? insertionMove + 1
         // A row may stand for several proposals. All of them are removed, but only one is edited.
         let end = entry.map { line == nil ? $0.moves.upperBound + 1 : first + 1 } ?? first
-        let (was, new) = (old?.line.withoutDefaults.prefix(40) ?? "", line?.prefix(40) ?? "")
-        let title: String =
-            switch (old, line) {
-            case (_, nil): l10n.say("whatIf.without", ["old": was])
-            case (nil, _): l10n.say("whatIf.with", ["new": new])
-            default: l10n.say("whatIf.instead", ["old": was, "new": new])
-            }
+        var line = line
+        // The editor hides the `keep=0` of a key's crash.
+        if case .crash(_, 0, _) = old?.command,
+            case .crash(let node, nil, let isTorn) = (try? SessionParser().parseLine(line ?? ""))?
+                .command
+        {
+            line = "\(Command.crash(node, keep: 0, isTorn: isTorn))"
+        }
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
         var whatIf = try EditedReplay(
             replacing: first..<end, with: line, at: isAtCursor ? world.now : old?.time, in: runner,
             commands)
-        whatIf.notes = [l10n.withDisplayNames(title)]
+        whatIf.intent.edit = BranchEdit(old: old?.resolved, new: line, count: end - first)
         searches.start(whatIf)
         advanceSearch()
     }
@@ -114,7 +133,16 @@ extension Model {
     /// Continues on the new branch, and compares it with the original.
     mutating func adopt(_ whatIf: EditedReplay) {
         let (original, options) = (history.place, world.options)
+        var edit = whatIf.intent.edit
+        edit.actionCounts = [whatIf.history.actionMoves.count, history.actionMoves.count]
         runner = whatIf.session
+        let unchecked = runner.narrationHere.count(where: \.isUnchecked)
+        if unchecked > 0 {
+            edit.notes.insert(
+                l10n.say(
+                    "whatIf.uncheckedNote", count: unchecked,
+                    ["list": l10n.key(.whatIf), "edit": l10n.key(.edit)]), at: 0)
+        }
         _ = selection.stepOut()
         why.forgetPath()
         playback.jumps.leave(original)
@@ -123,7 +151,7 @@ extension Model {
         synchronize()
         updateForecast()
         clearNotice()
-        input.whatIfNotes[history.current] = whatIf.notes
+        input.edits[history.current] = edit
         compare(history.current, original.branch)
     }
 

@@ -18,6 +18,9 @@ struct PastAction {
     /// Nil for attached code, whose actions follow the previous step at once.
     var time: VirtualTime?
 
+    /// The command's keyword.
+    var name: Substring { resolved.prefix { $0 != " " } }
+
     /// `resolved` as a command; nil if only attached code has that command.
     var command: Command? { (try? SessionParser().parseLine(resolved))?.command }
 }
@@ -37,6 +40,28 @@ extension History {
         guard case .action(let command) = parts.first else { return nil }
         for case .intent(let line) in parts { return PastAction(line: line, resolved: command) }
         return PastAction(line: command, resolved: command)
+    }
+
+    /// An entry for each action, but only one for three or more proposals in a row.
+    /// - Parameter splitAfter: the moves that narration follows.
+    fileprivate func actionRows(splitAfter: Set<Int>) -> [PastEntry] {
+        func proposes(_ move: Int) -> Bool {
+            let step = branch.steps(atMove: move)
+            if step > branch.steps(atMove: move - 1) {
+                return action(atMove: move)?.name == "propose"
+            }
+            return if case .propose = journal[move - step - 1].input { true } else { false }
+        }
+        var rows: [ClosedRange<Int>] = []
+        for move in actionMoves {
+            let joins =
+                rows.last?.upperBound == move - 1 && !splitAfter.contains(move - 1)
+                && proposes(move - 1) && proposes(move)
+            rows.append((joins ? rows.removeLast().lowerBound : move)...move)
+        }
+        return rows.flatMap { $0.count > 2 ? [$0] : $0.map { $0...$0 } }.map {
+            PastEntry(moves: $0)
+        }
     }
 
     /// The moves of the current branch that begin an action, in order.
@@ -66,7 +91,7 @@ extension Model {
         let notes = runner.narrationHere.filter { $0.narration.removableText != nil }.map {
             PastEntry(moves: $0.place.moves...$0.place.moves, narrated: $0)
         }
-        let actions = withActions ? history.actionMoves.map { PastEntry(moves: $0...$0) } : []
+        let actions = withActions ? history.actionRows(splitAfter: Set(notes.map(\.move))) : []
         return (actions + notes).filter { $0.move <= history.moves }.sorted {
             ($0.move, $0.narrated?.order ?? -1) < ($1.move, $1.narrated?.order ?? -1)
         }
@@ -94,7 +119,33 @@ extension Model {
             return "\(question) answer \(answer)"
         }
         return entry.narrated?.narration.removableText
-            ?? l10n.withDisplayNames(history.action(atMove: entry.move)?.line ?? "")
+            ?? l10n.withDisplayNames(history.action(atMove: entry.move)?.line.withoutDefaults ?? "")
+    }
+
+    /// An entry as a list shows it.
+    func label(of entry: PastEntry) -> String {
+        let (text, more) = (text(of: entry), entry.moves.count - 1)
+        if more > 0 { return l10n.say("whatIf.burst", count: more, ["first": text]) }
+        return entry.narrated?.isUnchecked == true
+            ? l10n.say("whatIf.unchecked", ["text": text]) : text
+    }
+
+    /// Marks the captions that were written for another branch. `export` warns of them instead.
+    func markingUnchecked(_ pieces: [CaptionView.Piece]) -> [CaptionView.Piece] {
+        guard !preferences.isExport, runner.narration.contains(where: \.isUnchecked) else {
+            return pieces
+        }
+        let passed = runner.narrationHere.filter {
+            $0.narration.isCaption && $0.place.moves <= history.moves
+        }
+        return pieces.map { piece in
+            let item = passed.last {
+                piece.text.hasPrefix(
+                    CaptionView.Piece(.aside, $0.narration.removableText ?? "").text)
+            }
+            guard item?.isUnchecked == true else { return piece }
+            return CaptionView.Piece(piece.kind, l10n.say("whatIf.unchecked", ["text": piece.text]))
+        }
     }
 
     /// The keys and values of the proposals before the cursor, newest first.

@@ -8,67 +8,6 @@ package struct ComparisonFormatter: Localizing {
 
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
-    /// How the ends of the branches differ, in one sentence about the most important difference.
-    package func outcome(_ sides: ComparisonViewModel) -> String {
-        let (one, other) = (results(sides.one.end), results(sides.other.end))
-        let names = (sides.one.name, sides.other.name)
-        if let (first, second) = zip(one, other).first(where: !=) {
-            return say(
-                "comparison.outcome",
-                ["one": names.0, "first": first, "other": names.1, "second": second])
-        }
-        let differences = ComparisonViewModel.differences(sides.one.end, sides.other.end)
-        guard !differences.isEmpty else {
-            return say("comparison.sameOutcome", ["leader": one[1], "entries": one[2]])
-        }
-        return say(
-            "comparison.similarOutcome",
-            ["leader": one[1], "entries": one[2], "differences": list(differences)])
-    }
-
-    /// What a branch has come to: its invariants, its leader, and its committed entries.
-    private func results(_ world: Simulation) -> [String] {
-        let statuses = world.states
-        let broken: String? =
-            switch world.verdict {
-            case .violated(let found), .overruled(let found): l10n.name(found.invariant)
-            case .found(let finding, _): finding.name
-            case .clear, .suspicious: nil
-            }
-        return [
-            broken.map { say("comparison.violation", ["name": $0]) }
-                ?? say("comparison.noViolation"),
-            world.leader.map {
-                say(
-                    "comparison.leader",
-                    ["node": $0, "term": statuses[$0.arrayIndex].term.map { "\($0)" } ?? "?"])
-            } ?? say("comparison.noLeader"),
-            say(
-                "comparison.committed",
-                count: statuses.reduce(world.lastCommitted.index) { max($0, $1.commit ?? 0) }),
-        ]
-    }
-
-    /// The time, and what differs then.
-    package func summary(_ sides: ComparisonViewModel) -> String {
-        let (time, differences) = (l10n.time(sides.time), sides.differences)
-        return differences.isEmpty
-            ? say("comparison.sameAt", ["time": time])
-            : say("comparison.differsAt", ["time": time, "differences": list(differences)])
-    }
-
-    /// `n2, n4: votedFor; n3: role, term`.
-    private func list(_ differences: [BranchComparison.Difference]) -> String {
-        let nodes = NodeSet(differences.map(\.node))
-        func subjects(of node: NodeID) -> String {
-            differences.filter { $0.node == node }.map { subject($0.subject) }.joined(
-                separator: ", ")
-        }
-        return nodes.map(subjects).uniqued().map { text in
-            "\(l10n.list(NodeSet(nodes.filter { subjects(of: $0) == text }))) (\(text))"
-        }.joined(separator: ", ")
-    }
-
     /// Each difference with both values.
     func details(_ sides: ComparisonViewModel) -> [String] {
         let lines = sides.differences.map {
@@ -83,16 +22,35 @@ package struct ComparisonFormatter: Localizing {
     }
 
     /// The latest event of a side, or that the side has ended.
-    package func latest(_ side: ComparisonViewModel.Side, at time: VirtualTime) -> String {
-        let end = side.history.branch.tip.time
+    package func latest(_ run: ComparedRun, at time: VirtualTime) -> String {
+        let end = run.history.branch.tip.time
         guard time <= end else { return say("comparison.endedBefore", ["time": l10n.time(end)]) }
-        return side.latest.map {
-            "\(l10n.time($0.time)) \(EventNarrator(l10n).sentence($0.kind, at: $0.node))"
-        } ?? ""
+        return run.latest.map { sentence($0.event) } ?? say("comparison.nothingYet")
+    }
+
+    func sentence(_ event: Event) -> String {
+        "\(l10n.time(event.time)) \(EventNarrator(l10n).sentence(event.kind, at: event.node))"
+    }
+
+    /// Answers `w` for both runs: the reasons for an event, and its causes. At the outcome,
+    /// that event is the decision in which the run departs from the other; else, its latest one.
+    package func explanation(_ sides: ComparisonViewModel) -> [String] {
+        [1, 0].flatMap { side -> [String] in
+            let (run, claims) = (sides.runs[side], sides.claims)
+            let made = claims.votes.dropFirst(side).first ?? claims.departures[side]
+            let isAsked = [sides.span.upperBound, made?.found.event.time].contains(sides.time)
+            guard let found = (isAsked ? made?.found : nil) ?? run.latest else {
+                return ["\(run.name): \(say("comparison.nothingYet"))."]
+            }
+            var model = Model(
+                runner: SessionRunner(history: run.history), otherwise: ClusterSetup())
+            model.l10n = l10n
+            return ["\(run.name):"] + model.explanation(of: found)
+        }
     }
 
     /// A role's name as it is used inside a sentence.
-    private func longName(_ role: Role) -> String {
+    func longName(_ role: Role) -> String {
         switch role {
         case .follower: say("linear.follower")
         case .preCandidate: say("linear.preCandidate")

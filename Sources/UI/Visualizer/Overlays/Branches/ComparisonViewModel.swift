@@ -1,58 +1,68 @@
 import RaftSim
 
-/// Two branches of one history at the same virtual time.
+/// Two branches of one history at the same virtual time. Both run on to their outcomes, on copies.
 package struct ComparisonViewModel: Hashable, Sendable {
-    /// One of the branches, with a cursor of its own.
-    package struct Side: Sendable {
-        @Shared fileprivate(set) var history: History
-        /// The world at the branch's tip.
-        @Shared var end: Simulation
-
-        package var name: String { history.branch.name }
-        package var world: Simulation { history.world }
-        /// The latest story-level event, if it is recent.
-        package var latest: Event? { history.events.last(where: \.isHighlight) }
-    }
-
-    package private(set) var one: Side
-    package private(set) var other: Side
+    /// The changed branch, and then the original.
+    package private(set) var runs: [ComparedRun]
+    @Shared private(set) var claims: ComparisonClaims
+    /// The one change that made the first branch from the second, if it was made that way.
+    private(set) var edit: BranchEdit?
+    /// When the actions first differ, and each run's action then.
+    private(set) var change: (time: VirtualTime, actions: [PastAction?])?
     /// Whether closing it goes back to the tree of branches, where it was opened.
     var returnsToTree = false
+    /// The answer to `w`, while it is shown instead of the details.
+    var explanation: [String]?
     /// The time that both sides show, unless a branch ends earlier.
-    package private(set) var time = VirtualTime.start
-    /// The time of the last move that the branches share, and that of the later tip.
-    private var span: ClosedRange<VirtualTime>
+    package private(set) var time: VirtualTime
+    /// From the last move that the branches share to the outcome.
+    package private(set) var span: ClosedRange<VirtualTime>
+    private let fork: Int
 
-    /// A difference that is gone after this long only comes from the timing of messages.
-    private static let settlingTime = Duration.milliseconds(50)
+    package var one: ComparedRun { runs[0] }
+    package var other: ComparedRun { runs[1] }
 
-    /// Starts at the first difference that lasts; at the fork if the nodes never differ.
+    /// Starts at the outcome.
     /// - Returns: nil where one of the branches is gone.
-    package init?(_ history: History, _ first: BranchID, _ second: BranchID) {
+    package init?(
+        _ history: History, _ first: BranchID, _ second: BranchID, _ commands: CommandRunner,
+        madeBy edit: BranchEdit? = nil
+    ) {
         guard let left = history.branch(first), let right = history.branch(second) else {
             return nil
         }
-        let shared = history.sharedMoves(of: left, right)
-        (one, other) = (Side(left, at: shared, history), Side(right, at: shared, history))
-        let end = max(left.tip.time, right.tip.time)
-        span = min(one.world.now, other.world.now)...end
-        go(to: span.lowerBound)
-        var scan = self
-        // The search is bounded, so that a long branch opens at once.
-        for _ in 0..<64 {
-            let found = scan.differences
-            var later = scan
-            if !found.isEmpty { later.go(to: min(end, scan.time + Self.settlingTime)) }
-            let lasts = later.differences.contains { late in
-                found.contains { $0.node == late.node && $0.subject == late.subject }
-            }
-            if lasts {
-                self = scan
-                return
-            }
-            guard scan.stepForward(searching: 2_000) else { break }
+        let fork = history.sharedMoves(of: left, right)
+        var runs = [first, second].map { ComparedRun($0, of: history, fork: fork, commands) }
+        let end = max(runs[0].settle(), runs[1].settle())
+        for side in runs.indices { runs[side].conclude(at: end) }
+        var start = runs[0].history
+        start.go(toMove: fork, clock: .start)
+        (self.runs, self.fork, time, span) = (runs, fork, end, min(start.world.now, end)...end)
+        claims = ComparisonClaims(runs)
+        claims.checkChance(runs, fork: fork)
+        findChange(isChild: left.parent == second)
+        // After further actions, the edit is no longer all that differs.
+        if left.parent == second, edit?.actionCounts == runs.map(\.history.actionMoves.count) {
+            self.edit = edit
         }
-        if !Self.differences(one.end, other.end).isEmpty { go(to: end) }
+    }
+
+    private mutating func findChange(isChild: Bool) {
+        let all = runs.map(\.summary.actions)
+        let own = [0, 1].map { side in
+            var others = Dictionary(grouping: all[1 - side]) { "\($0.time) \($0.action.line)" }
+            return all[side].filter { others["\($0.time) \($0.action.line)"]?.popLast() == nil }
+        }
+        guard let time = own.compactMap(\.first?.time).min() else { return }
+        change = (time, own.map { $0.first?.time == time ? $0.first?.action : nil })
+        if isChild, own.allSatisfy({ $0.count <= 1 && $0.first?.time ?? time == time }) {
+            edit = BranchEdit(old: own[1].first?.action.resolved, new: own[0].first?.action.line)
+        }
+    }
+
+    /// When the first decision differs; nil if only the timing does.
+    package var divergence: VirtualTime? {
+        claims.departures.compactMap { $0?.found.event.time }.min()
     }
 
     /// What differs now, node by node.
@@ -67,18 +77,33 @@ package struct ComparisonViewModel: Hashable, Sendable {
 
     // MARK: Stepping
 
-    /// Goes to the next story-level event on either branch, or else to the end.
-    /// - Returns: false at the end.
-    package mutating func stepForward(searching limit: Int = .max) -> Bool {
-        guard time < span.upperBound else { return false }
-        var next = span.upperBound
-        for history in [one.history, other.history] {
-            history.forecast(limit: min(limit, history.tipMoves - history.moves)) { events in
+    /// Goes to the next story-level event on either branch. At the outcome, this extends both.
+    /// - Returns: false if nothing more happens within ten election timeouts.
+    package mutating func stepForward() -> Bool {
+        if time < span.upperBound {
+            let times = runs.compactMap { $0.summary.story.first { $0.event.time > time } }
+            go(to: times.map(\.event.time).min() ?? .end)
+            return true
+        }
+        var next = VirtualTime.end
+        for side in runs.indices where runs[side].end.now >= time {
+            runs[side].extend(until: time + one.patience)
+            runs[side].go(to: time)
+            let history = runs[side].history
+            history.forecast(limit: history.tipMoves - history.moves) { events in
                 if let event = events.first(where: \.isHighlight) { next = min(next, event.time) }
                 return events.first?.time ?? .start < next
             }
         }
-        go(to: next)
+        guard next < .end else { return false }
+        for side in runs.indices { runs[side].conclude(at: next) }
+        let old = claims
+        (time, span, claims) = (next, span.lowerBound...next, ComparisonClaims(runs))
+        if claims.aspects == old.aspects {
+            claims.chance = old.chance
+        } else {
+            claims.checkChance(runs, fork: fork)
+        }
         return true
     }
 
@@ -86,53 +111,36 @@ package struct ComparisonViewModel: Hashable, Sendable {
     /// - Returns: false at the fork.
     mutating func stepBack() -> Bool {
         guard time > span.lowerBound else { return false }
-        let times = [one, other].compactMap { side in
-            side.history.lastEvent { $0.time < span.lowerBound || $0.isHighlight && $0.time < time }
-        }
+        let times = runs.compactMap { $0.summary.story.last { $0.event.time < time } }
         go(to: times.map(\.event.time).max() ?? .start)
         return true
     }
 
-    /// Goes to a time between the fork and the end, or as near as possible.
+    /// Goes to a time between the fork and the outcome, or as near as possible.
     package mutating func go(to wanted: VirtualTime) {
         time = min(max(wanted, span.lowerBound), span.upperBound)
-        one.go(to: time)
-        other.go(to: time)
+        for side in runs.indices { runs[side].go(to: time) }
     }
 
     package static func == (left: Self, right: Self) -> Bool {
-        left.time == right.time && left.one.history.place == right.one.history.place
-            && left.other.history.place == right.other.history.place
+        left.time == right.time && left.explanation == right.explanation
+            && left.runs.map(\.history.place) == right.runs.map(\.history.place)
     }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(time) }
 }
 
-extension ComparisonViewModel.Side {
-    fileprivate init(_ branch: Branch, at moves: Int, _ original: History) {
-        var history = original
-        end = history.world(at: Place(branch: branch.id, moves: branch.tip.moves)) ?? history.world
-        history.limits = nil
-        history.switchBranch(to: branch.id, moves: moves)
-        history.go(toMove: moves, clock: .start)
-        self.history = history
-    }
-
-    fileprivate mutating func go(to time: VirtualTime) {
-        guard time < history.branch.tip.time else { return history.go(toMove: history.tipMoves) }
-        if time < world.now { history.go(toMove: history.move(at: time), clock: time) }
-        history.advance(to: time)
-        // The last move of a branch sets the clock to its end.
-        if world.now > time { history.go(toMove: history.moves, clock: time) }
-    }
-}
-
-extension Event {
-    /// Whether the story tells this event. Of a partition, it does not tell each link.
-    fileprivate var isHighlight: Bool {
-        if case .network(.linkChanged) = kind, cause > 0 { return false }
-        return kind.level == .story
-    }
+/// How what-if made a branch from its parent.
+package struct BranchEdit: Sendable {
+    /// The action that was removed, and the one that was inserted.
+    var old: String?
+    var new: String?
+    /// How many actions were removed. A burst of proposals is removed as a whole.
+    var count = 1
+    /// A sentence for each line that did not happen again as it was.
+    var notes: [String] = []
+    /// How many actions the branch and its parent had then.
+    var actionCounts: [Int] = []
 }
 
 /// The branches that the arguments of `compare` refer to.

@@ -87,7 +87,7 @@ struct HistoryView: View {
                 on: &buffer)
             pen.right(time.map(model.l10n.time) ?? "", 8, .textDim, on: &buffer)
             pen.put(isAction ? " :" : " \(buffer.glyphs.captionBar)", 3, .eventMark, on: &buffer)
-            pen.put(model.text(of: entry).withoutDefaults, pen.remaining, .text, on: &buffer)
+            pen.put(model.label(of: entry), pen.remaining, .text, on: &buffer)
         }
         if entry == model.selection.entry { buffer.overlay(rect, style: .selection) }
     }

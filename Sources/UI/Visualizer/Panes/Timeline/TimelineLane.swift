@@ -79,6 +79,8 @@ struct TimelineLane {
     /// Nil before the node was added.
     let slices: [Slice?]
 
+    init(_ node: NodeID, _ slices: [Slice?]) { (self.node, self.slices) = (node, slices) }
+
     init(of node: NodeID, _ scale: TimelineScale, _ model: Model) {
         self.node = node
         let roles = model.timeline.roles
