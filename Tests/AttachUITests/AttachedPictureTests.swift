@@ -19,7 +19,7 @@ struct AttachedPictureTests {
     func deniedVote() throws {
         let screen = try AttachedScreen(after: Self.denial)
         #expect(screen.text.contains("n2 denies n3 its vote"))
-        #expect(screen.text.contains("it has already voted for n1"))
+        #expect(screen.text.contains("n2 has already voted for n1"))
         #expect(screen.text.contains(/no: voted n1 ►/) && screen.text.contains(/yes ►/))
         screen.press("w")
         #expect(screen.text.contains("term 1, lastLogIndex 0, lastLogTerm 0"))

@@ -7,10 +7,12 @@ pytestmark = [pytest.mark.screen, pytest.mark.serial]
 
 # The keys of each step of the tour, and the text that they lead to.
 TOUR = [
-    (["Space"], "Only the leader takes commands"),
+    (["Space"], "page 2 of 10"),
     (["p"], "typing a command for n3"),
-    (["Enter", "Space"], "survives the loss"),
-    (["x", "Space"], "x=1 is still in its log"),
+    (["Enter", ".", ".", "."], "page 3 of 10"),
+    (["|", "3", "Enter"], "The leader is alone"),
+    (["p", "Enter", "Space"], "only one of five nodes"),
+    (["H", "Space"], "x=2 never confirmed"),
 ]
 
 

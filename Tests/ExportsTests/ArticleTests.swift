@@ -32,6 +32,29 @@ struct ArticleTests {
         #expect(!marked.contains("<h2>end</h2>"))
     }
 
+    @Test("it has the commit and applied indexes, and a snapshot's progress")
+    func progress() throws {
+        let script = try ExportSourceTests.script(
+            """
+            cluster nodes=3 gc-limit=2 chunk=1KiB
+            crash n3
+            campaign n1
+            run 50ms
+            propose n1 put x @2KiB
+            propose n1 put y 1
+            run 300ms
+            restart n3
+            run until transfers == 1
+            say "sending"
+            """)
+        let page = PageData.make(script, span: script.whole, name: "")
+        for words in [
+            "<th>commit</th>", "<th>applied</th>", "<td>4</td>", "snapshot: 0 of 4 chunks",
+        ] {
+            #expect(page.article?.contains(words) == true, "\(words)")
+        }
+    }
+
     @Test("the picture and the tables have the tallies, and the refusals with their reasons")
     func ballots() throws {
         let script = try ExportSourceTests.script(

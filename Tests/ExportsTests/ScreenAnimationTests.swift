@@ -38,6 +38,18 @@ struct ScreenAnimationTests {
         #expect(frames.first == 0)
     }
 
+    @Test("a burst of proposals takes as long as one")
+    func burst() throws {
+        let start = "cluster nodes=3\ncampaign n1\nrun 30ms"
+        let one = try scenes(start + "\npropose n1 put x 1") { $0.hasFrames = false }
+        let many = try scenes(start + String(repeating: "\npropose n1 put x 1", count: 40))
+        #expect(one.last?.time == many.last?.time)
+        guard case .frame(let frame) = many.dropLast().last?.change else {
+            return #expect(Bool(false))
+        }
+        #expect(frame.text.contains("put x 1 and 39 more"))
+    }
+
     @Test("`wait 4s` keeps the caption for four seconds")
     func waiting() throws {
         let scenes = try scenes(ExportSourceTests.lesson)

@@ -101,6 +101,29 @@ struct StaticExportTests {
         #expect(page.contains("{{style}}"), "a text is no template")
     }
 
+    @Test("a transcript has no names of rules, no default arguments, and no backward range")
+    func readable() throws {
+        let script = try ExportSourceTests.script(
+            "cluster nodes=3 start=5/5\nmark a\nrun until leader\ncrash n1 keep=0")
+        let text = Transcript.text(script, span: script.whole)
+        #expect(text.contains("log empty; compacted 1..5") && text.contains("command: crash n1\n"))
+        #expect(!text.contains(Rule.campaignAfterSilence.name))
+    }
+
+    @Test("the label of a lost message stays between the lanes")
+    func lostLabel() throws {
+        let script = try ExportSourceTests.script(
+            "cluster nodes=3 words=tinykv\ncrash n2\ncampaign n3\nrun 50ms")
+        let layout = LadderLayout(
+            ScriptOutline(script, script.whole, skippingIdle: false), detail: .messages)
+        let size = LadderGeometry(layout)
+        let arrow = try #require(layout.arrows.first { !$0.viewModel.arrives })
+        let line = ArrowLine(from: (size.lane(NodeID(3)), 0), to: (size.lane(NodeID(2)), 20), arrow)
+        var labels = LadderLabels()
+        let end = labels.place(arrow.viewModel.label, on: line) + 7 * arrow.viewModel.label.count
+        #expect(line.pointAbove(distance: end).x <= size.lane(NodeID(3)))
+    }
+
     @Test("a label may reach past the top of a ladder diagram")
     func labelAboveTheTop() {
         var labels = LadderLabels()

@@ -7,6 +7,7 @@ import HelpSearch
 ///
 ///     ! a message as programs print it, or a symptom; … stands for what varies
 ///     ? a question; another wording; a third one
+///     ~ a label on the screen, word for word; another one
 ///     What it means, in a sentence or two, which
 ///     may continue on the next line.
 ///     $ a line to be pasted

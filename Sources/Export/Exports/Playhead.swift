@@ -65,6 +65,21 @@ struct Playhead {
         history.go(toMove: last >= history.moves ? last : end)
     }
 
+    /// How many inputs of the same command follow the one that was just announced, at its instant.
+    var restOfBurst: Int {
+        guard case .moves(let end) = legs.first else { return 0 }
+        let rest = history.journal.dropFirst(history.moves - history.stepCount).prefix(
+            end - history.moves)
+        func key(_ entry: JournalEntry) -> (Int, VirtualTime, Substring) {
+            (
+                entry.step, entry.time,
+                entry.input.line(changing: history.world.options).prefix { $0 != " " }
+            )
+        }
+        guard let first = rest.first.map(key) else { return 0 }
+        return rest.dropFirst().prefix { key($0) == first }.count
+    }
+
     /// Whether all of these events also occur in an idle cluster.
     func areIdle(_ events: some Sequence<Event>) -> Bool {
         let rules = history.world.options.rules

@@ -1,3 +1,4 @@
+import Visualizer
 import RaftSim
 import Narrators
 
@@ -85,7 +86,7 @@ struct ScriptOutline {
             switch stop {
             case .switchBranch: break
             case .item(let item): add(.narration(item.narration), world, observe)
-            case .input(let line): add(.command(line), world, observe)
+            case .input(let line): add(.command(line.withoutDefaults), world, observe)
             case .skip(let steps, let time): add(.skip(steps: steps, time), world, observe)
             case .jump:
                 jumpCount += 1

@@ -157,8 +157,10 @@ function newsOf(frame, flights = []) {
     const isFilled = entries.some((entry) => !entry.isEmpty && entry.isCommitted);
     const hasDots = flights.some((flight) => !flight.word);
     let note = hasDots ? say('heartbeats') : say('rings');
-    if (isFilled) note = say('green', counts);
+    if (isFilled) note = say('green');
     if (nodes.some((node) => node.gone)) note = say('compactedNote');
+    const receiver = nodes.find((node) => node.snapshot);
+    if (receiver) note = say('receives', { node: receiver.name, progress: receiver.snapshot });
     return [[say('leads', { node: name, term }), ...troublesOf(frame, flights)].join('; '), note];
   }
   const candidates = nodes.filter((node) => node.tone === 'wants');
@@ -186,11 +188,18 @@ function nextTimeoutOf(nodes) {
   return first.length ? say('timer', { node: first[0] }) : say('noTimerRuns');
 }
 
+// The sentence at which the reader first saw each second line. No other sentence repeats it.
+const explainedAt = new Map();
+
 function headlineOf(frame, flights) {
   if (article.live) return [article.live.view.headline, article.live.view.more];
   // The second line explains or predicts, which could answer the question.
   if (isAsking()) return [isComparing() ? say('sideBySide') : newsOf(frame)[0], say('asking')];
-  if (!isComparing()) return newsOf(frame, flights);
+  if (!isComparing()) {
+    const [headline, note] = newsOf(frame, flights);
+    if (!article.isMoving && !explainedAt.has(note)) explainedAt.set(note, article.at);
+    return [headline, (explainedAt.get(note) ?? article.at) === article.at ? note : ''];
+  }
   return [say('sideBySide'),
     article.sides.map((side) => `${side.name}: ${newsOf(side.frame)[0]}.`).join(' ')];
 }
@@ -233,12 +242,12 @@ function highestRow() {
 function boardHeight(frame) {
   if (isEmbedded()) return $('board').clientHeight;
   const room = window.innerHeight * (isNarrow() ? 0.5 : 1) - (isNarrow() ? 90 : data.live ? 420 : 200);
-  return Math.min(room, 18 + highestRow() * Math.max(data.nodes, frame.nodes.length));
+  return Math.min(room, 28 + highestRow() * Math.max(data.nodes, frame.nodes.length));
 }
 
 function rowHeight(frame) {
   const sides = sidesOf(frame);
-  const room = boardHeight(frame) - 18 - (sides.length - 1) * wallHeight(sides);
+  const room = boardHeight(frame) - 28 - (sides.length - 1) * wallHeight(sides);
   return Math.max(isEmbedded() ? 24 : 40, Math.min(highestRow(), room / frame.nodes.length));
 }
 

@@ -58,6 +58,7 @@ function layoutOf(frame, width, row, alwaysHasLogs = false) {
       top += row;
     }
   });
+  if (hasLogs && row >= 56) top += Math.max(0, 38 - row / 2);
   const middle = Math.min(width * 0.5, width - 222);
   const x = Math.round(Math.max(Math.min(122, width * 0.34), hasLogs ? width * 0.31 : middle));
   return { x, y, walls, sides, height: top, width, row, hasLogs, ring: Math.min(26, row / 2 - 3) };
@@ -228,10 +229,20 @@ function drawNode(frame, node, time, place, columns) {
     tag('circle', { cx: x, cy: y, r: ring - (isSmall ? 3 : 5) })
     + word(x, y + 5, size, isSmall ? '' : escaped(node.name), { class: 'mid', 'font-weight': 700 }))
     + drawTimer(frame, node, time, place, y)
+    + (hasLogs ? drawIndexes(node, place, left, line) : '')
     + word(left, y + (!hasLog && !isBelow ? 5 : isLow ? -4 : -7), isLow ? 13.5 : 15,
       name + (keepsRole ? escaped(node.role) + term + clients : '') + ballots, { class: color, ...bold })
     + (hasLogs ? drawRest(node, columns, left + columns.shift, line)
       + drawLog(node, columns, left + columns.shift, line) : '');
+}
+
+// Draws the commit and applied indexes below the log or, in a short row, right of the role.
+function drawIndexes(node, place, left, line) {
+  const style = { class: 'indexes soft' };
+  if (place.row >= 56) return word(left, line.top + line.height + 11, 11, escaped(node.indexes), style);
+  const room = place.width - left - (node.role.length + 9) * 7.5 - (node.ballots + node.clients).length * 7;
+  const [text, size] = [escaped(node.indexes), Math.min(11, room / (node.indexes.length * 0.55))];
+  return size < 7 ? '' : word(place.width - 2, line.top - 5, size, text, { ...style, 'text-anchor': 'end' });
 }
 
 // Draws a block for the compacted entries, and an ellipsis for those that there is no room for.

@@ -56,6 +56,8 @@ function nodeOf(node, state, isLed, book) {
     id: node.id, name: nameOf(node.id), role, spoken, tone, term: node.term, commit: node.commit,
     last: lastIndex(node), gone: node.b[0], entries, away: node.x || [], votes: node.v || 0,
     ballots: node.o ? told(node.o, book.texts) : '',
+    indexes: say('indexes', { commit: told(node.commit), applied: told(node.applied) }),
+    snapshot: node.p ? told(node.p, book.texts) : '',
     clients: node.c ? told(node.c, book.texts) : '',
     // Crashed, frozen and unknown nodes have no running timer.
     timer: node.e && node.e[2] === 0 && 'FCPN'.includes(node.r) ? node.e[0] : null,

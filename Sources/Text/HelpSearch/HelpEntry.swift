@@ -27,7 +27,7 @@ package struct HelpEntry: Hashable, Sendable {
     package let places: [Place]
     /// Other wordings: messages as programs print them, with `…` where they vary, and questions.
     package var phrases: [String]
-    /// Patterns for `HelpLookup`; only the paragraphs of `wordings.txt` have them.
+    /// Patterns for `HelpLookup`: the wordings of a request, or labels on the screen.
     package var patterns: [String] = []
     /// Lines to paste into a shell or the prompt; they are never wrapped.
     package var lines: [String]

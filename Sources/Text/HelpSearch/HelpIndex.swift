@@ -80,8 +80,9 @@ package struct HelpIndex: Sendable {
         var lookup = HelpLookup(text, entries: entries, wordings: wordings)
         let aboutRaft = further.filter { $0.entry.kind != .use && $0.entry.kind.isProse }
         let closeMatches = aboutRaft.filter(\.isClose)
-        let symbols = lookup.symbols
-        if !symbols.isEmpty { return (symbols, closeMatches) }
+        for found in [lookup.symbols, lookup.labels] where !found.isEmpty {
+            return (found, closeMatches)
+        }
         guard let (direct, isCertain) = lookup.howTo() else { return ([], ranked) }
         if isCertain { return (direct, closeMatches) }
         let isExact = ranked.first?.entry.has(HelpIndex.wording(of: text)) == true
@@ -195,6 +196,20 @@ package struct HelpMatch: Hashable, Sendable {
     package let isClose: Bool
     /// Whether the question contains the entry's error message or test name.
     let isQuoted: Bool
+
+    /// Whether it may be presented as the answer. It may not if it leaves out much of the question,
+    /// or only shares parts of a name in the user's code, as `SetMeta` does with "meta".
+    package func answers(_ question: String) -> Bool {
+        let names = question.split { !$0.isLetter && $0 != "_" }.filter { word in
+            word.contains("_")
+                || zip(word, word.dropFirst()).contains { $0.isLowercase && $1.isUppercase }
+        }
+        let text = ([entry.title, entry.meaning] + entry.phrases + entry.causes).joined(
+            separator: " "
+        ).lowercased()
+        let knowsName = names.isEmpty || names.contains { text.contains($0.lowercased()) }
+        return isQuoted || knowsName && (isClose || coverage >= 0.6)
+    }
 }
 
 extension HelpIndex {

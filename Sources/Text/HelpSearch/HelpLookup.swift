@@ -73,6 +73,17 @@ struct HelpLookup {
         return shape.count > 1 && shape.last == "?" ? shape.dropLast() : shape
     }
 
+    /// The entries for a label on the screen, such as "what does 'needs 2 more' mean". Its numbers
+    /// and node names may be any.
+    var labels: [HelpEntry] {
+        let filler = words(of: "AROUND")
+        func core(_ text: String) -> [Substring] {
+            Self.words(in: text).filter { !filler.contains($0) }
+        }
+        let asked = core(text)
+        return entries.filter { !asked.isEmpty && $0.patterns.contains { core($0) == asked } }
+    }
+
     // MARK: How-to questions
 
     /// The entries that do what is asked, best first; nil unless this is a how-to question.

@@ -36,6 +36,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "sameOutcome", "similarOutcome", "violation",
         ],
         "whatIf": ["noMessage"],
+        "event": ["commandProposed"],
         "explore": ["deeper"],
         "fact": ["voteCountedAgainst"],
         "firstMinute.key": [
@@ -87,6 +88,6 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "missing"
         ],
         "why": ["log", "log2", "logNewer"],
-        "wire": ["jointVotes", "timesOutFirst", "votedFor", "votes"],
+        "wire": ["jointVotes", "leads", "timesOutFirst", "votedFor", "votes"],
     ]
 }

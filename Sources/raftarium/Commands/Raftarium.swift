@@ -11,13 +11,31 @@ struct Raftarium: ParsableCommand {
         abstract: say("cli.raftarium.abstract"),
         discussion: say("cli.raftarium.discussion"),
         version: version,
-        subcommands: [
-            WatchCommand.self, ResumeCommand.self, ScenariosCommand.self, HelpCommand.self,
-            AttachCommand.self, ExplainCommand.self, TryCommand.self, RunCommand.self,
-            VerifyCommand.self,
-            FormatCommand.self, TidyCommand.self, TrimCommand.self, ExportCommand.self,
-            FuzzCommand.self, ShortenCommand.self, ExploreCommand.self, BenchCommand.self,
-            ThemesCommand.self, InfoCommand.self, ManCommand.self, CompletionsCommand.self,
+        groupedSubcommands: [
+            CommandGroup(
+                name: say("cli.raftarium.learning"),
+                subcommands: [
+                    WatchCommand.self, ResumeCommand.self, ScenariosCommand.self, HelpCommand.self,
+                ]),
+            CommandGroup(
+                name: say("cli.raftarium.debugging"),
+                subcommands: [AttachCommand.self, ExplainCommand.self, TryCommand.self]),
+            CommandGroup(
+                name: say("cli.raftarium.scripts"),
+                subcommands: [
+                    RunCommand.self, VerifyCommand.self, FormatCommand.self, TidyCommand.self,
+                    TrimCommand.self, ExportCommand.self,
+                ]),
+            CommandGroup(
+                name: say("cli.raftarium.testing"),
+                subcommands: [
+                    FuzzCommand.self, ShortenCommand.self, ExploreCommand.self, BenchCommand.self,
+                ]),
+            CommandGroup(
+                name: say("cli.raftarium.setup"),
+                subcommands: [
+                    ThemesCommand.self, InfoCommand.self, ManCommand.self, CompletionsCommand.self,
+                ]),
         ],
         defaultSubcommand: WatchCommand.self)
 

@@ -215,6 +215,13 @@ extension GroundTruth {
         case .timersAligned: return firstTimers == nodes { world.timer(of: $0)?.kind == .election }
         case .clientsBegin: return world.workload != nil
         case .hasSnapshot: return isUp(id)
+        case .compacts:
+            switch kind {
+            case .order(.compacted(let index)), .store(.truncated(let index)):
+                return isUp(id)
+                    && max(log(id).base.index, node(id).pendingAdvance?.compacted ?? 0) >= index
+            default: return false
+            }
         case .restarted, .partitioned, .linkCut, .linkMended, .termLost, .snapshotFailed:
             return confirms(kind, at: id)
         case .leads, .unheard, .lostVote, .stepsDown, .cannotWin, .couldNotWin, .followsAnother,

@@ -67,7 +67,14 @@ struct LanguageSamples {
     }
 
     private mutating func lookTarget() -> LookTarget {
-        switch number(4) {
+        switch number(5) {
+        case 5:
+            .focus(
+                PageFocus(
+                    headline: flip() ? nil : text(),
+                    nodes: flip() ? nil : NodeSetReference([.node(nodeID())]),
+                    entries: flip() ? nil : 3...3 + number(2),
+                    fields: Set(PageFocus.Field.allCases.filter { _ in flip() })))
         case 0: .node(node())
         case 1: .log(flip() ? nil : number(99))
         case 2: .zoom(flip() ? nil : pick(LookPane.allCases))

@@ -110,7 +110,7 @@ struct HelpCommandTests {
         #expect(HelpCommandTests.answer(title).hasPrefix("  Two clusters cannot be merged"))
         let other = HelpCommandTests.answer(
             "we would love to merge our staging and production clusters")
-        #expect(other.hasPrefix(title + "\n  Two clusters cannot be merged"), "\(other)")
+        #expect(other.contains(title + "\n  Two clusters cannot be merged"), "\(other)")
     }
 
     @Test("below three answers with their lessons stand related ones, whole and without lessons")
@@ -243,6 +243,19 @@ struct HelpCommandTests {
 
     // MARK: What is printed can be pasted
 
+    @Test(
+        "it explains the screen's labels with any numbers, and admits a poor match",
+        arguments: [
+            ("what does \"4 of 5 votes\" mean?", "  The tally"),
+            ("conflicts with n4", "  An entry marked"),
+            ("not known committed", "  [t1]: A pale"), ("WriteToDB", "  In TinyKV"),
+            ("region_task.go", "No good answer"),
+            ("the best pizza topping for a leader", "No good answer"),
+        ])
+    func labels(question: String, start: String) {
+        #expect(HelpCommandTests.answer(question).hasPrefix(start))
+    }
+
     @Test("lines to be pasted are never wrapped")
     func pastedLines() {
         let entries = HelpLibrary.builtIn.entries.filter { !$0.lines.isEmpty }
@@ -291,7 +304,7 @@ struct HelpCommandTests {
         let scenario = try #require(ScenarioLibrary.named("figure-8"))
         var model = Model(
             walkthrough: try ScriptSource(scenario).run(), startsPresentation: true)
-        #expect(model.begin(at: "z") == ["a", "b", "c", "d"])
+        #expect(model.begin(at: "z") == ["a", "b", "c", "d", "e"])
         #expect(model.begin(at: "c") == nil)
         #expect(model.begin(at: "@3") == nil)
     }

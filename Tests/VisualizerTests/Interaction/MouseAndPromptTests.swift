@@ -264,10 +264,11 @@ struct MouseAndPromptTests {
         #expect(app.model.input.clipboard == nil)
     }
 
-    @Test("help lists the focused pane's keys first")
+    @Test("help lists the focused pane's keys before the other groups")
     func help() throws {
         var model = model()
         while model.selection.focus != .history { model.handle(.tab) }
+        model.handle(.resize(Size(width: 120, height: 70)))
         type("?", into: &model)
         let rows = screen(model).text.split(separator: "\n").map(String.init)
         let here = try #require(rows.firstIndex { $0.contains("Here (History)") })

@@ -41,35 +41,44 @@ struct FirstMinuteTests {
         #expect(first.world.now == .start, "the clock waits")
     }
 
-    @Test("its keys show an entry surviving a leader crash, and reach the end of the tour")
+    @Test("its keys lose a write in a partition, survive a crash, and reach the end of the tour")
     func whole() throws {
         var model = try model()
-        press(" ", on: &model)
-        #expect(model.playback.isPlaying && caption(model).contains("RequestVote"))
-        play(&model)
-        let first = try #require(model.world.leader)
-        press("p", on: &model)
-        #expect(model.input.prompt?.kind == .propose(first), "p opens its usual prompt")
-        #expect(model.world.requests.count == 0 && caption(model).contains("then enter"))
-        press("\n", on: &model)
-        #expect(caption(model).contains("not committed yet"))
-        #expect(model.world.node(first).map(NodeStatus.init)?.log.lastIndex == 2)
-        #expect(model.world.nodes.allSatisfy { NodeStatus($0).commit == 1 })
-        press(" ", on: &model)
-        play(&model)
-        #expect(caption(model).hasPrefix("x=1 is committed"))
-        #expect(model.world.nodes.allSatisfy { NodeStatus($0).applied == 2 })
-        press("x ", on: &model)
-        play(&model)
-        let second = try #require(model.world.leader.flatMap(model.world.node))
-        #expect(second.id != first && NodeStatus(second).log.term(at: 2) == 1)
-        #expect(caption(model).contains("x=1 is still in its log"))
-        press("Ssww⎋=j-", on: &model)
-        #expect(screen(of: model).text.contains("Without the crash of n"))
-        press("⎋", on: &model)
+        #expect(model.lessonState.tour?.steps.count == 10)
+        func turn(_ keys: String, to words: String) {
+            press(keys, on: &model)
+            play(&model)
+            #expect(caption(model).contains(words))
+        }
+        turn(" ", to: "propose x=1")
+        turn("p\n...", to: "it is committed")
+        #expect(model.world.states.allSatisfy { $0.applied == 2 })
+        turn("|⎋", to: "Now partition the leader")
+        turn("|1\n", to: "Now partition the leader")
+        turn("|3\n", to: "The leader is alone")
+        turn("p\n ", to: "cannot commit")
+        #expect(screen(of: model).text.contains("x=2 waiting"))
+        turn("H ", to: "has replaced your write")
+        #expect(model.world.states.allSatisfy { $0.term(at: 3) == 2 })
+        turn("x ", to: "Why did it win?")
+        turn("w", to: "restart the crashed node")
+        #expect(screen(of: model).text.contains("3 of 5, needs 3"))
+        turn("X ", to: "has caught up")
+        #expect(model.layout?.table != nil && model.world.states.allSatisfy { $0.applied == 4 })
+        for _ in 0..<6 where model.world.leader != nil { press("S", on: &model) }
         #expect(model.lessonState.tour?.isAtEnd == true)
         press("⎋", on: &model)
         #expect(model.lessonState.tour == nil)
+    }
+
+    @Test("skipping every page does what its keys would have done")
+    func skipping() throws {
+        var model = try model()
+        for page in 1...9 {
+            press(":tour skip\n", on: &model)
+            #expect(model.lessonState.tour?.stepIndex == page && !model.input.hasError)
+            #expect((model.world.partitionGroups.count == 2) == [3, 4].contains(page))
+        }
     }
 
     @Test("every page fits on the screen", arguments: [(60, 16), (80, 24), (100, 30), (120, 40)])
@@ -122,11 +131,11 @@ struct FirstMinuteTests {
     func pause() throws {
         var model = try model()
         press("  ", on: &model)
-        #expect(!model.playback.isPlaying && model.lessonState.tour?.stepIndex == 1)
+        #expect(!model.playback.isPlaying && model.lessonState.tour?.stepIndex == 0)
         #expect(model.captions.last?.text.contains("press space to continue") == true)
         press(" ", on: &model)
         play(&model)
-        #expect(model.lessonState.tour?.stepIndex == 2)
+        #expect(model.lessonState.tour?.stepIndex == 1)
     }
 
     @Test("it does not start on a screen that is too small for the usual layout")

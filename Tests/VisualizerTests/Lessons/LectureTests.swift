@@ -13,7 +13,7 @@ struct LectureTests {
     /// A cluster that has had a leader for a while.
     private static func begun(_ rules: RuleSet, hall: Bool) -> Lecture {
         var lecture = Lecture(hall ? 80 : 120, hall ? 24 : 40, hall: hall, rules: rules)
-        lecture.wait(for: "LEADER")
+        lecture.wait { $0.world.leader != nil }
         lecture.wait(seconds: 3)
         return lecture
     }
@@ -46,7 +46,7 @@ struct LectureTests {
         }
         lecture.point("a split vote", most: 6) { lecture in
             lecture.type(" ")
-            lecture.wait(for: "LEADER")
+            lecture.wait { $0.world.leader != nil }
             lecture.type("xA")
             // The timers expire together, the vote is split, and another timeout resolves it.
             lecture.type("cc")
@@ -101,7 +101,7 @@ struct LectureTests {
         var lecture = Self.begun(rules, hall: false)
         lecture.point("propose, follow the request", most: 8) { lecture in
             lecture.type(" p\n")
-            lecture.expect("x=1 is proposed")
+            lecture.expect("to set x to 1")
             for stage in [
                 "it has 1 of 3", "it is in flight to 4 nodes", "of 3 required acknowledgments",
                 "commits entry \(rules == .paper ? 1 : 2)", "r1 put x 1: OK",

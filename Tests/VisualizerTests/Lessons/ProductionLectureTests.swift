@@ -12,7 +12,7 @@ struct ProductionLectureTests {
     /// A cluster that has had a leader for a while.
     private static func begun(_ width: Int, _ height: Int, _ rules: RuleSet = .default) -> Lecture {
         var lecture = Lecture(width, height, hall: true, rules: rules)
-        lecture.wait(for: "LEADER")
+        lecture.wait { $0.world.leader != nil }
         lecture.wait(seconds: 3)
         return lecture
     }

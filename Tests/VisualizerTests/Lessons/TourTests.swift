@@ -126,14 +126,14 @@ struct TourTests {
         #expect(model.lessonState.tour?.stepIndex == 2)
     }
 
-    @Test("it shows what it is waiting for")
+    @Test("it shows when the clock is running")
     func waits() throws {
         var model = Model(size: Size(width: 80, height: 24))
         model.offer(tour: try tour())
         model.startTour()
-        #expect(!screen(of: model).text.contains("running until \"leader\""))
+        #expect(!screen(of: model).text.contains(": playing"))
         press(" ", on: &model)
-        #expect(screen(of: model).text.contains("running until \"leader\""))
+        #expect(screen(of: model).text.contains(": playing"))
     }
 
     @Test("a step whose key is disabled completes if its goal is met, and can be skipped")

@@ -80,14 +80,13 @@ struct HallLayoutTests {
         expectToRead("TWO LEADERS", .single, hall(HallLayoutTests.partitioned))
     }
 
-    @Test("a headline that is too long for large letters appears only as text")
+    @Test("a headline that is too long for large letters gives way to a shorter one")
     func long() {
         var model = hall("run until leader\nrun 50ms\nisolate n1\nrun 1ms\nheal")
         expectToRead("ALL LINKS ARE BACK", .single, model)
         #expect(screen(of: model).text.contains("All cut links are restored"))
         model = hall("run until leader\nrun 200ms\nfreeze n3\nrun 101ms", 70)
-        let letters = model.layout.map { screen(of: model).text(in: $0.largeHeadline) }
-        #expect(letters == "\n\n", "it is too long")
+        expectToRead("n3 LEADS", .single, model)
         #expect(screen(of: model).text.contains("n3 is the leader, but it is frozen"))
     }
 

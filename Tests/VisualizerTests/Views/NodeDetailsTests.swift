@@ -63,7 +63,7 @@ struct NodeDetailsTests {
             let lines = screen(of: model).text.split(
                 separator: "\n", omittingEmptySubsequences: false)
             #expect(lines[3].contains(#/index +1 +2 /#))
-            let boxes = try #require(lines[4].firstIndex(of: "■"))
+            let boxes = try #require(lines[4].lastIndex(of: "■"))
             let point = Point(x: lines[4].distance(from: lines[4].startIndex, to: boxes), y: 5)
             #expect(lines[4][boxes...].hasPrefix("■□□"))
             #expect(RootView(model).target(at: point) == .entry(NodeID(1), 2))
@@ -76,13 +76,14 @@ struct NodeDetailsTests {
             NodeDetailsTests.proposed + "\npropose leader put y 2\npropose leader put z 3")
         func rows() -> [String] { model.story.rows.map { model.viewModel(of: $0).sentence } }
         #expect(
-            rows().filter { $0.contains("proposed") }
-                == ["the command x=1 is proposed at n3", "2 commands are proposed at n3"])
+            rows().filter { $0.contains(/proposed|client asks/) }
+                == ["a client asks n3 to set x to 1", "2 commands are proposed at n3"])
         // This also holds after stepping back and branching.
         press("S", on: &model)
         press("S", on: &model)
         model.perform("propose n3 put w 4")
-        #expect(rows().last { $0.contains("proposed") } == "the command w=4 is proposed at n3")
+        #expect(
+            rows().last { $0.contains(/proposed|client asks/) } == "a client asks n3 to set w to 4")
         model = self.model(
             "cluster nodes=3 seed=3 gc-limit=4 gc-tick=20ms\ncampaign n1\nrun until leader == n1\n"
                 + "isolate n3\nworkload clients=3 puts=100%\nrun 900ms\nworkload off\nheal\n"
@@ -94,6 +95,15 @@ struct NodeDetailsTests {
         #expect(told.count == 1)
     }
 
+    @Test("a compaction has its own headline, and filler is not read out as a value")
+    func compaction() {
+        var model = model("campaign n1\nrun 100ms\npropose n1 put a @1KiB")
+        #expect(screen(of: model).text.contains("Entry 2 is not committed yet"))
+        model.perform("run 50ms")
+        model.perform("compact n1 1")
+        #expect(screen(of: model).text.hasPrefix(" n1 compacts its log through index 1"))
+    }
+
     @Test("competing candidates share one headline, with their vote counts")
     func contest() {
         let model = model(
@@ -101,7 +111,7 @@ struct NodeDetailsTests {
         let headline = HeadlineFormatter(model.l10n).headline(
             of: model.world, model.history.events)
         #expect(headline.text == "n1 and n2 are candidates in term 1")
-        #expect(headline.more.hasPrefix("n1 has ") && headline.more.hasSuffix(" required votes"))
+        #expect(headline.more == "so far, n1 has 1 of 3 votes and n2 has 1 of 3 votes")
     }
 
     @Test("the legend and help explain only the symbols on the screen")

@@ -10,6 +10,8 @@ public enum LookTarget: Hashable, Sendable {
     case zoom(LookPane?)
     /// The current branch and the one it forked from, side by side.
     case branches
+    /// What a page is about. A script writes this as the `focus` command.
+    case focus(PageFocus)
 }
 
 /// A part of the screen that `look` can point at.
@@ -30,6 +32,7 @@ extension LookTarget: CustomStringConvertible {
         case .pane(let pane): pane.rawValue
         case .zoom(let pane): "zoom \(pane?.rawValue ?? "off")"
         case .branches: "branches"
+        case .focus(let focus): (["focus"] + focus.words).joined(separator: " ")
         }
     }
 }

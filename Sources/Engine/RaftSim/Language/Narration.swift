@@ -63,6 +63,7 @@ extension Narration: CustomStringConvertible {
         case .ask(let question, let answer):
             "ask \(question.inQuotes) answer " + Quoting.word(Array(answer.utf8))
         case .unsay(let text): "unsay" + (text.map { " \($0.inQuotes)" } ?? "")
+        case .look(.focus(let focus)): LookTarget.focus(focus).description
         case .look(let target): "look \(target)"
         case .goal(let condition, let within):
             "goal \(condition)" + (within.map { " within \($0)" } ?? "")

@@ -66,7 +66,7 @@ extension TokenReader {
     }
 
     /// Whether a word can only be meant as nodes, so that a typo in it is reported as a bad node.
-    private static func looksLikeNodes(_ text: String) -> Bool {
+    static func looksLikeNodes(_ text: String) -> Bool {
         if setWords.contains(where: { $0.0 == text }) || text.contains(",") { return true }
         guard text.first == "n", let second = text.utf8.dropFirst().first else { return false }
         return (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(second)

@@ -64,6 +64,8 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     private var nextFrame = 0
     private var isDirty = true
     private var captionStart = 0
+    /// The inputs that were shown together with an earlier one, and are still to come.
+    private var burst = 0
 
     package init(_ script: ExportSource, span: ExportSource.Span, settings: Settings = Settings()) {
         self.settings = settings
@@ -91,8 +93,14 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         // Once the idle limit is used up, idle moves take no time.
         switch playhead.next(skippingIdle: idle >= settings.idleLimit) {
         case .item(let item): show(item.narration)
+        case .input where burst > 0: burst -= 1
         case .input(let line):
-            (screen.command, isDirty, idle) = (":" + line, true, 0)
+            burst = playhead.restOfBurst
+            let command = ":" + line.withoutDefaults
+            screen.command =
+                burst == 0
+                ? command : model.l10n.say("export.burst", ["command": command, "count": burst])
+            (isDirty, idle) = (true, 0)
             hold(ScreenAnimation.commandHold)
         case .move(let events): move(events, slowdown)
         case .switchBranch, .skip: arrive()

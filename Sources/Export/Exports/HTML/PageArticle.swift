@@ -78,7 +78,9 @@ struct PageArticle {
 
     private func table(of world: Simulation, caption: String? = nil) -> String {
         let cluster = NodeTableViewModel(world)
-        let notes = BallotFormatter.notes(in: world, l10n)
+        let notes = BallotFormatter.notes(in: world, l10n).merging(
+            PageState.snapshotProgress(in: world, l10n)
+        ) { $1 }
         let hasCommands = world.nodes.contains { node in
             newest(of: node).contains { !$0.isNoOp }
         }
@@ -90,7 +92,7 @@ struct PageArticle {
             table.element("thead") { table in
                 table.element("tr") { table in
                     table.element("th", words: l10n.say("page.node"))
-                    for field in [NodeField.role, .term] {
+                    for field in [NodeField.role, .term, .commit, .applied] {
                         table.element("th", words: field.title(l10n))
                     }
                     table.element(
@@ -102,7 +104,7 @@ struct PageArticle {
                 for (number, side) in groups.enumerated() {
                     if number > 0 {
                         table.element("tr", ["class": "wall"]) {
-                            $0.element("td", ["colspan": "4"], words: l10n.say("rows.wall"))
+                            $0.element("td", ["colspan": "6"], words: l10n.say("rows.wall"))
                         }
                     }
                     for id in side {
@@ -131,7 +133,9 @@ struct PageArticle {
             table.element(
                 "td", ["class": block.map { "\($0) \(color)" }],
                 words: ballots.map { "\(role) (\($0))" } ?? role)
-            table.element("td", words: facts.value(of: .term).text(l10n))
+            for field in [NodeField.term, .commit, .applied] {
+                table.element("td", words: facts.value(of: field).text(l10n))
+            }
             guard hasCommands else {
                 return table.element("td", words: facts.value(of: .vote).text(l10n))
             }

@@ -20,6 +20,8 @@ struct PageState {
         var clients = 0
         /// The text with its tally and its refusals; 0 if it has neither.
         var ballots = 0
+        /// The text on the snapshot that it is receiving; 0 if there is none.
+        var snapshot = 0
         var stable = -1
         var base = Position(index: -1, term: -1)
         var deadline: [Microseconds] = []
@@ -40,6 +42,7 @@ struct PageState {
     /// The campaigns at the last call, and what they say about each node.
     private var campaigns: [Campaign] = []
     private var ballots: [NodeID: String] = [:]
+    private var snapshots: [NodeID: String] = [:]
 
     /// What is different in `world`, as JSON; nil if nothing is.
     /// - Parameter changed: the only nodes with events since the last call; nil if not known.
@@ -56,6 +59,12 @@ struct PageState {
             nodes = nodes.union(
                 NodeSet(NodeSet(first: world.nodes.count).filter { notes[$0] != ballots[$0] }))
             (campaigns, ballots) = (world.campaigns.all, notes)
+        }
+        let progress = PageState.snapshotProgress(in: world, texts.l10n)
+        if progress != snapshots {
+            (nodes, snapshots) = (
+                nodes.union(NodeSet(progress.keys)).union(NodeSet(snapshots.keys)), progress
+            )
         }
         if changed == nil || table?.update(nodes, to: world) != true {
             (table, nodes) = (NodeTableViewModel(world), NodeSet(first: world.nodes.count))
@@ -79,7 +88,7 @@ struct PageState {
             for index in world.nodes.count..<rows.count where rows[index] != Row() {
                 (rows[index], logs[index]) = (Row(), EntryLog())
                 json.field(
-                    "\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0}"#)
+                    "\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0,"p":0}"#)
             }
         }
         return json.text == "{}" ? nil : json.text
@@ -109,6 +118,7 @@ struct PageState {
             }
             if new.clients != old.clients { json.field("c", new.clients) }
             if new.ballots != old.ballots { json.field("o", new.ballots) }
+            if new.snapshot != old.snapshot { json.field("p", new.snapshot) }
             if new.stable != old.stable { json.field("s", new.stable) }
             if new.base != old.base {
                 json.array("b", of: [new.base.index, new.base.term]) { $0.value($1) }
@@ -132,6 +142,7 @@ struct PageState {
         row.clients =
             Self.waitingClients(at: node.id, in: world, texts.l10n).map { texts.cell($0) } ?? 0
         row.ballots = ballots[node.id].map { texts.cell($0) } ?? 0
+        row.snapshot = snapshots[node.id].map { texts.cell($0) } ?? 0
         row.stable = status.stable ?? status.lastIndex ?? 0
         row.base = cluster.compacted(at: node.id)
         row.unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }
@@ -225,6 +236,20 @@ struct PageStringTable {
 }
 
 extension PageState {
+    /// How much of its snapshot each receiver has.
+    static func snapshotProgress(in world: Simulation, _ l10n: Localizer) -> [NodeID: String] {
+        var texts: [NodeID: String] = [:]
+        for index in world.nodes.indices {
+            for transfer in world.nodes[index].outgoingSnapshots {
+                guard let node = world.node(transfer.to), node.isUp else { continue }
+                texts[node.id] = l10n.say(
+                    "export.chunks",
+                    ["received": node.received(of: transfer), "chunks": transfer.count])
+            }
+        }
+        return texts
+    }
+
     /// A phrase about the clients that are waiting for a node's answer; nil if there are none.
     private static func waitingClients(at node: NodeID, in world: Simulation, _ l10n: Localizer)
         -> String?

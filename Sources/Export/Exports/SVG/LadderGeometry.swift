@@ -40,6 +40,8 @@ struct ArrowLine {
     /// The vector from sender to receiver, and its length, which is never 0.
     private let delta: (x: Int, y: Int)
     let length: Int
+    /// The part of that length that is drawn.
+    let drawn: Int
 
     init(from: (x: Int, y: Int), to: (x: Int, y: Int), _ arrow: LadderLayout.Arrow) {
         let delta = (x: to.x - from.x, y: to.y - from.y)
@@ -50,7 +52,8 @@ struct ArrowLine {
         }
         start = point(4)
         // Stop short of a marker, which has a circle around it.
-        end = point(arrow.viewModel.arrives ? length - (arrow.hasMarker ? 16 : 4) : length * 7 / 10)
+        drawn = arrow.viewModel.arrives ? length - (arrow.hasMarker ? 16 : 4) : length * 7 / 10
+        end = point(drawn)
     }
 
     var goesRight: Bool { delta.x > 0 }
@@ -123,8 +126,9 @@ struct LadderLabels {
     /// Places a label and returns its distance from the arrowhead.
     mutating func place(_ label: String, on line: ArrowLine) -> Int {
         let width = TextMetrics.width(label) * LadderLabels.columnWidth
-        let last = max(LadderLabels.gap, line.length - width - LadderLabels.gap)
-        var best = (covered: Int.max, distance: LadderLabels.gap)
+        // A label never reaches past its sender, where the rows' text may be.
+        let last = line.drawn - width - LadderLabels.spacing
+        var best = (covered: Int.max, distance: last)
         for distance in stride(from: LadderLabels.gap, through: last, by: LadderLabels.spacing) {
             let covered = points(of: line, from: distance, width).count(where: isTaken)
             if covered < best.covered { best = (covered, distance) }

@@ -130,7 +130,7 @@ package struct LadderSVG {
     ) {
         let line = line(of: arrow, size)
         let words =
-            TextMetrics.width(arrow.label) <= line.length / 8 ? arrow.label : arrow.viewModel.label
+            TextMetrics.width(arrow.label) <= line.drawn / 8 ? arrow.label : arrow.viewModel.label
         svg.element(
             "text",
             [

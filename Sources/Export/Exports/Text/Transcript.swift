@@ -1,3 +1,4 @@
+import Visualizer
 import RaftSim
 import Narrators
 import TerminalUI
@@ -17,7 +18,7 @@ package enum Transcript {
         while let stop = playhead.next() {
             switch stop {
             case .item(let item): writer.item(item.narration, history)
-            case .input(let line): writer.line("command", line)
+            case .input(let line): writer.line("command", line.withoutDefaults)
             case .jump: writer.line("branch", "\(history.branch.name), step \(history.stepCount)")
             case .switchBranch, .skip: break
             case .move(let new): for event in playhead.history.events[new] { writer.event(event) }
@@ -79,7 +80,7 @@ extension Transcript {
             guard case .fact(let fact) = event.kind else {
                 return line("event", "\(location): \(sentence)")
             }
-            line("why", "\(location): \(sentence) (\(RuleFormatter(l10n).citation(fact.rule)))")
+            line("why", "\(location): \(sentence) (\(RuleFormatter(l10n).source(fact.rule)))")
         }
 
         mutating func item(_ command: Narration, _ history: History) {
@@ -108,13 +109,17 @@ extension Transcript {
             }
             for state in world.states {
                 let role = known(state.isUp ? state.role?.word : RoleWord.down.rawValue)
-                let first = state.log.map { "\($0.firstIndex)" } ?? ""
+                let first = state.log?.firstIndex
+                let log = state.lastIndex.map {
+                    $0 < first ?? 1 ? "empty" : "\(first?.description ?? "")..\($0)"
+                }
+                let compacted = first.flatMap { $0 > 1 ? "; compacted 1..\($0 - 1)" : nil } ?? ""
                 line(
                     "node",
                     "\(l10n.name(state.id)): role \(role); term \(known(state.term)); "
                         + "vote \(name(state.vote)); leader \(name(state.leader)); "
                         + "commit \(known(state.commit)); applied \(known(state.applied)); "
-                        + "log \(known(state.lastIndex.map { "\(first)..\($0)" }))")
+                        + "log \(known(log))\(compacted)")
             }
         }
     }

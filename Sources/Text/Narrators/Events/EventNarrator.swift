@@ -131,9 +131,10 @@ package struct EventNarrator: Localizing {
                 "event.commandsProposed", ["count": row.commandCount, "node": headline.node])
         }
         if case .order(.proposed) = headline.kind,
-            let put = row.command.flatMap(CommandFormatter(l10n).shortPut)
+            let put = row.command.flatMap(CommandFormatter(l10n).assignment)
         {
-            return say("event.commandProposed", ["command": put, "node": headline.node])
+            return say(
+                "event.putProposed", ["key": put.key, "value": put.value, "node": headline.node])
         }
         let links = LinkRun(row, of: events)
         guard let links, links.directedCount > 1 else {

@@ -58,12 +58,20 @@ package struct CommandFormatter: Localizing {
 
     /// The short form of a simple put, such as `x=1`; nil for any other command.
     func shortPut(_ payload: [UInt8]) -> String? {
-        let text = short(payload)
-        return text.contains("=") && !text.contains(" ") ? text : nil
+        assignment(payload).map { "\($0.key)=\($0.value)" }
+    }
+
+    /// The key and value of a put that can be read aloud; nil for filler and other commands.
+    func assignment(_ payload: [UInt8]) -> (key: String, value: String)? {
+        guard let operations = KeyValueCommand(payload: payload)?.operations, operations.count == 1,
+            case .put(let key, let value) = operations[0], case .bytes = ProposedValue(value),
+            !pair(key, value).contains(" ")
+        else { return nil }
+        return (unpadded(key), unpadded(value))
     }
 
     /// An entry's command for a narrow cell.
-    func short(_ payload: [UInt8]) -> String {
+    package func short(_ payload: [UInt8]) -> String {
         if payload.isEmpty { return "-" }
         guard let command = KeyValueCommand(payload: payload), let first = command.operations.first
         else { return l10n.text(payload) }
@@ -73,7 +81,7 @@ package struct CommandFormatter: Localizing {
         case .get(let key): return "?\(unpadded(key))\(more)"
         case .delete(let key): return "-\(unpadded(key))\(more)"
         case .scan(let range): return "?\(unpadded(range.start))..\(more)"
-        case .compactLog(let position): return "gc\(position.index)"
+        case .compactLog(let position): return say("rows.compacts", ["index": position.index])
         }
     }
 

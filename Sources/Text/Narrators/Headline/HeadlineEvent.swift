@@ -84,6 +84,8 @@ package struct HeadlineEvent: Sendable {
     private func holds(at raft: Raft, in world: Simulation, _ access: SimulatorAccess) -> Bool {
         switch event.kind {
         case .order(.restarted(let term, _)): raft.term == term
+        case .order(.compacted(let index)), .store(.truncated(let index)):
+            index > 0 && raft.log.committed >= index
         case .transfer(.transferFailed(_, let to, _)):
             raft.role == .leader && world.lacks(raft.log.entries.base, at: to)
         case .fact(.election(let fact)): holds(fact, at: raft, in: world)

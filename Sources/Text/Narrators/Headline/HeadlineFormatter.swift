@@ -64,7 +64,8 @@ package struct HeadlineFormatter: Localizing {
                 loss.count == 0 ? .crashed : .crashedWriting, count: loss.count,
                 [("node", node), ("what", EventNarrator(l10n).lostState(loss))])
         case .commandLost(let node, let request):
-            let command = CommandFormatter(l10n).short(request.payload)
+            let command =
+                CommandFormatter(l10n).shortPut(request.payload) ?? say("headline.aCommand")
             return Headline(
                 text: say("headline.commandLost", ["node": node, "command": command]),
                 more: say("headline.commandLostMore"))
@@ -90,7 +91,11 @@ package struct HeadlineFormatter: Localizing {
                 ])
         case .backlog(let backlog): return headline(backlog)
         case .deletion(let news, let lost):
-            guard let command = lost.last.map({ CommandFormatter(l10n).short($0.payload) }) else {
+            guard
+                let command = lost.last.map({
+                    CommandFormatter(l10n).shortPut($0.payload) ?? say("headline.aCommand")
+                })
+            else {
                 return headline(news)
             }
             let why = say("headline.lostInConflict", count: lost.count, ["command": command])
@@ -262,7 +267,7 @@ package struct HeadlineFormatter: Localizing {
         let (nodes, term) = (l10n.names(rivals.map(\.node)), rivals[0].term)
         return Headline(
             text: say("headline.compete", ["nodes": nodes, "term": term, "count": rivals.count]),
-            more: say("headline.competeMore", ["votes": votes.joined(separator: ", ")]))
+            more: say("headline.competeMore", ["votes": l10n.series(votes)]))
     }
 
     // MARK: Entries

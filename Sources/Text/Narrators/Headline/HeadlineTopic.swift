@@ -10,7 +10,7 @@ package enum HeadlineTopic: Int, CaseIterable {
     case logBehind, votedAlready, knowsLeader, oldTerm, ignores
     case asksFirst, campaigns, startsNoElection
     case hasSnapshot, needsSnapshot, snapshotFailed
-    case deletes, rejects, commits, heldBack
+    case compacts, deletes, rejects, commits, heldBack
     case twoMajorities, newMembers, refusesChange, destroyed, added
     case handsOver, keepsLeading
     case readWaits, readTooEarly, readAnswered, readConfirmed, refusesCommand, pending
@@ -31,6 +31,7 @@ package enum HeadlineTopic: Int, CaseIterable {
         case .order(.thawed): .thawed
         case .order(.proposed): .pending
         case .order(.snapshotTaken): .hasSnapshot
+        case .order(.compacted), .store(.truncated): .compacts
         case .order(.broke): .bugPlanted
         case .order(.timersAligned): .timersAligned
         case .order(.workloadChanged(let clients)): clients == 0 ? nil : .clientsBegin

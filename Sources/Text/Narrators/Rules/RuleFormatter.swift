@@ -30,9 +30,6 @@ package struct RuleFormatter: Localizing {
         "\(statement(rule)) (\(toAuthors ? fullSource(rule) : source(rule)))"
     }
 
-    /// A rule's citation: its source and its name.
-    package func citation(_ rule: Rule) -> String { "\(source(rule)) \(rule.name)" }
-
     /// Points to the lesson that shows the rule at work, and to the bug that breaks it.
     package func hints(on rule: Rule) -> [String] {
         [

@@ -12,6 +12,8 @@ package struct LessonState: Sendable {
     /// Whether the session has a caption among its first `narrationCount` narration lines.
     private(set) var hasNarratedCaptions = false
     private(set) var narrationCount = 0
+    /// The last `focus` that was typed or exported. It holds while the cursor is at its place.
+    var lastFocus: (page: FocusedPage, place: Place, nodes: StepChanges)?
     /// The goals of an exercise.
     var goals: [ExerciseGoal] = []
     /// The running tour, and the one that `:tour` starts.

@@ -52,6 +52,23 @@ struct Presentation: Sendable {
         isAtStop ? stop.flatMap { script.stops[$0].question } : nil
     }
 
+    /// The focus of this page. On the way to the next one, nothing recedes and messages show.
+    var page: FocusedPage? {
+        if isAtStop { return stop.flatMap(script.page) }
+        guard var focus = script.page(nextStopIndex)?.focus else { return nil }
+        (focus.headline, focus.nodes, focus.entries) = (nil, nil, nil)
+        if isPlaying, !focus.fields.contains(.ballots) { focus.fields.insert(.messages) }
+        return FocusedPage(focus: focus)
+    }
+
+    /// The move up to which playback may skip idle time; nil while a caption is being read.
+    var skipLimit: Int? {
+        guard isPlaying, let next = nextStop else { return .max }
+        let items = script.items[next.items]
+        guard let first = items.firstIndex(where: \.isSay) else { return next.place.moves }
+        return first < presentedCount ? nil : items[first].place.moves
+    }
+
     /// The index of the first item that belongs to what is shown now.
     var firstItem: Int {
         guard let stop else { return 0 }
@@ -158,7 +175,8 @@ struct Presentation: Sendable {
         guard end > presentedCount else { return [] }
         defer { presentedCount = end }
         return script.items[presentedCount..<end].compactMap { item in
-            if case .look(let target) = item.narration { .look(target) } else { nil }
+            guard case .look(let target) = item.narration else { return nil }
+            return item.narration.focus == nil ? .look(target) : nil
         }
     }
 

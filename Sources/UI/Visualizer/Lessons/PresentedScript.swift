@@ -11,6 +11,10 @@ struct PresentedScript: Sendable {
     private let isRecording: Bool
     /// The place of the first item.
     let start: Place
+    /// Nil if no page has a `focus`.
+    private(set) var extent: LessonExtent?
+    /// The nodes at each stop of a focused script.
+    private var states: [Place: StepChanges] = [:]
 
     /// A place where the presentation waits for a key.
     struct Stop: Sendable {
@@ -33,6 +37,26 @@ struct PresentedScript: Sendable {
         start = items.first?.place ?? Place(branch: end.branch, moves: 0)
         isRecording = walkthrough.isLinear
         stops = PresentedScript.stops(items, end: end, isRecording)
+        let focuses = items.compactMap(\.narration.focus)
+        guard !focuses.isEmpty else { return }
+        var extent = LessonExtent(fields: Set(focuses.flatMap(\.fields)))
+        for stop in stops {
+            guard let world = walkthrough.runner.history?.world(at: stop.place) else { continue }
+            states[stop.place] = StepChanges(before: world)
+            extent.longestLog = max(extent.longestLog, world.longestLog)
+            if extent.groups == nil, world.partitionGroups.count > 1 {
+                extent.groups = world.partitionGroups
+            }
+        }
+        self.extent = extent
+    }
+
+    /// The focus of a stop, if it has one.
+    func page(_ stop: Int) -> FocusedPage? {
+        guard extent != nil, stops.indices.contains(stop),
+            let focus = items[stops[stop].items].compactMap(\.narration.focus).last
+        else { return nil }
+        return FocusedPage(focus: focus, before: stop > 0 ? states[stops[stop - 1].place] : nil)
     }
 
     /// Changes the text of an item; nil removes it.

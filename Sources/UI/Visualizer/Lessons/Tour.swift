@@ -6,19 +6,23 @@ import Narrators
 ///
 /// A script defines it: each `say` is a step, with its key in brackets, and the `goal` after
 /// it is that step's goal. A step without a key is watched while the clock runs. The steps before
-/// the second `mark` are the first minute. Other lines except `cluster` are ignored.
+/// the second `mark` are the first minute. A `focus` applies to the next `say`.
 package struct Tour: Sendable {
     struct Step: Hashable, Sendable {
         let text: String
-        /// The action of the first key in the sentence; nil if it names no key.
-        let action: Action?
+        /// The actions of the keys in the sentence. The step waits for the first.
+        let actions: [Action]
         let isInFirstMinute: Bool
+        let focus: PageFocus?
         var goal: Condition?
+
+        var action: Action? { actions.first }
     }
 
     let steps: [Step]
     /// The cluster that the tour starts with.
     let cluster: ClusterPlan
+    let extent: LessonExtent?
     private(set) var stepIndex = 0
     private(set) var isKeyPressed = false
     /// Whether it started by itself, on the program's first run.
@@ -29,13 +33,17 @@ package struct Tour: Sendable {
         var steps: [Step] = []
         var cluster: ClusterPlan?
         var marks = 0
+        var focus: PageFocus?
         for line in session.lines {
             switch line.command {
             case .cluster(let plan): cluster = plan
             case .narration(.mark): marks += 1
+            case .narration(.look(.focus(let next))): focus = next
             case .narration(.say(let text)):
                 steps.append(
-                    Step(text: text, action: Tour.action(in: text), isInFirstMinute: marks < 2))
+                    Step(
+                        text: text, actions: Tour.actions(in: text), isInFirstMinute: marks < 2,
+                        focus: focus.take()))
             case .narration(.goal(let condition, _)):
                 if !steps.isEmpty { steps[steps.count - 1].goal = condition }
             default: break
@@ -44,13 +52,15 @@ package struct Tour: Sendable {
         guard let cluster, !steps.isEmpty else { return nil }
         self.steps = steps
         self.cluster = cluster
+        let fields = Set(steps.flatMap { $0.focus?.fields ?? [] })
+        extent = fields.isEmpty ? nil : LessonExtent(fields: fields)
     }
 
-    /// The action of the first key in brackets, such as `[x]`, according to `Action.table`.
-    static func action(in text: String) -> Action? {
-        var found: Action?
+    /// The actions of the keys in brackets, such as `[x]`, according to `Action.table`.
+    static func actions(in text: String) -> [Action] {
+        var found: [Action] = []
         _ = replacingKeys(text) { action in
-            found = found ?? action
+            found.append(action)
             return ""
         }
         return found
@@ -97,7 +107,7 @@ package struct Tour: Sendable {
     func isDismissed(by action: Action?) -> Bool {
         guard isAutomatic, step.isInFirstMinute else { return false }
         guard let action else { return true }
-        return ![step.action, .playOrPause, .slower, .faster].contains(action)
+        return !(step.actions + [.playOrPause, .slower, .faster]).contains(action)
             && ![.looking, .program].contains(action.row.group)
     }
 
@@ -105,12 +115,12 @@ package struct Tour: Sendable {
     func captions(isPlaying: Bool, isTyping: Bool, _ l10n: Localizer) -> [CaptionView.Piece] {
         let (number, count) = (stepIndex + 1, steps.count)
         var aside = l10n.say("tour.tourStepOfTour", count: count, ["place": number])
-        if let goal = awaited {
+        if awaited != nil {
             if isTyping {
                 aside = l10n.say("tour.pressEnter", ["place": number, "steps": count])
             } else if isPlaying, step.action != nil {
-                aside = l10n.say("tour.waits", ["goal": goal, "place": number, "steps": count])
-            } else if !isPlaying, [nil, .playOrPause].contains(step.action) {
+                aside = l10n.say("tour.waits", ["place": number, "steps": count])
+            } else if !isPlaying, [nil, .playOrPause].contains(step.actions.last) {
                 aside = l10n.say(
                     "tour.letTimePass",
                     ["place": number, "steps": count, "key": l10n.key(.playOrPause)])

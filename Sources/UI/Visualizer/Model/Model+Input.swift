@@ -39,7 +39,11 @@ extension Model {
             return handle(action, boundTo: first.name + key.name)
         }
         if preferences.keyMap.startsPair(key) { return input.pendingKey = key }
-        handle(preferences.keyMap.action(of: key, isPresenting: isPresenting), boundTo: key.name)
+        // Some remotes turn pages with the tick key. An experiment needs it for ticks.
+        let ticks = isExperimenting && preferences.keyMap.action(of: key) == .tick
+        handle(
+            preferences.keyMap.action(of: key, isPresenting: isPresenting && !ticks),
+            boundTo: key.name)
     }
 
     private mutating func handle(_ action: Action?, boundTo keyName: String) {

@@ -99,10 +99,13 @@ extension Model {
     ) {
         guard var presentation = lessonState.presentation else { return }
         let cues = change(&presentation, history)
-        lessonState.presentation = presentation
+        (lessonState.presentation, lessonState.lastFocus) = (presentation, nil)
         for cue in cues {
             switch cue {
-            case .resetView: resetView()
+            case .resetView:
+                resetView()
+                // Back on the script, there is no experiment left to undo.
+                playback.jumps = JumpHistory()
             case .look(let target): look(at: target)
             case .arrive(let place) where place == history.place: player.halt(l10n)
             case .arrive(let place), .travel(let place): travel(to: place)
@@ -129,6 +132,9 @@ extension Model {
     package mutating func look(at target: LookTarget) {
         if case .branches = target {
             _ = compare([])
+        } else if case .focus(let focus) = target {
+            let page = FocusedPage(focus: focus, before: lessonState.lastFocus?.nodes)
+            lessonState.lastFocus = (page, history.place, StepChanges(before: world))
         } else {
             selection.look(at: target, in: world)
         }
@@ -314,19 +320,21 @@ extension Model {
         guard let tour = lessonState.tour else {
             return showError(l10n.say("tour.noTourIsUnder"))
         }
+        if tour.step.action == .partition { perform("isolate leader") }
         if let goal = tour.step.goal { reach(goal, insteadOf: tour.step.action) }
         // If the key was pressed earlier, the tour has already moved on by itself.
         if lessonState.tour?.stepIndex == tour.stepIndex { lessonState.tour?.advance() }
     }
 
     private mutating func reach(_ goal: Condition, insteadOf action: Action?) {
-        guard !player.holds(goal) else { return }
         playback.isPlaying = false
         switch action {
         case .stepBack:
             while !player.holds(goal), history.moves > 0 {
                 stepBack(to: .init(level: playback.detail))
             }
+        case _ where lessonState.tour?.isKeyPressed == true && action != .propose: break
+        case .healAll, .undo: if let command = action?.command(in: self) { perform(command) }
         case .fault: perform("crash leader")
         case .propose: perform("propose leader put x 1")
         default: break
@@ -340,6 +348,8 @@ extension Model {
         guard var tour = lessonState.tour, !tour.isAtEnd, tour.isDone({ player.holds($0) }) else {
             return
         }
+        // No condition describes the network, so a partition counts once it cuts the leader off.
+        if tour.step.action == .partition, world.leaderReachesMajority { return }
         tour.advance()
         lessonState.tour = tour
         // The goal is reached: pause so that the user can look at it.
@@ -352,6 +362,12 @@ extension Model {
         let wasAtEnd = lessonState.tour?.isAtEnd == true
         // Without a tour, do not touch `presenting`: that counts as a change (see `Versioned`).
         if lessonState.tour != nil { lessonState.tour?.note(action) }
+        // Why may cover the table, where the step's action takes effect.
+        if lessonState.tour?.step.action == action, action.row.group == .cluster,
+            selection.focus == .why
+        {
+            resetView()
+        }
         body(&self)
         if wasAtEnd, action == .back, lessonState.tour != nil { endTour() }
     }

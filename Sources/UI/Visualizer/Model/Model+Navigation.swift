@@ -14,7 +14,9 @@ extension Model {
         var budget = playback.budget(after: microseconds)
         // The speed may change with every move, so play them one at a time.
         for _ in 0..<10_000 {
-            guard player.playMove(budget: &budget, gap: lessonState.captionGap) else { break }
+            let limit: Int? = isPresenting ? lessonState.presentation?.skipLimit : .max
+            guard player.playMove(budget: &budget, gap: lessonState.captionGap, skipLimit: limit)
+            else { break }
             synchronize()
             if !playback.isPlaying || stopsHere() { break }
         }
@@ -110,8 +112,20 @@ extension Model {
         guard let place = player.takeVisitedPlace(forward: forward) else {
             return showError(l10n.say(forward ? "notice.noPlaceAfter" : "notice.noPlaceBefore"))
         }
+        let isAhead = forward ? nil : playback.jumps.actions[place]
+        pause()
         travel(to: place)
-        showPosition()
+        guard let isAhead else { return showPosition() }
+        // On its own branch, the action would be replayed as soon as time moves on.
+        if isAhead {
+            let (step, name) = (history.stepCount, history.unusedBranchName("take", from: 2))
+            let inputs = history.journal.prefix(place.moves - step).count { $0.step == step }
+            guard
+                runOrShowError(
+                    .branch(.branch(name, from: history.branch.name, at: step, inputs: inputs)))
+            else { return }
+        }
+        showNotice(l10n.say("notice.undone", ["key": l10n.key(.visitedForward)]))
     }
 
     /// Shows the step and time in a notice.

@@ -17,10 +17,12 @@ extension Model {
         ScreenLayout(
             Rect(size).dropLast(columns: SourceView.columns(in: self)), wish: preferences.layout,
             needs: ScreenLayout.Needs(
-                nodes: world.nodes.count, groups: pictured.world.partitionGroups.count,
+                nodes: world.nodes.count, groups: pictured.rowGroups.count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
-                hasTallies: !world.campaigns.all.isEmpty))
+                hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
+                lesson: lessonExtent,
+                wantsTimeline: focusedPage?.shows(.timeline) == true))
     }
 
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.
@@ -164,6 +166,9 @@ extension Model {
     var isInLesson: Bool { !lessonState.suspended.isEmpty }
 
     var isOnScript: Bool { lessonState.presentation?.isOnScript(history.place) ?? false }
+    /// Whether the user has left a presented script to try something.
+    var isExperimenting: Bool { isPresenting && !isOnScript && !isAtLessonEnd }
+
     var isAtLessonEnd: Bool { lessonState.isAtLessonEnd(in: history) }
 
     /// The captions for the current moment.

@@ -99,7 +99,7 @@ package struct Selection: Equatable, Sendable {
         case .zoom(let pane):
             isZoomed = pane != nil
             if let pane { focus(onPaneNamed: pane.rawValue, in: world) }
-        case .branches: break
+        case .branches, .focus: break
         }
     }
 

@@ -9,11 +9,14 @@ struct AxisHeadings {
     let cluster: NodeTableViewModel
     /// The index under the log cursor.
     let cursor: LogIndex?
+    let page: FocusedPage?
     let l10n: Localizer
 
     func draw(_ y: Int, on canvas: inout Canvas) {
         guard axis.last > 0 else {
-            guard cluster.logs.contains(where: { $0.status.lastIndex != nil }) else { return }
+            guard page == nil, cluster.logs.contains(where: { $0.status.lastIndex != nil }) else {
+                return
+            }
             canvas.put(l10n.say("grid.empty"), axis.start, y + 1, .textDim)
             return
         }
@@ -30,7 +33,7 @@ struct AxisHeadings {
             canvas.put(label, start, y, .cursor, [.solid, .bold])
         }
         let committed = min(axis.last, cluster.committed)
-        if committed > 0 {
+        if committed > 0, page?.shows(.commit) != false {
             let end = axis.right(of: committed)
             canvas.fill(canvas.glyphs.horizontal, axis.start, end, y + 1, .logBoundary)
             canvas.put(canvas.glyphs.bracketEnd, at: end - 1, y + 1, .logBoundary)
@@ -40,6 +43,7 @@ struct AxisHeadings {
             let bracket = Rect(x: axis.start, y: y + 1, width: end - axis.start, height: 1)
             canvas.overlay(bracket, style: .logGround)
         }
+        guard page?.shows(.quorum) != false else { return }
         drawAcknowledgments(after: committed, y + 1, on: &canvas)
     }
 
@@ -57,11 +61,15 @@ struct AxisHeadings {
             let x =
                 column.x + max(0, column.end - column.x - width + (column.width == 3 ? 0 : 1)) / 2
             guard x + width < free else { continue }
-            canvas.put(label, x, y, .logUncommitted, .bold)
+            let isNamed = page?.focus.entries?.contains(index) == true
+            canvas.put(
+                label, x, y, isNamed ? .text : .logUncommitted,
+                isNamed ? [.bold, .underlined] : .bold)
             free = x
         }
         // The nextIndex marker is usually below the index after the last entry.
-        guard canvas.symbols.contains(.nextIndex), axis.columns.last?.isCell == true else { return }
+        guard page == nil, canvas.symbols.contains(.nextIndex), axis.columns.last?.isCell == true
+        else { return }
         let (next, x) = ("\(axis.last + 1)", axis.left(of: axis.last + 1))
         if canvas.buffer[x - 1, y].isBlank, cluster.world.campaigns.all.isEmpty {
             canvas.put(next, x, y, .textDim)

@@ -24,9 +24,9 @@ struct BallotColumns {
     private static let usual = 20
     private static let roomy = 30
 
-    init(_ world: Simulation) {
+    init(_ world: Simulation, hasPast: Bool = true) {
         let current = world.currentCampaigns.map(\.id)
-        shown = world.campaigns.inOrder.map {
+        shown = world.campaigns.inOrder.filter { hasPast || current.contains($0.id) }.map {
             Column(
                 campaign: $0, isCurrent: current.contains($0.id),
                 isOpen: $0.outcome == .running && !world.cannotWin($0))

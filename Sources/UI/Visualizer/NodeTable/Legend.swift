@@ -116,8 +116,8 @@ enum LegendSymbol: String, CaseIterable {
 /// The rows below the table that explain the symbols on the screen.
 struct Legend: View {
     let symbols: Set<LegendSymbol>
-    /// The term that serves as the example.
-    let term: Term
+    /// The term that serves as a symbol's example.
+    let term: (LegendSymbol) -> Term
     let hasTints: Bool
     /// Whether the cluster is only watched, so that its disks are not known.
     let isWatched: Bool
@@ -126,14 +126,16 @@ struct Legend: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard !rect.isEmpty else { return }
         let glyphs = buffer.glyphs
-        let items = LegendSymbol.allCases.filter(symbols.contains)
+        // A named message and the timers are labeled in the table.
+        let items = LegendSymbol.allCases.filter(symbols.subtracting([.message, .timer]).contains)
         // Only the symbols that there is room for are looked up, and each only once.
         var known: [(sample: [StyledLine.Span], width: Int, meanings: [String])] = []
         func lines(longer count: Int) -> [StyledLine] {
             var (lines, used) = ([StyledLine()], 0)
             for index in items.indices where lines.count <= rect.height {
                 if index == known.count {
-                    let sample = items[index].sample(term: term, l10n, glyphs, hasTints: hasTints)
+                    let sample = items[index].sample(
+                        term: term(items[index]), l10n, glyphs, hasTints: hasTints)
                     let width = sample.reduce(2) { $0 + TextMetrics.width($1.text, glyphs: glyphs) }
                     known.append((sample, width, items[index].meanings(l10n)))
                 }

@@ -34,6 +34,8 @@ struct LogAxis {
         var snapshots: [LogIndex] = []
         /// The entry that keeps a cell of its own, with its neighbors.
         var focus: LogIndex?
+        /// The highest index to keep a cell for, even if no log is that long now.
+        var reserved: LogIndex = 0
     }
 
     private(set) var columns: [Column]
@@ -54,7 +56,7 @@ struct LogAxis {
         isTall: Bool
     ) {
         self.start = start
-        last = (needs.logs.map(\.last) + needs.snapshots).max() ?? 0
+        last = (needs.logs.map(\.last) + needs.snapshots + [needs.reserved]).max() ?? 0
         let (preferredWidth, maxWidth) = (
             preferredWidth - LogAxis.slot, max(1, maxWidth - LogAxis.slot)
         )
@@ -115,7 +117,9 @@ struct LogAxis {
 
     /// Cuts the indices where a log or snapshot starts or ends, and after each of `cuts`.
     private static func pieces(_ needs: Needs, cuts: [LogIndex]) -> [Column] {
-        let held = Array(Set(needs.logs.compactMap(\.knownRange)))
+        var held = Array(Set(needs.logs.compactMap(\.knownRange)))
+        let longest = needs.logs.map(\.last).max() ?? 0
+        if needs.reserved > longest { held.append(longest + 1...needs.reserved) }
         var ends = Set(needs.logs.map(\.compacted) + needs.snapshots + [0])
         for range in held { ends.formUnion([range.lowerBound - 1, range.upperBound]) }
         let last = ends.max() ?? 0

@@ -7,6 +7,7 @@ struct LogGrid {
     let axis: LogAxis
     private let cluster: NodeTableViewModel
     private let l10n: Localizer
+    private let page: FocusedPage?
     /// The number of lines in a node's band. With two or more, the last is the rail.
     private let lines: Int
     let cursor: (node: NodeID, index: LogIndex)?
@@ -15,12 +16,13 @@ struct LogGrid {
 
     init(_ model: Model, _ cluster: NodeTableViewModel, _ axis: LogAxis, lines: Int) {
         (self.cluster, self.axis, self.lines, l10n) = (cluster, axis, lines, model.l10n)
+        page = model.focusedPage
         let index = model.selection.focus == .log ? model.selection.logCursor : nil
         cursor = index.map { (model.target, $0) }
         let messages = cluster.flights.lazy.map(\.message).filter {
             $0.kind == .append && !$0.entries.isEmpty
         }
-        appends = Dictionary(grouping: messages, by: \.to)
+        appends = page?.shows(.messages) == false ? [:] : Dictionary(grouping: messages, by: \.to)
     }
 
     /// The height of a cell.
@@ -103,7 +105,7 @@ struct LogGrid {
 
     private func cell(at index: LogIndex, _ log: NodeLog, on canvas: inout Canvas) -> EntryCell {
         var cell = EntryCell(term: log.term(at: index), state: log.state(at: index))
-        if lines == 1, let applied = log.applied, index <= applied {
+        if lines == 1, page?.shows(.commit) != false, let applied = log.applied, index <= applied {
             cell.modifiers = .underlined
             canvas.symbols.insert(.underlinedApplied)
         }
@@ -142,7 +144,8 @@ struct LogGrid {
 
     /// Draws the entries that the node lacks: hatched if they are in flight to it, else as dots.
     private func drawMissing(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
-        for column in axis.columns where column.isCell && column.indices.lowerBound > log.last {
+        for column in axis.columns
+        where page == nil && column.isCell && column.indices.lowerBound > log.last {
             let x = axis.middle(of: column.indices.lowerBound)
             canvas.put(canvas.glyphs.missing, at: x, y, .logMissing)
         }
@@ -196,7 +199,7 @@ struct LogGrid {
     /// knows of it.
     private func drawRail(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
         let status = log.status
-        if let applied = log.applied, applied > 0 {
+        if page == nil, let applied = log.applied, applied > 0 {
             let end = axis.right(of: min(applied, axis.last))
             canvas.fill(LegendSymbol.appliedBar(canvas), axis.start, end, y, .logApplied)
             canvas.symbols.insert(.applied)
@@ -207,6 +210,9 @@ struct LogGrid {
                 column.indices.upperBound <= log.last
             else { continue }
             canvas.fill("!", column.x, column.end, y, .logConflict)
+        }
+        if let page, !page.shows(.progress) || !page.isAbout(status.id, in: cluster.world) {
+            return
         }
         guard let (leader, progress) = cluster.progress(of: status.id), !progress.awaitsSnapshot
         else { return }

@@ -7,11 +7,26 @@ struct NodeSummary {
     private let cluster: NodeTableViewModel
     private let columns: NodeTableColumns
     private let l10n: Localizer
+    private let page: FocusedPage?
+    /// The slots that the page, if there is one, leaves visible.
+    private let slots: [NodeTableColumns.Slot]
     /// The forms of each field's label, longest first.
     private let labels: [NodeTableColumns.Field: [String]]
 
-    init(_ cluster: NodeTableViewModel, _ columns: NodeTableColumns, _ l10n: Localizer) {
-        (self.cluster, self.columns, self.l10n) = (cluster, columns, l10n)
+    init(
+        _ cluster: NodeTableViewModel, _ columns: NodeTableColumns, _ page: FocusedPage?,
+        _ l10n: Localizer
+    ) {
+        (self.cluster, self.columns, self.page, self.l10n) = (cluster, columns, page, l10n)
+        slots = columns.slots.filter { slot in
+            switch slot.field {
+            case .term: true
+            case .vote: page?.shows(.votes) ?? true
+            case .timer: page?.shows(.timers) ?? true
+            case .commit, .applied: page?.shows(.commit) ?? true
+            default: page == nil
+            }
+        }
         labels = [
             .term: [NodeField.term.title(l10n)], .vote: [NodeField.vote.title(l10n)],
             .timer: l10n.forms("grid.title.timer"), .commit: l10n.forms("grid.title.commit"),
@@ -24,12 +39,15 @@ struct NodeSummary {
 
     /// Draws the titles of the columns whose values have no labels.
     func drawTitles(_ y: Int, on canvas: inout Canvas) {
-        for slot in columns.slots {
+        for slot in slots {
             let isText = slot.field == .timer || slot.field == .store
             guard isText || !columns.hasLabels else { continue }
             if slot.field == .timer, !cluster.world.source.appearance.hasTimerTitle { continue }
-            let room = columns.hasLabels && slot.field == .timer ? 20 : slot.width
-            let title = canvas.fitting(labels[slot.field] ?? [], room)
+            var title = canvas.fitting(labels[slot.field] ?? [], slot.width)
+            // Above the names, a bare title would be read as theirs.
+            if columns.hasLabels, slot.field == .timer, let name = labels[.timer]?.first {
+                title = "\(LegendSymbol.timer.plainSample(l10n, canvas.glyphs)) = \(name)"
+            }
             canvas.put(title, isText ? slot.x : slot.end - canvas.width(title), y, .textDim)
         }
     }
@@ -38,7 +56,7 @@ struct NodeSummary {
         let facts = NodeFacts(id, in: cluster, l10n, canvas.glyphs)
         let known = cluster.progress(of: id)
         drawRole(facts, y, on: &canvas)
-        for slot in columns.slots {
+        for slot in slots {
             let y = y + slot.line
             switch slot.field {
             case .term: drawTerm(facts, slot, y, on: &canvas)
@@ -83,7 +101,9 @@ struct NodeSummary {
         let named = l10n.say("status.term", ["term": number])
         let text = canvas.fitting([" \(named) ", " t\(number) ", " t\(number)"], slot.width)
         let term = facts.status.term ?? 0
-        let modifiers: Modifiers = term > 0 ? [.solid, .bold] : []
+        // On a page, the term may be right beside the log, where a block would look like an entry.
+        let isBlock = term > 0 && (page == nil || facts.status.role == .leader)
+        let modifiers: Modifiers = isBlock ? [.solid, .bold] : []
         if facts.status.role == .leader {
             canvas.fill(" ", slot.x, slot.end, y, .term(term), modifiers)
         }
@@ -101,6 +121,8 @@ struct NodeSummary {
             return
         }
         let hasVoted = facts.value(of: .vote) != .node(.none)
+        // On a narrow screen, "no vote" would run into the next label.
+        guard hasVoted || page != nil || canvas.area.width >= 100 else { return }
         let text = hasVoted ? l10n.say("grid.voted", ["node": vote]) : l10n.say("grid.noVote")
         let fitting = TextMetrics.truncated(text, columns: slot.width, glyphs: canvas.glyphs)
         canvas.put(fitting, before: slot.end, y, hasVoted ? .logUncommitted : .textDim, modifiers)

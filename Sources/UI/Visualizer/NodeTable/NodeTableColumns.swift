@@ -31,25 +31,30 @@ struct NodeTableColumns {
     ///   - names: the width of the longest name.
     ///   - digits: the number of digits in the highest index.
     ///   - lines: the lines of a node's band; 0 for names only.
-    init(width: Int, names: Int, digits: Int, lines: Int) {
+    ///   - hasIndices: false if the grid may take the room of the commit and applied indices.
+    init(width: Int, names: Int, digits: Int, lines: Int, hasIndices: Bool = true) {
         nameWidth = min(max(2, names), max(3, width / 8))
         hasLabels = lines > 1
         roleEnd = NodeTableColumns.name + nameWidth + 1
         grid = roleEnd + 1
         let digits = max(width < 100 ? 2 : 3, digits)
-        if lines > 1 { placeLabeled(width, digits, lines) }
+        if lines > 1 { placeLabeled(width, digits, lines, spellsTerm: width >= 100 || !hasIndices) }
         if lines == 1 { placeInOneLine(width, digits) }
+        if !hasIndices, let commit = slots.first(where: { $0.field == .commit }) { grid = commit.x }
     }
 
-    private mutating func placeLabeled(_ width: Int, _ digits: Int, _ lines: Int) {
-        let block = nameWidth + (width < 80 ? 16 : width < 100 ? 19 : width < 160 ? 24 : 31)
-        let (term, vote) = (width < 100 ? 4 : 8, nameWidth + 6)
+    private mutating func placeLabeled(_ width: Int, _ digits: Int, _ lines: Int, spellsTerm: Bool)
+    {
+        let block = nameWidth + (width >= 160 ? 31 : spellsTerm ? 24 : width < 80 ? 16 : 19)
+        let (term, vote) = (spellsTerm ? 8 : 4, nameWidth + 6)
         let numbers = (width < 80 ? 4 : 8) + digits
         roleEnd = block - term
         slots = [
             Slot(field: .term, x: roleEnd, width: term),
-            Slot(field: .timer, x: NodeTableColumns.name, width: block - vote - 3, line: 1),
-            Slot(field: .vote, x: block - vote, width: vote, line: 1),
+            Slot(
+                field: .timer, x: NodeTableColumns.name,
+                width: block - vote - (width < 100 ? 4 : 3), line: 1),
+            Slot(field: .vote, x: block - vote - (width < 100 ? 1 : 0), width: vote, line: 1),
             Slot(field: .commit, x: block + (width < 100 ? 1 : 2), width: numbers),
             Slot(field: .applied, x: block + (width < 100 ? 1 : 2), width: numbers, line: 1),
         ]

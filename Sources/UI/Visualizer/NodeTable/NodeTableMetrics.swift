@@ -18,17 +18,17 @@ struct NodeTableMetrics: Hashable {
     ///   - isAlone: whether nothing but the legend is below it.
     ///   - reserved: the rows below the table that a focused pane needs.
     init(
-        nodes: Int, walls: Int, width: Int, rows: Int, isAlone: Bool, maxLines: Int, reserved: Int
+        nodes: Int, walls: Int, rows: Int, isAlone: Bool, maxLines: Int, reserved: Int
     ) {
         // One wall is always allowed for, so that a partition rarely changes the lines of a node.
         let room = rows - NodeTableMetrics.headings - max(1, walls)
         let single = rows - NodeTableMetrics.headings - walls - reserved
-        let tallest = min(maxLines, width < 100 ? 2 : 4)
         let choices = [(lines: 4, below: 22), (lines: 3, below: 7), (lines: 2, below: 1)]
         lines =
             choices.first {
-                $0.lines <= tallest
-                    && $0.lines * nodes <= min(single, room - (isAlone ? 1 : $0.below))
+                $0.lines <= maxLines
+                    && $0.lines * nodes
+                        <= min(single, room - (isAlone ? min(1, $0.lines - 2) : $0.below))
             }?.lines ?? 1
         shown = lines > 1 || nodes <= single ? nodes : min(nodes, max(2, single - 1))
         // The blank line after the last node is left out; hidden nodes take a row to be counted.

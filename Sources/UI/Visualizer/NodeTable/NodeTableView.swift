@@ -13,6 +13,7 @@ struct NodeTableView: ModelLocalizing {
     let cluster: NodeTableViewModel
     private(set) var axis: LogAxis?
     let layout: NodeTableLayout
+    private let page: FocusedPage?
     private let rect: Rect
     private let shape: NodeTableMetrics
     private let columns: NodeTableColumns
@@ -31,20 +32,24 @@ struct NodeTableView: ModelLocalizing {
         let cluster = NodeTableViewModel(model)
         self.cluster = cluster
         let shown = NodeTableView.shown(shape.shown, in: cluster, model)
-        self.layout = NodeTableLayout(shape, groups: cluster.groups, shown: shown)
+        self.layout = NodeTableLayout(shape, groups: model.rowGroups, shown: shown)
+        page = model.focusedPage
         let longest = cluster.logs.map(\.last).max() ?? 0
         columns = NodeTableColumns(
             width: rect.width,
             names: cluster.statuses.map { TextMetrics.width(model.l10n.name($0.id)) }.max() ?? 2,
             digits: String(longest + 1).count,
-            lines: layout.parts == .namesAndGrid ? 0 : shape.lines)
+            lines: layout.parts == .namesAndGrid ? 0 : shape.lines,
+            hasIndices: model.shows(.commit)
+                || model.lessonExtent?.fields.contains(.commit) != false)
         let campaigns = cluster.world.campaigns
         flights = cluster.flights.filter {
             !$0.message.kind.isAboutVotes || campaigns.campaign(of: $0) == nil
         }
         let room = rect.width - columns.grid
-        if layout.parts != .namesAndGrid, !campaigns.all.isEmpty {
-            ballots = BallotColumns(cluster.world)
+        if layout.parts != .namesAndGrid, !campaigns.all.isEmpty, model.shows(.ballots) {
+            ballots = BallotColumns(
+                cluster.world, hasPast: page == nil || model.selectedCampaign != nil)
         }
         wires =
             room < 6 || ballots != nil && room >= BallotColumns.narrowest
@@ -52,10 +57,10 @@ struct NodeTableView: ModelLocalizing {
         if layout.parts != .withoutGrid {
             placeLogs(shown.map { cluster.logs[$0.arrayIndex] }, hasWires: layout.parts == .all)
         }
-        let start = longest > 0 || !cluster.leaders.isEmpty ? axis?.end : nil
+        let start = longest > 0 || page != nil || !cluster.leaders.isEmpty ? axis?.end : nil
         let end = wires < rect.width ? wires - 1 : wires
         ballots?.place(from: start ?? columns.grid, to: end, selected: model.selectedCampaign?.id)
-        if ballots?.shown.isEmpty == true { flights = cluster.flights }
+        if ballots?.shown.isEmpty != false { flights = cluster.flights }
     }
 
     /// Shares the width among the logs, the ballot grid and the wires.
@@ -69,7 +74,12 @@ struct NodeTableView: ModelLocalizing {
             hasWires && !isIdle ? NodeTableColumns.wires(in: rect.width) : (0, 0, 0)
         // However many campaigns there are, the logs keep their ends and the wires their arrows.
         var (grid, widths) = ((least: 0, usual: 0, preferred: 0), [preferred, usual])
-        if let ballots, limit > min(6, minimum) + BallotColumns.narrowest {
+        if let page, ballots == nil || !page.shows(.messages) {
+            // Ballots and wires take turns in the same room, so the cells keep their width.
+            let all = NodeTableColumns.wires(in: rect.width)
+            (preferred, usual, minimum) = (all.preferred, all.usual + 4, BallotColumns.narrowest)
+            widths = page.shows(.messages) ? [preferred, usual] : [0]
+        } else if let ballots, limit > min(6, minimum) + BallotColumns.narrowest {
             (grid, widths) = (ballots.widths, widths + [minimum])
             (preferred, usual, minimum) = (minimum, minimum, min(6, minimum))
         }
@@ -77,7 +87,8 @@ struct NodeTableView: ModelLocalizing {
         let axis = LogAxis(
             LogAxis.Needs(
                 logs: logs, snapshots: logs.compactMap { SnapshotBar(to: $0, in: cluster)?.index },
-                focus: model.selection.logIndexInFocus(in: model.world)),
+                focus: model.selection.logIndexInFocus(in: model.world),
+                reserved: page == nil ? 0 : reservedEntries),
             from: columns.grid, preferredWidth: rest(preferred, grid.preferred),
             maxWidth: rest(usual, grid.usual),
             reserve: rest(minimum, grid.least) - rest(usual, grid.usual), isTall: shape.lines > 2)
@@ -85,6 +96,12 @@ struct NodeTableView: ModelLocalizing {
         // The wires have a few positions only, so that they do not move with every new entry.
         wires =
             rect.width - (widths.first { axis.end + grid.preferred <= rect.width - $0 } ?? minimum)
+    }
+
+    /// A page has cells for the lesson's longest log, and for the entries that were just dropped.
+    private var reservedEntries: LogIndex {
+        model.lessonExtent?.longestLog
+            ?? cluster.statuses.compactMap { page?.before?.before($0.id)?.lastIndex }.max() ?? 0
     }
 
     /// The nodes to show if not all fit: the selected one, leaders and candidates, then others.
@@ -128,7 +145,7 @@ struct NodeTableView: ModelLocalizing {
     @discardableResult
     func render(on buffer: inout ScreenBuffer) -> Set<LegendSymbol> {
         Canvas.draw(in: rect, on: &buffer, hasTints: model.hasTints) { canvas in
-            let summary = NodeSummary(cluster, columns, l10n)
+            let summary = NodeSummary(cluster, columns, page, l10n)
             let grid = axis.map { LogGrid(model, cluster, $0, lines: shape.lines) }
             let wiring = wiring
             summary.drawTitles(rect.y + 1, on: &canvas)
@@ -140,8 +157,11 @@ struct NodeTableView: ModelLocalizing {
                 return grid?.draw(cluster.logs[id.arrayIndex], y, commands: &commands, on: &canvas)
             }
             if let axis, axis.last > 0 || ballots?.shown.isEmpty != false {
-                AxisHeadings(axis: axis, cluster: cluster, cursor: grid?.cursor?.index, l10n: l10n)
-                    .draw(rect.y, on: &canvas)
+                AxisHeadings(
+                    axis: axis, cluster: cluster, cursor: grid?.cursor?.index, page: page,
+                    l10n: l10n
+                )
+                .draw(rect.y, on: &canvas)
             }
             if let ballots {
                 let grid = BallotGrid(
@@ -156,9 +176,44 @@ struct NodeTableView: ModelLocalizing {
                 let band = Rect(x: 0, y: y, width: rect.width, height: min(3, shape.lines))
                 canvas.overlay(band, style: .row)
             }
-            for y in layout.walls { drawWall(rect.y + y, on: &canvas) }
+            pageNotes?.drawConfigurations(rect.y + 1, on: &canvas)
+            let free = canvas.freeColumns(NodeTableColumns.name, rect.width, rect.y + shape.height)
+            let footnote = canvas.fitting(pageNotes?.footnote ?? [], free.count)
+            canvas.put(footnote, free.lowerBound, rect.y + shape.height, .text, .bold)
+            for y in layout.walls where cluster.groups.count > 1 {
+                drawWall(rect.y + y, on: &canvas)
+            }
             drawHidden(on: &canvas)
             if let wiring { drawTitle(of: wiring, on: &canvas) }
+        }
+    }
+
+    private var pageNotes: PageNotes? {
+        guard let page, let axis else { return nil }
+        return PageNotes(page: page, cluster: cluster, axis: axis, l10n: l10n)
+    }
+
+    /// Turns gray what the page is not about. Fills and brackets stay, and keep their meaning.
+    func recede(on buffer: inout ScreenBuffer) {
+        guard let page else { return }
+        for (id, y) in layout.moved(by: rect.y).nodes {
+            var (spans, height) = ([0..<wires], min(3, shape.lines))
+            if page.isAbout(id, in: cluster.world) {
+                guard let axis,
+                    let kept = page.focus.entries ?? page.newEntries(of: cluster.status(of: id))
+                else { continue }
+                spans = [
+                    axis.start..<axis.left(of: kept.lowerBound),
+                    axis.right(of: kept.upperBound)..<axis.end,
+                ]
+                height = shape.lines > 2 ? 2 : 1
+            }
+            for span in spans {
+                let area = Rect(x: span.lowerBound, y: y, width: span.count, height: height)
+                buffer.mapStyles(area.intersection(rect)) {
+                    [.background, .border].contains($0) ? $0 : .logApplied
+                }
+            }
         }
     }
 
@@ -176,18 +231,32 @@ struct NodeTableView: ModelLocalizing {
     /// Writes what is special about a node into the largest free space to the right of its log.
     /// - Parameter rest: the forms of a label that found no room in the grid.
     private func drawNotes(of id: NodeID, _ rest: [String], _ y: Int, on canvas: inout Canvas) {
-        let note = NodeLogNote(
-            cluster.world.nodes[id.arrayIndex], in: cluster, tellsVote: ballots == nil, l10n)
+        let note =
+            page != nil
+            ? nil
+            : NodeLogNote(
+                cluster.world.nodes[id.arrayIndex], in: cluster, tellsVote: ballots == nil, l10n)
         let start = axis?.right(of: cluster.logs[id.arrayIndex].last) ?? columns.grid
-        for (forms, style) in [
-            (rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim),
-        ]
-        where !forms.isEmpty {
+        var notes = [(rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim)]
+        if let pageNotes, pageNotes.page.isAbout(id, in: cluster.world) {
+            let status = cluster.status(of: id)
+            if shape.lines > 1 {
+                pageNotes.drawRail(of: status, y + min(2, shape.lines - 1), on: &canvas)
+            }
+            notes += pageNotes.notes(on: status, canvas.glyphs).map { ($0, .text) }
+        }
+        for (forms, style) in notes where !forms.isEmpty {
             // Right after the log is best; over an idle wire is the last resort.
             let lower = (y + 1..<y + min(3, shape.lines)).map { ($0, rect.width - 2) }
-            let spaces = ([(y, wires)] + lower + [(y, rect.width - 2)]).map { y, end in
-                (y: y, columns: canvas.freeColumns(start, end, y))
+            // A page has room below the node's name.
+            let left = (page == nil ? [] : lower).map { y, _ in
+                (y: y, columns: canvas.freeColumns(1, columns.grid + 8, y))
             }
+            let spaces =
+                left
+                + ([(y, wires)] + lower + [(y, rect.width - 2)]).map { y, end in
+                    (y: y, columns: canvas.freeColumns(start, end, y))
+                }
             let placement = forms.compactMap { text in
                 spaces.first { canvas.width(text) + 2 <= $0.columns.count }.map { (text, $0) }
             }.first
@@ -210,7 +279,7 @@ struct NodeTableView: ModelLocalizing {
             sizes.count == 2
             ? say("rows.sides", ["above": sizes[0], "below": sizes[1], "voters": voters.count])
             : say("rows.groups", ["sizes": l10n.series(sizes.map { "\($0)" })])
-        let text = canvas.fitting([" \(sides) "], rect.width - end - 2)
+        let text = canvas.fitting([" \(sides) "], model.shows(.quorum) ? rect.width - end - 2 : 0)
         canvas.put(text, before: rect.width - 1, y, .linkCut, .pale)
     }
 

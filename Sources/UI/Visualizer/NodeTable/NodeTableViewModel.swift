@@ -150,6 +150,11 @@ extension Simulation {
         let groups = all.groups { !network[$0, $1].isCut || !network[$1, $0].isCut }
         return groups.count - 1 <= Simulation.maxWalls ? groups : [all]
     }
+
+    /// Whether there is a leader, and no partition separates it from a majority.
+    var leaderReachesMajority: Bool {
+        partitionGroups.contains { leader.map($0.contains) == true && quorum.isReached(by: $0) }
+    }
 }
 
 extension NodeSet {

@@ -124,8 +124,7 @@ struct Wire {
         if !packet.isOutbound { parts.reverse() }
         var x = item.x
         for part in parts { x = canvas.put(part.text, x, y, style, part.modifiers) }
-        // A reply's short name does not say what it answers.
-        let isNamed = !name.isEmpty && (packet.isOutbound || item.name != packet.names.last)
-        canvas.symbols.insert(packet.state == .held ? .held : isNamed ? .message : packet.symbol)
+        canvas.symbols.insert(
+            packet.state == .held ? .held : name.isEmpty ? packet.symbol : .message)
     }
 }

@@ -131,10 +131,8 @@ struct Wiring {
         for (node, top) in layout.nodes where trunk.group.contains(node) {
             let y = top + trunk.line
             guard node != trunk.hub else {
-                let status = cluster.status(of: node)
                 let line = cluster.leaders.contains(node) ? glyphs.trunk : glyphs.wire
                 canvas.fill(line, start, x, y, style(of: node))
-                if !busy.contains(y) { drawLabel(of: status, end, y, on: &canvas) }
                 continue
             }
             let cut = cutLabels(from: trunk.hub, to: node, in: cluster.world, glyphs)
@@ -173,15 +171,6 @@ struct Wiring {
             let joints = isDouble ? glyphs.trunkJoints : glyphs.wireJoints
             canvas.put(isJoint ? joints[index] : glyphs.trunkDown, at: x(of: trunk), y, style)
         }
-    }
-
-    /// Says who leads, in the leader's own row.
-    private func drawLabel(of status: NodeState, _ end: Int, _ y: Int, on canvas: inout Canvas) {
-        guard status.role == .leader else { return }
-        let term = status.term.map { "\($0)" } ?? "?"
-        let forms = l10n.forms("wire.leads", ["node": status.id, "term": term]).map { " \($0) " }
-        canvas.put(
-            canvas.fitting(forms, end - start - 1), start + 1, y, style(of: status.id), .bold)
     }
 
     /// The label of a wire that is cut in one direction or both, longest first; empty if it is not.

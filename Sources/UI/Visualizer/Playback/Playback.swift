@@ -77,10 +77,12 @@ extension Simulation {
     }
 }
 
-/// The places that the user jumped from, for going back and forward through them.
+/// The places that the user jumped from or acted at, for going back and forward through them.
 struct JumpHistory: Sendable {
     private var backStack: [Place] = []
     private var forwardStack: [Place] = []
+    /// The places at which the user acted, and whether the action is on the same branch.
+    private(set) var actions: [Place: Bool] = [:]
 
     /// The maximum number of places that are remembered.
     private static let limit = 200
@@ -88,11 +90,17 @@ struct JumpHistory: Sendable {
     var canGoBack: Bool { !backStack.isEmpty }
     var canGoForward: Bool { !forwardStack.isEmpty }
 
+    /// Whether going back undoes an action or a what-if, rather than a move along this branch.
+    func undoes(on branch: BranchID) -> Bool {
+        backStack.last.map { actions[$0] != nil || $0.branch != branch } ?? false
+    }
+
     /// Notes the place that a jump leaves; the forward stack is cleared.
-    mutating func leave(_ place: Place) {
+    mutating func leave(_ place: Place, actingOn branch: BranchID? = nil) {
+        if let branch { actions[place] = branch == place.branch }
         forwardStack = []
         if backStack.last != place { backStack.append(place) }
-        if backStack.count > JumpHistory.limit { backStack.removeFirst() }
+        if backStack.count > JumpHistory.limit { actions[backStack.removeFirst()] = nil }
     }
 
     /// The place to go back to from `here`, or forward to: the one that going back last left.

@@ -16,6 +16,7 @@ struct Player: Sendable {
     @Versioned var timeline = Timeline()
     /// What runs the nodes of an attached cluster; nil for its recording.
     var live: (any LiveCluster)?
+    private var fastForward = FastForward()
     /// The revision of `runner` that `latest` and `timeline` reflect.
     private var rowsRevision: Revision?
     /// The moves at which forward steps began, so that stepping back undoes exactly those steps.
@@ -103,7 +104,13 @@ struct Player: Sendable {
     /// Real seconds per virtual second at this moment.
     func divisor(gap: Int) -> Int { playback.divisor(auto: world.autoDivisor, gap: gap) }
 
+    /// Whether playback is hurrying through idle time.
+    var isSkipping: Bool {
+        playback.isPlaying && fastForward.span * divisor(gap: 0) > FastForward.duration
+    }
+
     mutating func play() {
+        fastForward = FastForward()
         playback.isPlaying = true
         playback.changes = nil
         stepOrigins = []
@@ -117,18 +124,28 @@ struct Player: Sendable {
     }
 
     /// Plays up to the next move, and deducts the real microseconds that this takes from `budget`.
+    /// - Parameter skipLimit: the move up to which idle time may be skipped; nil if it may not.
     /// - Returns: false if the budget ran out first.
-    mutating func playMove(budget: inout Int, gap: Int) -> Bool {
-        let now = world.now
-        let (divisor, factor) = (self.divisor(gap: gap), playback.factor(gap: gap))
+    mutating func playMove(budget: inout Int, gap: Int, skipLimit: Int?) -> Bool {
+        if let skipLimit {
+            fastForward.plan(
+                history, playback, upTo: skipLimit, isBlind: live != nil && history.isAtTip)
+        } else {
+            fastForward = FastForward()
+        }
+        let (now, event) = (world.now, history.events.endIndex)
+        var (divisor, factor) = (self.divisor(gap: gap), playback.factor(gap: gap))
+        if fastForward.span * divisor > FastForward.duration * factor {
+            (divisor, factor) = (FastForward.duration, fastForward.span)
+        }
         let span = budget * factor / divisor
         guard span > 0 else { return false }
-        guard let due = playMove(until: now + Duration(microseconds: span)) else {
-            budget -= span * self.divisor(gap: gap) / factor
-            return false
-        }
-        budget -= max((due.microseconds - now.microseconds) * divisor / factor, 0)
-        return true
+        let due = playMove(until: now + Duration(microseconds: span))
+        let spent =
+            max(0, due.map { $0.microseconds - now.microseconds } ?? span) * divisor / factor
+        budget -= spent
+        fastForward.note(spent, since: event, history, playback.detail)
+        return due != nil
     }
 
     /// Plays up to the next move, or up to `end` if that comes first.
@@ -225,8 +242,12 @@ struct Player: Sendable {
     /// Runs a script line so that one step back undoes it.
     mutating func run(_ line: String, with commands: CommandRunner) -> CommandOutcome? {
         let (origin, changes) = (history.moves, StepChanges(before: world))
+        let (place, actions) = (history.place, history.actionCount)
         let outcome = commands.run(line, in: &runner)
         guard history.moves > origin else { return outcome }
+        if history.actionCount > actions {
+            playback.jumps.leave(place, actingOn: history.current)
+        }
         if !playback.isPlaying { stepOrigins.append(origin) }
         playback.changes = playback.isPlaying ? nil : changes
         return outcome
@@ -234,16 +255,21 @@ struct Player: Sendable {
 
     /// The state that `joinSteps` needs.
     struct Checkpoint {
-        fileprivate let moves: Int
+        fileprivate let place: Place
+        fileprivate let jumps: JumpHistory
         fileprivate let stepOrigins: [Int]
     }
 
-    var checkpoint: Checkpoint { Checkpoint(moves: history.moves, stepOrigins: stepOrigins) }
+    var checkpoint: Checkpoint {
+        Checkpoint(place: history.place, jumps: playback.jumps, stepOrigins: stepOrigins)
+    }
 
     /// Makes one step back undo everything since `start`.
     mutating func joinSteps(since start: Checkpoint) {
-        guard !playback.isPlaying, history.moves > start.moves else { return }
-        stepOrigins = start.stepOrigins + [start.moves]
+        guard history.moves > start.place.moves else { return }
+        playback.jumps = start.jumps
+        playback.jumps.leave(start.place, actingOn: history.current)
+        if !playback.isPlaying { stepOrigins = start.stepOrigins + [start.place.moves] }
     }
 
     /// Makes the last step begin at an earlier move.
@@ -507,5 +533,12 @@ struct Player: Sendable {
             rows[$0].level <= playback.detail && moves(ofRow: $0).lowerBound <= end
         }
         return row.map { moves(ofRow: $0).lowerBound - 1 }
+    }
+}
+
+extension History {
+    /// The actions on all branches. Replaying one does not change this number; a new one does.
+    fileprivate var actionCount: Int {
+        branches.reduce(0) { $0 + $1.journal.count + $1.actionSteps.count }
     }
 }

@@ -103,18 +103,28 @@ struct BottomLine: View, ModelLocalizing {
         if model.input.overlay != nil { return [.back] }
         if model.source?.isOpen == true { return BottomLine.inSource }
         if let step = model.lessonState.tour?.step {
-            let first = step.action ?? .playOrPause
-            return (first == .back ? [] : [first]) + [.back, .help, .quit]
+            return ((step.actions.isEmpty ? [.playOrPause] : step.actions) + [.back, .help, .quit])
+                .uniqued()
         }
         let edits: [Action] = model.selectedEntry == nil ? [] : [.remove, .edit, .insert]
         if model.selection.listsEntries { return edits + [.back, .help] }
-        return edits + (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
+        let usual: [Action] =
+            if model.isExperimenting {
+                [.nextStop, .overrule, .visitedBack, .playOrPause, .stepForward, .tick]
+                    + Self.everyday
+            } else if model.isPresenting {
+                model.focusedPage == nil
+                    ? Self.presenting + Self.everyday.dropLast(4)
+                    : [.nextStop, .previousStop, .help]
+            } else {
+                Self.everyday.filter { $0 != .propose || !prefersWhatIf }
+            }
+        let first: [Action] =
+            edits + (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
             + (model.world.stoppingFinding == nil ? [] : [.source, .rebuild])
             + (model.isAtLessonEnd ? [.nextStop, .lessons] : [])
-            + (model.lessonState.presentation == nil
-                ? BottomLine.everyday.filter { $0 != .propose || !prefersWhatIf }
-                : BottomLine.presenting.filter { !model.isAtLessonEnd || $0 != .nextStop }
-                    + BottomLine.everyday.dropLast(4))
+        let canUndo = model.playback.jumps.undoes(on: model.history.current)
+        return (first + usual).uniqued().filter { $0 != .visitedBack || canUndo }
     }
 
     private static let inSource: [Action] = [
@@ -132,7 +142,8 @@ struct BottomLine: View, ModelLocalizing {
 
     private static let everyday: [Action] = [
         .overrule,
-        .playOrPause, .stepForward, .stepBack, .propose, .fault, .help, .quit, .whatIf, .inspect,
+        .playOrPause, .stepForward, .stepBack, .propose, .fault, .visitedBack, .help, .quit,
+        .whatIf, .inspect,
         .inspectMessage, .undo, .detail, .isolate, .campaign, .why, .menu, .command, .search,
         .filter, .zoom, .nextPane,
     ]

@@ -98,7 +98,7 @@ struct CaptionView: View {
     }
 
     /// Draws the first open goal, or else the last goal, and the forbidden commands.
-    private func renderGoals(in rect: Rect, on buffer: inout ScreenBuffer) {
+    func renderGoals(in rect: Rect, on buffer: inout ScreenBuffer) {
         let goals = model.lessonState.goals
         let open = goals.first { $0.result(in: model.history) == nil }
         guard let goal = open ?? goals.last else { return }

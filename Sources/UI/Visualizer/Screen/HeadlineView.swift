@@ -41,6 +41,10 @@ struct HeadlineView: View {
                 StyledLine.Span(" \(model.l10n.say("status.why")) ", .hint),
             ]).render(in: area, on: &buffer)
         }
+        if model.isExperimenting, rect.height > 2 {
+            CaptionView(model: model, badge: badge).renderGoals(
+                in: rect.row(rect.height - 1), on: &buffer)
+        }
         buffer.overlay(rect, style: .row, replacing: false)
     }
 
@@ -60,7 +64,7 @@ struct HeadlineView: View {
 
     /// Whether there are captions for this step; those left over from earlier do not count.
     private var hasCurrentCaptions: Bool {
-        guard model.lessonState.hasCaptions else { return false }
+        guard model.lessonState.hasCaptions, !model.isExperimenting else { return false }
         return model.lessonState.presentation != nil || model.lessonState.tour != nil
             || !model.lessonState.goals.isEmpty || model.captions.contains { $0.kind != .aside }
     }

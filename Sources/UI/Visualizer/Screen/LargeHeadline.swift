@@ -3,7 +3,7 @@ import Narrators
 import TerminalUI
 
 /// One short headline in letters three rows high, readable from the back of a lecture hall. If it
-/// is too long, nothing is drawn.
+/// is too long, a more general one takes its place.
 struct LargeHeadline: View {
     @Shared var model: Model
 
@@ -19,40 +19,57 @@ struct LargeHeadline: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         buffer.fill(rect, style: .text)
         guard !rect.isEmpty else { return }
+        let (forms, fallback, style) = headline
         // Use the largest size that fits, shortening the text if needed: the full text is below.
-        for scale in [LargeHeadline.scale(on: model.size), .single] {
-            for brevity in 0...1 {
-                let (text, style) = headline(brevity)
-                let capitals = BigText.capitals(text)
-                guard BigText.canShow(capitals, buffer.glyphs),
-                    BigText.width(capitals, scale) <= rect.width - 1
-                else { continue }
-                return BigText(capitals, scale, style, .bold)
-                    .render(in: rect.dropFirst(columns: 1), on: &buffer)
-            }
+        let scales = [LargeHeadline.scale(on: model.size), .single]
+        let choices =
+            scales.flatMap { scale in forms.map { ($0, scale) } } + scales.map { (fallback, $0) }
+        for (text, scale) in choices {
+            let capitals = BigText.capitals(text)
+            guard BigText.canShow(capitals, buffer.glyphs),
+                BigText.width(capitals, scale) <= rect.width - 1
+            else { continue }
+            return BigText(capitals, scale, style, .bold).render(
+                in: rect.dropFirst(columns: 1), on: &buffer)
         }
     }
 
-    /// The headline: a violation, the lesson's question or its answer, or the latest event.
-    private func headline(_ brevity: Int) -> (text: String, style: StyleRole) {
-        let world = model.world
-        var l10n = model.l10n
-        l10n.brevity = brevity
-        if world.verdict.isStopped { return (l10n.say("rows.ruleBroken"), .noticeError) }
-        if let presentation = model.lessonState.presentation, let question = presentation.question {
-            if presentation.isAnswered { return (question.answer, .invariantOK) }
+    /// The headline, longest form first: a violation, what the page says or asks, or the news.
+    private var headline: (forms: [String], fallback: String, style: StyleRole) {
+        let (world, l10n) = (model.world, model.l10n)
+        if world.verdict.isStopped { return ([], l10n.say("rows.ruleBroken"), .noticeError) }
+        if model.isAtLessonEnd { return ([], l10n.say("focus.remember"), .text) }
+        func starts(_ text: String) -> [String] {
+            [text, String(text.prefix { !":,".contains($0) })]
+        }
+        let presentation = model.isOnScript ? model.lessonState.presentation : nil
+        var own = [model.focusedPage?.focus.headline].compactMap(\.self)
+        if let question = presentation?.question {
+            if presentation?.isAnswered == true {
+                return (starts(question.answer), l10n.say("focus.answer"), .invariantOK)
+            }
             // The question itself is the last sentence, after its introduction.
-            let asked = question.text.split(separator: ".").last.map(String.init) ?? ""
-            return (asked.drop { $0 == " " }.description, .why)
+            own += question.text.split(separator: ".").suffix(1).map { String($0).trimmed }
+            return (own, l10n.say("focus.question"), .why)
         }
+        if let presentation, presentation.stop == nil, !presentation.isPlaying {
+            own = presentation.script.title.map(starts) ?? []
+        }
+        let state =
+            world.leader.map { l10n.say("rows.leads", ["node": $0]) }
+            ?? l10n.say("rows.nobodyLeads")
+        guard own.isEmpty else { return (own, state, .text) }
         if world.states.count(where: { $0.role == .leader }) == 2 {
-            return (l10n.say("rows.twoLead"), .roleLeader)
+            return ([], l10n.say("rows.twoLead"), .roleLeader)
         }
-        return (
-            HeadlineFormatter(l10n).headline(
+        let news = (0...1).map { brevity in
+            var l10n = l10n
+            l10n.brevity = brevity
+            return HeadlineFormatter(l10n).headline(
                 of: world, model.history.events, tellsNext: model.playback.revealsNextElection
-            ).text, .text
-        )
+            ).text
+        }
+        return (news, state, .text)
     }
 
     /// Replaces dim styles with the normal text style, for a lecture hall.

@@ -68,7 +68,8 @@ struct PanesView: ModelLocalizing {
     private func renderStatus(on buffer: inout ScreenBuffer) {
         // Without a headline, the badge for pausing is in this row.
         let badge = layout.captions.isEmpty ? PauseBadge(model: model).width(buffer.glyphs) + 1 : 0
-        StatusLine(model: model).render(in: layout.status.dropLast(columns: badge), on: &buffer)
+        StatusLine(model: model, hasTable: table != nil && layout.parts != .namesAndGrid).render(
+            in: layout.status.dropLast(columns: badge), on: &buffer)
         if layout.arrangement == .onePane {
             TabLine(model: model, layout: layout).render(in: layout.tabs, on: &buffer)
         }
@@ -141,6 +142,16 @@ struct PanesView: ModelLocalizing {
 }
 
 extension NodeTableViewModel {
-    /// The term that the legend uses as its example: that of the newest entry.
-    var exampleTerm: Term { max(1, statuses.compactMap { $0.last?.term }.max() ?? 1) }
+    /// The term of a symbol's sample. It is one that has such an entry, or else a solid `t2` beside
+    /// the word "committed" could be a false claim.
+    func exampleTerm(of symbol: LegendSymbol) -> Term {
+        let terms = logs.flatMap { log in
+            (log.stateEnds + [log.last]).filter { index in
+                log.knownRange?.contains(index) == true
+                    && LegendSymbol(log.state(at: index))
+                        == (symbol == .underlinedApplied ? .committed : symbol)
+            }.map(log.term)
+        }
+        return max(1, terms.max() ?? statuses.compactMap { $0.last?.term }.max() ?? 1)
+    }
 }

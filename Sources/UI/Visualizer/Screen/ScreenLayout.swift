@@ -88,8 +88,10 @@ package struct ScreenLayout: Sendable {
         var focus: PaneName
         var isZoomed: Bool
         var hasLegend = true
-        /// Whether the ballot grid is shown. Its tallies take a row of the legend.
+        /// Whether the ballot grid's tallies or a page's footnote take a row of the legend.
         var hasTallies = false
+        var lesson: LessonExtent?
+        var wantsTimeline = false
 
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
@@ -102,7 +104,8 @@ package struct ScreenLayout: Sendable {
         guard let arrangement = Arrangement.fitting(rect.size, wish: wish) else { return nil }
         self.arrangement = arrangement
         // On a short screen, the large letters make room for a pane below the table.
-        let hasLetters = arrangement == .hall && (needs.focus == .nodes || rect.height >= 30)
+        let hasRoom = needs.focus == .nodes || needs.isZoomed && needs.lesson != nil
+        let hasLetters = arrangement == .hall && (hasRoom || rect.height >= 30)
         let letters = hasLetters ? LargeHeadline.rows(on: rect.size) : 0
         let top = letters + max(needs.captionRows, rect.height < 16 ? 0 : 2)
         status = rect.row(top)
@@ -130,10 +133,13 @@ package struct ScreenLayout: Sendable {
             needs.isTableFocused || arrangement == .large && needs.focus != .time
             || needs.focus == .why && isWide
             || needs.focus == .history
+        // A lesson's logs get a line for their commands even on a narrow screen.
+        let isTall =
+            needs.lesson.map { $0.longestLog > 0 && rect.width >= 80 } ?? (rect.width >= 100)
         metrics = NodeTableMetrics(
-            nodes: needs.nodes, walls: needs.groups - 1, width: rect.width,
-            rows: body.height, isAlone: needs.isZoomed || arrangement == .hall,
-            maxLines: arrangement.maxLines,
+            nodes: needs.nodes, walls: needs.groups - 1, rows: body.height,
+            isAlone: needs.isZoomed || arrangement == .hall,
+            maxLines: isTall ? arrangement.maxLines : 2,
             reserved: isAlone || needs.isTableFocused ? 0 : ScreenLayout.minPaneHeight)
         if isAlone, !needs.isTableFocused {
             slots = [Slot(pane: needs.focus, rect: body)]
@@ -187,14 +193,21 @@ package struct ScreenLayout: Sendable {
         var rest = rect
         let spare = rest.height - (isAsked ? 10 : 0)
         let hasPanes = !needs.isZoomed && (arrangement != .hall || needs.focus != .nodes)
-        let room = spare >= (hasPanes ? 7 : 2) ? 2 : spare >= (hasPanes ? 2 : 1) ? 1 : 0
+        let room =
+            spare >= (hasPanes && needs.lesson == nil ? 7 : hasPanes ? 6 : 2)
+            ? 2 : spare >= (hasPanes ? 2 : 1) ? 1 : 0
         let legendRows = needs.hasLegend ? room : 0
         legend = rest.prefix(rows: legendRows)
-        if needs.hasTallies, legendRows > 0, let table {
+        let hasFootnotes =
+            needs.lesson?.fields.isDisjoint(with: [.ballots, .client, .config]) != true
+        if needs.hasTallies, legendRows > (hasFootnotes ? 0 : 1), let table {
             let rect = Rect(x: table.x, y: table.y, width: table.width, height: table.height + 1)
             (slots[0], legend) = (Slot(pane: .nodes, rect: rect), legend.dropFirst(rows: 1))
         }
         rest = rest.dropFirst(rows: legendRows)
+        if needs.wantsTimeline, !hasPanes, !rest.isEmpty {
+            slots.append(Slot(pane: .time, rect: rest.prefix(rows: 1)))
+        }
         guard hasPanes, !rest.isEmpty else { return }
         if needs.focus == .time { return slots.append(Slot(pane: .time, rect: rest)) }
         let lanes = needs.nodes + 1

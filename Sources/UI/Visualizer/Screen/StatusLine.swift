@@ -5,6 +5,7 @@ import TerminalUI
 /// The title of the table: the term, the leader, the majority, the rules, the speed and the time.
 struct StatusLine: View, ModelLocalizing {
     @Shared var model: Model
+    var hasTable = false
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         Canvas.draw(in: rect, on: &buffer, hasTints: false) { canvas in
@@ -37,11 +38,14 @@ struct StatusLine: View, ModelLocalizing {
         if let term = leaders.first?.term ?? statuses.compactMap(\.term).max() {
             parts.append(([say("status.term", ["term": term])], .term(term), .bold))
         }
-        parts.append((Self.leadership(leaders, l10n), .text, .bold))
+        // The table shows a single leader by itself.
+        if !hasTable || leaders.count != 1 && model.focusedPage == nil {
+            parts.append((Self.leadership(leaders, l10n), .text, .bold))
+        }
         switch world.source {
         case .attached(let name): return parts + [([name], .textDim, [])]
         case .log: return parts
-        case .simulated: break
+        case .simulated: guard model.shows(.quorum) else { return parts }
         }
         let quorum = world.quorum
         let majority =
@@ -69,7 +73,10 @@ struct StatusLine: View, ModelLocalizing {
     /// The speed and the rule set, in the longest forms that fit. If only one of them fits, it is
     /// the rule set, except that the speed's full form matters more than the default rules.
     private func settings(within room: Int, _ canvas: Canvas) -> [StyledLine.Span] {
-        let speeds = SpeedFormatter(l10n).slowdowns(model.divisor)
+        guard model.focusedPage == nil || model.playback.isPlaying else { return [] }
+        let speeds =
+            model.player.isSkipping
+            ? forms("rows.fastForward") : SpeedFormatter(l10n).slowdowns(model.divisor)
         let speed = speeds.map { StyledLine.Span($0, .textDim) }
         guard let rules = model.world.ruleSet else { return [speed[0]] }
         let name = StyledLine.Span(
@@ -92,7 +99,7 @@ struct StatusLine: View, ModelLocalizing {
                 ["stepCount": history.stepCount, "tipStepCount": history.tipStepCount])
             parts.insert(StyledLine.Span(steps, .textDim), at: 0)
         }
-        if history.branches.count > 1, !model.preferences.isExport {
+        if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(StyledLine.Span(say("status.on", ["name": name]), .textDim))
         }

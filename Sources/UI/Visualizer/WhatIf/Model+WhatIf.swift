@@ -173,5 +173,7 @@ extension Model {
 extension String {
     /// A command as a sentence quotes it. A key's crash always loses the unsynced writes, so it
     /// need not say so.
-    var withoutDefaults: String { hasPrefix("crash ") ? replacing(" keep=0", with: "") : self }
+    package var withoutDefaults: String {
+        hasPrefix("crash ") ? replacing(" keep=0", with: "") : self
+    }
 }

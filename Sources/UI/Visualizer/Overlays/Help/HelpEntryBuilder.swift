@@ -23,9 +23,11 @@ package struct HelpEntryBuilder: Localizing {
     private func entry(_ symbol: LegendSymbol) -> HelpEntry {
         let samples = Glyphs.allCases.map { symbol.plainSample(l10n, $0) }
         let glyphs = samples[0].filter { !$0.isASCII }.map(String.init)
-        return HelpEntry(
+        var entry = HelpEntry(
             .symbol, samples[0], title: samples[0], meaning: symbol.meanings(l10n)[0],
             phrases: samples + glyphs)
+        entry.patterns = symbol.meanings(l10n).dropFirst().filter { $0.contains(" ") }
+        return entry
     }
 
     private func entry(_ topic: HelpTopic) -> HelpEntry {

@@ -46,11 +46,14 @@ package struct HelpReply: Sendable {
     package internal(set) var parts: [Part]
     /// Whether anything fits the question.
     package let isAnswer: Bool
+    /// Whether even the best result fits badly.
+    let isDoubtful: Bool
 
     /// - Parameter text: a question, a word, a message or a piece of a log.
     package init(to text: String, from index: HelpIndex) {
         let (direct, ranked) = index.search(text)
         parts = direct.enumerated().map { HelpReply.part(lookedUp: $1, isFirst: $0 == 0, index) }
+        isDoubtful = direct.isEmpty && ranked.first?.answers(text) == false
         parts +=
             direct.isEmpty
             ? HelpReply.parts(ranked, index)
@@ -201,7 +204,7 @@ extension HelpReply {
     var offer: Offer? {
         switch parts.first {
         case .answer(let text, let lines, let rows):
-            rows.first?.offer ?? Tour.action(in: text).map(Offer.act)
+            rows.first?.offer ?? Tour.actions(in: text).first.map(Offer.act)
                 ?? lines.first { $0.hasPrefix(":") }.map { .type(String($0.dropFirst())) }
         case .explained(_, let rows), .lessons(let rows), .program(let rows): rows.first?.offer
         case .related, .nothing, nil: nil

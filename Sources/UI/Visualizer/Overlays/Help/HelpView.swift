@@ -8,6 +8,12 @@ struct HelpView: ScrollingPage, ModelLocalizing {
     let offset: Int
     let filter: String
 
+    /// The keys that do the main job. The page opens on them.
+    static let mainActions: [Action] = [
+        .playOrPause, .tick, .stepForward, .stepBack, .select1, .propose, .partition, .healAll,
+        .fault, .undo, .visitedBack, .why, .lessons, .quit,
+    ]
+
     /// The frame fills the screen's height whatever the search finds, so that it does not jump.
     func frame(on size: Size) -> PageFrame {
         PageFrame(title: say("help.page.keys"), note: note, maxColumns: 100, rows: size.height - 2)
@@ -36,7 +42,7 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         }
         // The actions that apply to the focused pane are listed before the others.
         let here = Action.here(in: model)
-        let first: [Action] = filter.isEmpty ? [.playOrPause, .stepForward, .stepBack] : []
+        let first: [Action] = filter.isEmpty ? HelpView.mainActions : []
         add(say("help.page.first"), first.map(\.row).filter(lists))
         result += legend(columns: columns)
         result += answers(columns: columns)
@@ -46,7 +52,9 @@ struct HelpView: ScrollingPage, ModelLocalizing {
             say(
                 "screen.here",
                 ["pane": model.selection.focus.title(side: model.selection.side, l10n)]),
-            Action.table.filter { here.contains($0.action) && lists($0) })
+            Action.table.filter {
+                here.contains($0.action) && !first.contains($0.action) && lists($0)
+            })
         for group in ActionRow.Group.allCases {
             add(
                 ActionFormatter(l10n).name(group),
@@ -83,7 +91,7 @@ struct HelpView: ScrollingPage, ModelLocalizing {
                 .map { index, text in
                     let sample =
                         index == 0
-                        ? symbol.sample(term: term, l10n, glyphs, hasTints: model.hasTints)
+                        ? symbol.sample(term: term(symbol), l10n, glyphs, hasTints: model.hasTints)
                         : []
                     let rest =
                         indent - 1 - TextMetrics.width(sample.map(\.text).joined(), glyphs: glyphs)
@@ -147,15 +155,20 @@ struct HelpView: ScrollingPage, ModelLocalizing {
 
     /// An action's keys, its description and, if it is disabled, why; wrapped as needed.
     private func lines(of row: ActionRow, columns: Int) -> [StyledLine] {
-        let reason = row.action.disabledReason(in: model)
+        // One row stands for the nine digits, unless the user has bound other keys.
+        let isDigit =
+            filter.isEmpty && row.action.selectedNode != nil && names(of: row) == row.keyNames
+        if isDigit, row.action != .select1 { return [] }
+        let isMain = filter.isEmpty && HelpView.mainActions.contains(row.action)
+        let reason = isMain ? nil : row.action.disabledReason(in: model)
         let rest = columns - HelpView.keysWidth
-        let help = ActionFormatter(l10n).help(row.action)
+        let help = isDigit ? say("help.page.selects") : ActionFormatter(l10n).help(row.action)
         let texts = TextMetrics.wrap(help, columns: rest, glyphs: model.glyphs).map {
             StyledLine.Span($0, reason == nil ? .menu : .textDim)
         }
         let notice = reason.map { say("screen.notNow", ["reason": $0]) }
         let reasons = notice.map { TextMetrics.wrap($0, columns: rest, glyphs: model.glyphs) } ?? []
-        let bound = names(of: row).joined(separator: " ")
+        let bound = isDigit ? (1...9).text(model.glyphs) : names(of: row).joined(separator: " ")
         let padded = TextMetrics.pad(bound, columns: HelpView.keysWidth - 1)
         let keys = StyledLine.Span(" " + padded, reason == nil ? .hintKey : .textDim, .bold)
         var lines = texts.map { [$0] }

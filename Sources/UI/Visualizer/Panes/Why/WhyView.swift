@@ -20,8 +20,8 @@ struct WhyView: View, ModelLocalizing {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         var paragraphs = paragraphs
-        // In one row a whole short sentence says more than the beginning of a long one.
-        if rect.height == 1, let index = model.explainedRowNumber,
+        // In a few rows, a short sentence stays whole and leaves room for the comparison.
+        if rect.height <= 3, let index = model.explainedRowNumber,
             let whole = paragraphs.firstIndex(where: { $0.isRow })
         {
             paragraphs[whole].text = l10n.fitting(rect.width - 2, buffer.glyphs) {
@@ -67,8 +67,11 @@ struct WhyView: View, ModelLocalizing {
         result += viewModel.bugs.map { WhyParagraph(formatter.injectedBug($0), rank: 2) }
         result.append(
             WhyParagraph(viewModel.causeSentence, .whyCause, rank: viewModel.hasReason ? 2 : 5))
+        let deciding = decidingStep(of: viewModel)
         result += viewModel.steps.enumerated().map { index, step in
-            WhyParagraph(step, number: viewModel.steps.count > 1 ? index + 1 : nil, rank: 4)
+            let rank = index == deciding ? 1 : step.operands.isEmpty && deciding != nil ? 6 : 4
+            return WhyParagraph(
+                step, number: viewModel.steps.count > 1 ? index + 1 : nil, rank: rank)
         }
         if !viewModel.holders.isEmpty {
             let holders = viewModel.holders.joined(separator: "; ")
@@ -87,6 +90,18 @@ struct WhyView: View, ModelLocalizing {
             result.append(WhyParagraph(hint, .hint, rank: 8, startsGroup: true))
         }
         return result
+    }
+
+    /// The last comparison that led to the row's own decision. Later steps are its consequences.
+    private func decidingStep(of viewModel: WhyViewModel) -> Int? {
+        var steps = viewModel.steps[...]
+        if case .fact(let fact) = viewModel.subject.kind {
+            let own = DecisionExplainer(
+                l10n, node: viewModel.subject.node, quorum: model.world.quorum
+            ).step(fact)
+            if let index = steps.firstIndex(of: own) { steps = steps[...index] }
+        }
+        return steps.lastIndex { !$0.operands.isEmpty }
     }
 
     /// The key that goes to the cause or, at an action, the key that replays without it.
@@ -172,17 +187,21 @@ struct WhyPage {
         var left = rows
         var shown: Set<Int> = []
         for index in order {
-            let isFirst = shown.isEmpty
-            guard blocks[index].count <= left || isFirst else { continue }
+            let decides = paragraphs[index].rank == 1 && !paragraphs[index].operands.isEmpty
+            guard blocks[index].count <= left || shown.isEmpty || decides else { continue }
             shown.insert(index)
             left -= min(left, blocks[index].count)
         }
+        let steps = shown.sorted().filter { paragraphs[$0].number != nil }
         let groups = shown.count { paragraphs[$0].startsGroup && $0 > 0 }
         for index in paragraphs.indices where shown.contains(index) {
             if groups <= left, paragraphs[index].startsGroup, !lines.isEmpty {
                 lines.append(StyledLine())
             }
-            lines += blocks[index]
+            // The steps that are left are numbered without gaps.
+            var paragraph = paragraphs[index]
+            paragraph.number = steps.count > 1 ? steps.firstIndex(of: index).map { $0 + 1 } : nil
+            lines += WhyPage.lines(of: paragraph, columns, glyphs)
         }
         lines = Array(lines.prefix(rows))
     }

@@ -1,0 +1,56 @@
+import RaftCore
+import RaftWorld
+
+/// What one page of a walkthrough is about, as the `focus` command names it.
+public struct PageFocus: Hashable, Sendable {
+    /// What a page can show besides each node's role, term and log.
+    package enum Field: String, Sendable, CaseIterable {
+        case timers, votes, ballots, messages, commit, quorum, progress
+        case values, client, config, changes, timeline
+    }
+
+    /// The large headline of the hall layout.
+    package var headline: String?
+    /// The nodes and entries that stand out; nil means all of them.
+    package var nodes: NodeSetReference?
+    package var entries: ClosedRange<LogIndex>?
+    package var fields: Set<Field> = []
+
+    /// The command's arguments in canonical form.
+    var words: [String] {
+        let log = entries.map {
+            "log \($0.lowerBound)" + ($0.count > 1 ? "..\($0.upperBound)" : "")
+        }
+        return [headline?.inQuotes, nodes?.description, log].compactMap { $0 }
+            + Field.allCases.filter(fields.contains).map { $0.rawValue }
+    }
+}
+
+extension TokenReader {
+    /// Parses what follows `focus`.
+    mutating func pageFocus() throws(ParseError) -> PageFocus {
+        var focus = PageFocus()
+        if case .quoted = token?.kind { focus.headline = try text(.text) }
+        while !isAtEnd {
+            if focus.nodes == nil, bareWord.map(TokenReader.looksLikeNodes) == true {
+                focus.nodes = NodeSetReference(try locatedNodeSet().map { $0.item })
+            } else if focus.entries == nil, take("log") {
+                focus.entries = try indexRange()
+            } else {
+                focus.fields.insert(try choice(PageFocus.Field.self))
+            }
+        }
+        return focus
+    }
+
+    /// Parses `4` or `4..10`.
+    private mutating func indexRange() throws(ParseError) -> ClosedRange<LogIndex> {
+        let all = 1...TokenReader.numberLimit
+        var word = try word(.number(.index, in: all))
+        let ends = Quantity.rangeEnds(of: word.text)
+        word.text = ends.low
+        let first = try TokenReader.number(word, .index, in: all)
+        word.text = ends.high ?? ends.low
+        return try first...TokenReader.number(word, .index, in: first...all.upperBound)
+    }
+}

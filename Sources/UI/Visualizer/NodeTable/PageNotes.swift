@@ -1,0 +1,109 @@
+import Localization
+import Narrators
+import RaftSim
+import TerminalUI
+
+/// What a focused page adds to the table: words beside its nodes, and a line below them.
+struct PageNotes: Localizing {
+    let page: FocusedPage
+    let cluster: NodeTableViewModel
+    let axis: LogAxis
+    let l10n: Localizer
+
+    /// The notes on one node, each with its forms from long to short.
+    func notes(on node: NodeState, _ glyphs: Glyphs) -> [[String]] {
+        var notes: [[String]] = []
+        if page.shows(.progress), let known = cluster.progress(of: node.id)?.progress {
+            notes.append(
+                known.match == 0
+                    ? forms("focus.next", ["next": known.next])
+                    : forms("focus.progress", ["match": known.match, "next": known.next]))
+        }
+        if let new = page.newEntries(of: node) {
+            notes.append(forms("focus.appended", ["range": new.text(glyphs)]))
+        }
+        if page.shows(.values), node.isUp, let data = peer(node)?.machine.data, data.count > 0 {
+            notes.append(contents(data).map { say("focus.state", ["pairs": $0]) })
+        }
+        if page.shows(.config), case let members = cluster.members, members.isJoint {
+            notes.append(
+                halves { $0.voters.contains(node.id) }.map { [say("focus.in", ["halves": $0])] }
+                    ?? [])
+        }
+        return notes
+    }
+
+    /// Draws below a log what its snapshot holds, and the entries that it has dropped.
+    func drawRail(of node: NodeState, _ y: Int, on canvas: inout Canvas) {
+        let file = peer(node)?.disk.files.last { $0.position == node.log?.base }
+        if page.shows(.values), let file {
+            let forms = contents(file.data).map { say("focus.snapshot", ["pairs": $0]) }
+            canvas.put(canvas.fitting(forms, axis.end - axis.start), axis.start, y, .text, .bold)
+        }
+        guard page.shows(.changes), let dropped = page.before?.removed(from: node) else { return }
+        let start = axis.left(of: dropped.lowerBound)
+        canvas.put(say("focus.dropped"), before: start - 1, y, .noticeError, .bold)
+        for column in axis.columns where column.isCell && dropped.overlaps(column.indices) {
+            let term = page.before?.before(node.id)?.term(at: column.indices.lowerBound) ?? 0
+            let text = column.width > 3 ? "t\(term)" : "\(term)"
+            canvas.center(text, column.x, column.end, y, .term(term), .bold)
+        }
+    }
+
+    /// Labels the entries that hold a configuration, as Figure 11 of the paper does.
+    func drawConfigurations(_ y: Int, on canvas: inout Canvas) {
+        guard page.shows(.config), let log = cluster.logs.max(by: { $0.last < $1.last })?.status.log
+        else { return }
+        for column in axis.columns where column.isCell {
+            let index = column.indices.lowerBound
+            guard index >= log.firstIndex, index <= log.lastIndex, let change = log[index].change
+            else { continue }
+            let label = say(change.isJoint ? "focus.joint" : "focus.new")
+            canvas.center(label, column.x, column.end, y, .text, .bold)
+        }
+    }
+
+    /// The forms of the line below the table: what the clients were told, or who is a majority.
+    var footnote: [String] {
+        if page.shows(.client) {
+            let requests = cluster.world.requests.records.suffix(5).map { request -> String in
+                let command = CommandFormatter(l10n).short(request.payload)
+                return switch request.answer {
+                case nil: say("focus.waiting", ["command": command])
+                case .result: say("focus.done", ["command": command])
+                default: say("focus.failed", ["command": command])
+                }
+            }
+            return requests.indices.map {
+                say("focus.client", ["requests": requests[$0...].joined(separator: ", ")])
+            }
+        }
+        guard page.shows(.config) else { return [] }
+        guard cluster.members.isJoint else {
+            return [say("focus.voters", ["nodes": l10n.list(cluster.quorum.voters)])]
+        }
+        let sides = cluster.groups.compactMap { side in
+            halves { $0.voters.intersection(side).count >= $0.needed }.map {
+                say("focus.majorityOf", ["nodes": l10n.list(side), "halves": $0])
+            }
+        }
+        return cluster.groups.count > 1 ? [sides.joined(separator: "    ")] : []
+    }
+
+    /// Names the halves of a joint configuration that pass a test; nil if neither does.
+    private func halves(where test: (Majority) -> Bool) -> String? {
+        let names =
+            (cluster.quorum.outgoing.map(test) == true ? [say("focus.old")] : [])
+            + (test(cluster.quorum.incoming) ? [say("focus.new")] : [])
+        return names.isEmpty ? nil : l10n.series(names)
+    }
+
+    private func peer(_ node: NodeState) -> Peer? { cluster.world.node(node.id)?.simulatedPeer }
+
+    private func contents(_ data: KeyValueMap) -> [String] {
+        let pairs =
+            data.count > 8 ? nil : data.pairs.map { CommandFormatter(l10n).pair($0.key, $0.value) }
+        return [pairs?.joined(separator: " "), say("grid.keys", count: data.count)].compactMap(
+            \.self)
+    }
+}

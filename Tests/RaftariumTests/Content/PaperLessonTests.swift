@@ -1,0 +1,127 @@
+import ContentLibrary
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+@testable import raftarium
+
+@Suite("The eight lessons on the paper in a lecture hall")
+struct PaperLessonTests {
+    private static let names = ScenarioLibrary.groups[1].scenarios.map(\.name)
+
+    /// The model on each page, before any question is answered.
+    private func pages(_ name: String) throws -> [Model] {
+        var model = try LessonPresentationTests.model(try #require(ScenarioLibrary.named(name)))
+        model.pin(.hall)
+        return try #require(model.lessonState.script).stops.indices.map { stop in
+            for _ in 0..<3 where model.lessonState.presentation?.stop != stop {
+                model.handle(.pageDown)
+            }
+            return model
+        }
+    }
+
+    private func text(_ model: Model) -> String {
+        var buffer = ScreenBuffer(size: model.size)
+        RootView(model).render(in: buffer.bounds, on: &buffer)
+        return buffer.text
+    }
+
+    @Test(
+        "on every page, crashing the leader starts an election within five seconds",
+        arguments: names)
+    func crash(_ name: String) throws {
+        for (number, var model) in try pages(name).enumerated() {
+            let (place, before) = (model.history.place, model.world.states)
+            let hadLeader = model.world.leader != nil
+            // Without a leader, crash the node that is closest to becoming one.
+            let candidate =
+                model.world.states.first { $0.role == .candidate }
+                ?? model.world.states.first(where: \.isUp)
+            model.trigger(.fault, at: try #require(model.world.leader ?? candidate?.id))
+            model.handle(.character(" "))
+            var hasElection = false
+            for _ in 0..<50 where !hasElection {
+                model.elapse(microseconds: 100_000)
+                hasElection = zip(model.world.states, before).contains {
+                    $0.role == .candidate && $0.term != $1.term
+                        || $0.role == .leader && $1.role == .candidate
+                }
+            }
+            let screen = text(model)
+            // A dead candidate's requests still arrive, and restart the others' timers.
+            let hasReason = !hadLeader && screen.contains("election timer expires first")
+            #expect(
+                hasReason || hasElection && screen.contains(/candidate|wins/),
+                "page \(number + 1)\n\(screen)")
+            model.handle(.pageDown)
+            #expect(model.history.place == place)
+        }
+    }
+
+    @Test("every page has its headline and its whole caption, and nothing moves", arguments: names)
+    func layout(_ name: String) throws {
+        let pages = try pages(name)
+        for model in pages {
+            let headline = BigText.capitals(try #require(model.focusedPage?.focus.headline))
+            #expect(BigText.canShow(headline, .unicode) && BigText.width(headline) < 80)
+            let shown = text(model).split(whereSeparator: \.isWhitespace)
+            #expect(
+                Set(model.captions.flatMap { $0.text.split(separator: " ") }).subtracting(shown)
+                    == [])
+        }
+        for (width, height) in [(80, 24), (100, 30)] {
+            for arrangement in [Arrangement.hall, .rows] {
+                let positions = try pages.map { page -> [Int?] in
+                    var model = page
+                    model.size = TerminalUI.Size(width: width, height: height)
+                    model.pin(arrangement)
+                    let layout = try #require(model.layout)
+                    let table = try #require(NodeTableView(model, layout))
+                    return model.world.nodes.map { table.point(of: $0.id)?.y }
+                        + [
+                            table.axis?.start, table.axis?.end, layout.legend.y,
+                            layout.rect(of: .history)?.y,
+                        ]
+                }
+                #expect(Set(positions).count == 1, "\(width) \(arrangement)")
+            }
+        }
+    }
+
+    @Test(
+        "a page shows what its caption says",
+        arguments: [
+            ("one-command", 2, "x=5 waiting"), ("figure-8", 10, "x=2 never confirmed"),
+            ("figure-7", 7, "nextIndex 10"), ("figure-7", 9, "dropped  2  2  2  3  3  3  3  3"),
+            ("two-at-once", 3, "  C-old,new\n"),
+            ("two-at-once", 4, "n3 n4 n5: a majority of C-old"),
+            ("install-snapshot", 3, "snapshot: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),
+            ("split-vote", 10, "time with no leader"),
+        ])
+    func evidence(name: String, page: Int, words: String) throws {
+        #expect(text(try pages(name)[page - 1]).contains(words))
+    }
+
+    @Test("an experiment shows everything, explains its events, ticks, and can be undone")
+    func experiment() throws {
+        var model = try pages("one-command")[3]
+        let page = text(model)
+        #expect(!page.contains("applied"))
+        model.handle(.character("x"))
+        model.clearNotice()
+        for words in ["n2 crashes", "applied", "pgdn resume lesson", "u undo"] {
+            #expect(text(model).contains(words))
+        }
+        let time = model.world.now
+        model.handle(.character("."))
+        #expect(model.isExperimenting && model.world.now > time)
+        for key in [Key.pageDown, .pageUp, .home, .character("u")] {
+            var model = model
+            model.handle(key)
+            model.clearNotice()
+            #expect(key == .home ? model.isOnScript : text(model) == page, "\(key)")
+        }
+    }
+}
