@@ -103,11 +103,12 @@ struct StaticExportTests {
 
     @Test("a transcript has no names of rules, no default arguments, and no backward range")
     func readable() throws {
-        let script = try ExportSourceTests.script(
+        var script = try ExportSourceTests.script(
             "cluster nodes=3 start=5/5\nmark a\nrun until leader\ncrash n1 keep=0")
+        script.catalog = script.catalog.withoutIDs
         let text = Transcript.text(script, span: script.whole)
         #expect(text.contains("log empty; compacted 1..5") && text.contains("command: crash n1\n"))
-        #expect(!text.contains(Rule.campaignAfterSilence.name))
+        #expect(!text.contains(Rule.campaignAfterSilence.name) && !text.contains(/\bm\d/))
     }
 
     @Test("the label of a lost message stays between the lanes")

@@ -231,3 +231,18 @@ package enum ExportError: Error, Hashable, Sendable {
         case noBranch(among: [String])
     }
 }
+
+extension MessageCatalog {
+    /// The same messages for a reader, who has no prompt at which to type an ID such as `m7`.
+    package var withoutIDs: MessageCatalog {
+        let endings: KeyValuePairs<String, String> = [
+            " m": " #", "(m": "(message #", "transfer s": "transfer ", "request r": "request ",
+        ]
+        return mapped { text in
+            guard let (old, new) = endings.first(where: { text.hasSuffix($0.key) }) else {
+                return text == "m" ? "message #" : text
+            }
+            return text.dropLast(old.count) + new
+        }
+    }
+}

@@ -240,9 +240,10 @@ function drawNode(frame, node, time, place, columns) {
 function drawIndexes(node, place, left, line) {
   const style = { class: 'indexes soft' };
   if (place.row >= 56) return word(left, line.top + line.height + 11, 11, escaped(node.indexes), style);
-  const room = place.width - left - (node.role.length + 9) * 7.5 - (node.ballots + node.clients).length * 7;
-  const [text, size] = [escaped(node.indexes), Math.min(11, room / (node.indexes.length * 0.55))];
-  return size < 7 ? '' : word(place.width - 2, line.top - 5, size, text, { ...style, 'text-anchor': 'end' });
+  const taken = (node.role.length + 8) * 8 + (node.ballots + node.clients).length * 7;
+  if (left + taken + 48 > place.width) return '';
+  return node.indexes.split(', ').map((text, row) => word(
+    place.width - 2, line.top - 11 + 9 * row, 9, escaped(text), { ...style, 'text-anchor': 'end' })).join('');
 }
 
 // Draws a block for the compacted entries, and an ellipsis for those that there is no room for.

@@ -94,7 +94,7 @@ struct PaperLessonTests {
         "a page shows what its caption says",
         arguments: [
             ("one-command", 2, "x=5 waiting"), ("figure-8", 10, "x=2 never confirmed"),
-            ("figure-7", 7, "nextIndex 10"), ("figure-7", 9, "dropped  2  2  2  3  3  3  3  3"),
+            ("figure-7", 7, "nextIndex 10"), ("figure-7", 9, "2  2  2  3  3  3  3  3 ◄ dropped"),
             ("two-at-once", 3, "  C-old,new\n"),
             ("two-at-once", 4, "n3 n4 n5: a majority of C-old"),
             ("install-snapshot", 3, "snapshot: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),

@@ -13,7 +13,7 @@ struct HeadlineTests {
         arguments: [
             (
                 "run 1ms", "No leader. n3's election timer expires first.",
-                "it will then ask the others for their votes"
+                "a node that times out asks the others for their votes"
             ),
             (
                 "timers align\nrun 110ms", "No leader. 5 nodes will time out together.",
@@ -31,7 +31,7 @@ struct HeadlineTests {
             (led + "propose n3 put x 1", "x=1 is not committed yet", "it has 0 of 3 req"),
             (
                 led + "propose n3 put x 1\nrun until committed 2", "n3 commits entry 2",
-                "it is on disk at"
+                "the entry is on disk at"
             ),
             // A past event stops being news after two heartbeats; an ongoing condition does not.
             (led + "run 200ms\ncrash n1", "n1 crashes", "it keeps what is on its disk"),

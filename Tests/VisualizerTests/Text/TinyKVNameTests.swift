@@ -26,12 +26,12 @@ struct TinyKVNameTests {
     @Test("the local messages name their steps, and change nothing else")
     func localMessages() {
         let (lab, paper) = (Self.model(words: "tinykv"), Self.model(words: "paper"))
-        let named = Self.rows(of: lab).filter { $0.contains(" (Msg") }
+        let named = Self.rows(of: lab).filter { $0.contains(", via Msg") }
         #expect(
             named == [
-                "n1 is told to start an election and becomes a candidate in term 1 (MsgHup)",
-                "n1 sends heartbeats in term 1 (MsgBeat)",
-                "the command x=1 is proposed at n1 (MsgPropose)",
+                "n1 is told to campaign and becomes a candidate in term 1, via MsgHup",
+                "n1 sends heartbeats in term 1, via MsgBeat",
+                "a client asks n1 to set x to 1, via MsgPropose",
             ])
         #expect(!Self.rows(of: paper).contains { $0.contains("Msg") })
         #expect(lab.world.digest == paper.world.digest)

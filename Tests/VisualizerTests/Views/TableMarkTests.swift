@@ -107,9 +107,9 @@ struct TableMarkTests {
         model.clearNotice()
         let shown = screen(of: model).text
         #expect(shown.contains("nothing has happened yet"))
-        #expect(shown.contains("■■· election timer") && shown.contains("space play"))
+        #expect(model.layout?.legend.isEmpty == false && shown.contains("space play"))
         press("K1", on: &model)
         let hidden = screen(of: model).text
-        #expect(!hidden.contains("■■· election timer") && !hidden.contains("space play"))
+        #expect(model.layout?.legend.isEmpty == true && !hidden.contains("space play"))
     }
 }

@@ -71,8 +71,10 @@ struct WhyTests {
                     place += block.count
                     count += 1
                 }
-                // Only a first sentence that is longer than the pane may be truncated.
-                #expect(place == lines.count || (count == 0 && lines.count == rows))
+                // Only the first sentence and the deciding comparison may be truncated.
+                let hasComparison = paragraphs.contains { $0.rank == 1 && !$0.operands.isEmpty }
+                #expect(
+                    place == lines.count || count <= (hasComparison ? 1 : 0) && lines.count == rows)
             }
         }
     }

@@ -58,6 +58,8 @@ struct Presentation: Sendable {
         guard var focus = script.page(nextStopIndex)?.focus else { return nil }
         (focus.headline, focus.nodes, focus.entries) = (nil, nil, nil)
         if isPlaying, !focus.fields.contains(.ballots) { focus.fields.insert(.messages) }
+        // Timers that the class was watching stay until they have run out.
+        if stop.flatMap(script.page)?.shows(.timers) == true { focus.fields.insert(.timers) }
         return FocusedPage(focus: focus)
     }
 

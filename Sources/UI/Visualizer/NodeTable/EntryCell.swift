@@ -36,7 +36,8 @@ struct EntryCell {
         canvas.symbols.formUnion([.term, LegendSymbol(state)])
         for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
         var (left, right) = (x, end)
-        if let (open, close) = brackets(canvas), end - x > 1 {
+        // Half a pair of square brackets is hard to read, and a cell that is not solid says enough.
+        if let (open, close) = brackets(canvas), end - x > (state == .stored ? 2 : 1) {
             // Where both brackets do not fit beside the term, the closing one is enough.
             if end - x >= number.count + 2 {
                 canvas.put(open, at: x, y, style, attributes)

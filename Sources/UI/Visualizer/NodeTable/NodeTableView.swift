@@ -77,7 +77,9 @@ struct NodeTableView: ModelLocalizing {
         if let page, ballots == nil || !page.shows(.messages) {
             // Ballots and wires take turns in the same room, so the cells keep their width.
             let all = NodeTableColumns.wires(in: rect.width)
-            (preferred, usual, minimum) = (all.preferred, all.usual + 4, BallotColumns.narrowest)
+            (preferred, usual, minimum) = (
+                all.preferred, all.preferred * 2 / 3, BallotColumns.narrowest
+            )
             widths = page.shows(.messages) ? [preferred, usual] : [0]
         } else if let ballots, limit > min(6, minimum) + BallotColumns.narrowest {
             (grid, widths) = (ballots.widths, widths + [minimum])
@@ -211,7 +213,7 @@ struct NodeTableView: ModelLocalizing {
             for span in spans {
                 let area = Rect(x: span.lowerBound, y: y, width: span.count, height: height)
                 buffer.mapStyles(area.intersection(rect)) {
-                    [.background, .border].contains($0) ? $0 : .logApplied
+                    [.background, .border].contains($0) ? $0 : .textDim
                 }
             }
         }

@@ -20,7 +20,7 @@ struct PageNotes: Localizing {
                     : forms("focus.progress", ["match": known.match, "next": known.next]))
         }
         if let new = page.newEntries(of: node) {
-            notes.append(forms("focus.appended", ["range": new.text(glyphs)]))
+            notes.append(forms("focus.appended", count: new.count, ["range": new.text(glyphs)]))
         }
         if page.shows(.values), node.isUp, let data = peer(node)?.machine.data, data.count > 0 {
             notes.append(contents(data).map { say("focus.state", ["pairs": $0]) })
@@ -41,8 +41,8 @@ struct PageNotes: Localizing {
             canvas.put(canvas.fitting(forms, axis.end - axis.start), axis.start, y, .text, .bold)
         }
         guard page.shows(.changes), let dropped = page.before?.removed(from: node) else { return }
-        let start = axis.left(of: dropped.lowerBound)
-        canvas.put(say("focus.dropped"), before: start - 1, y, .noticeError, .bold)
+        let label = "\(canvas.glyphs.arrowLeft) \(say("focus.dropped"))"
+        canvas.put(label, axis.right(of: dropped.upperBound), y, .noticeError, .bold)
         for column in axis.columns where column.isCell && dropped.overlaps(column.indices) {
             let term = page.before?.before(node.id)?.term(at: column.indices.lowerBound) ?? 0
             let text = column.width > 3 ? "t\(term)" : "\(term)"

@@ -28,7 +28,7 @@ package struct RootView: View {
             LargeHeadline(model: model.pictured).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)
         }
-        if model.focusedPage != nil { NodeTableView(model, layout)?.recede(on: &buffer) }
+        if model.focusedPage != nil { NodeTableView(model.pictured, layout)?.recede(on: &buffer) }
         SourceView(model: model).render(layout, on: &buffer)
         renderOverlay(in: rect, on: &buffer)
         BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)

@@ -74,9 +74,10 @@ struct StatusLine: View, ModelLocalizing {
     /// the rule set, except that the speed's full form matters more than the default rules.
     private func settings(within room: Int, _ canvas: Canvas) -> [StyledLine.Span] {
         guard model.focusedPage == nil || model.playback.isPlaying else { return [] }
-        let speeds =
-            model.player.isSkipping
-            ? forms("rows.fastForward") : SpeedFormatter(l10n).slowdowns(model.divisor)
+        if model.player.isSkipping {
+            return [StyledLine.Span(canvas.fitting(forms("rows.fastForward"), room - 2), .text)]
+        }
+        let speeds = SpeedFormatter(l10n).slowdowns(model.divisor)
         let speed = speeds.map { StyledLine.Span($0, .textDim) }
         guard let rules = model.world.ruleSet else { return [speed[0]] }
         let name = StyledLine.Span(

@@ -100,6 +100,10 @@ struct WhyView: View, ModelLocalizing {
                 l10n, node: viewModel.subject.node, quorum: model.world.quorum
             ).step(fact)
             if let index = steps.firstIndex(of: own) { steps = steps[...index] }
+            // A victory only restates the count before it.
+            if case .election(.roleChanged(let change)) = fact, change.to == .leader {
+                steps = steps.dropLast()
+            }
         }
         return steps.lastIndex { !$0.operands.isEmpty }
     }
@@ -192,16 +196,12 @@ struct WhyPage {
             shown.insert(index)
             left -= min(left, blocks[index].count)
         }
-        let steps = shown.sorted().filter { paragraphs[$0].number != nil }
         let groups = shown.count { paragraphs[$0].startsGroup && $0 > 0 }
         for index in paragraphs.indices where shown.contains(index) {
             if groups <= left, paragraphs[index].startsGroup, !lines.isEmpty {
                 lines.append(StyledLine())
             }
-            // The steps that are left are numbered without gaps.
-            var paragraph = paragraphs[index]
-            paragraph.number = steps.count > 1 ? steps.firstIndex(of: index).map { $0 + 1 } : nil
-            lines += WhyPage.lines(of: paragraph, columns, glyphs)
+            lines += blocks[index]
         }
         lines = Array(lines.prefix(rows))
     }
