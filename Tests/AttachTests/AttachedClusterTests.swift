@@ -147,6 +147,21 @@ struct AttachedClusterTests {
         }
     }
 
+    @Test("abandoned runs are replaced, but not without end", arguments: [(2, 10, 10), (8, 5, 35)])
+    func abandonedRuns(period: Int, finished: Int, abandoned: Int) throws {
+        var nodes = ScriptedCluster()
+        try nodes.run("recover")
+        let failure = try #require(nodes.cluster.failure)
+        let excused = FailingSchedule(Schedule(AttachSetup()), failure, in: nodes.cluster)
+        var tally = FuzzTally(runs: 10, keepsGoing: false)
+        while let number = tally.claim() {
+            let finishes = (number + 1).isMultiple(of: period)
+            tally.add(AttachFuzzer.Run(excused: finishes ? nil : excused), number: number)
+        }
+        #expect((tally.runCount, tally.abandonedCount) == (finished, abandoned))
+        #expect(tally.isConclusive == (finished == 10))
+    }
+
     @Test("a long backlog of messages is not an endless exchange")
     func backlog() throws {
         var nodes = ScriptedCluster()

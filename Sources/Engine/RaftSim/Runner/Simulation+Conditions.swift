@@ -9,33 +9,46 @@ extension Simulation {
         answer(condition, since: before) == true
     }
 
+    /// - Parameter readsPlaceholders: whether to treat an observed cluster like a simulated one.
     /// - Returns: nil if the answer depends on something unknown.
-    package func answer(_ condition: Condition, since before: SentCounts) -> Bool? {
-        condition.combine { unknowns(in: $0).isEmpty ? test($0, since: before) : nil }
+    package func answer(
+        _ condition: Condition, since before: SentCounts, readsPlaceholders: Bool = false
+    ) -> Bool? {
+        // No closures here: each would copy the world, at every step of `run until`.
+        switch condition {
+        case .not(let inner):
+            return answer(inner, since: before, readsPlaceholders: readsPlaceholders).map(!)
+        case .and(let parts), .or(let parts):
+            let deciding: Bool = if case .or = condition { true } else { false }
+            var result: Bool? = !deciding
+            for part in parts {
+                let own = answer(part, since: before, readsPlaceholders: readsPlaceholders)
+                if own == deciding { return deciding }
+                if own == nil { result = nil }
+            }
+            return result
+        default:
+            let readsPeers = readsPlaceholders || !isObserved
+            guard readsPeers || unknowns(in: condition).isEmpty else { return nil }
+            return test(condition, since: before, readsPeers)
+        }
     }
 
     /// Whether a line of a script passes. Recordings that are not strict may have lines that were
     /// accepted by reading placeholders, and those must still open.
     func accepts(_ condition: Condition, since before: SentCounts, isWritten: Bool) -> Bool {
-        if holds(condition, since: before) { return true }
-        guard isWritten, isObserved, !setup.isStrict else { return false }
-        let formerAnswer = condition.combine { part in
-            switch part {
-            case .violation: false
-            case .committed(let index): peersHaveCommitted(index)
-            default: test(part, since: before, comparesDigests: true)
-            }
-        }
-        return formerAnswer == true
+        holds(condition, since: before)
+            || isWritten && isObserved && !setup.isStrict
+                && answer(condition, since: before, readsPlaceholders: true) == true
     }
 
     /// Tests a condition whose values are known.
     private func test(
-        _ condition: Condition, since before: SentCounts, comparesDigests: Bool = false
+        _ condition: Condition, since before: SentCounts, _ readsPeers: Bool
     ) -> Bool {
         switch condition {
         case .not, .and, .or: holds(condition, since: before)
-        case .violation: violation != nil || missteps.contains { !$0.isDoubtful }
+        case .violation: readsPeers ? violation != nil : missteps.contains { !$0.isDoubtful }
         case .sent(let kind): network.sentByKind[kind] > before[kind]
         case .quiet:
             network.isEmpty && nodes.allSatisfy { !$0.isUp || $0.simulatedPeer?.isAtRest != false }
@@ -52,17 +65,17 @@ extension Simulation {
                 ?? false
         case .alive(let node, let isAlive): status(of: node)?.isAlive == isAlive
         case .committed(let index):
-            isObserved ? lastCommitted.index >= index : peersHaveCommitted(index)
+            readsPeers ? peersHaveCommitted(index) : lastCommitted.index >= index
         case .applied(let index, let subset):
             statuses(of: subset).allSatisfy { $0.applied >= index }
-        case .agree: liveNodesAgree(comparesDigests)
+        case .agree: liveNodesAgree(readsPeers)
         case .value(let key, let equality, let value, let subset):
             values(of: key, on: subset).allSatisfy { [expected = value.bytes] in
                 equality.holds($0, expected)
             }
         case .noValue(let key, let subset): values(of: key, on: subset).allSatisfy { $0 == nil }
         case .logsEqual(let one, let other):
-            isSameLog(status(of: one), status(of: other), comparesDigests)
+            isSameLog(status(of: one), status(of: other), readsPeers)
         }
     }
 
@@ -77,12 +90,12 @@ extension Simulation {
         return quorum.isReached(by: NodeSet(holders))
     }
 
-    private func liveNodesAgree(_ comparesDigests: Bool) -> Bool {
+    private func liveNodesAgree(_ readsPeers: Bool) -> Bool {
         let live = nodes.filter({ $0.isUp }).map(NodeStatus.init)
         guard let first = live.first else { return false }
         // A node that is still loading a snapshot has not applied any of it yet.
         return live.allSatisfy {
-            isSameLog($0, first, comparesDigests) && $0.applied == first.applied
+            isSameLog($0, first, readsPeers) && $0.applied == first.applied
         }
             && nodes.allSatisfy { !$0.isUp || $0.simulatedPeer?.raft.holdsApply != true }
             && (setup.engine == .first || !isSendingSnapshots)
@@ -100,11 +113,11 @@ extension Simulation {
     }
 
     /// Whether two logs match and end at the same entry; one may be compacted further.
-    private func isSameLog(_ one: NodeStatus?, _ other: NodeStatus?, _ comparesDigests: Bool)
+    private func isSameLog(_ one: NodeStatus?, _ other: NodeStatus?, _ readsPeers: Bool)
         -> Bool
     {
         guard let one = one?.log, let other = other?.log else { return false }
-        if comparesDigests || !isObserved {
+        if readsPeers {
             return one.last == other.last
                 && one.digest(at: one.lastIndex) == other.digest(at: other.lastIndex)
         }
@@ -227,26 +240,6 @@ extension History {
 }
 
 extension Condition {
-    /// Combines the answers for its parts, where nil is unknown: `false and nil` is false, `true or
-    /// nil` is true, and anything else with nil is nil.
-    fileprivate func combine(_ answer: (Condition) -> Bool?) -> Bool? {
-        func first(_ deciding: Bool, in parts: [Condition]) -> Bool? {
-            var result: Bool? = !deciding
-            for part in parts {
-                let own = part.combine(answer)
-                if own == deciding { return deciding }
-                if own == nil { result = nil }
-            }
-            return result
-        }
-        return switch self {
-        case .not(let inner): inner.combine(answer).map { !$0 }
-        case .and(let all): first(false, in: all)
-        case .or(let any): first(true, in: any)
-        default: answer(self)
-        }
-    }
-
     /// Roughly how many node lookups one test takes; a large value counts as several.
     var cost: Int {
         switch self {

@@ -15,6 +15,7 @@ package struct SourcePhrases {
     package var endOfRecord: MessageKey?
     package var noAnswer: MessageKey = "seen.noAnswer"
     package var answerElsewhere: MessageKey = "notice.answerSeen"
+    package var cannotEdit: MessageKey = "refusal.onlyWatched"
     package var nothingToShorten: MessageKey = "shorten.noStory"
 
     fileprivate init(for source: ClusterSource) {
@@ -31,6 +32,7 @@ package struct SourcePhrases {
             noTimer = "live.ownTimer"
             endOfRecord = "live.recordingEnds"
             noAnswer = "live.noAnswer"
+            cannotEdit = "whatIf.needsCode"
         case .log:
             forecast = "seen.nowBelowIsWhat"
             endOfRecord = "seen.logEnds"

@@ -32,10 +32,8 @@ extension Action {
     /// Why the action is disabled right now; nil if it is enabled.
     package func disabledReason(in model: Model) -> String? {
         if let reason = model.live?.refusal(of: self, model.l10n) { return reason }
-        if let reason = model.world.commandRefusal, model.live == nil, row.group == .cluster,
-            self != .menu
-        {
-            return ErrorFormatter(model.l10n).message(reason)
+        if row.group == .cluster, self != .menu, !model.takesCommands {
+            return ErrorFormatter(model.l10n).message(InputRefusal.onlyWatched)
         }
         let command = model.runner.forbidden.isEmpty ? nil : command(in: model)
         return command?.forbiddenReason(in: model)
@@ -101,10 +99,10 @@ private struct Availability: ModelLocalizing {
     }
 
     private var reasonToEdit: String? {
-        let (history, isAttached) = (model.history, model.world.source.isAttached)
+        let history = model.history
         if action == .whatIf {
             let hasText = model.runner.narration.contains { $0.narration.removableText != nil }
-            return hasText || isAttached || !history.journal.isEmpty
+            return hasText || model.world.source.isAttached || !history.journal.isEmpty
                 ? nil : say("whatIf.nothingYet")
         }
         let entry = action == .edit ? model.entryToEdit : model.selectedEntry
@@ -114,8 +112,7 @@ private struct Availability: ModelLocalizing {
         } else if entry == nil || entry?.narrated != nil {
             return entry == nil ? say("whatIf.selectOne", ["key": l10n.key(.whatIf)]) : nil
         }
-        guard model.live == nil, let refusal = model.world.commandRefusal else { return nil }
-        return isAttached ? say("whatIf.needsCode") : ErrorFormatter(l10n).message(refusal)
+        return model.takesCommands ? nil : say(model.world.source.phrases.cannotEdit)
     }
 
     private var reasonToInspect: String? {
@@ -130,8 +127,8 @@ private struct Availability: ModelLocalizing {
     /// After an invariant is violated, the simulation stays stopped until the user overrules that.
     private var reasonToAdvance: String? {
         // In a recording of attached code, nobody can continue.
-        let canContinue = model.live != nil || !model.world.isObserved
-        let isStopped = model.world.verdict.isStopped && canContinue && model.history.isAtTip
+        let isStopped =
+            model.world.verdict.isStopped && model.takesCommands && model.history.isAtTip
         if action == .overrule {
             return isStopped ? nil : say("disabled.noInvariantIsBroken")
         }

@@ -79,5 +79,8 @@ package struct CommandRunner: Sendable {
 }
 
 extension Model {
+    /// False for a log, and for a recording of attached code.
+    var takesCommands: Bool { commands.canRun(in: world) }
+
     package var commands: CommandRunner { CommandRunner(attached: live?.nodes, l10n: l10n) }
 }
