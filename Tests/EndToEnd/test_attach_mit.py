@@ -551,6 +551,17 @@ def test_an_old_go_is_named_before_anything_is_built(program, folder):
         ),
         ("quorum-is-everyone", "crash n2; timeout n1; settle; why not", "not made it leader yet"),
         (
+            "quorum-is-everyone",
+            "crash n3; timeout n1; settle; run until n2.role == candidate; why",
+            "your code had not made it leader",
+        ),
+        ("", "isolate n3; run 200ms; nodes", "n3 cannot reach a majority"),
+        (
+            "",
+            "propose n3 put x 1; settle" + "; why" * 3,
+            "In a replay without 'propose n3 x=1'",
+        ),
+        (
             "round-waits-for-replies",
             "crash n2; run until n1.role == candidate; why",
             "your code sent n1 no heartbeat",

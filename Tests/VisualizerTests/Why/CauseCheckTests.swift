@@ -78,6 +78,15 @@ struct CauseCheckTests {
         #expect(page(model).contains("left out too: n2 crashes"))
     }
 
+    @Test("an election that the voters ignored leads to what started it")
+    func ignoredElection() throws {
+        var model = try chain(
+            "set checkquorum=on; cut n1 -> n3; campaign n3; run until n3.term == 3",
+            from: "n3 times out")
+        model.finishCheck()
+        #expect(model.selectedEntry != nil && page(model).contains("n3 is told to start"))
+    }
+
     @Test("the winner of a close race owes it to chance")
     func chance() throws {
         var model = try chain("campaign n2; run 1ms; campaign n3; run 40ms", from: "wins a")

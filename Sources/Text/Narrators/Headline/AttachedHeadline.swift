@@ -23,9 +23,12 @@ struct AttachedHeadline: Localizing {
             }
             return headline
         }
-        let state =
+        var state =
             stateClaim.map(headline(ofState:))
             ?? Headline(text: ObservedNarrator(l10n).leadership(world))
+        if state.more.isEmpty, let leader = world.leader, !world.reachesMajority(leader) {
+            state.more = say("live.noMajority", ["node": leader])
+        }
         guard let change = step.last(where: { $0.kind.isPlainNews }) else { return state }
         return Headline(
             text: EventNarrator(l10n).sentence(change.kind, at: change.node), more: state.text)

@@ -470,13 +470,15 @@ extension Event {
         return loss == .linkCut || loss == .receiverDown ? cause : number
     }
 
-    /// Whether a voter refuses a candidate, or the request or the reply is lost.
+    /// Whether a voter refuses or ignores a candidate, or the request or the reply is lost.
     fileprivate func withholds(_ voter: NodeID, from candidate: NodeID) -> Bool {
         switch kind {
         case .network(.lost(_, .vote, candidate, voter, _)),
             .network(.lost(_, .voteResponse, voter, candidate, _)):
             return true
-        case .fact(.election(.voteRefused(_, _, _, candidate, _, _, false))): return node == voter
+        case .fact(.election(.voteRefused(_, _, _, candidate, _, _, false))),
+            .fact(.election(.voteIgnored(candidate, _, _, _, false))):
+            return node == voter
         default: return false
         }
     }
@@ -507,6 +509,8 @@ extension Event {
         switch kind {
         case .network(.delivered(_, let kind, _)): kind.isFromLeader
         case .fact(.election(.voteGranted)), .timer(.electionTimedOut), .observed(.started): true
+        // If a node's log is unknown, this is the only report of its vote.
+        case .observed(.voted): true
         default: roleChange.map { $0.isStepDown && $0.leader == .none } == true
         }
     }
@@ -515,6 +519,7 @@ extension Event {
 
     fileprivate func castsVote(at voter: NodeID, in term: Term) -> Bool {
         if case .fact(.election(.voteGranted(_, _, term, _, false))) = kind { return node == voter }
+        if case .observed(.voted(_, term)) = kind { return node == voter }
         return node == voter && roleChange.map { $0.to == .candidate && $0.term == term } == true
     }
 }

@@ -129,6 +129,7 @@ extension Model {
             ?? WhyEffect(
                 link.subject, moves: moves(ofRow: explained).upperBound,
                 in: player.world(ofRow: explained))
+        effect.narrow(to: link.subject, in: player.world(ofRow: explained))
         if story.events[story.rows[explained].events.lowerBound].kind.isElectionTimeout {
             effect.followsTimeout = true
         }

@@ -11,8 +11,8 @@ struct WhyEffect: Sendable {
     private(set) var isAbsence = false
     /// Whether the chain passes through an election timeout, which any node could have had.
     var followsTimeout = false
-    private let signature: Signature
-    private let command: [UInt8]?
+    private var signature: Signature
+    private var command: [UInt8]?
     private let electionTimeout: Duration
 
     /// An event without the numbers that differ between runs.
@@ -41,6 +41,15 @@ struct WhyEffect: Sendable {
             Event(step: history.stepCount, time: history.world.now, node: node, kind: .fact(fact)),
             moves: history.moves, in: history.world)
         isAbsence = true
+    }
+
+    /// All acknowledgments look alike, so one is recognized by the append that it reports.
+    mutating func narrow(to cause: Event, in world: @autoclosure () -> Simulation) {
+        guard case .network(.delivered(_, .appendResponse, cause.node)) = event.kind,
+            signature.entries == nil, Self.signature(of: cause).kind == "append"
+        else { return }
+        let append = WhyEffect(cause, moves: moves, in: world())
+        (signature, command) = (append.signature, append.command)
     }
 
     var isViolation: Bool { event.kind.isViolation || event.kind.finding != nil }
