@@ -100,6 +100,19 @@ def test_the_animation_jumps_over_an_omitted_idle_stretch(page, program, module_
     assert not [moment for moment in times if 3_000 < moment < 27_000]
 
 
+def test_a_comparison_states_the_outcome_and_shows_both_sides(page, program, module_folder):
+    file = module_folder / "comparison.html"
+    text = "raftarium 1\ncluster nodes=3 seed=7\nrun 400ms\n"
+    text += 'branch "down" from "main" at 40\ncrash leader\n'
+    program.output("export", "-", "--html", file, "--compare", "main", input=text)
+    page.open(f"file://{file}")
+    assert "In the original, n2 stays leader." in page.run("document.body.innerText")
+    page.open(f"file://{file}#embed&at=99")
+    page.until("!!document.querySelector('.sides')")
+    assert "term 2" not in page.text(".sides > :first-child")
+    assert "term 2" in page.text(".sides > :last-child")
+
+
 def test_keys_step_through_the_run(page):
     page.visit(PLAYER)
     # The player opens at the first event, because position 0 shows nothing.

@@ -107,6 +107,18 @@ struct ComparisonViewTests {
         #expect(app.answer("why").joined().contains("n3 is isolated"))
     }
 
+    @Test("a write that was committed before the change is not said to be missing")
+    func repeatedWrite() {
+        let (start, put) = ("campaign n1\nrun 40ms\n", "propose n1 put x 1\nrun 40ms\n")
+        var model = modelAfter(start + put + put, nodes: 3)
+        press("=jj-", on: &model)
+        #expect(screen(of: model).text.contains("the later x=1 never reaches a log"))
+        // The crash loses the reply, so the client retries.
+        model = modelAfter(start + "client c1 put x 1\nrun until committed 2\ncrash n1", nodes: 3)
+        press("=jj-", on: &model)
+        #expect(screen(of: model).text.contains("Without the crash of n1, n1 stays leader."))
+    }
+
     @Test("s extends a run that has not settled")
     func unsettled() throws {
         var model = modelAfter("campaign n1\nrun 40ms\ncrash n1\ncrash n2", nodes: 3)

@@ -56,6 +56,8 @@ struct RunSummary: Sendable {
     private var floor: LogIndex = 0
     /// What the user told clients to send. A workload's requests are not the user's.
     private var requests: Set<[KeyValueCommand.Operation]> = []
+    /// The stamps of the writes that the logs hold as committed at the fork, by name.
+    private var earlier: [String: Set<RequestStamp?>] = [:]
 
     init(of history: History, fork: Int, _ l10n: Localizer) {
         (self.fork, moves, formatter) = (fork, max(0, fork - 200), CommandFormatter(l10n))
@@ -67,6 +69,10 @@ struct RunSummary: Sendable {
         noteRoles(in: history.world, at: history.world.now)
         history.go(toMove: fork, clock: .start)
         floor = history.world.lastCommitted.index
+        let committed: [Entry] = history.world.states.compactMap(\.log)
+            .flatMap { $0.entries(from: $0.firstIndex) }
+            .filter { history.world.fate(of: $0.position).isCommitted }
+        for old in committed.compactMap(write) { earlier[old.name, default: []].insert(old.stamp) }
         for state in history.world.states { noteLog(of: state, at: history.world.now) }
         _ = decideWrites(at: .none, in: history.world)
     }
@@ -178,6 +184,11 @@ struct RunSummary: Sendable {
         // Attached code has only labels: `?x` is a read, and `gc` a compaction.
         guard !entry.isNoOp, entry.change?.isLeave != true, name != "gc", name.first != "?" else {
             return nil
+        }
+        if let stamps = earlier[name] {
+            // A client's retry is the same write, and both branches have committed it.
+            if let stamp = command?.stamp, stamps.contains(stamp) { return nil }
+            name = formatter.l10n.say("comparison.repeated", ["write": name])
         }
         return Write(name: name, position: entry.position, stamp: command?.stamp)
     }
