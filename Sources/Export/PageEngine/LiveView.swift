@@ -20,7 +20,9 @@ struct LiveView {
         json.field("headline", TextMetrics.escaped(headline.text))
         json.field("more", TextMetrics.escaped(headline.more))
         json.field("isBroken", headline.isViolation)
-        let news = world.access.flatMap { HeadlineTopic.newest(in: history.events, of: world, $0) }
+        let news = access(to: world).flatMap {
+            HeadlineTopic.newest(in: history.events, of: world, $0)
+        }
         json.field("news", news?.event.number ?? 0)
         json.array("forbidden", of: cluster.runner.forbidden) { $0.value($1) }
         json.array("goals", of: cluster.goals) { json, goal in
@@ -31,6 +33,9 @@ struct LiveView {
             }
         }
     }
+
+    /// Swift 6.3's optimizer crashes if it inlines this into `write`.
+    @inline(never) private func access(to world: Simulation) -> SimulatorAccess? { world.access }
 
     private func write(_ flight: Flight, _ l10n: Localizer, to json: inout JSONText) {
         json.object { json in
