@@ -69,6 +69,15 @@ def test_export_reports_a_file_size_limit(program, folder):
     assert CANNOT_WRITE in result.stderr
 
 
+def test_a_caption_edit_that_does_not_fit_keeps_the_old_caption(program, folder):
+    recording = folder / "own.raft"
+    typed = f":say Old words\nrun until leader\nwhat if\nedit\n{'New words ' * 110}\n"
+    command = [BASH, *with_file_limit(program, 1), "--linear", "--record", recording]
+    result = subprocess.run(command, input=typed, capture_output=True, text=True)
+    assert "File too large" in result.stdout + result.stderr
+    assert "Old words" in program.output("tidy", recording)
+
+
 def test_ui_reports_a_recording_that_cannot_grow_and_keeps_running(program, folder):
     with PtyProcess([BASH, *with_file_limit(program, 1), "--seed", "3"], folder) as process:
         process.until(GREETING)

@@ -61,19 +61,30 @@ final class RecordingFile {
         }
         if descriptor < 0, !unwritten.isEmpty { create() }
         guard descriptor >= 0 else { return }
+        let start = written.count
         while !unwritten.isEmpty {
             let count = unwritten.withUnsafeBytes {
                 Platform.write(descriptor, $0.baseAddress, $0.count)
             }
             guard count > 0 else {
                 if count < 0, errno == EINTR { continue }
-                return recordError()
+                recordError()
+                return takeBackRemoval(since: start)
             }
             written += unwritten[..<count]
             unwritten.removeFirst(count)
             isOnDisk = true
         }
         writeError = nil
+    }
+
+    /// An edited caption is an `unsay` and then the new line, so half of that would lose both.
+    private func takeBackRemoval(since start: Int) {
+        guard written[start...].contains(encoding.bytes(of: Array("unsay".utf8))),
+            ftruncate(descriptor, off_t(start)) == 0
+        else { return }
+        unwritten.insert(contentsOf: written[start...], at: 0)
+        written.removeSubrange(start...)
     }
 
     /// Updates the modification time, so that this counts as the most recent recording.
