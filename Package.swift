@@ -163,7 +163,7 @@ let package = Package(
             "Attach/AttachReports",
             uses: [
                 "AttachCore", "LogReports", "LogChecker", "Narrators", "TerminalUI", "RaftSim",
-                "RaftCore",
+                "LogEvents", "RaftCore",
             ],
             settings: wholeModule + neverOptimized),
         module(

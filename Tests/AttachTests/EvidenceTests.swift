@@ -14,15 +14,17 @@ struct EvidenceTests {
     /// The number of the line at which the finding opens, after requests with these lines.
     private func focus(of finding: AttachFinding, after requests: [String]) -> Int? {
         let run = TracedRun(on: nil)
+        let fields = #""fields": [{"name": "r.store.ent", "holds": "log"}]"#
         run.requests = requests.map { lines in
-            TracedRun.Request(
-                node: NodeID(1), trace: Trace(json: Array(#"{"lines": [\#(lines)]}"#.utf8)))
+            TracedRun.Request(node: NodeID(1)) {
+                Array(#"{"lines": [\#(lines)], \#(fields)}"#.utf8)
+            }
         }
         let evidence = Evidence(of: finding, in: run, through: requests.count - 1)
         return evidence.focus.flatMap { run[$0]?.number }
     }
 
-    @Test("a list of entries is the log under any name")
+    @Test("the adapter says which field is the log")
     func logName() {
         #expect(focus(of: lostEntries, after: [truncation + "," + condition]) == 7)
     }
@@ -38,7 +40,7 @@ struct EvidenceTests {
     func send() {
         let finding = AttachFinding(
             .observed(.appliedAfterSnapshot(index: 1, snapshot: 2)), node: NodeID(1))
-        let send = #"{"line": 3, "text": "rf.applyCh <- msg"}"#
+        let send = #"{"line": 3, "does": "apply"}"#
         #expect(focus(of: finding, after: [send + "," + condition]) == 3)
     }
 }

@@ -37,7 +37,7 @@ import Testing
     private func compareTracedAndUntraced(_ fixture: GoFixture) throws {
         let built = try fixture.project().build()
         defer { withExtendedLifetime(built) {} }
-        let (plain, traced) = (built.command, try #require(built.buildTraced()))
+        let (plain, traced) = (built.command, try built.buildTraced().command)
         let pair = try AdapterPair(
             [plain, traced].map {
                 try AdapterProcess(command: $0, sourceFolder: built.sourceFolder, isBuiltIn: true)

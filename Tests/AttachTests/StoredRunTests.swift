@@ -12,6 +12,7 @@ import Testing
 /// `StoredRuns/FIXTURE/BUG.txt` has commands, `----`, and the expected finding with its lines.
 /// `BUG.gz` has the requests and their traced answers. `UPDATE=1` rewrites the expected text, and
 /// records the answers if their file is missing.
+/// The runs named `*-without-facts` are from an adapter that reports no facts, so keep their files.
 @Suite("Stored runs of attached code")
 struct StoredRunTests {
     private static let folder = "Tests/AttachTests/StoredRuns"
@@ -64,7 +65,10 @@ struct StoredRunTests {
             )
             return run[place].map { "\(mark) \(node) \($0.location) \($0.function): \($0.text)\n" }
         }
-        return "\(finding.ruleName) after \(run.requests.count) requests\n" + rows.joined()
+        let waits: Set<String> = Set(
+            (evidence.goroutines?.waits ?? []).map { "  waits at \(run[$0]?.location ?? "")\n" })
+        return "\(finding.ruleName) after \(run.requests.count) requests\n"
+            + (rows + waits.sorted()).joined()
     }
 }
 
@@ -83,7 +87,7 @@ private final class RecordingAdapter: Adapter {
         }
         // As in `attach`, the untraced adapter greets first and detects the fields.
         transcript = try launch(built.command).answer
-        (self.built, process) = (built, try launch(try #require(built.buildTraced())))
+        (self.built, process) = (built, try launch(built.buildTraced().command))
     }
 
     var greeting: Greeting { process.greeting }

@@ -15,9 +15,35 @@ struct TracedRunTests {
             ]}
             """
         let run = TracedRun(on: nil)
-        run.requests = [TracedRun.Request(node: NodeID(1), trace: Trace(json: Array(json.utf8)))]
+        run.requests = [TracedRun.Request(node: NodeID(1)) { Array(json.utf8) }]
         let place = TracedRun.Place(0, 2)
         let reads = try #require(run[place]).reads
-        #expect(reads.map { run.origin(of: $0, at: place)?.line } == [0, 1])
+        #expect(reads.map { Provenance(run).origin(of: $0, at: place)?.place.line } == [0, 1])
+    }
+
+    @Test("a member of a message leads to the sender, and there into the line that set it")
+    func message() throws {
+        let args = #"{"name": "args", "value": "{Term:2 Log:[t1 t2]}", "local": "#
+        let sender = """
+            {"sent": [[{"name": "Term", "value": "2"}, {"name": "Log", "value": "[t1 t2]"}]],
+            "lines": [
+              {"writes": [{"value": "{Term:2}", "local": "1@1"}]},
+              {"writes": [{"value": "[t1 t2]", "local": "1@1.Log"}]},
+              {"file": "a.go", "line": 3, "does": "spawn", "reads": [\(args)"1@1"}]},
+              {"thread": 2, "kind": "call", "startedAt": "a.go:3", "writes": [\(args)"2@1"}]},
+              {"thread": 2, "does": "send", "to": [2], "reads": [\(args)"2@1"}]}
+            ]}
+            """
+        let receiver = #"{"lines": [{"kind": "call", "writes": [\#(args)"9@1"}]}]}"#
+        let run = TracedRun(on: nil)
+        run.requests = zip([sender, receiver], 1...).map { json, node in
+            TracedRun.Request(node: NodeID(node)) { Array(json.utf8) }
+        }
+        (run.requests[0].sent, run.requests[1].delivered) = ([7], 7)
+        let whole = try #require(run[TracedRun.Place(1, 0)]?.writes.first)
+        let origins = whole.members.map {
+            Provenance(run).origin(of: whole.selecting($0.name), at: TracedRun.Place(1, 1))?.place
+        }
+        #expect(origins == [TracedRun.Place(0, 0), TracedRun.Place(0, 1)])
     }
 }

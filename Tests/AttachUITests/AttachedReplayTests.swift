@@ -21,11 +21,11 @@ struct AttachedReplayTests {
         } ?? []
     }
 
-    @Test("an unchanged build replays every branch and mark, and stays at the same step")
+    @Test("an unchanged build replays every branch and mark, and returns to the failure")
     func sameBuild() throws {
         let screen = try branchedSession()
-        screen.press("S")
         let (digests, place) = (tipDigests(screen.model.history), screen.model.history.place)
+        screen.press("S")
         screen.nextBuild = [.forgetsVote]
         screen.press("U")
         #expect(screen.page.contains("still there") && screen.page.contains("exactly the same"))

@@ -83,6 +83,53 @@ struct SourcePaneTests {
         #expect(screen.notice.contains("neither a place"))
     }
 
+    @Test("a long search shows its progress, esc cancels it, and it can be repeated")
+    func canceling() throws {
+        let screen = try screen(after: "timeout n1; tick 50")
+        let task = try #require(screen.model.source?.longTask)
+        var (now, shown) = (0, "")
+        task.screen = (
+            {
+                now += 600_000; return now
+            },
+            {
+                shown = $0; return .escape
+            }
+        )
+        screen.press("#")
+        #expect(shown.contains("tracing your code") && screen.notice == "Canceled.")
+        task.screen = nil
+        task.reset(afterKey: true)
+        screen.press("#")
+        #expect(line(screen.model) == 10)
+    }
+
+    @Test("a pause is in the history and on the card, with the state that it has made stale")
+    func pause() throws {
+        let screen = try AttachedScreen(after: "pause n1 f/1")
+        #expect(screen.text.contains("n1 pauses a goroutine at toy.go:40"))
+        screen.press("1")
+        #expect(screen.text.contains("is paused at toy.go:40") && screen.text.contains("Stale: n1"))
+        screen.type("resume n1")
+        #expect(!screen.text.contains("is paused") && !screen.text.lowercased().contains("stale"))
+        let events = Array(screen.model.history.events.suffix(2))
+        #expect(events[1].kind == .observed(.resumed(at: "toy.go:40")))
+        #expect(events[1].cause == events[0].number)
+    }
+
+    @Test("a rebuild on another branch judges the failure, and returns to it")
+    func rebuildElsewhere() throws {
+        let screen = try screen()
+        let (branch, step) = (screen.model.history.branch.name, screen.model.history.stepCount)
+        screen.press("gg")
+        screen.type("timeout n2")
+        screen.nextBuild = []
+        screen.press("U")
+        #expect(screen.page.contains("The finding is gone"))
+        #expect(
+            screen.model.history.branch.name == branch && screen.model.history.stepCount == step)
+    }
+
     @Test("the card and the inspector show the user's own structs")
     func structs() throws {
         let screen = try screen(after: "timeout n1")
@@ -113,7 +160,7 @@ struct SourcePaneTests {
             AttachedScreen.doubleVote, defaultSetup: AttachSetup())
         let text = AttachRecording.text(
             of: schedule, on: ToyRaft([.forgetsVote]), ignoring: [],
-            source: TracedRun(on: ToyRaft([.forgetsVote])), Localizer())
+            source: SourceRecorder(on: ToyRaft([.forgetsVote])), Localizer())
         var model = Model(walkthrough: try open(try #require(text)))
         model.source = SourceDebugger { _, _ in nil }
         for key in "#w" { model.handle(.character(key)) }

@@ -16,6 +16,7 @@ final class ToyRaft: Adapter {
         var log = ReportedLog()
         var commit = 0
         var elapsed = 0
+        var isPaused = false
         var voters = NodeSet()
         var next: [NodeID: Int] = [:]
         var match: [NodeID: Int] = [:]
@@ -35,6 +36,9 @@ final class ToyRaft: Adapter {
     init(_ quirks: Set<Quirk> = []) {
         self.quirks = quirks
         (greeting.name, greeting.stage) = ("Toy Raft", .persistence)
+        let hello = #"{"protocol":1,"points":[{"name":"f/1","where":"toy.go:40"}]}"#
+        greeting.points =
+            (try? Array(hello.utf8).withUnsafeBufferPointer(Greeting.init))?.points ?? []
     }
 
     func stop() {}
@@ -57,7 +61,9 @@ final class ToyRaft: Adapter {
         case .restart:
             (node.state.role, node.commit, node.elapsed) = (.follower, 0, 0)
             if quirks.contains(.forgetsVote) { node.vote = .none }
-        case .fail, .compact, .crash, .pause, .resume, .task, .arm: break
+        case .pause(let point): (node.isPaused, answer.paused) = (true, [point])
+        case .resume, .crash: node.isPaused = false
+        case .fail, .compact, .task, .arm: break
         }
         nodes[id] = node
         var state = node.state
@@ -68,6 +74,7 @@ final class ToyRaft: Adapter {
         }
         answer.state = state
         if !quirks.contains(.hidesLog) { answer.state?.log = node.log }
+        if node.isPaused { (answer.state, answer.isBusy) = (nil, true) }
         if request.isTraced { answer.trace = Array(trace(of: request, oldVote).utf8) }
         return answer
     }

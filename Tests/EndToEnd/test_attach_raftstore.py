@@ -291,7 +291,7 @@ def test_entries_that_raft_skips_after_a_restart_are_not_the_stores(program, var
 @pytest.mark.long
 def test_a_missing_apply_state_is_blamed_on_what_deletes_it(program, variants):
     failure = fuzz(program, variants, "--runs", 5, bug="clears-without-snapshot", code=1)["failure"]
-    assert (failure["rule"], failure["function"]) == ("startsFromDisk", "ApplySnapshot")
+    assert (failure["rule"], failure["function"]) == ("startsFromDisk", "SaveReadyState")
 
 
 def test_a_saved_failure_opens_without_go_and_is_gone_after_a_fix(program, variants, folder):
@@ -300,6 +300,7 @@ def test_a_saved_failure_opens_without_go_and_is_gone_after_a_fix(program, varia
     result = attach(program, *arguments, code=1, MINISTORE_BUG="last-index-only-grows")
     text = " ".join((result.stdout + result.stderr).split())
     assert "Look at Append" in text and "raftarium stale-tail" in text and " in Append " in text
+    assert "RaftLocalState in the raft engine: Term" in text
     assert "--test writes no test" in text and not test.exists()
     program.output("verify", saved, PATH="/nonexistent")
     attach(program, variants, "--replay", saved, code=1, MINISTORE_BUG="last-index-only-grows")
@@ -318,13 +319,14 @@ def type_commands(pane, *commands):
 
 
 @pytest.mark.screen
-def test_a_saved_failure_opens_at_the_whole_finding_and_in_its_function(program, variants, folder):
+def test_a_saved_failure_opens_at_its_disk_and_in_its_function(program, variants, folder):
     saved = folder / "failure.raft"
     arguments = [variants, "--fuzz", *STORE, "--runs", 10, "--save", saved, "--source"]
     attach(program, *arguments, code=1, MINISTORE_BUG="last-index-only-grows")
     with Pane(100, 30, folder) as pane:
         pane.run(quoted(program, saved))
-        pane.until(r"(?s)its\s+caller\s+SaveReadyState.*RULE VIOLATED")
+        pane.until(r"RULE VIOLATED")
+        pane.until(r"RaftLocalState +term")
         pane.press("#")
         pane.until(r'►.*has\("last-index-only-grows"\)')
 

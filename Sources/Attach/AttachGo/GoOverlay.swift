@@ -19,6 +19,8 @@ struct GoOverlay {
     var aliases: [String: String] = [:]
     /// A stage that the adapter is to run if it can, even without a sign of its code.
     var requestedStage = Stage.elections
+    /// Nil without tracing.
+    var sourceMap: SourceMap?
     /// The text of each added or replaced file, by its absolute path.
     private(set) var files: [String: String] = [:]
     private var addedPackages: Set<String> = []

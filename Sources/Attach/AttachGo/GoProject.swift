@@ -10,8 +10,8 @@ package struct GoAdapter {
     package let temporaryFolder: TemporaryFolder
     /// Whether its goroutines cannot be paused, although those of its kind can.
     package let lacksPausePoints: Bool
-    /// Builds the same text of the code with tracing, and returns its command; nil if that fails.
-    package let buildTraced: () -> [String]?
+    /// Builds the same text of the code with tracing.
+    package let buildTraced: () throws(GoError) -> (command: [String], map: SourceMap?)
 }
 
 /// A Raft package in Go, for which an adapter can be built without writing to its checkout.
@@ -124,18 +124,17 @@ package struct GoProject: Sendable {
                         command: [path + "/adapter"], sourceFolder: plain.sourceFolder,
                         temporaryFolder: scratch,
                         lacksPausePoints: kind.hasPausePoints && !hasPoints
-                    ) { [go] in
-                        guard
-                            var traced = try? plain.instrumented(
-                                texts, pauses: hasPoints, traces: true, using: go, in: path),
-                            (try? kind.addAdapter(&traced, fields)) != nil,
-                            case .success(nil) = Result(catching: {
-                                try compile(
-                                    traced, as: "traced", trapsExits: trapsExits, with: go, in: path
-                                )
-                            })
-                        else { return nil }
-                        return [path + "/traced"]
+                    ) { [go] () throws(GoError) in
+                        try buildTraced(trapsExits: trapsExits, with: go, in: path) {
+                            failures throws(GoError) in
+                            guard
+                                var traced = try plain.instrumented(
+                                    texts, pauses: hasPoints, traces: true, failures: failures,
+                                    using: go, in: path)
+                            else { return nil }
+                            try kind.addAdapter(&traced, fields)
+                            return traced
+                        }
                     }
                 }
                 // Without the overlay, the errors are exactly those of the user's own build.
@@ -151,6 +150,23 @@ package struct GoProject: Sendable {
             plain.store == nil || [GoOverlay.marker, "badger."].contains { errors.contains($0) }
         if isOurs, let line = plain.store?.source.applyWorker { throw .applyWorker(location: line) }
         throw isOurs ? .incompatible(output: errors) : GoProject.classify(errors)
+    }
+
+    /// Shows the compiler's errors to the instrumenter, until it has left out what causes them.
+    private func buildTraced(
+        trapsExits: Bool, with go: GoToolchain, in path: String,
+        overlay: (_ failures: [String]) throws(GoError) -> GoOverlay?
+    ) throws(GoError) -> (command: [String], map: SourceMap?) {
+        var failures: [String] = []
+        while let traced = try overlay(failures),
+            failures.count(where: { $0 == failures.last }) < 3, failures.count < 20
+        {
+            let errors = try compile(
+                traced, as: "traced", trapsExits: trapsExits, with: go, in: path)
+            guard let errors else { return ([path + "/traced"], traced.sourceMap) }
+            failures.append(errors)
+        }
+        throw .incompatible(output: failures.last ?? "")
     }
 
     private func overlay(for go: GoToolchain) throws(GoError) -> GoOverlay {
@@ -185,9 +201,12 @@ package struct GoProject: Sendable {
             overlay.importPath(of: "main", from: overlay.raft.folder),
         ])
         return errors.map { errors in
-            copies.filter { !$0.value.isEmpty }.reduce(errors) {
-                $0.replacingText($1.value, with: $1.key)
-            }
+            // Go may name a copy, and by a relative path.
+            errors.split(separator: "\n").map { line in
+                let name = String(line.prefix { $0 != ":" })
+                let copy = copies.first { !$0.value.isEmpty && $0.value.fileName == name.fileName }
+                return (copy?.key ?? name) + line.dropFirst(name.count)
+            }.joined(separator: "\n")
         }
     }
 

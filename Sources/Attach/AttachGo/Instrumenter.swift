@@ -1,3 +1,4 @@
+import AttachCore
 import Platform
 
 extension GoOverlay {
@@ -6,12 +7,14 @@ extension GoOverlay {
         let folder: String
         let files: [String: String]
         let pauses, traces: Bool
+        let failures: [String]
     }
 
     /// What it prints.
     private struct Instrumented: Decodable {
         let files: [String: String]
-        let points, sites: String?
+        let points, table: String?
+        let map: SourceMap?
         let hooks: [String: String]?
     }
 
@@ -19,9 +22,11 @@ extension GoOverlay {
     /// - Parameters:
     ///   - pauses: whether to add a pause point before each lock and each channel send.
     ///   - traces: whether each line is to report that it runs.
+    ///   - failures: the compiler's messages about the earlier attempts with tracing.
     /// - Returns: nil if the files cannot be instrumented, for example because they do not parse.
     func instrumented(
-        _ texts: [String: String], pauses: Bool, traces: Bool, using go: GoToolchain,
+        _ texts: [String: String], pauses: Bool, traces: Bool, failures: [String] = [],
+        using go: GoToolchain,
         in scratch: String
     ) throws(GoError) -> GoOverlay? {
         var program: [String] = []
@@ -30,7 +35,8 @@ extension GoOverlay {
             try AdapterFiles.text(path).write(toScratchFile: copy)
             program.append(copy)
         }
-        let job = Job(folder: sourceFolder, files: texts, pauses: pauses, traces: traces)
+        let job = Job(
+            folder: sourceFolder, files: texts, pauses: pauses, traces: traces, failures: failures)
         try String(decoding: (try? JSONEncoder().encode(job)) ?? Data(), as: UTF8.self)
             .write(toScratchFile: scratch + "/job.json")
         guard let output = try go.run(program: program, arguments: [scratch + "/job.json"]),
@@ -43,9 +49,10 @@ extension GoOverlay {
                 .replacingText("Point{}", with: "Point" + points)
             overlay.add(text: table, named: "points.go", to: raft)
         }
-        guard let sites = result.sites else { return overlay }
+        guard let table = result.table else { return overlay }
+        overlay.sourceMap = result.map
         overlay.add(
-            text: "package trace\n\nconst table = \(sites)\n", named: "table.go",
+            text: "package trace\n\nconst table = \(table)\n", named: "table.go",
             toPackage: "shared/trace"
         )
         for package in localPackages {

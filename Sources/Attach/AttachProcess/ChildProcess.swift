@@ -62,12 +62,19 @@ package final class ChildProcess {
     }
 
     /// Runs a program on our terminal to its end. Meanwhile, ctrl-c is meant for that program.
-    package static func runInForeground(_ command: [String]) {
-        var before = sigaction()
-        sigaction(SIGINT, nil, &before)
+    /// - Returns: its exit code.
+    package static func runInForeground(_ command: [String]) -> Int32 {
+        var (interrupt, quit) = (sigaction(), sigaction())
+        sigaction(SIGINT, nil, &interrupt)
+        sigaction(SIGQUIT, nil, &quit)
         signal(SIGINT, SIG_IGN)
-        _ = (try? spawn(command, streams: [], group: getpgrp())).map(waitForExit)
-        sigaction(SIGINT, &before, nil)
+        signal(SIGQUIT, SIG_IGN)
+        defer {
+            sigaction(SIGINT, &interrupt, nil)
+            sigaction(SIGQUIT, &quit, nil)
+        }
+        return (try? spawn(command, streams: [], group: getpgrp())).map(waitForExit).map(exitCode)
+            ?? 127
     }
 
     /// Runs a program to its end, or kills it if the current task is canceled.
@@ -118,7 +125,7 @@ package final class ChildProcess {
     private func wait() -> Int32 {
         let raw = status ?? waitForExit(of: id)
         status = raw
-        return raw & 0x7F == 0 ? raw >> 8 & 0xFF : 128 + raw & 0x7F
+        return exitCode(raw)
     }
 
     var usage: ProcessUsage { ProcessUsage(id: id) }
@@ -199,6 +206,11 @@ private func openPipe() throws(LaunchError) -> (read: Int32, write: Int32) {
     guard pipe(&ends) == 0 else { throw LaunchError(path: "pipe", code: errno) }
     for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
     return (ends[0], ends[1])
+}
+
+/// The code that a shell would report for a wait status.
+private func exitCode(_ status: Int32) -> Int32 {
+    status & 0x7F == 0 ? status >> 8 & 0xFF : 128 + status & 0x7F
 }
 
 private func waitForExit(of process: pid_t) -> Int32 {

@@ -53,8 +53,7 @@ package struct AttachNarrator: Localizing {
             return text + " " + say("attach.says.harmlessVote")
         case .problem(let problem): return sentence(problem, node)
         case .observed(let violation): return sentence(violation, node)
-        case .store(let violation, let function):
-            return StoreNarrator(l10n).sentences(violation, in: function, by: node)
+        case .store(let violation, _): return StoreNarrator(l10n).sentence(violation, node)
         case .stall(let stall):
             return StallNarrator(l10n: l10n).sentences(stall).joined(separator: " ")
         case .endlessMessages(let kind, isCycle: true):
@@ -218,11 +217,6 @@ package struct AttachNarrator: Localizing {
         return say(
             "attach.pause.goroutine",
             ["node": "\(node)", "function": parts.first ?? "", "location": location, "step": step])
-    }
-
-    /// A line for the screen, which shows it among the node's output.
-    package func note(onWaitingAt point: PausePoint) -> String {
-        say("attach.pause.note", ["location": point.location ?? point.name])
     }
 
     // MARK: Errors

@@ -14,6 +14,10 @@ package struct AttachReport {
         /// The evidence in the user's code, or why there is none.
         var source: [SourceLine] = []
         var sourceProblem: String?
+        /// Where the goroutines of a stuck node wait, and who holds a lock.
+        var goroutines: [String] = []
+        /// The part of a store that is responsible. A trace may confirm or refute the suspect.
+        var function: LabFunction?
 
         /// Runs the schedule once more to learn what each command did.
         package init(_ shrunk: ShrunkFailure, on tree: AnswerTree) {
@@ -22,6 +26,7 @@ package struct AttachReport {
                 failing.schedule.setup, on: tree, ignoring: failing.ignoredRules,
                 recordsEvents: true)
             cluster.run(failing.schedule.commands)
+            function = failing.finding.function
             events = cluster.takeEvents()
             needsPause = failing.needsPause(on: tree)
         }

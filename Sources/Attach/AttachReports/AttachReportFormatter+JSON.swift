@@ -63,13 +63,15 @@ extension AttachReportFormatter {
         json.field("rule", finding.ruleName)
         let isStores = report.greeting.hasStore && !report.belongsToRaftPackage(item)
         json.field("layer", isStores ? "raftstore" : "raft")
-        json.text("function", finding.function?.rawValue)
+        json.text("function", item.function?.rawValue)
         json.text("statement", narrator.rule(of: finding))
         json.text("node", finding.node?.description)
         json.field("says", narrator.sentence(finding))
         json.array("where", of: finding.locations) { $0.value($1) }
         json.text("trigger", account(of: item).trigger)
         json.array("pauses", of: account(of: item).overtakings) { $0.value($1) }
+        json.array("records", of: account(of: item).records) { $0.value($1) }
+        json.array("goroutines", of: item.goroutines) { $0.value($1) }
         json.text("labTest", finding.labTest)
         json.text("unfinishedStage", report.probe.unfinishedStage(behind: failing)?.rawValue)
         json.array("after", of: report.rules(before: item)) { $0.value($1) }

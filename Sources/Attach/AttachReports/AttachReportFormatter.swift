@@ -53,8 +53,14 @@ package struct AttachReportFormatter: Localizing {
     /// The lines of the user's code, or why there are none.
     package func evidence(of failure: AttachReport.Case) -> [String] {
         let listing = SourceFormatter(l10n).listing(failure.source, columns: columns)
-        return [failure.sourceProblem.map(indented), failure.source.isEmpty ? nil : listing]
-            .compactMap(\.self)
+        let problem = failure.sourceProblem.map { [indented($0)] } ?? []
+        guard !failure.source.isEmpty else { return problem }
+        let advice = failure.function.map { indented(StoreNarrator(l10n).advice($0)) } ?? ""
+        let goroutines = failure.goroutines.map {
+            $0.wrapped(columns: columns, indent: "    ", first: "  ")
+        }
+        return problem
+            + [advice, goroutines.joined(separator: "\n"), listing].filter { !$0.isEmpty }
     }
 
     package func warning(_ item: AttachReport.Case) -> String {
@@ -196,6 +202,9 @@ package struct AttachReportFormatter: Localizing {
         let account = account(of: failure)
         var sentences = (account.overtakings + [account.trigger, narrator.sentence(finding)])
             .compactMap { $0.map(indented) }
+        sentences += account.records.map {
+            $0.wrapped(columns: columns, indent: "      ", first: "    ")
+        }
         sentences += printedLines(of: failure).map { "  > " + $0 }
         sentences +=
             narrator.rule(of: finding).map { [indented(say("attach.theRule", ["rule": $0]))] } ?? []

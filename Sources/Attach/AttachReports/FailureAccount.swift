@@ -1,4 +1,5 @@
 import AttachCore
+import LogEvents
 import Narrators
 
 /// What the commands of a failing run do not show: the message that decided the failure, and what
@@ -49,6 +50,16 @@ struct FailureAccount: Localizing {
         return life.lazy.compactMap(\.delivered).first.map {
             say("attach.trigger.earlier", ["node": "\(node)", "message": messages.text($0)])
         }
+    }
+
+    /// The records of a store that disagree, as its disk has them.
+    var records: [String] {
+        guard case .store(let violation, _) = finding.kind, !steps.isEmpty else { return [] }
+        var disk = ReportedDisk()
+        for step in steps where step.node == finding.node {
+            for write in step.answer.store?.writes ?? [] { disk.take(write) }
+        }
+        return violation.records.flatMap { StoreNarrator(l10n).records($0, on: disk) }
     }
 
     /// A sentence for each goroutine that waited in a pause.

@@ -15,7 +15,8 @@ package struct SourceFormatter: Localizing {
 
     /// The outcome of a condition, or what a function returned.
     package func outcome(of line: Trace.Line) -> String? {
-        line.result.map { line.isCondition ? $0 : say("source.returns", ["value": $0]) }
+        if line.waits, line.result == nil { return say("source.waits") }
+        return line.result.map { line.isCondition ? $0 : say("source.returns", ["value": $0]) }
             .map { PrintedOutput.line($0, limit: 400) }
     }
 
@@ -45,10 +46,33 @@ package struct SourceFormatter: Localizing {
         case .start: say("source.starts", ["node": node])
         case _ where request.isRestart: say("source.restarts", ["node": node])
         case .propose: say("source.proposal", ["node": node])
+        case .resume: say("source.resumes", ["node": node])
         case .task: say("source.task", ["node": node])
         case _ where request.isTick: say("source.tick", ["node": node])
         default: say("source.runs", ["node": node])
         }
+    }
+
+    /// Who holds each lock, and then how many goroutines wait at each line.
+    func sentences(_ goroutines: Goroutines, in run: TracedRun, _ folder: String) -> [String] {
+        func describe(_ place: TracedRun.Place) -> String {
+            guard let line = run[place] else { return "" }
+            let at = say(
+                "source.place", ["place": folder + line.location, "function": line.function])
+            return PrintedOutput.line("\(at): \(line.text)", limit: 500)
+        }
+        let (waits, node) = (goroutines.waits.map(describe), "\(goroutines.node)")
+        return goroutines.locks.map { taken, holder in
+            let lock = PrintedOutput.line(folder + (run[taken]?.location ?? ""), limit: 400)
+            return say(
+                run[holder]?.waits == true ? "source.holds" : "source.heldAtExit",
+                ["node": node, "lock": lock, "place": describe(holder)])
+        }
+            + Set(waits).sorted().map { place in
+                say(
+                    "source.waiting", count: waits.count { $0 == place },
+                    ["node": node, "place": place])
+            }
     }
 
     /// Lines under `file:line` headings, with their values beside them or else below them.
@@ -96,12 +120,18 @@ extension AttachReport.Case {
         run.requests = FailureAccount.steps(before: failing.finding, in: events).map {
             TracedRun.Request($0)
         }
-        let places =
+        let evidence =
             run.requests.isEmpty
-            ? [] : Evidence(of: failing.finding, in: run, through: run.requests.count - 1).places
-        sourceProblem = tracer.problem ?? (run.hasDeparted ? l10n.say("source.departs") : nil)
+            ? nil : Evidence(of: failing.finding, in: run, through: run.requests.count - 1)
+        let problems =
+            [tracer.problem, run.hasDeparted ? l10n.say("source.departs") : nil].compactMap(\.self)
+            + tracer.omissions(l10n)
+        sourceProblem = problems.isEmpty ? nil : problems.joined(separator: " ")
+        guard let evidence, evidence.focus != nil else { return }
+        function = evidence.function
+        goroutines = evidence.goroutines.map { format.sentences($0, in: run, tracer.folder) } ?? []
         var shown: Set<String> = []
-        source = places.compactMap { place in
+        source = evidence.places.compactMap { place in
             let request = run.requests[place.request]
             return run[place].map { line in
                 AttachReport.SourceLine(
@@ -109,7 +139,7 @@ extension AttachReport.Case {
                     during: format.heading(request),
                     path: PrintedOutput.line(tracer.folder + line.file, limit: 400),
                     function: PrintedOutput.word(line.function),
-                    code: PrintedOutput.line(line.text, limit: 250),
+                    code: PrintedOutput.line(line.text, limit: 410),
                     values: format.values(of: line, shown: &shown))
             }
         }
@@ -122,6 +152,16 @@ package struct Tracer {
     package var problem: String?
     /// What leads from the current folder to the files: nothing, or a path with a final slash.
     package var folder = ""
+    /// Nil unless Raftarium has instrumented the code.
+    package var map: SourceMap?
 
     package init() {}
+
+    /// A sentence for each function that is not traced.
+    package func omissions(_ l10n: Localizer) -> [String] {
+        (map?.omissions ?? []).map {
+            let message = PrintedOutput.line(folder + $0.message, limit: 300)
+            return l10n.say("source.omitted", ["function": $0.function, "message": message])
+        }
+    }
 }

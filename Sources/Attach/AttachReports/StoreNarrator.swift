@@ -1,4 +1,5 @@
 import AttachCore
+import LogEvents
 import Narrators
 import RaftCore
 
@@ -8,15 +9,36 @@ package struct StoreNarrator: Localizing {
 
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
-    func sentences(_ violation: StoreViolation, in function: LabFunction, by node: String) -> String
-    {
-        let advice =
-            switch function {
-            case .compactLog: say("attach.store.lookAtCompaction")
-            case .append: say("attach.store.lookAtAppend")
-            default: say("attach.store.lookAt", ["function": function.rawValue])
-            }
-        return sentence(violation, node) + " " + advice
+    func advice(_ function: LabFunction) -> String {
+        switch function {
+        case .compactLog: say("attach.store.lookAtCompaction")
+        case .append: say("attach.store.lookAtAppend")
+        default: say("attach.store.lookAt", ["function": function.rawValue])
+        }
+    }
+
+    /// What the engines have under one of the protocol's keys.
+    func records(_ key: String, on disk: ReportedDisk) -> [String] {
+        let name = PrintedOutput.line(key.replacing(":", with: " ", maxReplacements: 1), limit: 80)
+        let found = ["raft", "kv"].compactMap { StoreWrite("\($0) \(key)") }.compactMap {
+            disk.records[$0.place]
+        }
+        guard !found.isEmpty else { return [say("attach.store.noRecord", ["record": name])] }
+        return found.map { record in
+            let fields: [String] =
+                switch record.place.key {
+                case .localState: ["Term", "Vote", "Commit", "LastIndex", "LastTerm"]
+                case .applyState: ["AppliedIndex", "TruncatedState.Index", "TruncatedState.Term"]
+                case .entry: ["Term"]
+                case .regionState, .other: ["Size"]
+                case .data: []
+                }
+            let numbers = zip(fields, record.numbers).map { "\($0) \($1)" }.joined(separator: ", ")
+            let value = fields.isEmpty ? PrintedOutput.line(record.value ?? "", limit: 80) : numbers
+            return say(
+                "attach.store.record",
+                ["record": name, "engine": record.place.engine.rawValue, "value": value])
+        }
     }
 
     func lesson(for violation: StoreViolation, in function: LabFunction) -> String? {
@@ -37,7 +59,7 @@ package struct StoreNarrator: Localizing {
             : PrintedOutput.line(pairs.joined(separator: " "), limit: 120)
     }
 
-    private func sentence(_ violation: StoreViolation, _ node: String) -> String {
+    func sentence(_ violation: StoreViolation, _ node: String) -> String {
         switch violation {
         case .recordMissing(let name, isInOtherEngine: false):
             say("attach.store.recordMissing", ["node": node, "record": name])

@@ -48,10 +48,10 @@ package struct AttachRecording {
     /// Runs a schedule, and returns its recording. The last finding gets a mark and a caption.
     package static func text(
         of schedule: Schedule, on adapter: any Adapter, ignoring rules: Set<String>,
-        source: TracedRun? = nil, _ l10n: Localizer
+        source: SourceRecorder? = nil, _ l10n: Localizer
     ) -> String? {
         let driver = ClusterDriver(AttachedCode(adapter), schedule.setup, ignoring: rules, l10n)
-        driver.recordedRun = source
+        driver.sourceRecorder = source
         guard var runner = try? driver.newSession(),
             (try? driver.run(schedule.commands.map(SessionCommand.run), in: &runner)) != nil
         else { return nil }

@@ -152,7 +152,7 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
         default: break
         }
         guard end <= tip.time + Command.patience else {
-            return .failed(message: l10n.say("notice.tooFar", ["span": Command.patience]))
+            return .failed(message: l10n.say("live.tooFar", ["span": Command.patience]))
         }
         while move(&session, until: end), !session.hasStoppingFinding {}
         if failure == nil, !session.hasStoppingFinding { session.history?.advance(to: end) }

@@ -19,6 +19,8 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
     private let startBuild: () -> BackgroundBuild
     private var showsIntroduction: Bool
     private var runningBuild: BackgroundBuild?
+    /// The branch on which the user has last been at a failure.
+    private var openedBranch: BranchID?
     /// The driver's counts when the user was last told about findings and departures.
     private var announced = (steps: 0, departures: 0, finding: ObservedMisstep?.none)
     /// A session that the last build could not finish. It is retried unless the user has moved on.
@@ -64,6 +66,8 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
     }
 
     package func catchUp(_ model: inout Model) -> Bool {
+        driver.longTask = model.source?.longTask
+        if model.world.stoppingFinding != nil { openedBranch = model.history.current }
         // A new page would interrupt a line that is being typed.
         if let build = runningBuild, model.input.prompt == nil {
             if let outcome = build.outcome() {
@@ -108,6 +112,7 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
             model.pause()
             model.showError(l10n.say("live.notRepeatable"))
         } else if driver.stepCount > before.steps, let finding, model.world.stoppingFinding != nil {
+            model.showFailedStore()
             let keys = (l10n.key(.why), l10n.key(.rebuild), l10n.key(.overrule))
             model.showError(
                 l10n.say(
@@ -156,19 +161,24 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
             return model.open(page(l10n.say("live.buildFailed"), lines + ["", advice]))
         }
         let kept = unfinished?.stepCount == driver.stepCount ? unfinished?.replay : nil
-        guard let replay = kept ?? SessionReplay(model.runner) else { return }
+        guard let replay = kept ?? SessionReplay(model.runner, opened: openedBranch) else { return }
         let new = ClusterDriver(code, driver.setup, ignoring: driver.ignoredRules, l10n)
+        new.longTask = driver.longTask
         do {
             let result = try replay.run(on: new)
             let notes = code.notes == driver.code.notes ? [] : [""] + code.notes
             // The first build outlives the screen, so it would keep its process until the end.
             driver.code.adapter.stop()
             driver.code.tracer.adapter?.stop()
+            let moved = (model.source as? SourceDebugger)?.moveBreakpoints(
+                from: driver.code.tracer.map, to: code.tracer.map, l10n)
             show(result.runner, of: new, in: &model)
             unfinished = result.isCutShort ? (replay, new.stepCount) : nil
             let warning = new.departures > 0 ? [l10n.say("live.notRepeatable")] : []
             let verdict = result.verdict(arguments: arguments, l10n)
-            model.open(page(l10n.say("live.rebuilt"), verdict + warning + notes))
+            model.open(page(l10n.say("live.rebuilt"), verdict + warning + (moved ?? []) + notes))
+        } catch .canceled {
+            model.showNotice(l10n.say("live.buildCanceled"))
         } catch {
             model.open(page(l10n.say("live.buildFailed"), [error.message(l10n)]))
         }
@@ -203,6 +213,7 @@ extension ClusterDriver.Failure {
         switch self {
         case .session(let failure): ErrorFormatter(l10n).message(failure)
         case .adapter(let message): message
+        case .canceled: l10n.say("source.canceled")
         }
     }
 }

@@ -2,6 +2,7 @@ import AttachCore
 import AttachReports
 import Narrators
 import RaftSim
+import Visualizer
 
 /// Runs commands on the user's code at the cursor of a session, and adds the steps to its history.
 ///
@@ -13,6 +14,7 @@ final class ClusterDriver {
         case session(SessionRunner.Failure)
         /// The adapter itself is broken, so its answers say nothing about the code.
         case adapter(String)
+        case canceled
     }
 
     /// The cluster right after a step.
@@ -33,7 +35,8 @@ final class ClusterDriver {
     /// For each of those, the step's requests and its finding.
     private(set) var details: [(requests: [NodeStep], finding: AttachFinding?)] = []
     /// If set, each recorded step includes its source. That works only without branches.
-    var recordedRun: TracedRun?
+    var sourceRecorder: SourceRecorder?
+    var longTask: LongTask?
 
     /// After this many deliveries without a tick, `settle` finds out whether they ever end.
     private static let longestBurst = 200
@@ -180,22 +183,20 @@ final class ClusterDriver {
         _ header: [String], _ steps: [StepWriter.Step], at microseconds: Int, _ point: Point,
         to runner: inout SessionRunner
     ) throws(Failure) {
+        let progress = { self.narrator.l10n.say("live.running", ["step": self.stepCount + 1]) }
+        guard longTask?.proceeds(progress()) != false else { throw .canceled }
         let (requests, finding) = (steps.flatMap(\.requests), steps.last?.finding)
         details.append((requests, finding))
-        let source = recordedRun.map { RecordedSource.parts(adding: requests, finding, to: $0) }
+        let source = sourceRecorder?.parts(of: requests, finding, step: details.count)
         let lines = header + steps.flatMap(\.lines) + (source ?? [])
         let time = max(
             VirtualTime(microseconds: microseconds), runner.history?.branch.tip.time ?? .start)
         // A line of a script is limited, and quoting may make it several times longer.
         var room = SessionLimits.lineBytes / 4
-        let text = lines.compactMap { line -> String? in
-            guard ["ENTRY ", "PRINT ", "SOURCE "].contains(where: line.hasPrefix) else {
-                return line
-            }
+        let text = lines.filter { line in
+            guard ["ENTRY ", "PRINT "].contains(where: line.hasPrefix) else { return true }
             room -= line.utf8.count
-            if room > 0 { return line }
-            // `FOCUS` counts the traces, so one that is too long leaves an empty one.
-            return line.hasPrefix("SOURCE ") ? String(line.prefix { $0 != "{" }) + "{}" : nil
+            return room > 0
         }.joined(separator: "\n")
         points.append(point)
         let step = Command.observe(line: points.count, "\(WorldReport.milliseconds(time)) \(text)")

@@ -13,11 +13,11 @@ struct RecordedStep {
     }
 
     /// What the nodes did. Their output doesn't count, because it may contain the time of day, and
-    /// neither do a leader's indexes, which not every recording has.
+    /// neither do pauses and a leader's indexes, which not every recording has.
     var behavior: [Substring] {
         let others = [
             "ATTACH", "DO", "AIM", "IGNORE", "STOP", "PRINT", "PEERS", "FINDING", "WARNING",
-            "continue", "SOURCE", "FOCUS",
+            "continue", "SOURCE", "TRACE", "TEXT", "FOCUS", "PAUSE", "RESUME", "STALE",
         ]
         return lines.filter { line in !others.contains { line.hasPrefix($0) } }
     }
@@ -89,6 +89,11 @@ struct RecordedBranch {
         return nil
     }
 
+    /// The step of the last failure.
+    var failingStep: Int? {
+        entries.flatMap(\.steps).last { !$0.values(of: "FINDING").isEmpty }?.number
+    }
+
     /// The step of this replay that corresponds to a step of an earlier run of the same commands.
     func step(like step: Int, of earlier: RecordedBranch) -> Int {
         guard step > 0 else { return 0 }
@@ -96,7 +101,8 @@ struct RecordedBranch {
             offset < entries.count
         else { return entries.last?.lastStep ?? 0 }
         let (old, new) = (earlier.entries[offset], entries[offset])
-        guard step < old.lastStep else { return new.lastStep }
+        // A failure has cut its command short, so that step was not the command's end.
+        guard step < old.lastStep || step == earlier.failingStep else { return new.lastStep }
         return min(new.lastStep, new.steps[0].number + step - old.steps[0].number)
     }
 }

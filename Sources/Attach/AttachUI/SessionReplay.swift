@@ -7,9 +7,11 @@ struct SessionReplay {
     /// The session as the new code ran it.
     struct Result {
         let runner: SessionRunner
-        /// The cursor's branch, before and now.
+        /// The branch that is judged, before and now.
         let old: RecordedBranch
         let new: RecordedBranch
+        /// Whether the cursor was on another one.
+        let hasSwitched: Bool
         /// Whether a finding has ended some branch before its last command.
         let isCutShort: Bool
         /// That finding.
@@ -21,13 +23,20 @@ struct SessionReplay {
     private let branches: [RecordedBranch]
     private let current: Int
     private let cursorStep: Int
+    private let hasSwitched: Bool
     private let narration: [Narrated]
 
-    init?(_ runner: SessionRunner) {
+    /// - Parameter opened: the branch on which the user has last been at a failure.
+    init?(_ runner: SessionRunner, opened: BranchID?) {
         guard let history = runner.history else { return nil }
-        branches = history.branches.map { RecordedBranch($0, in: history) }
-        current = branches.firstIndex { $0.id == history.current } ?? 0
-        cursorStep = history.stepCount
+        let branches = history.branches.map { RecordedBranch($0, in: history) }
+        let failing = branches.filter { $0.failingStep != nil }.map(\.id)
+        let judged = ([history.current, opened ?? history.current] + failing).first(
+            where: failing.contains)
+        self.branches = branches
+        current = branches.firstIndex { $0.id == judged ?? history.current } ?? 0
+        cursorStep = branches[current].failingStep ?? history.stepCount
+        hasSwitched = branches[current].id != history.current
         narration = runner.narration.filter { item in
             switch item.narration {
             case .title, .say, .mark, .wait, .ask, .look: true
@@ -36,7 +45,7 @@ struct SessionReplay {
         }
     }
 
-    /// Runs every branch, and moves the cursor to where it was.
+    /// Runs every branch, and moves the cursor to the failure, or else to where it was.
     func run(on driver: ClusterDriver) throws(ClusterDriver.Failure) -> Result {
         var runner = try driver.newSession()
         var replayed: [RecordedBranch] = []
@@ -67,10 +76,11 @@ struct SessionReplay {
         }
         let (old, new) = (branches[current], replayed[current])
         try perform(.branch(.switchBranch(new.name)), in: &runner)
-        runner.history?.go(toStep: new.step(like: cursorStep, of: old))
+        let failure = old.failingStep == nil ? nil : new.failingStep
+        runner.history?.go(toStep: failure ?? new.step(like: cursorStep, of: old))
         let short = zip(branches, replayed).first { $1.entries.count < $0.entries.count }?.1
         return Result(
-            runner: runner, old: old, new: new, isCutShort: short != nil,
+            runner: runner, old: old, new: new, hasSwitched: hasSwitched, isCutShort: short != nil,
             interruption: short?.stoppingFinding,
             earlierFindings: Set(branches.flatMap(\.findings).map(\.name)))
     }
@@ -114,6 +124,7 @@ extension SessionReplay.Result {
                 wanted.map { l10n.say("live.gone", ["finding": $0.says]) }
                     ?? l10n.say("live.noFinding"))
         }
+        if hasSwitched { lines.append(l10n.say("live.onBranch", ["branch": new.name])) }
         lines.append(departure(l10n))
         if isCutShort {
             lines.append(l10n.say("live.cutShort", ["key": l10n.key(.rebuild)]))

@@ -10,10 +10,14 @@ extension SourceDebugger {
     package func listing(in model: Model) -> SourceListing {
         follow(model)
         let (l10n, format, arrow) = (model.l10n, SourceFormatter(model.l10n), model.glyphs.arrow)
+        let omissions = driver?.code.tracer.omissions(l10n) ?? []
         guard let trace, !trace.lines.isEmpty, problem(in: model) == nil else {
-            return SourceListing(note: problem(in: model) ?? l10n.say("source.noLines"))
+            let note = l10n.say(trace?.isCut == true ? "source.leftOut" : "source.noLines")
+            return SourceListing(
+                note: problem(in: model) ?? ([note] + omissions).joined(separator: " "))
         }
-        var listing = SourceListing(note: trace.isCut ? l10n.say("source.cut") : "")
+        var listing = SourceListing(
+            note: trace.isCut ? l10n.say("source.cut") : omissions.first ?? "")
         listing.title = format.heading(run.requests[cursor.request])
         listing.values = showsFields ? [] : values.map { format.text($0, arrow: arrow) }
         listing.selectedValue = operand
@@ -80,7 +84,7 @@ extension Trace {
     }
 
     func rows(
-        folding folded: Set<Int>, at cursor: Int?, _ breakpoints: [String],
+        folding folded: Set<Int>, at cursor: Int?, _ breakpoints: [Breakpoint],
         _ format: SourceFormatter, _ arrow: Character
     ) -> [SourceListing.Row] {
         let visible = visibleLines(folding: folded)
@@ -100,13 +104,13 @@ extension Trace {
                     + PrintedOutput.line(line.text, limit: 250),
                 isChange: writes.contains(where: \.isChange), isSelected: index == cursor)
             (row.number, row.isFolded) = (line.number, hidden[index] != nil)
-            row.hasBreakpoint = breakpoints.contains(line.location)
+            row.hasBreakpoint = breakpoints.contains(.line(location: line.location))
             row.values =
                 ([format.outcome(of: line)].compactMap(\.self)
                 + (writes + line.reads).map { format.text($0, arrow: arrow) }).joined(
                     separator: ", ")
             if let last = before.map({ lines[$0] }), last.thread == line.thread,
-                last.file == line.file, line.kind == "call" || line.start != index
+                last.file == line.file, line.kind == .call || line.start != index
             {
                 return [row]
             }
@@ -118,67 +122,5 @@ extension Trace {
                 limit: 200)
             return [heading, row]
         }
-    }
-}
-
-/// The parts of a recorded step that hold its source. AttachedSessions.md describes them.
-package enum RecordedSource {
-    static func parts(adding requests: [NodeStep], _ finding: AttachFinding?, to run: TracedRun)
-        -> [String]
-    {
-        let first = run.requests.count
-        run.requests += requests.map { TracedRun.Request($0) }
-        let focus = finding.flatMap {
-            Evidence(of: $0, in: run, through: run.requests.count - 1).focus
-        }
-        var parts: [String] = []
-        for index in first..<run.requests.count where !run.requests[index].isQuiet {
-            guard let trace = run.trace(index) else { continue }
-            let request = run.requests[index]
-            let cause: Int = request.isRestart ? -2 : request.isTick ? -1 : request.delivered ?? 0
-            let numbers: [Int] = [Int(request.node.rawValue), cause] + request.sent
-            let list = numbers.map { "\($0)" }.joined(separator: ",")
-            parts.append("SOURCE \(list) " + String(decoding: trace.json, as: UTF8.self))
-        }
-        guard let focus, !run.requests[focus.request].isQuiet else { return parts }
-        let number = run.requests[..<focus.request].count { !$0.isQuiet }
-        return parts + ["FOCUS \(number),\(focus.line)"]
-    }
-
-    private static func values(of keyword: String, in text: String) -> [(
-        numbers: [Int], rest: Substring
-    )] {
-        text.split(separator: "\n").filter { $0.hasPrefix(keyword + " ") }.map { part in
-            let words = part.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
-            return (words[1].split(separator: ",").compactMap { Int($0) }, words[words.count - 1])
-        }.filter { $0.0.count >= 2 }
-    }
-
-    static func requests(in text: String, step: Int) -> [TracedRun.Request] {
-        values(of: "SOURCE", in: text).filter {
-            AttachSetup.nodeCounts.upperBound >= $0.numbers[0] && $0.numbers[0] > 0
-        }.map { numbers, json in
-            var request = TracedRun.Request(
-                node: NodeID(numbers[0]), trace: Trace(json: Array(json.utf8)))
-            request.step = step
-            (request.isTick, request.isRestart) = (numbers[1] == -1, numbers[1] == -2)
-            (request.delivered, request.sent) = (numbers[1], Array(numbers[2...]))
-            return request
-        }
-    }
-
-    static func focus(in text: String) -> TracedRun.Place? {
-        values(of: "FOCUS", in: text).first.map {
-            TracedRun.Place(max(0, $0.numbers[0]), max(0, $0.numbers[1]))
-        }
-    }
-
-    /// The lines of a recorded step for an export; empty if it was saved without them.
-    package static func rows(in text: String, _ l10n: Localizer) -> [SourceListing.Row] {
-        let run = TracedRun(on: nil)
-        run.requests = requests(in: text, step: 0).suffix(1)
-        guard let trace = run.trace(0) else { return [] }
-        let folded = trace.minorCalls(isTick: run.requests[0].isTick)
-        return trace.rows(folding: folded, at: nil, [], SourceFormatter(l10n), "→")
     }
 }

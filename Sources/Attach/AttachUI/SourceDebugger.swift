@@ -10,34 +10,37 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     typealias Place = TracedRun.Place
 
     package var isOpen = false
+    package let longTask = LongTask()
     private(set) var run = TracedRun(on: nil)
     private(set) var cursor = Place(-1, 0)
     /// The selected value of the line, or the selected field while the fields are listed.
     private(set) var (operand, showsFields) = (0, false)
     /// The first lines of the calls that are folded.
     private(set) var folded: Set<Int> = []
-    private(set) var breakpoints: [String] = []
+    private(set) var breakpoints: [Breakpoint] = []
     /// Where `w` was pressed.
-    private var trail: [Place] = []
+    private var trail: [(place: Place, operand: Int)] = []
     /// The branch that `run` has, how many of its steps, and the step that the cursor is for.
     private var (branch, stepCount, shownStep): (BranchID?, Int, Int) = (nil, 0, -1)
     /// Nil for a recording.
-    private var driver: ClusterDriver?
-    private let edit: (_ path: String, _ line: Int) -> (() -> Void)?
+    private(set) var driver: ClusterDriver?
+    private var recorded = RecordedSource(nil)
+    /// The line at which each step's finding showed, once it is known.
+    private var focuses: [Int: Place] = [:]
+    private let edit: ((String, Int) -> String?)?
 
-    /// - Parameter edit: returns the function that runs the user's editor; nil if there is none.
-    package init(edit: @escaping (String, Int) -> (() -> Void)?) { self.edit = edit }
+    /// - Parameter edit: runs the user's editor, and returns what went wrong.
+    package init(edit: ((_ path: String, _ line: Int) -> String?)?) { self.edit = edit }
 
     var trace: Trace? { run.trace(cursor.request) }
 
-    /// The values that `w` can follow.
+    /// The values that `w` can follow. The members of structs come last.
     var values: [Trace.Value] {
-        if showsFields {
-            return trace?.fields.map {
-                var field = $0; field.field = $0.name; return field
-            } ?? []
-        }
-        return run[cursor].map { $0.reads + $0.writes } ?? []
+        if showsFields { return trace?.fields ?? [] }
+        let own = run[cursor].map { $0.reads + $0.writes } ?? []
+        return own
+            + own.flatMap { whole in whole.members.map { whole.selecting($0.name) } }
+            .filter { member in !own.contains { $0.name == member.name } }
     }
 
     /// Adds the branch's new steps to `run`.
@@ -46,12 +49,16 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         if new !== driver || history.current != branch {
             (driver, branch, stepCount, shownStep) = (new, history.current, 0, -1)
             run = TracedRun(on: new?.code.tracer.adapter)
+            run.proceeds = { [longTask, l10n = model.l10n] in
+                longTask.proceeds(l10n.say("source.tracingStep", ["step": $0]))
+            }
+            (recorded, focuses) = (RecordedSource(new == nil ? history : nil), [:])
         }
         for step in stride(from: stepCount + 1, through: history.tipStepCount, by: 1) {
             guard let line = model.world.logLine(ofStep: step) else { break }
             run.requests +=
                 driver?.details[line.number - 1].requests.map { TracedRun.Request($0, step: step) }
-                ?? RecordedSource.requests(in: line.text, step: step)
+                ?? recorded.requests(in: line.text, step: step)
             stepCount = step
         }
     }
@@ -77,9 +84,11 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         guard let driver else {
             return RecordedSource.focus(in: line.text).flatMap { run[$0] == nil ? nil : $0 }
         }
-        return driver.details[line.number - 1].finding.flatMap {
-            Evidence(of: $0, in: run, through: end).focus
+        if focuses[shownStep] == nil, let finding = driver.details[line.number - 1].finding {
+            let focus = Evidence(of: finding, in: run, through: end).focus
+            if !longTask.isCanceled { focuses[shownStep] = focus }
         }
+        return focuses[shownStep]
     }
 
     private func select(_ place: Place, unfolds: Bool = true) {
@@ -124,7 +133,10 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         case .source where !isOpen:
             isOpen = true
             if let place = focus(in: model) { go(to: place, in: &model) }
-        case .back where !trail.isEmpty: go(to: trail.removeLast(), in: &model)
+        case .back where !trail.isEmpty:
+            let last = trail.removeLast()
+            go(to: last.place, in: &model)
+            moveOperand(by: last.operand)
         case .source, .back: isOpen = false
         case .nextPane, .previousPane: (showsFields, operand) = (!showsFields, 0)
         case .left, .right: moveOperand(by: action == .left ? -1 : 1)
@@ -140,11 +152,13 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         case _ where continues: continueToBreakpoint(isForward: action == .storyForward, in: &model)
         default: return false
         }
+        if longTask.isCanceled { model.showNotice(model.l10n.say("source.canceled")) }
         return true
     }
 
     /// Why there are no lines; nil if there are some.
     func problem(in model: Model) -> String? {
+        if longTask.isCanceled, trace == nil { return model.l10n.say("source.canceled") }
         if run.hasDeparted { return model.l10n.say("source.departs") }
         guard let tracer = driver?.code.tracer else {
             return run.requests.isEmpty ? model.l10n.say("source.notRecorded") : nil
@@ -179,10 +193,11 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             ? cursor.request : run.requests.count { $0.step < shownStep } - (isForward ? 0 : 1)
         for _ in 0..<AttachedCluster.patience {
             while run.requests.indices.contains(request) {
+                if longTask.isCanceled { return nil }
                 if let found = line(request) { return Place(request, found) }
                 request += isForward ? 1 : -1
             }
-            guard isForward, model.live != nil else { break }
+            guard isForward, model.live != nil, !longTask.isCanceled else { break }
             model.show(step: stepCount)
             guard model.world.stoppingFinding == nil else { break }
             model.perform("step")
@@ -204,20 +219,35 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     }
 
     private func followValue(in model: inout Model) {
+        let (l10n, from, provenance) = (model.l10n, cursor, Provenance(run))
         guard var value = values.dropFirst(operand).first else {
-            return model.showError(model.l10n.say("source.noValue"))
+            guard from.request >= 0, run.requests[from.request].isTask,
+                let place = provenance.scheduler(of: from.request)
+            else { return model.showError(l10n.say("source.noValue")) }
+            trail.append((from, 0))
+            go(to: place, in: &model)
+            return model.showNotice(l10n.say("source.scheduled", ["step": shownStep]))
         }
-        let isWrite = !showsFields && operand >= run[cursor]?.reads.count ?? 0
-        if isWrite { value.text = value.old ?? value.text }
-        let (l10n, from, loss) = (model.l10n, cursor, run.loss(of: value, in: cursor.request))
-        guard
-            let place = loss?.change
-                ?? run.origin(of: value, at: showsFields ? Place(cursor.request, .max) : cursor)
+        value.text = value.old ?? value.text
+        // A parameter comes from the caller, and not from an earlier line.
+        let start = showsFields ? .max : from.line + (run[from]?.kind == .call ? 1 : 0)
+        let loss = provenance.loss(of: value, in: from.request)
+        let origin = provenance.origin(of: value, at: Place(from.request, start))
+        guard let place = loss?.change ?? origin?.place, place != from || showsFields,
+            !longTask.isCanceled
         else {
-            return model.showError(l10n.say("source.noOrigin", ["name": value.name]))
+            let isPassed = origin?.place == from
+            return model.showError(
+                l10n.say(isPassed ? "source.fromAdapter" : "source.noOrigin", ["name": value.name]))
         }
+        trail.append((from, showsFields ? 0 : operand))
         go(to: place, in: &model)
-        trail.append(from)
+        // If the line has only copied the value, the next `w` follows it further.
+        let reads = run[place]?.reads ?? []
+        operand =
+            reads.firstIndex { $0.into != nil && $0.into == origin?.member }
+            ?? reads.firstIndex { $0.text == value.text } ?? values.firstIndex(
+                where: value.overlaps) ?? 0
         let isOwn = run.requests[place.request].node == run.requests[from.request].node
         var notice = l10n.say(
             isOwn ? "source.origin" : "source.sent",
@@ -230,10 +260,9 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     }
 
     private func openEditor(in model: inout Model) {
-        guard let folder = driver?.code.tracer.folder, let line = run[cursor],
-            let editor = edit(folder + line.file, line.number)
+        guard let folder = driver?.code.tracer.folder, let line = run[cursor], let edit
         else { return model.showError(model.l10n.say("source.noEditor")) }
-        model.leaveScreen(for: editor)
+        model.leaveScreen { edit(folder + line.file, line.number) }
         model.showNotice(model.l10n.say("source.edited", ["key": model.l10n.key(.rebuild)]))
     }
 
@@ -244,36 +273,52 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         if let problem = problem(in: model) { return model.showError(problem) }
         if name == "off" {
             breakpoints = []
-        } else if let name, breakpoints.contains(name) {
-            breakpoints.removeAll { $0 == name }
         } else if let name {
-            // An adapter need not report fields, and tracing backward repeats the run many times.
-            let fields = run.requests.indices.suffix(50).reversed().lazy.compactMap {
-                self.run.trace($0)?.fields
-            }.first { !$0.isEmpty }
-            guard
-                Int(name.drop { $0 != ":" }.dropFirst()) != nil
-                    || fields?.contains(where: { $0.name.isField(name) }) == true
-            else { return model.showError(model.l10n.say("source.badBreakpoint", ["name": name])) }
-            breakpoints.append(name)
+            do {
+                let place = driver?.greeting.point(name)?.location ?? name
+                let named = try parser(model.l10n).breakpoints(place)
+                let others = breakpoints.filter { !named.contains($0) }
+                breakpoints = named.allSatisfy(breakpoints.contains) ? others : others + named
+            } catch {
+                let omissions = driver?.code.tracer.omissions(model.l10n) ?? []
+                return model.showError(([error.reason] + omissions).joined(separator: " "))
+            }
         }
-        let (l10n, list) = (model.l10n, breakpoints.joined(separator: ", "))
+        let (l10n, list) = (model.l10n, breakpoints.map(\.name).joined(separator: ", "))
         let (forward, back) = (l10n.key(.storyForward), l10n.key(.storyBack))
         let all = l10n.say("source.breakpoints", ["list": list, "forward": forward, "back": back])
         model.showNotice(list.isEmpty ? l10n.say("source.noBreakpoints") : all)
     }
 
+    private func parser(_ l10n: Localizer) -> BreakpointParser {
+        // Without a map, only the lines that have run are known. In a recording, those are all.
+        let (map, all) = (driver?.code.tracer.map, run.requests.indices)
+        var (sites, fields): (Set<SourceMap.Site>, [Trace.Value]) = ([], trace?.fields ?? [])
+        for request in map == nil ? all : all.prefix(1) {
+            sites.formUnion(run.trace(request)?.lines.map(SourceMap.Site.init) ?? [])
+            if request == 0 { fields += run.trace(request)?.fields ?? [] }
+        }
+        return BreakpointParser(
+            sites: map?.sites ?? Array(sites), isComplete: map != nil || driver == nil,
+            fields: fields, l10n: l10n)
+    }
+
+    /// Keeps each breakpoint on its statement in a new build.
+    /// - Returns: a sentence for each one whose statement is gone.
+    func moveBreakpoints(from old: SourceMap?, to new: SourceMap?, _ l10n: Localizer) -> [String] {
+        let moved = breakpoints.map { $0.following(from: old?.sites ?? [], to: new?.sites ?? []) }
+        defer { breakpoints = moved.compactMap(\.self) }
+        return zip(breakpoints, moved).filter { $1 == nil }.map {
+            l10n.say("source.breakpointGone", ["name": $0.0.name])
+        }
+    }
+
     /// The lines of a request at which a breakpoint stops.
     private func hits(in request: Int) -> [Int] {
-        let lines = run.trace(request, window: 100)?.lines ?? []
-        return lines.indices.filter { index in
-            breakpoints.contains { name in
-                ("/" + lines[index].location).hasSuffix("/" + name)
-                    || lines[index].writes.contains {
-                        $0.isChange && $0.old != nil && $0.field?.isField(name) == true
-                    }
-            }
-        }
+        let window = TracedRun.window(
+            after: (cursor.request < 0 ? run.requests.count : cursor.request) - request)
+        let lines = run.trace(request, window: window)?.lines ?? []
+        return lines.indices.filter { index in breakpoints.contains { $0.stops(at: lines[index]) } }
     }
 
     private func continueToBreakpoint(isForward: Bool, in model: inout Model) {
@@ -304,12 +349,5 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     private func stop(at place: Place, in model: inout Model) {
         go(to: place, in: &model)
         model.showNotice(model.l10n.say("source.stopped", ["place": run[place]?.location ?? ""]))
-    }
-}
-
-extension String {
-    /// Whether this path has a field of that name, as `rf.matchIndex[1]` has `matchIndex`.
-    fileprivate func isField(_ name: String) -> Bool {
-        [".", "["].contains { ("." + self + ".").contains("." + name + $0) }
     }
 }

@@ -21,7 +21,10 @@ struct StepWriter {
         var requests: [NodeStep] = []
         var finding: AttachFinding?
 
-        var lines: [String] { changes + messages }
+        /// The pauses that began. Each has a history row of its own.
+        var pauses: [String] = []
+
+        var lines: [String] { changes + messages + pauses }
     }
 
     /// Never empty. A request that changes nothing has no step.
@@ -34,6 +37,7 @@ struct StepWriter {
     private var shown: [NodeID: (state: ReportedState?, applied: Int)] = [:]
     /// The last `PEERS` line of each node that leads, with its term.
     private var shownIndexes: [NodeID: (term: Int, line: String)] = [:]
+    private var isStale: [NodeID: Bool] = [:]
     private var store: StoreLines
     private var progress = 0
     /// Whether the last step has only the command's own lines so far.
@@ -69,10 +73,15 @@ struct StepWriter {
         case .step(let step, let applied):
             progress += 1
             let lines = lines(for: step, applied: applied)
-            isCurrent = !lines.isEmpty || !step.sent.isEmpty
+            let pauses = step.answer.paused.compactMap(after.greeting.point).map {
+                "PAUSE \(step.node.traceName) "
+                    + PrintedOutput.line($0.location ?? $0.name, limit: 200)
+            }
+            isCurrent = !lines.isEmpty || !step.sent.isEmpty || !pauses.isEmpty
             if isCurrent { beginStep(at: event.time) } else if isEmpty { last.time = event.time }
             last.requests.append(step)
-            last.changes += lines + indexLines(for: step)
+            last.changes += lines + indexLines(for: step) + staleLines(for: step)
+            last.pauses += pauses
             last.messages += step.sent.map(StepWriter.line)
         case .lost(let flight):
             progress += 1
@@ -180,11 +189,16 @@ struct StepWriter {
         if step.request.action == .restart { lines.append("BOOT \(name)") }
         let hasCrashed = step.request.action == .crash || step.answer.store?.hasCrashed == true
         if hasCrashed || step.answer.isFatal { lines.append("KILL \(name)") }
-        let pauses = step.answer.paused.compactMap(after.greeting.point).map {
-            PrintedOutput.line(narrator.note(onWaitingAt: $0), limit: 240)
-        }
-        return lines
-            + (PrintedOutput.lines(step.answer.output) + pauses).map { "PRINT \(name) \($0)" }
+        return lines + PrintedOutput.lines(step.answer.output).map { "PRINT \(name) \($0)" }
+    }
+
+    /// Says when a node stops or resumes reporting its state. That never begins a step.
+    private mutating func staleLines(for step: NodeStep) -> [String] {
+        let (node, answer) = (step.node, step.answer)
+        let new = answer.isBusy && answer.state == nil && answer.store?.hasCrashed != true
+        let old =
+            isStale.updateValue(new, forKey: node) ?? (before?.isBusy(node) == true ? nil : false)
+        return old == new ? [] : ["STALE \(node.traceName) \(new ? 1 : 0)"]
     }
 
     /// A leader's matchIndex and nextIndex, if they have changed. They never begin a step, so the
@@ -218,6 +232,7 @@ struct StepWriter {
                 "START \(step.node.traceName) index=\($0)" + StepWriter.field("term", state?.term)
                     + " cmd=\(label(of: command))"
             }
+        case .resume where !after.setup.hasStore: return "RESUME \(step.node.traceName)"
         case .tick where step.sent.contains { [.vote, .preVote].contains($0.message.kind) }:
             return "campaign \(step.node)"
         case .tick where state?.role == .leader && !step.sent.isEmpty: return "beat \(step.node)"

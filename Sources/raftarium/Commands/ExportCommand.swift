@@ -176,7 +176,8 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             var script = try ExportSource(walkthrough, branch: branch)
             if let compare { try script.compare(with: compare) }
             script.catalog = l10n.catalog.withoutIDs
-            script.sourceRows = { [l10n] in RecordedSource.rows(in: $0, l10n) }
+            let recorded = RecordedSource(walkthrough.runner.history)
+            script.sourceRows = { [l10n] in recorded.rows(in: $0, l10n) }
             script.takeaway = Scenario.point(of: String(decoding: source.text, as: UTF8.self))
             script.progress = { progress.report(percent: $0) }
             let span = try script.span(from: from, to: to)

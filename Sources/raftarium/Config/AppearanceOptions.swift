@@ -75,12 +75,15 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
     ) throws {
         var model = model
         model.setCatalog(l10n.catalog)
-        if case .attached = model.world.source { model.source = SourceDebugger.withEditor() }
+        if case .attached = model.world.source {
+            model.source = SourceDebugger(edit: Editor.configured?.open)
+        }
         model.searches.executor = .threads()
         model.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
         for problem in ProgramLanguage.current.problems { printError(problem) }
         let appearance = try ResolvedAppearance(self)
         appearance.prepare(&model, showsStats: stats)
+        model.showFailedStore()
         if linear.isOn { return linear.show(model, recorder: recorder) }
         let terminal = try appearance.openTerminal()
         let name = CursesTerminal.name

@@ -417,6 +417,7 @@ private final class EchoingCluster: LiveCluster, AttachedNodes {
 /// Shows the name of each of its own actions as a notice.
 private final class EchoingSource: SourcePane {
     let isOpen = false
+    let longTask = LongTask()
     func toggleBreakpoint(_ name: String?, in model: inout Model) {}
     func stopsPlayback(in model: inout Model) -> Bool { false }
     func listing(in model: Model) -> SourceListing { SourceListing(note: "No lines.") }

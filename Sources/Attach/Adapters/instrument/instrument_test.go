@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"reflect"
-	"strconv"
 	"strings"
 	"testing"
 )
@@ -23,12 +22,16 @@ func TestMain(m *testing.M) {
 
 type jobOutput struct {
 	Files, Hooks  map[string]string
-	Points, Sites string
+	Points, Table string
+	Map           struct {
+		Sites     []site
+		Omissions []omission
+	}
 }
 
 // runJob adds "pauses" or "traces" to the package in the folder raft.
-func runJob(t *testing.T, mode string, files map[string]string) (output jobOutput, err error) {
-	job, err := json.Marshal(map[string]interface{}{"folder": "raft", "files": files, mode: true})
+func runJob(t *testing.T, mode string, files map[string]string, failures ...string) (output jobOutput, err error) {
+	job, err := json.Marshal(map[string]interface{}{"folder": "raft", "files": files, mode: true, "failures": failures})
 	must(t, err)
 	path := filepath.Join(t.TempDir(), "job.json")
 	must(t, os.WriteFile(path, job, 0o644))
@@ -107,13 +110,9 @@ func TestPausePoints(t *testing.T) {
 func TestTracingHooks(t *testing.T) {
 	output := instrumentTestdata(t, "traces")
 	expectFile(t, "traces/hook", output.Hooks["raft"])
-	encoded, err := strconv.Unquote(output.Sites)
-	must(t, err)
-	var table struct{ Sites []site }
-	must(t, json.Unmarshal([]byte(encoded), &table))
 	var rows string
-	for _, s := range table.Sites {
-		rows += fmt.Sprintf("%s:%d\t%-9s mayChange=%-5t %s\n", s.File, s.Line, s.Kind, s.MayChange, s.Text)
+	for _, s := range output.Map.Sites {
+		rows += fmt.Sprintf("%s:%d\t%-9s %s\t%v\n", s.File, s.Line, s.Kind, s.Text, s.facts)
 	}
 	expectFile(t, "traces/sites", rows)
 }
@@ -130,6 +129,21 @@ func TestOnlyTheUsersOwnFilesAreTraced(t *testing.T) {
 		if _, isChanged := output.Files[path]; isChanged != isTraced {
 			t.Errorf("%s: traced is %t", path, isChanged)
 		}
+	}
+}
+
+func TestAFunctionThatDoesNotCompileLosesItsOperandsAndThenItsLines(t *testing.T) {
+	files := map[string]string{"raft/a.go": "package p\nfunc f(x int) {}\nfunc g(x int) {}\n"}
+	const failure = "# p\nraft/a.go:3:9: no good"
+	once, err := runJob(t, "traces", files, failure)
+	must(t, err)
+	if len(once.Map.Sites[0].Operands) != 1 || len(once.Map.Sites[1].Operands) != 0 || len(once.Map.Omissions) != 0 {
+		t.Errorf("after one failure: %v", once)
+	}
+	twice, err := runJob(t, "traces", files, failure, failure)
+	must(t, err)
+	if len(twice.Map.Sites) != 1 || !reflect.DeepEqual(twice.Map.Omissions, []omission{{"g", "a.go:3: no good"}}) {
+		t.Errorf("after two failures: %v", twice)
 	}
 }
 

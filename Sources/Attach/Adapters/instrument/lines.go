@@ -1,75 +1,35 @@
 package main
 
 import (
-	"encoding/json"
 	"fmt"
 	"go/ast"
 	"go/token"
-	"path/filepath"
-	"strconv"
 	"strings"
 )
 
-// A site is a statement or a condition, as package trace reads it.
+// A site is a statement or a condition, as package trace and the debugger read it.
 type site struct {
-	File, Function, Text, Kind string
-	Line                       int
-	MayChange                  bool // whether it can change the node's fields
-	Operands                   []operand
+	File     string    `json:"file"`
+	Function string    `json:"function"`
+	Text     string    `json:"text"`
+	Kind     string    `json:"kind"`
+	Line     int       `json:"line"`
+	LastLine int       `json:"lastLine"`
+	IsUnused bool      `json:"isUnused"` // whether nothing that is traced calls its function
+	Operands []operand `json:",omitempty"`
+	facts
 }
 
 // A function is being instrumented. Its call is in the variable zzN, where N is its nesting level.
 type function struct {
-	file       *source
-	path, name string
-	node       ast.Node
-	outer      *function
-	level      int
+	*declaration
+	name  string
+	node  ast.Node
+	outer *function
+	level int
 }
 
 var sites []site
-
-// addTracing makes the files in and below a folder report each line that runs. It returns the table
-// of those lines as a Go string, and the file that each package needs.
-func addTracing(all []*source, folder string) (string, map[string]string) {
-	packages, receivers := map[string][]*source{}, map[string]string{}
-	for _, file := range all {
-		isLabs := strings.HasSuffix(file.path, ".pb.go") || filepath.Base(file.path) == "persister.go"
-		if strings.HasPrefix(file.path, folder+"/") && !isLabs {
-			packages[filepath.Dir(file.path)] = append(packages[filepath.Dir(file.path)], file)
-			forEachFunction([]*source{file}, func(_ *source, d *ast.FuncDecl) {
-				if d.Recv != nil && len(d.Recv.List[0].Names) > 0 {
-					receivers[strings.TrimPrefix(file.textOf(d.Recv.List[0].Type), "*")] = d.Recv.List[0].Names[0].Name
-				}
-				(&function{file: file, path: file.path[len(folder)+1:], name: d.Name.Name, node: d}).instrument(d.Type, d.Body)
-			})
-		}
-	}
-	hooks := map[string]string{}
-	for path, files := range packages {
-		hooks[path] = "package hook\n\nimport zztrace \"raftarium/shared/trace\"\n\ntype zzList = []interface{}\n\n" +
-			"var zzEnter = zztrace.Enter\n\nfunc init() {\n" + nameConstants(files) + "}\n"
-	}
-	table, _ := json.Marshal(map[string]interface{}{"Sites": sites, "Receivers": receivers})
-	return strconv.Quote(string(table)), hooks
-}
-
-func (s *source) textOf(node ast.Node) string {
-	return s.between(node.Pos(), node.End())
-}
-
-// between returns a part of the file as one line, without its comments.
-func (s *source) between(start, end token.Pos) string {
-	var text string
-	offset := positions.File(start).Offset
-	for _, comment := range s.tree.Comments {
-		if start <= comment.Pos() && comment.End() <= end {
-			text += string(s.text[offset(start):offset(comment.Pos())]) + " "
-			start = comment.End()
-		}
-	}
-	return strings.Join(strings.Fields(text+string(s.text[offset(start):offset(end)])), " ")
-}
 
 func (f *function) instrument(signature *ast.FuncType, body *ast.BlockStmt) {
 	var parameters operands
@@ -94,46 +54,55 @@ func (f *function) instrument(signature *ast.FuncType, body *ast.BlockStmt) {
 			results = append(results, fmt.Sprintf("zzResult%d,", i))
 		}
 	}
+	number := f.site("call", signature.Pos(), body.Lbrace, parameters, facts{})
 	f.file.insert(body.Lbrace+1, fmt.Sprintf("zz%d := zzEnter(); defer func() { zz%[1]d.Exit(%s) }(); %s; ",
-		f.level, strings.Join(results, ""), f.hook("At", f.site("call", signature.Pos(), body.Lbrace, parameters), parameters)))
+		f.level, strings.Join(results, ""), f.hook(number, parameters)))
 	ast.Inspect(body, f.visit)
 }
 
 func (f *function) visit(node ast.Node) bool {
 	switch n := node.(type) {
 	case *ast.FuncLit:
-		(&function{f.file, f.path, strings.TrimSuffix(f.name, ".func") + ".func", n, f, f.level + 1}).instrument(n.Type, n.Body)
+		(&function{f.declaration, strings.TrimSuffix(f.name, ".func") + ".func", n, f, f.level + 1}).instrument(n.Type, n.Body)
 		return false
 	case *ast.BlockStmt:
 		f.statements(n.List)
 	case *ast.CaseClause:
 		f.statements(n.Body)
 	case *ast.CommClause:
-		f.begin(n.Colon, n.Pos(), f.operandsOf(n.Comm).only("set"))
+		f.begin(n.Colon, n, f.operandsOf(n.Comm).only("set"), factsOf(n.Comm))
 		f.statements(n.Body)
 	case *ast.IfStmt:
 		if next, ok := n.Else.(*ast.IfStmt); ok && next.Init != nil {
 			f.file.insert(next.Pos(), "{ ")
-			f.statements([]ast.Stmt{next})
+			f.statement(next, next.Pos())
 			f.file.insert(next.End(), " }")
 		}
-		f.condition(n.Cond, n.Pos(), n.Body.Lbrace, n.Init)
+		f.condition(n.Cond, n.Pos(), n.Body.Lbrace, f.choice(n, n.Cond, n.Body.List, []ast.Stmt{n.Else}), n.Init)
 	case *ast.ForStmt:
-		f.condition(n.Cond, n.Pos(), n.Body.Lbrace, n.Init, n.Post)
+		if n.Cond == nil {
+			f.begin(n.Body.Lbrace, n, f.assignedIn(n.Init, n.Post), factsOf(n.Post))
+		} else {
+			f.condition(n.Cond, n.Pos(), n.Body.Lbrace, f.choice(n, n.Cond, n.Body.List, nil), n.Init, n.Post)
+		}
 	case *ast.RangeStmt:
 		var variables operands
 		variables.add(f, n.Key, "set")
 		variables.add(f, n.Value, "set")
-		f.begin(n.Body.Lbrace, n.Pos(), variables)
+		f.begin(n.Body.Lbrace, n, variables, facts{})
+	case *ast.TypeSwitchStmt:
+		for _, clause := range n.Body.List {
+			f.begin(clause.(*ast.CaseClause).Colon, clause, f.assignedIn(n.Assign), facts{})
+		}
 	case *ast.SwitchStmt:
-		for _, statement := range n.Body.List {
+		for i, statement := range n.Body.List {
 			clause := statement.(*ast.CaseClause)
 			if n.Tag != nil || clause.List == nil {
-				f.begin(clause.Colon, clause.Pos(), f.operandsOf(n.Tag))
+				f.begin(clause.Colon, clause, append(f.assignedIn(n.Init), f.operandsOf(n.Tag)...), facts{})
 				continue
 			}
 			for _, condition := range clause.List {
-				f.condition(condition, clause.Pos(), clause.Colon+1, n.Init)
+				f.condition(condition, clause.Pos(), clause.Colon+1, f.choice(n, condition, clause.Body, n.Body.List[i+1:]), n.Init)
 			}
 		}
 	}
@@ -141,101 +110,106 @@ func (f *function) visit(node ast.Node) bool {
 }
 
 // begin reports the branch or the iteration whose body starts after a colon or a brace.
-func (f *function) begin(opening, start token.Pos, list operands) {
-	f.file.insert(opening+1, f.hook("At", f.site("branch", start, opening+1, list), list)+"; ")
+func (f *function) begin(opening token.Pos, branch ast.Node, list operands, known facts) {
+	known.Until = lineOf(branch.End())
+	f.file.insert(opening+1, f.hook(f.site("branch", branch.Pos(), opening+1, list, known), list)+"; ")
 }
 
 // condition wraps a condition, which still runs only once. The statements are those of its header.
-func (f *function) condition(condition ast.Expr, start, end token.Pos, header ...ast.Stmt) {
-	if condition == nil {
-		return
-	}
-	list := f.operandsOf(condition)
+func (f *function) condition(condition ast.Expr, start, end token.Pos, known facts, header ...ast.Stmt) {
+	list := append(f.assignedIn(header...), f.operandsOf(condition)...)
 	for _, statement := range header {
-		list = append(f.operandsOf(statement).only("set"), list...)
+		known.Assigns = known.Assigns || factsOf(statement).Assigns
 	}
-	number := f.site("condition", start, end, list)
-	f.file.insert(condition.Pos(), fmt.Sprintf("%s && zz%d.Is(bool(", f.hook("At", number, list), f.level))
+	number := f.site("condition", start, end, list, known)
+	f.file.insert(condition.Pos(), fmt.Sprintf(" %s && zz%d.Is(zzBool(", f.hook(number, list), f.level))
 	f.file.insert(condition.End(), fmt.Sprintf("), %d, %s)", number, list.reader("argument")))
+}
+
+// assignedIn lists what the statements of a header have written, by the time its body runs.
+func (f *function) assignedIn(header ...ast.Stmt) (list operands) {
+	for _, statement := range header {
+		all := f.operandsOf(statement)
+		list = append(append(list, all.only("set")...), all.only("argument")...)
+	}
+	return list
 }
 
 func (f *function) statements(list []ast.Stmt) {
 	for _, statement := range list {
-		// Of a compound statement, only the part of its header that runs first belongs here.
-		var part ast.Node = statement
-		kind, end, hasEnd := "", statement.End(), false
-		switch s := statement.(type) {
-		case *ast.IfStmt:
-			part, end = s.Init, s.Body.Lbrace
-		case *ast.ForStmt:
-			part, end = s.Init, s.Body.Lbrace
-		case *ast.SwitchStmt:
-			part, end = s.Init, s.Body.Lbrace
-		case *ast.RangeStmt:
-			part, end = s.X, s.Body.Lbrace
-		case *ast.ReturnStmt:
-			kind = "return"
-			if f.name == "Ready" {
-				kind = "save"
-			}
-		case *ast.ExprStmt:
-			// Nothing may follow a panic at the end of a function.
-			hasEnd = calledName(s) != "panic"
-			if strings.HasPrefix(calledName(s), "Save") {
-				kind = "save"
-			}
-		case *ast.AssignStmt, *ast.IncDecStmt, *ast.DeclStmt:
-			hasEnd = true
-		case *ast.SendStmt, *ast.GoStmt, *ast.DeferStmt, *ast.BranchStmt:
-		default:
-			continue
+		start := statement.Pos()
+		for labeled, ok := statement.(*ast.LabeledStmt); ok; labeled, ok = statement.(*ast.LabeledStmt) {
+			start, statement = labeled.Pos(), labeled.Stmt
 		}
-		if part == nil {
-			continue
+		// The label of a break or a continue must stay next to its statement.
+		if !isBreakable(statement) {
+			start = statement.Pos()
 		}
-		list := f.operandsOf(part)
-		number := f.site(kind, statement.Pos(), end, list)
-		f.file.insert(statement.Pos(), fmt.Sprintf("zz%d.At(%d, %s); ", f.level, number, list.reader("read", "old", "argument", "container")))
-		if hasEnd {
-			f.file.insert(statement.End(), fmt.Sprintf("; zz%d.Done(%d, %s)", f.level, number, list.reader("set", "argument")))
-		}
+		f.statement(statement, start)
 	}
 }
 
-func (f *function) hook(name string, number int, list operands) string {
-	return fmt.Sprintf("zz%d.%s(%d, %s)", f.level, name, number, list.reader("read", "set", "argument", "container"))
+// statement reports a simple statement, or the part of a header that runs first.
+func (f *function) statement(statement ast.Stmt, start token.Pos) {
+	var part ast.Node = statement
+	kind, end, hasEnd := "", statement.End(), false
+	switch s := statement.(type) {
+	case *ast.IfStmt:
+		part, end = s.Init, s.Body.Lbrace
+	case *ast.ForStmt:
+		part, end = s.Init, s.Body.Lbrace
+	case *ast.SwitchStmt:
+		part, end = firstOf(s.Init, s.Tag, &ast.EmptyStmt{}), s.Body.Lbrace
+	case *ast.TypeSwitchStmt:
+		part, end = firstOf(s.Init, s.Assign), s.Body.Lbrace
+	case *ast.SelectStmt:
+		end = s.Body.Lbrace
+	case *ast.RangeStmt:
+		part, end = s.X, s.Body.Lbrace
+	case *ast.ReturnStmt:
+		kind = "return"
+	case *ast.ExprStmt:
+		hasEnd = nameOf(s.X) != "panic" // Nothing may follow a panic at the end of a function.
+	case *ast.AssignStmt, *ast.IncDecStmt, *ast.DeclStmt, *ast.SendStmt:
+		hasEnd = true
+	case *ast.GoStmt, *ast.DeferStmt, *ast.BranchStmt:
+	default:
+		return
+	}
+	if part == nil {
+		return
+	}
+	list, known := f.operandsOf(part), factsOf(part)
+	if kind == "return" && f.name == "Ready" {
+		known.Does = "save"
+	}
+	number := f.site(kind, statement.Pos(), end, list, known)
+	if pause, ok := pauseCalls[statement]; ok {
+		f.file.insert(start, fmt.Sprintf("zz%d.Reach(%d); %s", f.level, number, pause.text))
+		pause.text = ""
+	}
+	f.file.insert(start, fmt.Sprintf("zz%d.At(%d, %s); ", f.level, number, list.reader("read", "old", "argument", "container")))
+	if hasEnd {
+		f.file.insert(statement.End(), fmt.Sprintf("; zz%d.Done(%d, %s)", f.level, number, list.reader("set", "argument")))
+	}
 }
 
-func (f *function) site(kind string, start, end token.Pos, list operands) int {
+func firstOf(nodes ...ast.Node) ast.Node {
+	for nodes[0] == nil {
+		nodes = nodes[1:]
+	}
+	return nodes[0]
+}
+
+func (f *function) hook(number int, list operands) string {
+	return fmt.Sprintf("zz%d.At(%d, %s)", f.level, number, list.reader("read", "set", "argument", "container"))
+}
+
+func (f *function) site(kind string, start, end token.Pos, list operands, known facts) int {
 	text := f.file.between(start, end)
-	mayChange := kind != "call" && f.mayChange(start, end)
-	if characters := []rune(text); len(characters) > 240 {
-		text = string(characters[:240]) + "..."
+	if characters := []rune(text); len(characters) > 400 {
+		text = string(characters[:400]) + "..."
 	}
-	sites = append(sites, site{f.path, f.name, text, kind, positions.Position(start).Line, mayChange, list})
+	sites = append(sites, site{f.path, f.name, text, kind, lineOf(start), lineOf(end), f.isUnused, list, known})
 	return len(sites) - 1
-}
-
-// mayChange looks for a call, or an assignment to something other than a plain variable.
-func (f *function) mayChange(start, end token.Pos) (found bool) {
-	ast.Inspect(f.node, func(node ast.Node) bool {
-		if node == nil || node.End() <= start || node.Pos() >= end {
-			return false
-		}
-		var targets []ast.Expr
-		switch n := node.(type) {
-		case *ast.CallExpr:
-			found = true
-		case *ast.AssignStmt:
-			targets = n.Lhs
-		case *ast.IncDecStmt:
-			targets = []ast.Expr{n.X}
-		}
-		for _, target := range targets {
-			_, isVariable := target.(*ast.Ident)
-			found = found || !isVariable
-		}
-		return !found
-	})
-	return found
 }

@@ -3,7 +3,8 @@
 //
 // Its argument is a JSON file with a job. It prints a JSON object: "files" has the new text of each
 // file that changed, by its path, and "points" has the table of pause points as a Go expression.
-// For tracing, "sites" has the table of lines, and "hooks" has a file to add to each folder.
+// For tracing, "map" has the lines and the functions that are left out, "table" has the lines as a
+// Go string, and "hooks" has a file to add to each folder.
 package main
 
 import (
@@ -16,6 +17,8 @@ import (
 	"os"
 	"path/filepath"
 	"sort"
+	"strconv"
+	"strings"
 )
 
 // A source is a parsed file, and the insertions that are planned for it.
@@ -23,7 +26,7 @@ type source struct {
 	path       string
 	text       []byte
 	tree       *ast.File
-	insertions []insertion
+	insertions []*insertion
 }
 
 type insertion struct {
@@ -33,19 +36,27 @@ type insertion struct {
 
 var positions = token.NewFileSet()
 
+// The names that some file declares at package level, which may hide a built-in function.
+var redefined = map[string]bool{}
+
 func main() {
 	var job struct {
 		Folder         string            // of the Raft package
 		Files          map[string]string // of that package and the user's others, by their paths
 		Pauses, Traces bool
+		Failures       []string // of earlier attempts to compile with tracing
 	}
 	input, err := ioutil.ReadFile(os.Args[1])
 	check(err)
 	check(json.Unmarshal(input, &job))
 	var all, raft []*source
 	for path, text := range job.Files {
+		text = strings.ReplaceAll(text, "\r\n", "\n") // The parser miscounts a raw string with these.
 		tree, err := parser.ParseFile(positions, path, text, parser.ParseComments)
 		check(err)
+		for name := range tree.Scope.Objects {
+			redefined[name] = true
+		}
 		all = append(all, &source{path: path, text: []byte(text), tree: tree})
 	}
 	sort.Slice(all, func(i, j int) bool { return all[i].path < all[j].path })
@@ -61,7 +72,12 @@ func main() {
 		result["points"] = addPausePoints(raft)
 	}
 	if job.Traces {
-		result["sites"], result["hooks"] = addTracing(all, job.Folder)
+		result["hooks"] = addTracing(all, job.Folder, job.Failures)
+		table, err := json.Marshal(map[string]interface{}{"Sites": sites, "Receivers": receivers})
+		check(err)
+		// The build would take this text for one of the adapter's imports.
+		result["table"] = strings.ReplaceAll(strconv.Quote(string(table)), "raftarium/", `raftarium\x2f`)
+		result["map"] = map[string]interface{}{"sites": sites, "omissions": omissions}
 	}
 	for _, file := range all {
 		if len(file.insertions) > 0 {
@@ -79,8 +95,30 @@ func check(err error) {
 }
 
 // insert plans an insertion. The text must not contain a line break.
-func (s *source) insert(at token.Pos, text string) {
-	s.insertions = append(s.insertions, insertion{positions.Position(at).Offset, text})
+func (s *source) insert(at token.Pos, text string) *insertion {
+	planned := &insertion{positions.Position(at).Offset, text}
+	s.insertions = append(s.insertions, planned)
+	return planned
+}
+
+// lineOf ignores //line directives.
+func lineOf(at token.Pos) int { return positions.PositionFor(at, false).Line }
+
+func (s *source) textOf(node ast.Node) string {
+	return s.between(node.Pos(), node.End())
+}
+
+// between returns a part of the file as one line, without its comments.
+func (s *source) between(start, end token.Pos) string {
+	var text string
+	offset := positions.File(start).Offset
+	for _, comment := range s.tree.Comments {
+		if start <= comment.Pos() && comment.End() <= end {
+			text += string(s.text[offset(start):offset(comment.Pos())]) + " "
+			start = comment.End()
+		}
+	}
+	return strings.Join(strings.Fields(text+string(s.text[offset(start):offset(end)])), " ")
 }
 
 func (s *source) rewritten() string {

@@ -14,94 +14,122 @@ type operand struct {
 	// is shown if an index is out of range)
 	Role     string
 	Path     string // from the variable to the operand, with %v for each index
+	Into     string `json:",omitempty"` // the field of a composite literal that it is a part of
 	Declared int    // where the variable is declared
-	values   string // the operand, the variable, the call that owns the variable, and the indexes
+	syntax   ast.Expr
+	values   string // the operand, the variable's address, the call that owns the variable, and the indexes
 }
 
 type operands []operand
 
 // operandsOf lists what a simple statement or an expression reads and writes.
-func (f *function) operandsOf(node ast.Node) (list operands) {
-	var visit func(node ast.Node) bool
-	read := func(nodes ...ast.Expr) {
-		for _, e := range nodes {
-			ast.Inspect(e, visit)
+func (f *function) operandsOf(part ast.Node) (list operands) {
+	var all operands
+	all.read(f, part)
+	// What the statement declares doesn't exist before it, and hides other variables after it.
+	declared := map[string]*ast.Object{}
+	inspectOwn(part, func(node ast.Node) bool {
+		if name, ok := node.(*ast.Ident); ok && name.Obj != nil && name.Obj.Pos() == name.Pos() {
+			declared[name.Name] = name.Obj
 		}
-	}
-	indexes := func(e ast.Expr) {
-		ast.Inspect(e, func(node ast.Node) bool {
-			if index, ok := node.(*ast.IndexExpr); ok {
-				read(index.Index)
-				list.add(f, index.X, "container")
+		return true
+	})
+	for _, o := range all {
+		isVisible := true
+		ast.Inspect(o.syntax, func(node ast.Node) bool {
+			if name, ok := node.(*ast.Ident); ok && declared[name.Name] != nil && o.Role != "set" {
+				isVisible = isVisible && o.Role != "argument" && name.Obj != declared[name.Name]
 			}
 			return true
 		})
-	}
-	write := func(isNew bool, targets ...ast.Expr) {
-		for _, target := range targets {
-			indexes(target)
-			if !isNew {
-				list.add(f, target, "old")
-			}
-			list.add(f, target, "set")
+		if isVisible {
+			list = append(list, o)
 		}
 	}
-	visit = func(node ast.Node) bool {
+	return list
+}
+
+func (list *operands) read(f *function, part ast.Node) {
+	inspectOwn(part, func(node ast.Node) bool {
 		switch n := node.(type) {
-		case *ast.FuncLit, *ast.TypeSpec:
 		case *ast.AssignStmt:
-			read(n.Rhs...)
-			write(n.Tok == token.DEFINE, n.Lhs...)
+			list.assign(f, n.Tok == token.DEFINE, n.Lhs, n.Rhs)
 		case *ast.IncDecStmt:
-			write(false, n.X)
+			list.assign(f, false, []ast.Expr{n.X}, nil)
 		case *ast.ValueSpec:
-			read(n.Values...)
+			list.assign(f, true, nil, n.Values)
 			for _, name := range n.Names {
-				write(true, name)
+				list.add(f, name, "set")
 			}
 		case *ast.KeyValueExpr:
-			read(n.Value)
+			first := len(*list)
+			list.read(f, n.Value)
+			for i := first; i < len(*list); i++ {
+				(*list)[i].Into = nameOf(n.Key)
+			}
 		case *ast.CallExpr:
-			if list.add(f, n, "read") {
-				return false
-			}
-			// An RPC's reply, or a decoded value, arrives in the last argument.
-			read(n.Args...)
-			if len(n.Args) > 0 {
-				last := n.Args[len(n.Args)-1]
-				if address, ok := last.(*ast.UnaryExpr); ok && address.Op == token.AND {
-					list.add(f, address.X, "argument")
-				} else if len(n.Args) > 1 {
-					list.add(f, last, "argument")
-				}
-			}
-			// Protobuf's getters stand for fields.
-			if method, ok := n.Fun.(*ast.SelectorExpr); ok && strings.HasPrefix(method.Sel.Name, "Get") {
-				read(method.X)
+			if !list.add(f, n, "read") {
+				list.call(f, n)
 			}
 		case ast.Expr:
 			if list.add(f, n, "read") {
-				indexes(n)
+				list.indexes(f, n)
 			} else if selector, ok := n.(*ast.SelectorExpr); ok {
-				read(selector.X)
+				list.read(f, selector.X)
 			} else {
 				return true
 			}
 		default:
-			return node != nil
+			return true
 		}
 		return false
+	})
+}
+
+func (list *operands) assign(f *function, isNew bool, targets, values []ast.Expr) {
+	for _, value := range values {
+		list.read(f, value)
 	}
-	if node != nil {
-		ast.Inspect(node, visit)
+	for _, target := range targets {
+		list.indexes(f, target)
+		if !isNew {
+			list.add(f, target, "old")
+		}
+		list.add(f, target, "set")
 	}
-	return list
+}
+
+func (list *operands) indexes(f *function, e ast.Expr) {
+	inspectOwn(e, func(node ast.Node) bool {
+		if index, ok := node.(*ast.IndexExpr); ok {
+			list.read(f, index.Index)
+			list.add(f, index.X, "container")
+		}
+		return true
+	})
+}
+
+func (list *operands) call(f *function, call *ast.CallExpr) {
+	for i, argument := range call.Args {
+		list.read(f, argument)
+		// An RPC's reply, or a decoded value, arrives in the last argument.
+		isLast := i == len(call.Args)-1
+		if address, ok := argument.(*ast.UnaryExpr); ok && address.Op == token.AND && isLast {
+			list.add(f, address.X, "argument")
+		} else if isLast && i > 0 || i == 0 && isBuiltin(call, "copy") {
+			list.add(f, argument, "argument")
+		}
+	}
+	// The user's own methods show what they read. Others, such as protobuf's getters, don't.
+	if method, ok := call.Fun.(*ast.SelectorExpr); ok && bodies[method.Sel.Name] == nil {
+		list.read(f, method.X)
+	}
 }
 
 // add adds an expression if it is an operand, and reports whether it is.
 func (list *operands) add(f *function, e ast.Expr, role string) bool {
 	path, indexes, rest := "", "", e
-	if call, ok := e.(*ast.CallExpr); ok && f.file.textOf(call.Fun) == "len" && len(call.Args) == 1 {
+	if call, ok := e.(*ast.CallExpr); ok && isBuiltin(call, "len") {
 		rest = call.Args[0]
 	}
 	for {
@@ -114,17 +142,17 @@ func (list *operands) add(f *function, e ast.Expr, role string) bool {
 			}
 			path, indexes, rest = "[%v]"+path, ", "+f.file.textOf(n.Index)+indexes, n.X
 		case *ast.Ident:
-			if n.Obj == nil || n.Obj.Kind != ast.Var || n.Name == "_" {
+			if n.Obj == nil || n.Obj.Kind != ast.Var || n.Name == "_" || f.isPlain {
 				return false
 			}
-			owner, name := "nil", f.file.textOf(e)
-			for g := f; g != nil && owner == "nil"; g = g.outer {
+			owner, name := "0", f.file.textOf(e)
+			for g := f; g != nil && g.node != nil && owner == "0"; g = g.outer {
 				if g.node.Pos() <= n.Obj.Pos() && n.Obj.Pos() < g.node.End() {
 					owner = fmt.Sprint("zz", g.level)
 				}
 			}
 			declared := positions.Position(n.Obj.Pos()).Offset // the same each time, for Go's cache
-			*list = append(*list, operand{name, role, path, declared, name + ", " + n.Name + ", " + owner + indexes})
+			*list = append(*list, operand{name, role, path, "", declared, e, name + ", &" + n.Name + ", " + owner + indexes})
 			return true
 		default:
 			return false
@@ -143,8 +171,7 @@ func isPure(e ast.Expr) bool {
 	case *ast.BinaryExpr:
 		return isPure(e.X) && isPure(e.Y)
 	case *ast.CallExpr:
-		name, ok := e.Fun.(*ast.Ident)
-		return ok && name.Name == "len" && len(e.Args) == 1 && isPure(e.Args[0])
+		return isBuiltin(e, "len") && isPure(e.Args[0])
 	}
 	return false
 }
@@ -167,7 +194,7 @@ func (list operands) reader(roles ...string) string {
 		}
 	}
 	if cases == "" {
-		return "nil"
+		return "zzNothing"
 	}
-	return "func(zzIndex int) zzList { switch zzIndex { " + cases + "}; return zzList{} }"
+	return "func(zzIndex zzInt) zzList { switch zzIndex { " + cases + "}; return zzList{} }"
 }

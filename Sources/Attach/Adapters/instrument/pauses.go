@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// The call of zzPause before each statement that has one.
+var pauseCalls = map[ast.Stmt]*insertion{}
+
 // addPausePoints inserts a call of zzPause before each statement that takes a lock or sends on a
 // channel, and returns the table of those points.
 //
@@ -27,8 +30,8 @@ func addPausePoints(files []*source) string {
 				continue
 			}
 			counts[name]++
-			file.insert(statement.Pos(), fmt.Sprintf("zzPause(%d); ", len(table)))
-			line := positions.Position(statement.Pos()).Line
+			pauseCalls[statement] = file.insert(statement.Pos(), fmt.Sprintf("zzPause(%d); ", len(table)))
+			line := lineOf(statement.Pos())
 			table = append(table, fmt.Sprintf("{Name: %q, Where: %q, Before: %q}",
 				fmt.Sprint(name, "/", counts[name]), fmt.Sprint(filepath.Base(file.path), ":", line), before))
 		}
@@ -124,12 +127,7 @@ func sends(statement ast.Stmt) bool {
 func calledName(statement ast.Stmt) string {
 	if expression, ok := statement.(*ast.ExprStmt); ok {
 		if call, ok := expression.X.(*ast.CallExpr); ok {
-			switch callee := call.Fun.(type) {
-			case *ast.SelectorExpr:
-				return callee.Sel.Name
-			case *ast.Ident:
-				return callee.Name
-			}
+			return nameOf(call)
 		}
 	}
 	return ""

@@ -34,7 +34,7 @@ type tracedAnswer struct {
 func TestInstrumentedCodeReportsItsLines(t *testing.T) {
 	program := buildTraced(t)
 	var text string
-	for _, method := range []string{"start", "Writes", "OutOfRange", "Conditions", "Loops", "Goroutines"} {
+	for _, method := range []string{"start", "Writes", "OutOfRange", "Conditions", "Loops", "Goroutines", "Declarations", "Statements"} {
 		answer := callMethod(t, program, method, `,"trace":true`)
 		text += "== " + method + "\n"
 		for _, line := range answer.Trace.Lines {
@@ -83,19 +83,25 @@ func (v tracedValue) String() string {
 
 // buildTraced lays out testdata/traces like the build of an adapter, and returns the program.
 func buildTraced(t *testing.T) string {
+	root := layOut(t, "raft", "1.13", readPackage(t, "testdata/traces", "raft"), readPackage(t, "testdata", "."))
+	runGo(t, root, "build", "-o", "traced")
+	return filepath.Join(root, "traced")
+}
+
+// layOut writes a module with the traced files in the folder raft, and returns its root.
+func layOut(t *testing.T, name, version string, traced, others map[string]string) string {
 	const added = "raft/zz_raftarium/"
-	output, err := runJob(t, "traces", readPackage(t, "testdata/traces", "raft"))
+	output, err := runJob(t, "traces", traced)
 	must(t, err)
 	root := t.TempDir()
 	for _, files := range []map[string]string{
-		output.Files,
-		readPackage(t, "testdata", "."),
+		traced, output.Files, others,
 		readPackage(t, "../shared/protocol", added+"shared/protocol"),
 		readPackage(t, "../shared/trace", added+"shared/trace"),
 		{
-			"go.mod":                       "module lab\n\ngo 1.13\n",
-			"raft/zz_raftarium.go":         strings.Replace(output.Hooks["raft"], "package hook", "package raft", 1),
-			added + "shared/trace/stub.go": "package trace\n\nconst table = " + output.Sites,
+			"go.mod":                       "module lab\n\ngo " + version + "\n",
+			"raft/zz_raftarium.go":         strings.Replace(output.Hooks["raft"], "package hook", "package "+name, 1),
+			added + "shared/trace/stub.go": "package trace\n\nconst table = " + output.Table,
 		},
 	} {
 		for name, text := range files {
@@ -104,12 +110,15 @@ func buildTraced(t *testing.T) string {
 			must(t, os.WriteFile(path, []byte(strings.ReplaceAll(text, `"raftarium/`, `"lab/`+added)), 0o644))
 		}
 	}
-	build := exec.Command("go", "build", "-o", "traced")
-	build.Dir = root
-	if errors, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, errors)
+	return root
+}
+
+func runGo(t *testing.T, folder string, arguments ...string) {
+	command := exec.Command("go", arguments...)
+	command.Dir = folder
+	if printed, err := command.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, printed)
 	}
-	return filepath.Join(root, "traced")
 }
 
 // callMethod calls a method of a new node. The options are further fields of the request.

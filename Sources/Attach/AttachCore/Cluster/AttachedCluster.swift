@@ -126,6 +126,8 @@ package struct AttachedCluster {
     /// The last index that a node's state machine has reached.
     package func applied(at node: NodeID) -> Int { checker[node].applied }
 
+    package func isBusy(_ node: NodeID) -> Bool { checker[node].isBusy }
+
     /// The background tasks of a node's store that wait.
     package func tasks(of node: NodeID) -> [String] {
         self[node].isUp ? storeChecker?.nodes[node.arrayIndex].tasks ?? [] : []

@@ -99,6 +99,8 @@ package struct NodeProblem: Hashable, Sendable {
     package var locations: [String] = []
     /// A test of the lab that fails because of it.
     package var labTest: String?
+    /// The function that has returned something wrong.
+    var function: String?
 
     package init(_ kind: Kind, message: String = "", locations: [String] = []) {
         (self.kind, self.message, self.locations) = (kind, message, locations)
@@ -110,6 +112,7 @@ package struct NodeProblem: Hashable, Sendable {
             case "kind": kind = try reader.choice()
             case "message": message = try reader.string()
             case "test": labTest = try reader.ifUnderstood { try $0.string() }
+            case "function": function = try reader.ifUnderstood { try $0.string() }
             case "where": locations = try reader.strings()
             default: try reader.skipValue()
             }

@@ -31,6 +31,8 @@ package struct NodeRequest: Hashable, Sendable {
     /// The nodes for which a store's `Send` fails.
     var unreachable = NodeSet()
     package var isTraced = false
+    /// Whether the trace may leave out the later passes of long loops.
+    var isBrief = false
     /// Whether the node is known not to survive it.
     package var isLast = false
 
@@ -75,6 +77,7 @@ package struct NodeRequest: Hashable, Sendable {
             number(#","unreachable":"#, unreachable.reduce(0) { $0 | 1 << Int($1.rawValue) })
         }
         if isTraced { text(isLast ? #","trace":true,"last":true"# : #","trace":true"#) }
+        if isTraced, isBrief { text(#","brief":true"#) }
         number(#","node":"#, Int(node.rawValue))
         number(#","draw":"#, draw)
         text("}\n")

@@ -51,6 +51,29 @@ package enum StoreViolation: Hashable, Sendable {
         if case .truncatedWentBack = self { "truncatedIndex" } else { rule?.name ?? "response" }
     }
 
+    /// The records that disagree, by their keys in the protocol.
+    package var records: [String] {
+        let (local, apply) = ("RaftLocalState", "RaftApplyState")
+        return switch self {
+        case .recordMissing(let name, _): [name]
+        case .entryMissing(let index, _, _): ["entry:\(index)", local, apply]
+        case .wrongLastTerm(let index, _, _), .entryNotWritten(let index, _),
+            .entriesNotSaved(let index, _), .staleTail(let index, _):
+            [local, "entry:\(index)"]
+        case .appliedBeyondLast: [local, apply]
+        case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm, .appliedNotSaved:
+            [apply]
+        case .termNotSaved, .voteNotSaved: [local]
+        case .wrongData(_, let key, _, _): ["data:\(key)", apply]
+        case .staleRead(_, let got, let expected, _):
+            Set(got.keys).union(expected.keys).filter { got[$0] != expected[$0] }.sorted()
+                .map { "data:\($0)" }
+        case .wrongColumnFamily, .successWithoutCommit, .answerToAnother, .incompleteAnswer,
+            .neverAnswered, .answeredTwice, .errorAfterApply:
+            []
+        }
+    }
+
     /// Whether a client or a restart gets over it.
     var isWarning: Bool { rule == .answeredOnce || rule == .appliedIndexWithData }
 }

@@ -1,254 +1,152 @@
-import RaftCore
-
-/// The few lines that have most to do with a finding: where it showed, what decided to go there,
-/// and what wrote the values that were used. It does not say which of them is wrong.
+/// The few lines that have most to do with a finding. It does not say which of them is wrong.
+///
+/// The search starts at the symptoms, and follows what each line depends on, nearest first. Every
+/// path to a statement adds to its score, and half as much for each `Link.halving` of its length.
 package struct Evidence {
     package typealias Place = TracedRun.Place
+    typealias Origin = Provenance.Origin
 
     /// The line at which the finding showed; nil if no line ran.
     package private(set) var focus: Place?
+    /// The best lines, in the order in which they ran.
+    package private(set) var places: [Place] = []
+    /// The part of a store that `focus` is in.
+    package private(set) var function: LabFunction?
+    /// Nil unless a node is stuck.
+    package let goroutines: Goroutines?
     private let run: TracedRun
-    /// The lines that may be shown, each with its distance from the finding.
-    private var candidates: [(place: Place, distance: Int)] = []
-
-    private let horizon: Int
     /// Whether the finding is about what a store did with its Readys, whatever Raft put into them.
     private let isAboutStore: Bool
 
     private static let lineLimit = 15
+    /// A check's suspect is named only if one of this many best lines is in it.
+    private static let supportLimit = 4
+    /// How many lines' causes are followed.
+    private static let searchLimit = 350
     /// How many requests are searched. A livelock can have a hundred thousand.
     package static let reach = 6_000
 
     /// - Parameter end: the last request before the finding.
     package init(of finding: AttachFinding, in run: TracedRun, through end: Int) {
         (self.run, isAboutStore) = (run, finding.function != nil)
-        horizon = max(0, end - Evidence.reach)
-        run.horizon = horizon
+        run.horizon = max(0, end - Evidence.reach)
         defer { run.horizon = 0 }
-        let (node, peer) =
-            finding.stall?.causes.lazy.compactMap(\.nodes).first ?? (finding.node, nil)
-        let own =
-            run.requests[...end].lastIndex { $0.node == node ?? $0.node && !$0.isQuiet } ?? end
-        let after = Place(run.requests[...end].lastIndex { $0.node == node } ?? own, .max)
-        for location in finding.locations {
-            add(run.last(before: after) { line, _ in line.location == location }, at: 0)
-        }
-        if let task = finding.failedTask {
-            add(run.last(before: after) { line, _ in line.text.contains(task) }, at: 0)
-        }
-        if finding.isAboutLock { addLockHolder(before: after) }
-        if let (name, distance) = finding.wrongResult {
-            add(run.last(before: after) { line, _ in line.function == name }, at: distance)
-        }
-        if case .store(let violation, let function) = finding.kind {
-            candidates += StoreEvidence(violation, in: function, run: run).lines(before: after)
-        }
-        if finding.isAboutApplying { addSends(before: after, in: own) }
-        let subjects = finding.subjects
-        addChanges(of: subjects, before: after, in: own, isStall: finding.stall != nil)
-        for (from, to) in [(peer, node), (node, peer)] where peer != nil {
-            // Two requests can take turns, such as a snapshot and a rejected AppendEntries.
-            let requests = (0...end).reversed().lazy.filter {
-                run.requests[$0].node == to && run.requests[$0].exchange?.delivered?.from == from
+        // Before any search, so that each node is replayed only once.
+        let traits = LineTraits(run, through: end)
+        let symptoms = Symptoms(of: finding, in: run, through: end)
+        goroutines = symptoms.goroutines
+        let starts = symptoms.lines.filter { isEligible($0.place) }
+        let ranked = rank(from: starts, traits)
+        if let suspect = finding.function {
+            let likely = ranked.prefix(Evidence.supportLimit).first {
+                function(at: $0, suspect) == suspect
             }
-            for (age, request) in requests.prefix(2).enumerated() {
-                add(lastDecision(in: request), at: (to == node ? 1 : 3) + age)
-            }
+            focus = starts.first { $0.link == .failure }?.place ?? likely ?? ranked.first
+            function = focus.flatMap { function(at: $0, suspect) }
+        } else {
+            focus = starts.first { $0.link.isDirect }?.place ?? ranked.first
         }
-        let isExplained = candidates.contains { $0.distance == 0 }
-        if !isExplained { add(lastDecision(in: own), at: 1) }
-        focus = candidates.min { $0.distance < $1.distance }?.place
-        guard !isAboutStore, let focus, let lines = run.trace(focus.request)?.lines
-        else { return }
-        // What else the node wrote on its way there, except its timers and its outbox.
-        let chores = ["time", "elapsed", "beat", "elect", "msgs"]
-        for (index, line) in lines.prefix(isExplained ? focus.line : .max).enumerated()
-        where !line.isInStore
-            && line.writes.contains(where: {
-                $0.isNamed(subjects) || $0.isChange && !$0.isNamed(chores)
-            })
-        {
-            add(Place(focus.request, index), at: 7)
-        }
-        // What the latest restarts lost, on any node.
-        let restarts = (0...end).filter { run.requests[$0].isRestart }
-        for restart in restarts.suffix(2) {
-            let line = run.trace(restart)?.lines.lastIndex { line in
-                line.writes.contains { run.loss(of: $0, in: restart) != nil }
-            }
-            add(line.map { Place(restart, $0) }, at: 4)
-        }
+        // A store's many conditions must not crowd out the wrong write or answer itself.
+        let deeds = starts.filter { isAboutStore && $0.link == .operation }.map(\.place)
+        var statements: Set<String?> = []
+        places = ([focus].compactMap(\.self) + deeds + ranked)
+            .filter { statements.insert(run[$0]?.statement).inserted }
+            .prefix(Evidence.lineLimit).sorted()
     }
 
-    /// Adds the latest changes of the variable that the rule is about. If the cluster is stuck,
-    /// what the node decided after them matters more.
-    private mutating func addChanges(
-        of subjects: [String], before end: Place, in own: Int, isStall: Bool
-    ) {
-        var (before, distance) = (end, isStall ? 2 : 0)
-        func changes(_ line: Trace.Line, _: Place) -> Bool {
-            !line.isInStore
-                && line.writes.contains { $0.isChange && $0.isNamed(subjects) && $0.old != nil }
+    /// The part of a store that a line is in: the suspect if that fits, or else the innermost.
+    private func function(at place: Place, _ suspect: LabFunction) -> LabFunction? {
+        let stack = sequence(first: place, next: Provenance(run).caller).compactMap {
+            run[$0].flatMap { LabFunction(rawValue: $0.function) }
         }
-        while distance < 9, !subjects.isEmpty, let change = run.last(before: before, where: changes)
-        {
-            add(change, at: distance + (change.request == own ? 0 : 2))
-            if isStall, let lines = run.trace(change.request)?.lines {
-                let reader = lines.last { $0.reads.contains { $0.isNamed(subjects) } }
-                let check = lines.lastIndex { $0.isCondition && $0.start == reader?.start }
-                add(lastDecision(in: change.request), at: distance - 2)
-                add(check.map { Place(change.request, $0) }, at: distance - 2)
-            }
-            (before, distance) = (change, distance + 4)
-        }
+        // The functions that apply CompactLog have the student's own names.
+        let fits = stack.contains(suspect) || suspect == .compactLog && stack == [.handleRaftReady]
+        return fits ? suspect : stack.first
     }
 
-    /// The nearest lines, in the order in which they ran.
-    package var places: [Place] {
-        var (search, seen): (Evidence, Set<Place>) = (self, [])
-        var shown: [Place] = []
-        run.horizon = horizon
-        defer { run.horizon = 0 }
-        while shown.count < Evidence.lineLimit, seen.count < 200,
-            let next = search.candidates.indices.min(by: {
-                search.candidates[$0].distance < search.candidates[$1].distance
-            })
-        {
-            let (place, distance) = search.candidates.remove(at: next)
-            guard seen.insert(place).inserted, let line = run[place] else { continue }
-            if isAboutStore, !line.isInStore, place != focus { continue }
-            // A loop, or a function that ran in many steps, must not take all the room.
-            let same = shown.filter { run[$0]?.location == line.location }
-            let isRepeated =
-                same.count > 1
-                || same.contains { $0.request == place.request || line.writes.isEmpty }
-            if place == focus || line.kind != "call" && !isRepeated && !line.onlyDispatches {
-                shown.append(place)
-            }
-            search.addCauses(of: line, at: place, distance + (isRepeated ? 2 : 0))
-        }
-        return shown.sorted()
+    private func isEligible(_ place: Place) -> Bool {
+        !isAboutStore || run[place]?.file.hasPrefix("kv/") == true
     }
 
-    private mutating func add(_ place: Place?, at distance: Int) {
-        if let place { candidates.append((place, distance)) }
-    }
-
-    private mutating func addCauses(of line: Trace.Line, at place: Place, _ distance: Int) {
-        guard let trace = run.trace(place.request) else { return }
-        // The way to the finding itself matters more than the way to an earlier write.
-        let stride = place.request == focus?.request ? 1 : 2
-        let first = trace.lines[line.start]
-        let started = trace.lines[..<line.start].lastIndex { other in
-            guard other.text.hasPrefix("go "), first.kind == "call" else { return false }
-            return line.thread > 1
-                && Set(first.writes.map(\.text)).isSubset(of: other.reads.map(\.text))
-        }
-        add((line.caller ?? started).map { Place(place.request, $0) }, at: distance + stride)
-        let decision = trace.lines[..<place.line].lastIndex {
-            $0.start == line.start && $0.isCondition && $0.number != line.number
-        }
-        add(decision.map { Place(place.request, $0) }, at: distance + 2)
-        for value in line.reads {
-            guard let origin = run.origin(of: value, at: place) else { continue }
-            let isNear = origin.request == place.request
-            if !isNear, case .start = run.requests[origin.request].exchange?.request.action {
-                continue
-            }
-            let cost = value.returnedAt != nil ? 5 : isNear ? 3 : value.field == nil ? 8 : 5
-            add(origin, at: distance + cost)
-        }
-        for loss in line.writes.compactMap({ run.loss(of: $0, in: place.request) }).prefix(2) {
-            add(loss.change, at: distance + 1)
-            add(loss.save, at: distance + 2)
-        }
-    }
-
-    /// Adds the latest sends to the service, if the step of the finding has one.
-    private mutating func addSends(before end: Place, in own: Int) {
-        func sends(_ line: Trace.Line, _: Place) -> Bool {
-            line.text.contains("<-") && line.text.lowercased().contains("appl")
-        }
-        guard run.trace(own)?.lines.contains(where: { sends($0, end) }) == true else { return }
-        var before = end
-        for distance in 0..<3 {
-            guard let send = run.last(before: before, where: sends) else { return }
-            add(send, at: distance)
-            before = send
-        }
-    }
-
-    /// Adds the last line that took a lock, and how far its goroutine has come since.
-    private mutating func addLockHolder(before end: Place) {
-        var last: Int?
-        let taken = run.last(before: end) { [run] line, place in
-            last = run.trace(place.request)?.lines.lastIndex { $0.thread == line.thread }
-            return line.text.hasSuffix("Lock()") && last != place.line
-        }
-        guard let taken, let last else { return }
-        add(Place(taken.request, last), at: 0)
-        add(taken, at: 1)
-    }
-
-    /// The last condition of the function that handled a request.
-    private func lastDecision(in request: Int) -> Place? {
-        guard let trace = run.trace(request) else { return nil }
-        let minor = trace.minorCalls(isTick: run.requests[request].isTick)
-        let end = trace.lines.indices.dropFirst().first {
-            trace.lines[$0].kind == "call" && trace.lines[$0].depth == 1
-        }
-        let line = trace.lines.indices.prefix(end ?? .max).last { index in
-            trace.lines[index].isCondition && trace.lines[index].thread == 1
-                && !([index] + trace.callers(of: index)).contains {
-                    minor.contains(trace.lines[$0].start)
+    /// The nearest place of each statement, best first.
+    private func rank(from starts: [(place: Place, link: Link)], _ traits: LineTraits) -> [Place] {
+        // The lines to visit, by their distance.
+        var queue: [Int: [Origin]] = Dictionary(grouping: starts, by: \.link.length)
+            .mapValues { $0.map { Origin(place: $0.place) } }
+        var visited: Set<Origin> = []
+        var scores: [String: (place: Place, best: Double, sum: Double, count: Double)] = [:]
+        while visited.count < Evidence.searchLimit, let distance = queue.keys.min() {
+            for next in queue.removeValue(forKey: distance) ?? [] where isEligible(next.place) {
+                guard let line = run[next.place] else { continue }
+                if let cost = traits.of(next.place)?.map(\.cost).reduce(0, +) {
+                    let weight = Link.weight(atDistance: distance + cost)
+                    var score = scores[line.statement] ?? (next.place, 0, 0, 0)
+                    if weight > score.best { (score.place, score.best) = (next.place, weight) }
+                    // A loop must not win by the number of its passes.
+                    score.count += 1
+                    score.sum += weight / score.count
+                    scores[line.statement] = score
                 }
+                guard visited.insert(next).inserted else { continue }
+                for (cause, link) in causes(of: next) {
+                    queue[distance + link.length, default: []].append(cause)
+                }
+            }
         }
-        return (line ?? trace.lines.indices.last).map { Place(request, $0) }
+        return scores.values.sorted { ($0.sum, $0.place) > ($1.sum, $1.place) }.map(\.place)
     }
-}
 
-extension TracedRun {
-    /// For a term, a vote or a log that is not the same after a restart: its last change before
-    /// that restart, and the last save.
-    package func loss(of value: Trace.Value, in request: Int) -> (change: Place, save: Place?)? {
-        guard requests[request].isRestart, let field = value.field,
-            value.isNamed(["term", "vote", "log", "entries", "snapshot", "data"]),
-            let change = last(
-                before: Place(request, 0),
-                where: { line, _ in line.writes.contains { $0.field == field && $0.isChange } }),
-            self[change]?.writes.last(where: { $0.field == field })?.text
-                != trace(request)?.fields.first(where: { $0.name == field })?.text
-        else { return nil }
-        return (change, last(before: Place(request, 0)) { line, _ in line.kind == "save" })
-    }
-}
-
-extension Trace.Value {
-    /// Whether it is a field whose own name contains one of these words, and not an old copy.
-    /// A list of entries, such as `[t1 t2]` or `[6:t2]`, counts as "log" under any name.
-    fileprivate func isNamed(_ words: [String]) -> Bool {
-        let isLog = [text, old ?? ""].contains { list in
-            list.hasPrefix("[") && !list.contains("true")
-                && list.drop { "[:".contains($0) || $0.isNumber }.hasPrefix("t")
+    /// What made a line run, and what made its operands or could have changed them.
+    private func causes(of origin: Origin) -> [(Origin, Link)] {
+        let (place, provenance) = (origin.place, Provenance(run))
+        guard let line = run[place] else { return [] }
+        var causes: [(Origin, Link)] = []
+        func add(_ places: [Place?], _ link: Link) {
+            causes += places.compactMap { place in place.map { (Origin(place: $0), link) } }
         }
-        let name = isLog ? "log" : field?.split(separator: ".").last?.lowercased() ?? ""
-        return words.contains { name.contains($0) } && !name.contains("votes")
-            && field?.contains("prev") == false
-    }
-}
-
-extension Trace.Line {
-    /// Whether it is in TinyKV's raftstore, and not in the raft package.
-    var isInStore: Bool { file.hasPrefix("kv/") }
-
-    /// Whether it only selects a handler, passes a message to one, or finds nothing amiss.
-    fileprivate var onlyDispatches: Bool {
-        if file == "rawnode.go" && function == "Step" { return true }
-        if text == "if err != nil" && result == "false" || text == "if d.stopped" { return true }
-        if kind == "branch" { return reads.contains { $0.name.hasSuffix("Type") } }
-        return !isCondition && kind != "save" && writes.isEmpty && !text.contains("<-")
-            && !text.contains(".Call(") && (result ?? "nil") == "nil"
-            && (!reads.isEmpty || result != nil)
-            && reads.allSatisfy { $0.text.hasPrefix("{") || $0.text == "nil" }
+        let isResumed = line.call != nil && run[Place(place.request, line.start)]?.kind != .call
+        let birth = isResumed ? provenance.caller(of: place)?.request ?? 0 : place.request
+        let conditions = run.lines(
+            before: place, since: birth, with: line.call.map(Trace.Key.call), limit: 30
+        ) { other, _ in
+            other.isCondition && (isResumed ? other.call == line.call : other.start == line.start)
+        }
+        let control = conditions.first {
+            run[$0].map { $0.number <= line.number && line.number <= $0.until ?? .max } == true
+        }
+        add([control], .control)
+        if conditions.first != control { add([conditions.first], .precedent) }
+        add([provenance.caller(of: place)], .caller)
+        if line.thread == 1, line.caller == nil {
+            add([provenance.sender(to: place.request)], .trigger)
+        }
+        if let member = origin.member {
+            add(run.skips(of: "." + member, before: place, since: place.request), .skippedLocal)
+        }
+        var operands = line.reads.filter { $0.into == nil || origin.member ?? $0.into == $0.into }
+        for var write in line.writes.prefix(4) {
+            guard let old = write.old else { continue }
+            write.text = old
+            operands.append(write)
+        }
+        for value in operands where !line.isChore {
+            guard let source = provenance.origin(of: value, at: place) else { continue }
+            let (from, to) = (run.requests[source.place.request], run.requests[place.request])
+            let link: Link =
+                switch value {
+                case _ where from.isStart: .initial
+                case _ where from.node != to.node: .message
+                case _ where value.returnedAt != nil: .result
+                case _ where value.field == nil: .local
+                case _ where value.old != nil: .overwritten
+                default: source.place.request == place.request ? .freshField : .field
+                }
+            causes.append((source, link))
+            guard value.returnedAt == nil, from.node == to.node else { continue }
+            let skips = run.skips(of: value.lastName, before: place, since: source.place.request)
+            let own = skips.filter { value.field != nil || run[$0]?.call == line.call }
+            add(own, value.field == nil ? .skippedLocal : .skippedField)
+        }
+        return causes
     }
 }

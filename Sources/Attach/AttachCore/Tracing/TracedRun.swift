@@ -21,10 +21,12 @@ package final class TracedRun {
         package var (delivered, sent): (Int?, [Int]) = (nil, [])
         /// Whether it is a tick, and whether it had no visible effect either.
         package var (isTick, isQuiet) = (false, false)
-        package var isRestart = false
+        package var (isStart, isRestart, isTask) = (false, false, false)
         /// Nil in a recording, which has the trace instead.
         package private(set) var exchange: NodeStep?
-        fileprivate var trace: Trace?
+        fileprivate var recorded: (() -> [UInt8])?
+
+        var store: StoreReport? { exchange?.answer.store }
 
         package init(_ exchange: NodeStep, step: Int = 0) {
             (node, self.exchange, self.step) = (exchange.node, exchange, step)
@@ -32,19 +34,29 @@ package final class TracedRun {
             let answer = exchange.answer
             isTick = exchange.request.action == .tick
             isRestart = exchange.request.action == .restart
+            isStart = exchange.request.action.startsNode && !isRestart
+            isTask = exchange.request.action == .task
             isQuiet =
                 isTick && sent.isEmpty && answer.state == nil && answer.applied.isEmpty
                 && answer.problems.isEmpty
         }
 
-        package init(node: NodeID, trace: Trace) { (self.node, self.trace) = (node, trace) }
+        package init(node: NodeID, json: @escaping () -> [UInt8]) {
+            (self.node, recorded) = (node, json)
+        }
     }
 
     package var requests: [Request] = []
     /// Whether a traced replay has answered differently, so that no trace can be trusted.
     package private(set) var hasDeparted = false
-    /// The first request that a search reaches. Each 400 requests back cost a replay of the node.
+    /// Whether to ask for traces without the later passes of long loops.
+    package var isBrief = false
+    /// Is told the step that is being traced, and returns false to give up.
+    package var proceeds: (_ step: Int) -> Bool = { _ in true }
+    /// The first request that a search reaches.
     var horizon = 0
+    private var traces: [Int: Trace] = [:]
+    private var keys: [Int: Set<Trace.Key>] = [:]
     private let adapter: (any Adapter)?
     /// The last request that each of the adapter's nodes has had, and in which of its processes.
     private var hosted: [NodeID: (request: Int, generation: Int)] = [:]
@@ -58,27 +70,41 @@ package final class TracedRun {
 
     /// - Parameter window: how many of the node's requests up to this one are worth tracing.
     package func trace(_ request: Int, window: Int = 8) -> Trace? {
-        guard requests.indices.contains(request), !hasDeparted else { return nil }
-        if requests[request].trace == nil, let adapter {
-            // Go's own randomness may cause a difference that the next attempt doesn't have.
-            hasDeparted = !(0..<3).contains { _ in replay(through: request, window, on: adapter) }
-        }
-        return requests[request].trace
+        if let known = traces[request] { return known }
+        guard let json = json(ofTrace: request, window: window) else { return nil }
+        // A recording's traces are quickly read again, and take far more memory than its text.
+        if adapter == nil, traces.count > 200 { traces = [:] }
+        traces[request] = Trace(json: json)
+        return traces[request]
     }
 
-    /// - Returns: false if the node answered differently than in the run.
-    private func replay(through last: Int, _ window: Int, on adapter: any Adapter) -> Bool {
+    /// A trace as the adapter sends it. Only the earlier ones in the window are kept.
+    package func json(ofTrace request: Int, window: Int = 1) -> [UInt8]? {
+        for _ in 0..<3 {  // Go's own randomness may cause a difference that the next attempt lacks.
+            guard requests.indices.contains(request), !hasDeparted, proceeds(requests[request].step)
+            else { return nil }
+            guard let adapter else { return requests[request].recorded?() }
+            if let json = replay(through: request, window, on: adapter) { return json }
+        }
+        if proceeds(requests[request].step) { (hasDeparted, traces) = (true, [:]) }
+        return nil
+    }
+
+    /// - Returns: nil if the node answered differently than in the run, or the user gave up.
+    private func replay(through last: Int, _ window: Int, on adapter: any Adapter) -> [UInt8]? {
         let (node, known) = (requests[last].node, hosted.removeValue(forKey: requests[last].node))
         let first = known.map {
             $0.generation == adapter.generation && $0.request < last ? $0.request + 1 : 0
         }
         var rest = ((first ?? 0)...last).filter { requests[$0].node == node }[...]
-        var announced = 0
+        var (announced, json): (Int, [UInt8]) = (0, [])
         func request(_ index: Int, _ offset: Int) -> NodeRequest? {
             guard let old = requests[index].exchange else { return nil }
             var request = old.request
+            let isWanted = rest.count - offset <= window && index >= horizon && traces[index] == nil
             // The adapter finds the node's struct while the node starts.
-            request.isTraced = rest.count - offset <= window || old.request.action.startsNode
+            request.isTraced = isWanted || index == last || old.request.action.startsNode
+            request.isBrief = isBrief
             request.isLast = old.answer.isFatal
             return request
         }
@@ -86,6 +112,7 @@ package final class TracedRun {
             let old = requests[index].exchange
         {
             if announced == 0 {
+                guard proceeds(requests[index].step) else { return nil }
                 // The last request may be fatal, and a departure wastes the rest of its batch.
                 let batch = rest.dropLast().prefix(24)
                 adapter.announce(batch.enumerated().compactMap { request($1, $0) })
@@ -93,69 +120,68 @@ package final class TracedRun {
             }
             let answer = adapter.ask(next)
             guard next.isLast ? answer.isFatal : answer.agrees(with: old.answer) else {
-                return false
+                return nil
             }
-            if next.isTraced { requests[index].trace = Trace(json: answer.trace) }
+            json = answer.trace
+            if next.isTraced, index < last { traces[index] = Trace(json: json) }
             if next.isLast { adapter.stop() }
             (rest, announced) = (rest.dropFirst(), announced - 1)
         }
         hosted[node] = (last, adapter.generation)
-        return true
+        return json
     }
 
-    /// The node's last line before a place that meets a condition.
-    package func last(before place: Place, where matches: (Trace.Line, Place) -> Bool) -> Place? {
-        for request in stride(from: place.request, through: horizon, by: -1)
+    // MARK: Searching backward
+
+    /// The window for a search that has come this many requests back. Each window costs a replay
+    /// from the start, so they must grow quickly.
+    package static func window(after distance: Int) -> Int { max(400, 16 * distance) }
+
+    /// The node's lines before a place that meet a condition, latest first.
+    func lines(
+        before place: Place, since first: Int = 0, with key: Trace.Key? = nil, limit: Int,
+        where matches: (Trace.Line, Place) -> Bool
+    ) -> [Place] {
+        var found: [Place] = []
+        for request in stride(from: place.request, through: max(first, horizon), by: -1)
         where requests[request].node == requests[place.request].node {
-            let lines = trace(request, window: 400)?.lines ?? []
-            let found = lines.indices.prefix(request == place.request ? place.line : .max).last {
-                matches(lines[$0], Place(request, $0))
+            if let key, keys[request]?.contains(key) == false { continue }
+            let window = TracedRun.window(after: place.request - request)
+            guard let trace = trace(request, window: window) else { break }
+            if key != nil, keys[request] == nil { keys[request] = trace.keys }
+            let indices = trace.lines.indices.prefix(request == place.request ? place.line : .max)
+            for index in indices.reversed() where matches(trace.lines[index], Place(request, index))
+            {
+                found.append(Place(request, index))
+                if found.count == limit { return found }
             }
-            if let found { return Place(request, found) }
         }
-        return nil
+        return found
     }
 
-    /// The line that last changed a value which a line has read. It follows a parameter to its
-    /// caller, and a message to its sender.
-    package func origin(of value: Trace.Value, at place: Place) -> Place? {
-        if let line = value.returnedAt { return Place(place.request, line) }
-        guard value.overlaps(value), let trace = trace(place.request) else { return nil }
-        // The lines that are waiting for this call have not written anything yet.
-        let waiting = place.line < trace.lines.count ? trace.callers(of: place.line) : []
-        var write: Trace.Value?
-        let found = last(before: place) { line, at in
-            write = line.writes.last {
-                $0.overlaps(value) && ($0.isChange || $0.field == nil) && !$0.keeps(value)
-            }
-            return write != nil && !(at.request == place.request && waiting.contains(at.line))
-        }
-        guard let found, let write, let line = self[found] else { return nil }
-        // A write may be missing from the traces, and then the one before it is not the answer.
-        let isWhole = (write.field ?? write.local) == (value.field ?? value.local)
-        if isWhole, write.text != value.text, value.field != nil, !value.name.hasPrefix("len(") {
-            return nil
-        }
-        if line.kind == "call", let caller = line.caller.map({ Place(found.request, $0) }) {
-            let passed = self[caller]?.reads.first {
-                $0.text == write.text && $0.text.hasPrefix("{")
-            }
-            return passed.flatMap { origin(of: $0, at: caller) } ?? caller
-        }
-        return found.line == 0 && write.text.hasPrefix("{")
-            ? sender(to: found, write.text) ?? found : found
+    func last(
+        before place: Place, since first: Int = 0, with key: Trace.Key? = nil,
+        where matches: (Trace.Line, Place) -> Bool
+    ) -> Place? {
+        lines(before: place, since: first, with: key, limit: 1, where: matches).first
     }
 
-    /// The line of another node that last handled the message which a request delivered.
-    private func sender(to place: Place, _ text: String) -> Place? {
-        guard let number = requests[place.request].delivered,
-            let request = requests[..<place.request].lastIndex(where: { $0.sent.contains(number) }),
-            let lines = trace(request)?.lines
-        else { return nil }
-        let line =
-            lines.lastIndex { $0.kind != "call" && $0.reads.contains { $0.text == text } }
-            ?? lines.lastIndex { $0.writes.contains { $0.name.lowercased().hasPrefix("repl") } }
-        return line.map { Place(request, $0) }
+    /// The latest run of each of the last few locations that meet a condition.
+    func distinctLines(
+        before place: Place, since first: Int = 0, with key: Trace.Key? = nil,
+        where matches: (Trace.Line, Place) -> Bool
+    ) -> [Place] {
+        var locations: Set<String> = []
+        return lines(before: place, since: first, with: key, limit: 6) {
+            matches($0, $1) && locations.insert($0.location).inserted
+        }
+    }
+
+    /// The conditions whose other branch would have had an effect, as `Trace.Line.skips` names it.
+    func skips(of effect: String, before place: Place, since first: Int = 0) -> [Place] {
+        distinctLines(before: place, since: first, with: .skip(effect)) { line, _ in
+            line.skips.contains(effect)
+        }
     }
 }
 

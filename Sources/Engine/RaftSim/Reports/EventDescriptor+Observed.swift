@@ -4,7 +4,8 @@ extension ObservedNews {
     /// The coarsest level at which it is shown.
     package var level: Detail {
         switch self {
-        case .became, .voted, .logCut, .logReplaced, .started, .killed, .misstep, .tookCommand:
+        case .became, .voted, .logCut, .logReplaced, .started, .killed, .misstep, .tookCommand,
+            .paused, .resumed:
             .story
         case .committed, .termRose, .logGrew, .lostSight, .tookSnapshot, .logCompacted: .messages
         case .applied, .noted: .phases
@@ -44,6 +45,8 @@ extension ObservedNews {
         case .started: ("seenStart", [])
         case .killed: ("seenKill", [])
         case .lostSight(let message): ("seenNowhere", [.number("m", message)])
+        case .paused(let place): ("seenPause", [.word("at", place)])
+        case .resumed(let place): ("seenResume", [.word("at", place)])
         case .noted(let text): ("seenNote", [.word("text", text)])
         case .misstep(let finding):
             (

@@ -73,6 +73,9 @@ extension SessionRunner {
             return .action(fields)
         case "AIM": return .intent(fields)
         case "PRINT": return nodes.first.map { .printed($0, text) }
+        case "PAUSE": return nodes.first.map { .paused($0, place: text) }
+        case "RESUME": return nodes.first.map { .resumed($0) }
+        case "STALE": return nodes.first.map { .stale($0, text == "1") }
         case "FINDING", "WARNING":
             return .finding(
                 nodes.first ?? .none, name: name, says: rest, isWarning: keyword == "WARNING")

@@ -21,6 +21,8 @@ package struct AttachedStore: Sendable {
         fileprivate var lastStep = 0
         /// The names of the background tasks that wait.
         package fileprivate(set) var tasks: [String] = []
+        /// For each of those, the event in whose step it was scheduled.
+        fileprivate var taskCauses: [Int] = []
     }
 
     package struct Request: Sendable {
@@ -41,7 +43,9 @@ package struct AttachedStore: Sendable {
     private static let requestLimit = 200
 
     /// - Returns: the event that a history row tells, if there is one.
-    fileprivate mutating func take(_ part: Part, at id: NodeID, step: Int) -> Event.Kind? {
+    fileprivate mutating func take(_ part: Part, at id: NodeID, step: Int, cause: Int) -> Event
+        .Kind?
+    {
         let server = id.arrayIndex
         switch part {
         case .wrote(let write):
@@ -49,7 +53,14 @@ package struct AttachedStore: Sendable {
             nodes[server].lastStep = step
             nodes[server].lastWrites.append(write)
             nodes[server].disk.take(write)
-        case .tasks(let names): nodes[server].tasks = names
+        case .tasks(let names):
+            // Tasks run in order, so the one that is gone is the first.
+            var waiting = Array(
+                zip(nodes[server].tasks, nodes[server].taskCauses).suffix(names.count))
+            nodes[server].tasks = names
+            nodes[server].taskCauses = names.map { name in
+                waiting.firstIndex { $0.0 == name }.map { waiting.remove(at: $0).1 } ?? cause
+            }
         case .ran(let event): return .store(event)
         case .request(let number, let operation):
             if requests.count == AttachedStore.requestLimit { requests.removeFirst() }
@@ -89,9 +100,12 @@ extension Simulation {
         if attachedStore == nil {
             observation?.store = AttachedStore(nodes: nodes.map { _ in AttachedStore.Node() })
         }
-        let step = steps
-        switch observation?.store?.take(part, at: id, step: step) {
-        case .store(let event)?: record(event, at: id, into: &trace)
+        let (step, trigger) = (steps, cause)
+        let scheduler = attachedStore?.nodes[id.arrayIndex].taskCauses.first
+        switch observation?.store?.take(part, at: id, step: step, cause: trigger) {
+        case .store(let event)?:
+            record(event, at: id, because: scheduler, into: &trace)
+            cause = eventCount
         case .client(let event)?: record(event, at: id, into: &trace)
         default: break
         }

@@ -27,6 +27,10 @@ struct ObservedClusterState: Sendable {
     /// The messages that arrived or were lost in the last step of an attached cluster.
     var ended: [Flight] = []
     var store: AttachedStore?
+    /// The goroutines that are held, each with the number of its event.
+    var pauses: [(node: NodeID, place: String, event: Int)] = []
+    /// The attached nodes that could not report their state.
+    var stale: [NodeID] = []
 
     init(_ setup: ClusterSetup) {
         logs = Array(repeating: nil, count: setup.nodeCount)

@@ -19,6 +19,9 @@ public enum ObservedNews: Hashable, Sendable {
     case tookSnapshot(through: LogIndex)
     case started
     case killed
+    /// A goroutine of attached code is held at a place such as `raft.go:212`, or continues there.
+    case paused(at: String)
+    case resumed(at: String)
     /// A message was sent, but no line shows that it arrived.
     case lostSight(message: Int)
     /// A line of the log that is not an event.

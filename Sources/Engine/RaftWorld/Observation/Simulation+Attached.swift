@@ -15,6 +15,9 @@ package enum AttachedPart: Sendable {
     /// A leader's matchIndex and nextIndex for each node.
     case indexes(NodeID, [FollowerIndexes])
     case printed(NodeID, String)
+    case paused(NodeID, place: String)
+    case resumed(NodeID)
+    case stale(NodeID, Bool)
     case store(NodeID, AttachedStore.Part)
     case finding(NodeID, name: String, says: String, isWarning: Bool)
 }
@@ -50,6 +53,14 @@ extension Simulation {
 
     /// The messages of an attached cluster that arrived or were lost in the last step.
     package var endedFlights: [Flight] { observation?.ended ?? [] }
+
+    /// Where an attached node's goroutines are held.
+    package func pauses(of node: NodeID) -> [String] {
+        observation?.pauses.filter { $0.node == node }.map { $0.place } ?? []
+    }
+
+    /// Whether an attached node was too busy to report its state, so that an earlier one is shown.
+    package func isStale(_ node: NodeID) -> Bool { observation?.stale.contains(node) == true }
 
     /// The message that an attached cluster delivers next; nil if none is on its way.
     package var nextArrival: Int? {
@@ -101,6 +112,25 @@ extension Simulation {
         case .event(let event, let command):
             take(event, command, "", into: &trace)
             if case .state = event.kind {} else { observation?.store?.take(event) }
+            if case .killed = event.kind {
+                observation?.pauses.removeAll { $0.node.arrayIndex == event.server }
+                observation?.stale.removeAll { $0.arrayIndex == event.server }
+            }
+        case .paused(let node, let place):
+            record(.observed(.paused(at: place)), at: node, into: &trace)
+            let event = eventCount
+            observation?.pauses.append((node, place, event))
+        case .resumed(let node):
+            for pause in observation?.pauses ?? [] where pause.node == node {
+                record(
+                    .observed(.resumed(at: pause.place)), at: node, because: pause.event,
+                    into: &trace)
+                cause = eventCount
+            }
+            observation?.pauses.removeAll { $0.node == node }
+        case .stale(let node, let isStale):
+            observation?.stale.removeAll { $0 == node }
+            if isStale { observation?.stale.append(node) }
         case .store(let node, let part): take(part, at: node, into: &trace)
         case .input(let input): take(input, into: &trace)
         case .sent(let sent):
@@ -169,8 +199,9 @@ extension Simulation {
 extension AttachedPart {
     fileprivate var followsChanges: Bool {
         switch self {
-        case .sent, .finding: true
-        case .action, .intent, .event, .input, .entry, .indexes, .printed, .store: false
+        case .sent, .finding, .paused: true
+        case .action, .intent, .event, .input, .entry, .indexes, .printed, .store, .resumed, .stale:
+            false
         }
     }
 }

@@ -27,6 +27,8 @@ package struct ObservedNarrator: Localizing {
             } ?? say("seen.tookCommand", ["node": node, "index": index])
         case .started: return say(l10n.source.phrases.nodeStarts, ["node": node])
         case .killed: return say(l10n.source.phrases.nodeStops, ["node": node])
+        case .paused(let place): return say("live.paused", ["node": node, "place": place])
+        case .resumed(let place): return say("live.resumed", ["node": node, "place": place])
         case .lostSight(let message): return say("seen.lostSight", ["message": message])
         case .noted(let text):
             return node == .none ? text : say("seen.printed", ["node": node, "text": text])
@@ -56,6 +58,12 @@ package struct ObservedNarrator: Localizing {
         case .candidate: say("seen.stands", ["node": node, "term": term])
         case .leader: say("seen.leads", ["node": node, "term": term])
         }
+    }
+
+    /// Says that an attached node has paused goroutines, or that its state is stale.
+    package func caveats(on node: NodeID, in world: Simulation) -> [String] {
+        world.pauses(of: node).map { say("live.isPaused", ["node": node, "place": $0]) }
+            + (world.isStale(node) ? [say("live.isStale", ["node": node])] : [])
     }
 
     /// Who leads, as far as that is known.
@@ -93,6 +101,7 @@ extension ObservedNews {
         case .logCut, .logReplaced: .messageReplyNo
         case .killed, .lostSight: .messageLost
         case .misstep(let finding): finding.isDoubtful ? .messageReplyNo : .invariantBroken
+        case .paused, .resumed: .messageDelayed
         case .noted: .textDim
         default: .event
         }

@@ -156,6 +156,9 @@ extension Event {
         return switch (kind, last?.kind) {
         case (.network(let event), .network(let former)):
             event.beginsRow(after: former) ?? (time != last?.time)
+        case (.observed(.paused), _), (.observed, .observed(.resumed)),
+            (.fact, .observed(.resumed)):
+            true
         // Each line of an observed log is one row.
         case (.observed, _): step != last?.step
         // A client event never joins a row of an earlier step.

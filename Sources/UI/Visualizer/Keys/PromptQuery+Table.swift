@@ -23,7 +23,7 @@ extension PromptQuery {
             offers: ["until", "event", "tick"]
         ) { $0.goBack($1.words, $1.line) },
         PromptQuery(
-            "breakpoint [FILE:LINE | FIELD | off]", example: "breakpoint raft.go:61",
+            "breakpoint [FILE:LINE | NAME | off]", example: "breakpoint raft.go:61",
             offers: ["off"]
         ) { model, arguments in
             if model.source == nil { model.showError(model.l10n.say("live.notAttached")) }

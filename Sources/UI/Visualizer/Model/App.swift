@@ -4,7 +4,12 @@ import TerminalUI
 /// The main loop for any terminal: keys in, frames out, until the user quits.
 package struct App<Screen: Terminal> {
     package private(set) var model: Model
-    package private(set) var terminal: Screen
+    package private(set) var terminal: Screen {
+        get { shared.screen }
+        nonmutating _modify { yield &shared.screen }
+    }
+    private let shared: SharedTerminal<Screen>
+    private let longTask: LongTask
     /// Real microseconds since some start; the only clock, passed in by the executable.
     private let clock: () -> Int
     /// Real microseconds between two frames while playing.
@@ -31,7 +36,8 @@ package struct App<Screen: Terminal> {
         self.write = write
         self.arrivals = arrivals
         self.model = model
-        self.terminal = terminal
+        (shared, longTask) = (SharedTerminal(terminal), model.source?.longTask ?? LongTask())
+        longTask.screen = (clock, shared.show)
         self.clock = clock
         self.frameInterval = frameInterval
         self.model.handle(.resize(terminal.size))
@@ -53,7 +59,8 @@ package struct App<Screen: Terminal> {
                 record()
                 draw()
             }
-            let key = pending.take() ?? terminal.nextKey(timeout: timeout)
+            let key = pending.take() ?? longTask.takeKey() ?? terminal.nextKey(timeout: timeout)
+            longTask.reset(afterKey: key != nil)
             let start = TableAnimation.Start(place: model.history.place, time: model.world.now)
             let now = clock()
             model.elapse(microseconds: now - last)
@@ -65,12 +72,16 @@ package struct App<Screen: Terminal> {
             noticeTimer.follow(&model, now: now)
             if model.wantsSuspend { suspend() }
             if let guest = model.guest.take() {
-                terminal.lend(to: guest.run)
+                var problem: String?
+                terminal.lend { problem = guest.run() }
+                if let problem { model.showError(problem) }
+                noticeTimer.follow(&model, now: clock())
+                longTask.reset(afterKey: true)
                 if terminal.size != model.size { model.handle(.resize(terminal.size)) }
             }
             switchMouse()
             record()
-            if key != nil { pending = animate(from: start) }
+            if key != nil, !longTask.hasInput { pending = animate(from: start) }
             // A frame of the old size would not fit.
             if case .resize? = pending { continue }
             draw()
@@ -89,7 +100,7 @@ package struct App<Screen: Terminal> {
             model.handle(key)
             if let text = model.input.clipboard.take() { terminal.copy(text) }
             guard count < App.maxKeysPerFrame, !model.hasQuit, !model.wantsSuspend,
-                model.guest == nil,
+                model.guest == nil, !longTask.hasInput,
                 let pending = terminal.pendingKey()
             else { return }
             key = pending
@@ -159,7 +170,7 @@ package struct App<Screen: Terminal> {
         view.render(in: buffer.bounds, on: &buffer, keeping: &panes)
         if model.preferences.showsStats { showCost(on: &buffer) }
         terminal.draw(buffer, cursor: view.cursor(in: buffer.bounds))
-        panes.shown = buffer
+        (panes.shown, shared.lastFrame) = (buffer, buffer)
         guard model.preferences.showsStats else { return }
         let cost = FrameCost(bytes: terminal.lastFrameBytes, microseconds: clock() - start)
         stats.add(cost)

@@ -13,7 +13,10 @@ extension Model {
         if case .background(let kind) = key { return follow(background: kind) }
         if key == .endOfInput { return hasQuit = true }
         if searches.isRunning { return handleWhileSearching(key) }
-        if key == .control("c"), let live, live.isBuilding { return live.cancelBuild(in: &self) }
+        let isFree = input.prompt == nil && input.overlay == nil
+        if key == .control("c") || key == .escape && isFree, let live, live.isBuilding {
+            return live.cancelBuild(in: &self)
+        }
         input.hasReceivedKey = true
         let hadNotice = input.notice != nil
         input.notice = nil

@@ -108,6 +108,7 @@ extension Model {
         if commandTarget != node { selectedNode = node }
         if isAmongMessages { selection.focus = .nodes }
         var page = NodeDetailFormatter(l10n).page(of: facts(of: node))
+        page.lines = ObservedNarrator(l10n).caveats(on: node, in: world) + page.lines
         for field in ownFields(of: node) { page.add(field, under: l10n.say("source.ownFields")) }
         open(page)
     }

@@ -10,6 +10,8 @@ package struct Selection: Equatable, Sendable {
     /// What the pane beside the nodes shows.
     package internal(set) var side = SideView.messages
     var node: NodeID?
+    /// The attached store that failed last. The Disk view stays with it.
+    var failedStore: NodeID?
     /// Whether that node was selected for being the leader.
     var isLeaderChosen = false
     package internal(set) var message: Int?

@@ -17,6 +17,7 @@ struct CardView: View {
             let own = model.ownFields(of: node)
             let changed = own.filter { $0.first == model.glyphs.now }
             if !own.isEmpty { card.lines = changed + own.filter { !changed.contains($0) } }
+            card.lines = ObservedNarrator(l10n).caveats(on: node, in: cluster.world) + card.lines
             page = card
             return
         }

@@ -15,7 +15,16 @@ struct NodeLogNote {
     /// - Returns: nil where nothing is special.
     init?(_ node: Node, in cluster: NodeTableViewModel, tellsVote: Bool = true, _ l10n: Localizer) {
         let status = cluster.status(of: node.id)
-        guard status.isSimulated else { return nil }
+        guard status.isSimulated else {
+            let stale = cluster.world.isStale(node.id) ? [l10n.say("live.staleNote")] : []
+            let pauses = cluster.world.pauses(of: node.id).map {
+                l10n.say("live.pausedNote", ["place": $0])
+            }
+            guard let first = (stale + pauses).first else { return nil }
+            forms = [(stale + pauses).joined(separator: ", "), first]
+            (style, isUrgent) = (.noticeWarning, !stale.isEmpty)
+            return
+        }
         let lost = cluster.changes?.removed(from: status)
         let log = cluster.logs[node.id.arrayIndex]
         if let lost {

@@ -5,9 +5,11 @@ import TerminalUI
 /// The lines of the user's code behind an attached cluster. Only the main loop calls it.
 package protocol SourcePane: AnyObject, Sendable {
     var isOpen: Bool { get }
+    /// Through this, all work with the user's code shows its progress.
+    var longTask: LongTask { get }
     /// - Returns: false if the action does not concern the source.
     func perform(_ action: Action, in model: inout Model) -> Bool
-    /// Sets or removes a breakpoint on `file:line` or a field; `off` removes all, and nil none.
+    /// Sets or removes a breakpoint on a place, a function or a field; `off` removes all.
     func toggleBreakpoint(_ name: String?, in model: inout Model)
     /// Stops at a breakpoint in the step that has just been played.
     func stopsPlayback(in model: inout Model) -> Bool
@@ -138,12 +140,13 @@ extension Model {
     }
 
     /// Has the main loop hand the terminal to another program.
-    package mutating func leaveScreen(for program: @escaping () -> Void) {
+    /// - Parameter program: returns what went wrong, if anything.
+    package mutating func leaveScreen(for program: @escaping () -> String?) {
         guest = Guest(run: program)
     }
 
     /// A program that uses the terminal for a while. Only the main loop runs it.
-    struct Guest: @unchecked Sendable { let run: () -> Void }
+    struct Guest: @unchecked Sendable { let run: () -> String? }
 
     /// A message's page with the fields of the user's own struct at its end.
     func withOwnFields(_ inspection: MessageInspection) -> MessageInspection {

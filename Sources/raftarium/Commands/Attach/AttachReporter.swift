@@ -129,10 +129,12 @@ struct AttachReporter {
         guard let schedule = layer.run.schedule else { return }
         let attachment = layer.run.attachment
         if let file = options.save {
-            let traced = options.source ? TracedRun(on: attachment.tracer.adapter) : nil
+            let traced = options.source ? SourceRecorder(on: attachment.tracer.adapter) : nil
             let text = AttachRecording.text(
                 of: schedule, on: attachment.adapter, ignoring: rules, source: traced, l10n)
-            if let traced, traced.trace(0) == nil { printError(say("source.notSaved")) }
+            for note in traced.map({ $0.notes(l10n) + attachment.tracer.omissions(l10n) }) ?? [] {
+                printError(note)
+            }
             guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
             try save(text, to: file, note: say("cli.attach.saved", ["file": file]))
         }

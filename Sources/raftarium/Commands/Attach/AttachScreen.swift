@@ -20,7 +20,9 @@ struct AttachScreen {
         // After a report, the user has already read the notes.
         let showsNotes = schedule.commands.isEmpty
         if appearance.linear.isOn {
-            for note in attachment.notes where showsNotes { printOut(note) }
+            for note in attachment.notes + attachment.tracer.omissions(l10n) where showsNotes {
+                printOut(note)
+            }
         } else {
             ControllingTerminal()?.replaceInput()
         }
@@ -73,31 +75,10 @@ private final class BuildTask: @unchecked Sendable {
 extension Attachment {
     /// The closure also keeps the built program on disk.
     fileprivate var code: AttachedCode {
-        var code = AttachedCode(adapter, notes: notes) {
+        var code = AttachedCode(adapter, notes: notes + tracer.omissions(l10n)) {
             self.adapter.error.map { AttachTargetError($0).message }
         }
         code.tracer = tracer
         return code
-    }
-}
-
-extension SourceDebugger {
-    /// A Source pane that opens the editor which `VISUAL` or `EDITOR` names.
-    static func withEditor() -> SourceDebugger {
-        SourceDebugger { path, line in
-            let names = ["VISUAL", "EDITOR"].map { ProcessInfo.processInfo.environment[$0] ?? "" }
-            guard let editor = names.first(where: { !$0.isEmpty }) else { return nil }
-            let program = editor.split(separator: " ").first?.split(separator: "/").last ?? ""
-            let file = path.hasPrefix("/") ? path : "./" + path
-            let place =
-                switch program {
-                case "code", "codium", "cursor": ["--goto", "\(file):\(line)"]
-                case "subl", "zed", "hx": ["\(file):\(line)"]
-                default: ["+\(line)", file]
-                }
-            return {
-                ChildProcess.runInForeground(["/bin/sh", "-c", editor + #" "$@""#, "sh"] + place)
-            }
-        }
     }
 }

@@ -130,10 +130,19 @@ final class Attachment {
             tracer.adapter = adapter.greeting.canTrace ? try? adapter.sibling() : nil
             return tracer
         }
-        tracer.adapter = built.buildTraced().flatMap {
-            try? AdapterProcess(command: $0, sourceFolder: built.sourceFolder, isBuiltIn: true)
+        do {
+            let (command, map) = try built.buildTraced()
+            tracer.adapter = try AdapterProcess(
+                command: command, sourceFolder: built.sourceFolder, isBuiltIn: true)
+            tracer.map = map
+        } catch {
+            var reason = (error as? AdapterError).map { AttachTargetError($0).message }
+            if let error = error as? GoError { reason = AttachTargetError(error).message }
+            if case GoError.incompatible(let output) = error { reason = output }
+            let line = reason?.split(separator: "\n").first { !$0.hasPrefix("#") } ?? ""
+            tracer.problem = say(
+                "source.notTraced", ["reason": PrintedOutput.line(String(line), limit: 300)])
         }
-        tracer.problem = tracer.adapter == nil ? say("source.notInstrumented") : nil
         let here = FileManager.default.currentDirectoryPath + "/"
         tracer.folder = String((built.sourceFolder + "/").trimmingPrefix(here))
         return tracer

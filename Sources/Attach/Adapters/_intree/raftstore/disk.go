@@ -45,47 +45,58 @@ func zzClientKey(stored []byte) (key string, ok bool) {
 	return "", false
 }
 
+// zzNameRecord names a key as the protocol does.
+func zzNameRecord(key []byte) string {
+	clientKey, isClients := zzClientKey(key)
+	switch prefix := len(zzLogKey) - 8; {
+	case len(key) == len(zzLogKey) && bytes.HasPrefix(key, zzLogKey[:prefix]):
+		return "entry:" + zzNumbers(binary.BigEndian.Uint64(key[prefix:]))
+	case bytes.Equal(key, zzLocalKey):
+		return "RaftLocalState"
+	case bytes.Equal(key, zzApplyKey):
+		return "RaftApplyState"
+	case bytes.Equal(key, zzRegionKey):
+		return "RegionLocalState"
+	case isClients:
+		return "data:" + clientKey
+	}
+	return fmt.Sprintf("other:%x", key)
+}
+
 // take notes one write, and describes its key and its value as the protocol does. It fails
 // for a record that a restart could not read.
 func (d *zzDisk) take(engine string, item *zzbadger.Item) (description string, err error) {
 	key := item.Key()
 	data, _ := item.Value()
-	clientKey, isClients := zzClientKey(key)
-	var name, value string
-	switch prefix := len(zzLogKey) - 8; {
-	case len(key) == len(zzLogKey) && bytes.HasPrefix(key, zzLogKey[:prefix]):
+	name, value := zzNameRecord(key), zzNumbers(uint64(len(data)))
+	switch kind, _, _ := strings.Cut(name, ":"); kind {
+	case "entry":
 		var entry zzpb.Entry
 		err = entry.Unmarshal(data)
-		index := binary.BigEndian.Uint64(key[prefix:])
+		index := binary.BigEndian.Uint64(key[len(key)-8:])
 		if engine == "raft" && item.IsDeleted() {
 			delete(d.terms, index)
 		} else if engine == "raft" {
 			d.terms[index] = entry.Term
 		}
-		name, value = "entry:"+zzNumbers(index), zzNumbers(entry.Term)
-	case bytes.Equal(key, zzLocalKey):
+		value = zzNumbers(entry.Term)
+	case "RaftLocalState":
 		var state zzserverpb.RaftLocalState
 		err = state.Unmarshal(data)
 		if engine == "raft" {
 			d.local = state
 		}
 		hard := state.HardState
-		name = "RaftLocalState"
 		value = zzNumbers(hard.GetTerm(), hard.GetVote(), hard.GetCommit(), state.LastIndex, state.LastTerm)
-	case bytes.Equal(key, zzApplyKey):
+	case "RaftApplyState":
 		var state zzserverpb.RaftApplyState
 		err = state.Unmarshal(data)
 		if engine == "kv" {
 			d.apply = state
 		}
-		name = "RaftApplyState"
 		value = zzNumbers(state.AppliedIndex, state.TruncatedState.GetIndex(), state.TruncatedState.GetTerm())
-	case bytes.Equal(key, zzRegionKey):
-		name, value = "RegionLocalState", zzNumbers(uint64(len(data)))
-	case isClients:
-		name, value = "data:"+clientKey, zzWord(data)
-	default:
-		name, value = fmt.Sprintf("other:%x", key), zzNumbers(uint64(len(data)))
+	case "data":
+		value = zzWord(data)
 	}
 	if item.IsDeleted() {
 		return name, nil

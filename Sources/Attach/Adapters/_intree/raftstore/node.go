@@ -197,6 +197,7 @@ func (n *zzNode) write(engine string, writes []*zzbadger.Item) {
 		if isData && !n.raftWorker.isBusy() && !n.regionWorker.isBusy() {
 			zzCurrent.refuse("a worker of its own applies entries after HandleRaftReady has returned")
 		}
+		zzprotocol.Note("save", 0, strings.SplitN(description, " ", 2)[0])
 		n.report.Writes = append(n.report.Writes, engine+" "+description)
 	}
 }

@@ -17,6 +17,7 @@ const zzRegion, zzBase = 1, 5
 // ZZServe is the adapter's main function.
 func ZZServe() {
 	zzprotocol.IncludeNeighbors()
+	zzprotocol.NameRecord = zzNameRecord
 	greet := func() zzprotocol.Greeting {
 		untested := "ApplySnapshot is still the skeleton's (part 2C)"
 		if zzStage == "snapshots" {

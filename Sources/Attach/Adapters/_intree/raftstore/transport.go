@@ -57,6 +57,7 @@ func (t zzTransport) Send(message *zzserverpb.RaftMessage) (err error) {
 	if envelope.wire, err = message.Marshal(); err != nil {
 		return err
 	}
+	zzprotocol.Note("send", 0, "")
 	n.outbox = append(n.outbox, envelope) // Raftarium also shows the messages that it drops.
 	if n.unreachable>>m.To&1 == 1 {
 		return fmt.Errorf("the message to store %d is dropped", m.To)

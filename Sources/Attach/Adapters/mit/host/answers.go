@@ -4,6 +4,7 @@ package host
 
 import (
 	"fmt"
+	"strings"
 
 	"raftarium/shared/protocol"
 )
@@ -23,8 +24,9 @@ func (r startResult) isSkeletons() bool { return r.isLeader && r.index == -1 }
 // How many ticks the role field may disagree with GetState, in case it is updated separately.
 const roleLagTicks = 8
 
+// misreport takes a sentence that begins with the name of the method.
 func (n *node) misreport(format string, values ...any) {
-	n.addProblem(protocol.Problem{Kind: "misreport", Message: fmt.Sprintf(format, values...)})
+	n.addProblem(protocol.Problem{Kind: "misreport", Function: strings.Fields(format)[0], Message: fmt.Sprintf(format, values...)})
 }
 
 // checkStart looks at a call of Start during which nothing else happened to the node.

@@ -37,6 +37,7 @@ func serve(lab *lab) {
 	var heap collector
 	greet := func() protocol.Greeting {
 		lab.profile = loadProfile()
+		protocol.Variables = lab.profile.variables()
 		heap.takeOver()
 		return protocol.Greeting{
 			Name:     "MIT 6.5840",

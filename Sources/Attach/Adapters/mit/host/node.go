@@ -265,6 +265,9 @@ func (n *node) report(request *protocol.Request) {
 		}
 	}
 	n.answer.Paused = n.monitor.TakePaused()
+	if request.Trace {
+		n.answer.Locks = n.monitor.HeldLocks()
+	}
 	// While a handler is blocked, its message may still take effect during any other request.
 	n.answer.Busy = !isReadable || slices.ContainsFunc(n.operations, func(o *operation) bool {
 		return o.isHandler && o.blockedTicks < deadlockTicks

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"reflect"
 	"strconv"
+	"strings"
 
 	"raftarium/shared/protocol"
 )
@@ -29,6 +30,35 @@ type profile struct {
 
 // forgetIndexes drops the fields that can be compared with command indexes only through the log.
 func (p *profile) forgetIndexes() { p.Log, p.Commit, p.Match, p.Next = nil, nil, nil, nil }
+
+// variables returns what each verified field holds, by the last part of its name.
+func (p *profile) variables() map[string]string {
+	variables := map[string]string{}
+	add := func(variable string, fields ...*field) {
+		for _, f := range fields {
+			if f != nil && f.Name != "" {
+				variables[f.Name[strings.LastIndex(f.Name, ".")+1:]] = variable
+			}
+		}
+	}
+	add("commit", p.Commit)
+	add("role", cmp.Or(p.Role, &roleLayout{}).Field)
+	add("vote", cmp.Or(p.Vote, &voteLayout{}).Field)
+	if p.Log != nil {
+		add("log", p.Log.Slice, p.Log.Last)
+		if c := p.Log.Compaction; c != nil {
+			add("base", append(c.BaseTerms, c.Base)...)
+		}
+	}
+	for variable, layout := range map[string]*progressLayout{"match": p.Match, "next": p.Next} {
+		if layout != nil && len(layout.Element.Path) > 0 {
+			add(variable, layout.Element)
+		} else if layout != nil {
+			add(variable, layout.List)
+		}
+	}
+	return variables
+}
 
 func (p *profile) state(n *node) *protocol.State {
 	state := &protocol.State{Role: p.role(n), Term: n.term, Commit: p.Commit.number(n.raft)}

@@ -123,6 +123,7 @@ func (n *node) post(message *envelope, body reflect.Value) {
 	if protocol.Tracer != nil { // The sender may change its struct afterward.
 		_, encoded := unpack(message.Data)
 		message.Body = encoded.new(body.Type()).Interface()
+		protocol.Note("send", message.To, "")
 	}
 	n.lock.Lock()
 	defer n.lock.Unlock()

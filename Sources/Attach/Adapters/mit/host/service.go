@@ -140,7 +140,7 @@ func (s *service) installSnapshot(message reflect.Value) {
 		// Only the tests that take snapshots look at this message.
 		server := s.node.server
 		if server.isStrict && (server.snapshotEvery > 0 || server.hasSeenSnapshot) && s.mayInstall(term, index, data) {
-			s.node.reject("TestSnapshotBasic", "an ApplyMsg has SnapshotValid set, but its Snapshot is empty")
+			s.node.reject("", "TestSnapshotBasic", "an ApplyMsg has SnapshotValid set, but its Snapshot is empty")
 		}
 		return
 	}

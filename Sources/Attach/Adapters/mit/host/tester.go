@@ -36,10 +36,11 @@ const (
 	cleanupTime = time.Second
 )
 
-func (n *node) reject(test, format string, values ...any) {
+// reject reports what only the tester minds. The function is the one at fault, if that is known.
+func (n *node) reject(function, test, format string, values ...any) {
 	if n.server.isStrict {
 		message := fmt.Sprintf(format, values...)
-		n.addProblem(protocol.Problem{Kind: "tester", Message: message, Where: protocol.Where(), Test: test})
+		n.addProblem(protocol.Problem{Kind: "tester", Message: message, Where: protocol.Where(), Test: test, Function: function})
 	}
 }
 
@@ -57,11 +58,11 @@ func (n *node) checkCall(serviceMethod string, rpc rpc, args any) {
 	}
 	switch actual, expected := reflect.TypeOf(args), handler.Type.In(1); {
 	case actual != expected && n.lab.year.needsExactTypes():
-		n.reject(test, "labrpc can't pass a %v to %s, which takes a %v", actual, rpc.method, expected)
+		n.reject("", test, "labrpc can't pass a %v to %s, which takes a %v", actual, rpc.method, expected)
 	case !strings.HasPrefix(serviceMethod, service+"."):
-		n.reject(test, "labrpc has no %q; the name is \"%s.%s\"", serviceMethod, service, rpc.method)
+		n.reject("", test, "labrpc has no %q; the name is \"%s.%s\"", serviceMethod, service, rpc.method)
 	case handler.Type.NumOut() > 0:
-		n.reject(test, "labrpc can't call %s, because an RPC handler must not return a value", rpc.method)
+		n.reject("", test, "labrpc can't call %s, because an RPC handler must not return a value", rpc.method)
 	}
 }
 
@@ -77,7 +78,7 @@ func (n *node) checkSavedSize(log *protocol.Log) {
 	hasNoTail := n.isLeader && n.lastStart == startResult{commandCount(s.commands), n.term, true} ||
 		log != nil && log.Base+int64(len(log.Terms)) == s.applied()
 	if size := len(n.server.savedState()); hasNoTail && size >= savedStateLimit {
-		n.reject("TestSnapshotBasic", "after Snapshot(%d), its saved state still has %d bytes, although its "+
+		n.reject("Snapshot", "TestSnapshotBasic", "after Snapshot(%d), its saved state still has %d bytes, although its "+
 			"last entry is %d. The tester allows less than %d bytes",
 			commandCount(s.commands[:s.snapshotIndex]), size, commandCount(s.commands), savedStateLimit)
 	}

@@ -2,6 +2,8 @@
 
 package monitor
 
+import "slices"
+
 // A Lock is a fair readers-writer lock. Unlike a wait for a sync.Mutex, a wait for a Lock lets
 // virtual time pass, so its holder can sleep or wait for an RPC.
 type Lock struct {
@@ -44,7 +46,7 @@ func (l *Lock) isHeld() bool { return l != nil && (l.hasWriter || l.readers > 0)
 func (l *Lock) admits(writes bool) bool { return !l.hasWriter && (!writes || l.readers == 0) }
 
 func (l *Lock) grant(writes bool, holder stack) {
-	l.owner.heldLocks++
+	l.owner.heldLocks = append(l.owner.heldLocks, l)
 	if l.hasWriter, l.holder = writes, holder; !writes {
 		l.readers++
 	}
@@ -96,7 +98,11 @@ func (l *Lock) Release(writes bool) {
 	default:
 		panic("sync: unlock of unlocked mutex")
 	}
-	if l.owner.heldLocks--; !l.isHeld() {
+	position := slices.Index(l.owner.heldLocks, l)
+	if position >= 0 { // A copy of a held lock is not among them.
+		l.owner.heldLocks = slices.Delete(l.owner.heldLocks, position, position+1)
+	}
+	if !l.isHeld() {
 		l.wait = nil
 	}
 	for ; l.first != nil && l.admits(l.first.writes); l.first = l.first.next {

@@ -31,7 +31,7 @@ type Monitor struct {
 	raftLock   *Lock // the lock that GetState takes
 	isProbing  bool  // whether the next lock to be taken is that one
 	probeStack stack // where GetState takes it, which is asked too often to look it up each time
-	heldLocks  int
+	heldLocks  []*Lock
 	shared     map[*Lock]*Lock // its own copies of the locks that another node has used first
 	pauses
 	spins    int
@@ -93,6 +93,16 @@ func (m *Monitor) HolderIsWaiting() bool {
 	guard.Lock()
 	defer guard.Unlock()
 	return m.raftLock.isHeld() && m.raftLock.wait != nil
+}
+
+// HeldLocks returns where each lock that is held was taken.
+func (m *Monitor) HeldLocks() (places []string) {
+	guard.Lock()
+	defer guard.Unlock()
+	for _, lock := range m.heldLocks {
+		places = append(places, lock.holder.place())
+	}
+	return places
 }
 
 func (m *Monitor) warn(kind, message string, where []string) {

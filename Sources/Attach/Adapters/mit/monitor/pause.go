@@ -88,7 +88,7 @@ func Reach(number int) {
 		guard.Unlock()
 		return
 	}
-	p := &pause{make(chan struct{}), !isService && (m.raftLock == nil || m.heldLocks > 0)}
+	p := &pause{make(chan struct{}), !isService && (m.raftLock == nil || len(m.heldLocks) > 0)}
 	m.waiting, m.begun = append(m.waiting, p), append(m.begun, m.armed[position])
 	m.armed = slices.Delete(m.armed, position, position+1)
 	guard.Unlock()

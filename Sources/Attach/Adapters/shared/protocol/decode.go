@@ -71,6 +71,8 @@ func (r *Request) setNumber(name []byte, number int64) {
 		r.Strict = true
 	case "more":
 		r.More = true
+	case "brief":
+		r.Brief = true
 	case "trace":
 		r.Trace = true
 	case "last":

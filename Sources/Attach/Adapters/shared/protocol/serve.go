@@ -38,6 +38,23 @@ func takeStandardStreams() (*os.File, *os.File) {
 // result afterward, which returns the trace.
 var Tracer func(*Request) func(*Answer) interface{}
 
+// Note tells the tracer that the current line sends to a node, or saves a record.
+var Note = func(operation string, to int, record string) {}
+
+// NameRecord returns the protocol's name for a key on a store's disk. It is nil without a store.
+var NameRecord func(key []byte) string
+
+// Variables says which variable of Raft a field holds, by the end of its path. These are the fields
+// of TinyKV's skeleton and of etcd.
+var Variables = map[string]string{
+	"State": "role", "state": "role", "Term": "term", "Vote": "vote", "entries": "log", "committed": "commit",
+	"applied": "applied", "stabled": "stable", "pendingSnapshot": "snapshot", "Match": "match", "Next": "next",
+	"msgs": "outbox", "electionElapsed": "timer", "heartbeatElapsed": "timer", "proposals": "proposals",
+	"raftState.LastIndex": "savedLast", "raftState.LastTerm": "savedLast", "AppliedIndex": "savedApplied",
+	"HardState.Term": "savedVote", "HardState.Vote": "savedVote",
+	"TruncatedState.Index": "truncated", "TruncatedState.Term": "truncated",
+}
+
 // Abandon answers the current request with a trace, and exits. It is for a node that can't go on.
 func Abandon(trace interface{}) {
 	json.NewEncoder(answers).Encode(map[string]interface{}{"trace": trace, "problems": []Problem{{Kind: "panic"}}})

@@ -46,6 +46,7 @@ type Request struct {
 	Command        int64
 	Point          string
 	Trace, Last    bool
+	Brief          bool
 	Op, Key, Value string
 	Writes         int
 	Unreachable    uint64 // bit N stands for node N
@@ -116,10 +117,11 @@ type Applied struct {
 
 // Problem is something that went wrong in a node.
 type Problem struct {
-	Kind    string   `json:"kind"`
-	Message string   `json:"message"`
-	Where   []string `json:"where,omitempty"`
-	Test    string   `json:"test,omitempty"` // a test of the lab that it fails
+	Kind     string   `json:"kind"`
+	Message  string   `json:"message"`
+	Where    []string `json:"where,omitempty"`
+	Function string   `json:"function,omitempty"` // the one that has returned something wrong
+	Test     string   `json:"test,omitempty"`     // a test of the lab that it fails
 }
 
 // Store is what a request did to the store around a Raft.
@@ -170,6 +172,7 @@ type Answer struct {
 	Applied            []Applied
 	Problems           []Problem
 	Paused             []string // the points at which goroutines have begun to wait
+	Locks              []string // for a trace: where the locks that are held were taken
 	Store              *Store
 	Error              string // why the adapter itself can't go on
 	trace              interface{}

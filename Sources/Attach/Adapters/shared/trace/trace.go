@@ -4,94 +4,121 @@ package trace
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"reflect"
 	"regexp"
 	"runtime"
+	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"raftarium/shared/protocol"
 )
 
-// Beyond this many lines in a request, only those that change a field are kept.
-const lineLimit = 3000
+const (
+	// Beyond this many lines in a request, a loop's later passes keep only the lines that change a
+	// field. Beyond twice as many, all code does.
+	lineLimit = 3000
+	// The same for a request that asks for a brief trace.
+	briefLineLimit = 100
+	// The passes that are always kept, which are enough for a loop over five nodes.
+	keptPasses = 6
+)
 
 var program struct {
-	Sites []struct {
-		File, Function, Text, Kind string
-		Line                       int
-		MayChange                  bool
-		Operands                   []operand
-	}
+	Sites     []site
 	Receivers map[string]string // by their types
 }
 
-type operand struct {
-	Name, Role, Path string
-	Declared         int
+// source is what a line has from its site.
+type source struct {
+	File     string `json:"file"`
+	Line     int    `json:"line"`
+	Function string `json:"function"`
+	Text     string `json:"text"`
+	Kind     string `json:"kind,omitempty"`
+	Does     string `json:"does,omitempty"`
+	Computes bool   `json:"computes,omitempty"`
+	Until    int    `json:"until,omitempty"`
 }
 
-type value struct {
-	Name  string `json:"name"`
-	Value string `json:"value"`
-	Old   string `json:"old,omitempty"`
-	Field string `json:"field,omitempty"`
-	Local string `json:"local,omitempty"`
+type site struct {
+	source
+	Assigns, Calls bool
+	Skips          [2][]string
+	Operands       []operand
 }
 
 type line struct {
-	File     string  `json:"file"`
-	Line     int     `json:"line"`
-	Function string  `json:"function"`
-	Text     string  `json:"text"`
-	Kind     string  `json:"kind,omitempty"`
-	Thread   int     `json:"thread"`
-	Depth    int     `json:"depth"`
-	Result   string  `json:"result,omitempty"`
-	Reads    []value `json:"reads,omitempty"`
-	Writes   []value `json:"writes,omitempty"`
-	site     int
-	call     *Call
+	source
+	Thread    int      `json:"thread"`
+	Depth     int      `json:"depth"`
+	Call      int      `json:"call"`
+	StartedAt string   `json:"startedAt,omitempty"`
+	Result    string   `json:"result,omitempty"`
+	Reads     []value  `json:"reads,omitempty"`
+	Writes    []value  `json:"writes,omitempty"`
+	Skips     []string `json:"skips,omitempty"`
+	To        []int    `json:"to,omitempty"`
+	Records   []string `json:"records,omitempty"`
+	Waits     bool     `json:"waits,omitempty"`
+	call      *Call
+	isKept    bool
 }
 
 // A Call is one call of one of the user's functions.
 type Call struct {
-	number, depth int
-	goroutine     string
-	isProbe       bool // whether the adapter has made it only to read the state
-	line          *line
-	request       *protocol.Request // during which that line began
-	before        map[string]string // the operands that the line may change
+	number, depth, site int
+	goroutine           string
+	caller              *Call             // nil unless it has run in the same request
+	line                *line             // nil while it is muted
+	request             *protocol.Request // during which its current line began
+	before              map[string]string // the operands that the line may change
+	batches             []reflect.Value   // the WriteBatches among them
+	passes              map[int]int       // how often each site has run in that request
+	isProbe             bool              // whether the adapter has made it only to read the state
+	isMuted             bool              // whether a line that is left out has made it
+	isEarly, hasEnded   bool
 }
 
-type reader = func(int) []interface{}
+// The types that the inserted code uses.
+type (
+	Reader = func(int) []interface{}
+	Bool   = bool
+	Int    = int
+)
 
 var (
-	guard   sync.Mutex
-	nodes   = map[int]*node{}
-	current = new(node)
-	request = new(protocol.Request)
-	lines   []*line
-	threads map[string]int
-	isCut   bool
-	probe   = regexp.MustCompile(`\.(zzRawNode\.(status|progress|termInMemory|lastIndex)|\(\*Monitor\)\.Probe)\(`)
-	stack   = make([]byte, 16<<10)
+	guard    sync.Mutex
+	nodes    = map[int]*node{}
+	current  = new(node)
+	request  = new(protocol.Request)
+	lines    []*line
+	threads  map[string]int
+	latest   map[string]*line // by goroutine
+	running  *Call
+	cutLines int
+	probe    = regexp.MustCompile(`zzRawNode\.(status|progress|termInMemory|lastIndex)\(`)
+	stack    = make([]byte, 16<<10)
 )
 
 func init() {
 	if err := json.Unmarshal([]byte(table), &program); err != nil {
 		panic(err)
 	}
+	protocol.Note = note
 	protocol.Tracer = func(next *protocol.Request) func(*protocol.Answer) interface{} {
 		guard.Lock()
 		defer guard.Unlock()
-		if next.Do == "start" || next.Do == "restart" || nodes[next.Node] == nil {
+		request, lines, running, cutLines = next, nil, nil, 0
+		if isStarting() || nodes[next.Node] == nil {
 			nodes[next.Node] = &node{}
 		}
-		current, request, lines, threads, isCut = nodes[next.Node], next, nil, map[string]int{}, false
+		current = nodes[next.Node]
 		if next.Trace {
+			threads, latest, staged = map[string]int{}, map[string]*line{}, map[uintptr]int{}
 			current.changes()
+			current.newMessages()
 		}
 		return func(answer *protocol.Answer) interface{} {
 			guard.Lock()
@@ -101,9 +128,14 @@ func init() {
 	}
 }
 
+func isStarting() bool { return request.Do == "start" || request.Do == "restart" }
+
 func result(answer *protocol.Answer) interface{} {
 	if !request.Trace {
 		return nil
+	}
+	for _, l := range latest {
+		l.Waits = !l.call.hasEnded
 	}
 	kept, sent := []*line{}, [][]value{}
 	for _, l := range lines {
@@ -115,180 +147,234 @@ func result(answer *protocol.Answer) interface{} {
 		sent = append(sent, members(reflect.ValueOf(message.Body), 0))
 	}
 	current.changes()
-	return map[string]interface{}{"lines": kept, "fields": current.fields, "sent": sent, "cut": isCut}
+	return map[string]interface{}{
+		"lines": kept, "fields": current.namedFields(), "sent": sent, "cut": cutLines > 0, "locks": answer.Locks,
+	}
 }
+
+// note adds what the adapter has seen to the line that this goroutine is at, or has ended with.
+func note(operation string, to int, record string) {
+	if !request.Trace {
+		return
+	}
+	guard.Lock()
+	defer guard.Unlock()
+	l := latest[goroutineOf(stack[:runtime.Stack(stack[:32], false)])]
+	if l == nil {
+		return
+	}
+	if !l.call.hasEnded {
+		l.Does = operation
+	}
+	if to != 0 {
+		l.To = append(l.To, to)
+	}
+	if record != "" {
+		l.Records = append(l.Records, record)
+	}
+}
+
+func goroutineOf(dump []byte) string { return string(bytes.Fields(dump[:24])[1]) }
 
 // Enter begins a call.
 func Enter() *Call {
-	current.calls++
-	return &Call{number: current.calls}
+	if current.calls++; current.calls == 1 {
+		current.startedAt = time.Now()
+	}
+	c := &Call{number: current.calls}
+	// A line that waits has not made this call.
+	if r := running; r != nil && (r.line == nil || !r.line.isKept) && program.Sites[r.site].Does == "" {
+		c.isMuted, c.caller = true, r
+	}
+	return c
+}
+
+// Reach is called before a pause point, so that a goroutine which waits there has a line.
+func (c *Call) Reach(site int) {
+	c.At(site, nil)
+	c.isEarly = true
 }
 
 // At is called before a statement or a condition.
-func (c *Call) At(site int, read reader) bool {
-	if request.Trace {
-		guard.Lock()
-		defer guard.Unlock()
-		// The parts of one header, as in `if x := f(); x > 0`, share a line.
-		if l, s := c.line, &program.Sites[site]; c.request == request && l.Line == s.Line && l.site < site &&
-			l.Kind == "" && s.Kind != "" && s.Kind != "return" {
-			l.site, l.Kind = site, s.Kind
-		} else {
-			c.begin(site)
-		}
-		c.before = map[string]string{}
-		c.read(read, false)
+func (c *Call) At(site int, read Reader) bool {
+	previous, wasEarly := c.site, c.isEarly
+	c.site, c.isEarly = site, false
+	if !request.Trace {
+		return true
 	}
+	guard.Lock()
+	defer guard.Unlock()
+	s := &program.Sites[site]
+	// The parts of one header, as in `if x := f(); x > 0`, share a line.
+	isHeader := previous < site && program.Sites[previous].Line == s.Line && program.Sites[previous].Kind == "" &&
+		(s.Kind == "condition" || s.Kind == "branch")
+	switch l := c.line; {
+	case isHeader && l != nil && c.request == request:
+		c.read(read, true)
+		c.noteChanges(&program.Sites[previous])
+		l.Kind, l.Until, l.Computes = s.Kind, s.Until, l.Computes || s.Computes
+	case isHeader && c.request != request:
+		c.resume()
+		c.read(read, true)
+	case !wasEarly || c.request != request:
+		c.begin()
+	}
+	c.before, c.batches = nil, nil
+	c.read(read, false)
 	return true
 }
 
 // Is is called with the outcome of a condition.
-func (c *Call) Is(outcome bool, site int, read reader) bool {
-	if request.Trace {
-		c.Done(site, read)
-		c.line.Result = fmt.Sprint(outcome)
+func (c *Call) Is(outcome bool, site int, read Reader) bool {
+	c.Done(site, read)
+	if request.Trace && c.line != nil {
+		c.line.Result, c.line.Skips = strconv.FormatBool(outcome), program.Sites[site].Skips[0]
+		if outcome {
+			c.line.Skips = program.Sites[site].Skips[1]
+		}
 	}
 	return outcome
 }
 
 // Done is called after a statement.
-func (c *Call) Done(site int, read reader) {
+func (c *Call) Done(site int, read Reader) {
+	c.site = site
 	if !request.Trace {
 		return
 	}
 	guard.Lock()
 	defer guard.Unlock()
-	// A statement that has waited appears again where it goes on.
-	if c.request != request {
-		c.before = nil
-		c.begin(site)
-	} else if !isCut && lines[len(lines)-1].Thread != c.line.Thread {
-		c.begin(site)
-	}
+	c.resume()
 	c.read(read, true)
-	c.noteChanges()
+	c.noteChanges(&program.Sites[site])
 }
 
 // Exit ends a call.
 func (c *Call) Exit(results ...interface{}) {
+	c.hasEnded = true
 	if !request.Trace {
 		return
 	}
 	guard.Lock()
 	defer guard.Unlock()
-	if caller, _, _, _ := runtime.Caller(2); runtime.FuncForPC(caller).Name() == "runtime.gopanic" {
-		if request.Last && c.depth == 1 {
+	if request.Last && isPanicking() {
+		if c.depth == 1 {
 			protocol.Abandon(result(new(protocol.Answer)))
 		}
-	} else if c.request == request {
-		for _, result := range results {
-			c.line.Result = strings.TrimPrefix(c.line.Result+", "+text(reflect.ValueOf(result), "", 0), ", ")
-		}
-		c.noteChanges()
+		return
+	}
+	c.resume()
+	for i := 0; c.line != nil && c.line.Kind == "return" && i < len(results); i++ {
+		current.adopt(reflect.ValueOf(results[i]))
+		c.line.Result = strings.TrimPrefix(c.line.Result+", "+text(reflect.ValueOf(results[i]), "", 0), ", ")
+	}
+	c.noteChanges(&program.Sites[c.site])
+	running = c.caller
+	if running != nil && running.line != nil {
+		latest[running.goroutine] = running.line
 	}
 }
 
-func (c *Call) begin(site int) {
-	if c.depth == 0 {
-		dump := stack[:runtime.Stack(stack, false)]
-		c.goroutine = string(bytes.Fields(dump[:24])[1])
-		frames := strings.Split(strings.SplitN(string(dump), "\ncreated by ", 2)[0], "\n\t")
-		for i, frame := range frames {
-			if _, isUsers := protocol.UserFile(frame[:strings.IndexByte(frame+"\n", '\n')]); isUsers {
-				c.depth++
-			} else if i > 0 && c.depth > 0 {
-				c.isProbe = c.isProbe || probe.MatchString(frames[i-1])
-			}
+func isPanicking() bool {
+	caller, _, _, _ := runtime.Caller(3)
+	return runtime.FuncForPC(caller).Name() == "runtime.gopanic"
+}
+
+// resume repeats a statement that has waited, at the point where it continues.
+func (c *Call) resume() {
+	if c.request != request {
+		c.before, c.batches = nil, nil
+		c.begin()
+	} else if cutLines == 0 && !c.hasEnded && lines[len(lines)-1].Thread != c.line.Thread {
+		c.begin()
+	}
+	running = c
+}
+
+func (c *Call) begin() {
+	if c.request != request {
+		c.passes, c.isMuted = map[int]int{}, c.isMuted && c.request == nil
+	}
+	c.passes[c.site]++
+	s := &program.Sites[c.site]
+	isLong := len(lines) >= lineLimit || request.Brief && len(lines) >= briefLineLimit
+	isKept := !c.isMuted && len(lines) < 2*lineLimit && (!isLong || c.passes[c.site] <= keptPasses)
+	c.request, c.line, running = request, nil, c
+	if !isKept {
+		cutLines++
+		if request.Last && cutLines > 10*lineLimit { // an endless loop
+			protocol.Abandon(result(new(protocol.Answer)))
 		}
+		if !s.Assigns {
+			return
+		}
+	}
+	c.line = &line{source: s.source, Call: c.number, call: c, isKept: isKept}
+	if c.depth == 0 {
+		c.locate()
 	}
 	if threads[c.goroutine] == 0 {
 		threads[c.goroutine] = len(threads) + 1
 	}
-	s := &program.Sites[site]
-	c.request, c.line = request, &line{
-		File: s.File, Line: s.Line, Function: s.Function, Text: s.Text, Kind: s.Kind,
-		Thread: threads[c.goroutine], Depth: c.depth, site: site, call: c,
-	}
-	current.skipped++
-	if len(lines) < lineLimit {
-		lines, current.skipped = append(lines, c.line), 0
-	} else if isCut = true; request.Last && current.skipped > lineLimit { // an endless loop
-		protocol.Abandon(result(new(protocol.Answer)))
+	c.line.Thread, c.line.Depth, latest[c.goroutine] = threads[c.goroutine], c.depth, c.line
+	if isKept {
+		lines = append(lines, c.line)
 	}
 }
 
-// read adds the line's operands, before or after it has run.
-func (c *Call) read(read reader, isAfter bool) {
-	hasFailed := false
-	for i, o := range program.Sites[c.line.site].Operands {
-		if read == nil || o.Role == "container" && !hasFailed {
-			continue
+// locate reads the call's goroutine and depth from the stack.
+func (c *Call) locate() {
+	dump := stack[:runtime.Stack(stack, false)]
+	c.goroutine = goroutineOf(dump)
+	calls, creator, _ := strings.Cut(string(dump), "\ncreated by ")
+	frames := strings.Split(calls, "\n\t")
+	for i, frame := range frames {
+		if placeOf(frame) != "" {
+			c.depth++
+		} else if i > 0 && c.depth > 0 {
+			c.isProbe = c.isProbe || strings.Contains(frames[i-1], "(*Monitor).Probe(") || probe.MatchString(frames[i-1])
 		}
-		v, ok := evaluate(o, i, read)
-		old, isKnown := c.before[o.Name]
-		switch hasFailed = hasFailed || !ok; {
-		case v.Value == "":
-		case o.Role == "old" || o.Role == "argument" && !isAfter:
-			c.before[o.Name] = v.Value
-		case o.Role == "set" || o.Role == "argument" && old != v.Value && (v.Value[0] == '{' || isKnown && v.Local != ""):
-			if isKnown {
-				v.Old = old
-			}
-			c.line.Writes = adding(c.line.Writes, v)
-		case !isAfter:
-			c.line.Reads = adding(c.line.Reads, v)
-		}
+	}
+	if c.hasEnded { // The deferred function has a frame of its own.
+		c.depth--
+	}
+	if l := latest[c.goroutine]; l != nil && !l.call.hasEnded && !c.isMuted {
+		c.caller = l.call
+	} else if c.depth == 1 && c.line.Kind == "call" {
+		_, frame, _ := strings.Cut(creator, "\n\t")
+		c.line.StartedAt = placeOf(frame)
 	}
 }
 
-// adding keeps one value for each name, and for each field that a line changes.
-func adding(values []value, v value) []value {
-	for i, other := range values {
-		if other.Name == v.Name || v.Field != "" && other.Field == v.Field && v.Name == v.Field {
-			if v.Old != "" {
-				values[i].Old = v.Old
-			}
-			return values
-		}
+// placeOf returns the file and the line of a frame, if it is in the user's code.
+func placeOf(frame string) string {
+	frame, _, _ = strings.Cut(frame, "\n")
+	frame, _, _ = strings.Cut(frame, " +0x")
+	if place, isUsers := protocol.UserFile(frame); isUsers {
+		return place
 	}
-	return append(values, v)
-}
-
-// evaluate returns false if the operand can't be evaluated, as in `p != nil && p.x`.
-func evaluate(o operand, index int, read reader) (v value, ok bool) {
-	defer func() { _ = recover() }()
-	parts := read(index)
-	if len(parts) == 0 {
-		return v, true
-	}
-	current.adopt(reflect.ValueOf(parts[0]))
-	v = value{Name: o.Name, Value: text(reflect.ValueOf(parts[0]), o.Path, 0)}
-	for i, index := range parts[3:] {
-		parts[3+i] = text(reflect.ValueOf(index), "", 0)
-	}
-	path := fmt.Sprintf(o.Path, parts[3:]...)
-	if owner := current.pathOf(reflect.ValueOf(parts[1])); owner != "" && path != "" {
-		v.Field = owner + path
-		// The RawNode's Raft has a name of its own.
-		if rest := strings.TrimPrefix(strings.TrimPrefix(path, ".Raft."), ".raft."); rest != path {
-			v.Field = current.pathOf(current.roots[0]) + "." + rest
-		}
-	} else if call, _ := parts[2].(*Call); call != nil {
-		v.Local = fmt.Sprint(call.number, "@", o.Declared, path)
-	}
-	return v, true
+	return ""
 }
 
 // noteChanges compares the node's fields, because a setter or a pointer can hide a change.
-func (c *Call) noteChanges() {
-	if !program.Sites[c.line.site].MayChange && request.Do != "start" && request.Do != "restart" {
+func (c *Call) noteChanges(s *site) {
+	l := c.line
+	if l == nil || !s.Assigns && !s.Calls && !isStarting() || s.Does == "lock" || s.Does == "unlock" {
 		return
 	}
 	changes := current.changes()
 	for _, change := range changes {
-		c.line.Writes = adding(c.line.Writes, change)
+		l.Writes = adding(l.Writes, change)
 	}
-	if isCut && len(changes) > 0 && len(lines) < 2*lineLimit && lines[len(lines)-1] != c.line {
-		lines = append(lines, c.line)
+	if to := current.newMessages(); to != nil {
+		l.Does, l.To = "send", to
+	}
+	for _, batch := range c.batches {
+		if records := newRecords(batch); records != nil {
+			l.Does, l.Records = "stage", append(l.Records, records...)
+		}
+	}
+	if !l.isKept && len(changes) > 0 && len(lines) < 3*lineLimit {
+		lines, l.isKept = append(lines, l), true
 	}
 }

@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"reflect"
 	"sort"
+	"strconv"
 	"strings"
 	"time"
+
+	"raftarium/shared/protocol"
 )
 
 // A slice or a map with more elements than this is shown as one value.
@@ -15,10 +18,11 @@ const mostElements = 9
 
 // A node is what is known of the user's structs for one server.
 type node struct {
-	roots          [3]reflect.Value // the Raft, the RawNode around it, and a raftstore's PeerStorage
-	fields         []value
-	paths          map[pointer]string
-	calls, skipped int
+	roots         [4]reflect.Value // the Raft, the RawNode around it, and a raftstore's PeerStorage and peer
+	fields        []value
+	paths         map[pointer]string
+	calls, queued int
+	startedAt     time.Time
 }
 
 type pointer struct {
@@ -26,13 +30,50 @@ type pointer struct {
 	target  reflect.Type
 }
 
-// adopt recognizes the node's struct as soon as its constructor has it in a variable.
-func (n *node) adopt(v reflect.Value) {
-	if (request.Do == "start" || request.Do == "restart") && v.Kind() == reflect.Ptr && !v.IsNil() {
-		if index, ok := map[string]int{"Raft": 0, "raft": 0, "RawNode": 1, "PeerStorage": 2}[v.Type().Elem().Name()]; ok {
-			n.roots[index] = v
+var rootTypes = map[string]int{"Raft": 0, "raft": 0, "RawNode": 1, "PeerStorage": 2, "peer": 3}
+
+// adopt recognizes one of the node's structs, as soon as its constructor has it in a variable.
+func (n *node) adopt(v reflect.Value) bool {
+	if v.Kind() != reflect.Ptr || v.Elem().Kind() != reflect.Struct {
+		return false
+	}
+	index, isRoot := rootTypes[v.Type().Elem().Name()]
+	isRoot = isRoot && (index < 2 || strings.HasSuffix(v.Type().Elem().PkgPath(), "raftstore"))
+	if isRoot && isStarting() {
+		n.roots[index] = v
+	}
+	return isRoot
+}
+
+// namedFields returns the fields, each with the variable of Raft that it holds.
+func (n *node) namedFields() []value {
+	for i, field := range n.fields {
+		path := field.Name
+		if strings.HasSuffix(path, "]") {
+			path = path[:strings.LastIndex(path, "[")]
+		}
+		for path != "" && protocol.Variables[path] == "" {
+			_, path, _ = strings.Cut(path, ".")
+		}
+		if path != "" {
+			n.fields[i].Holds = protocol.Variables[path]
 		}
 	}
+	return n.fields
+}
+
+// newMessages returns the receivers of what TinyKV's or etcd's raft has queued since the last call.
+func (n *node) newMessages() (to []int) {
+	if !n.roots[0].IsValid() || protocol.Variables["msgs"] == "" {
+		return nil
+	}
+	defer func() { _ = recover() }() // The user may have changed its type.
+	queue := n.roots[0].Elem().FieldByName("msgs")
+	for i := n.queued; i < queue.Len(); i++ {
+		to = append(to, int(reflect.Indirect(reflect.Indirect(queue.Index(i)).FieldByName("To")).Uint()))
+	}
+	n.queued = queue.Len()
+	return to
 }
 
 // pathOf returns the field that points to the same struct as v, if there is one.
@@ -45,18 +86,23 @@ func (n *node) pathOf(v reflect.Value) string {
 
 // changes reads the fields again, and returns those that differ from the last time.
 func (n *node) changes() (changes []value) {
-	old := make(map[string]string, len(n.fields))
-	for _, field := range n.fields {
-		old[field.Name] = field.Value
-	}
 	earlier := n.fields
-	n.fields, n.paths = nil, map[pointer]string{}
+	n.fields, n.paths = make([]value, 0, len(earlier)), map[pointer]string{}
 	for _, root := range n.roots {
 		if root.IsValid() {
 			n.flatten(root, program.Receivers[root.Type().Elem().Name()], root.Type().Elem().PkgPath())
 		}
 	}
-	for _, field := range n.fields {
+	same := 0
+	for same < len(earlier) && same < len(n.fields) && earlier[same].Name == n.fields[same].Name &&
+		earlier[same].Value == n.fields[same].Value {
+		same++
+	}
+	old := map[string]string{}
+	for _, field := range earlier[same:] {
+		old[field.Name] = field.Value
+	}
+	for _, field := range n.fields[same:] {
 		if old[field.Name] != field.Value {
 			changes = append(changes, value{Name: field.Name, Value: field.Value, Old: old[field.Name], Field: field.Name})
 		}
@@ -75,20 +121,21 @@ func (n *node) flatten(v reflect.Value, path, own string) {
 	t, kind := v.Type(), v.Kind()
 	isList := (kind == reflect.Slice || kind == reflect.Array || kind == reflect.Map) && v.Len() <= mostElements
 	switch inner := bare(t); {
-	case len(n.fields) > 200 || kind == reflect.Interface || inner.Name() == "Persister":
+	case len(n.fields) > 200 || len(path) > 100 || kind == reflect.Interface || inner.Name() == "Persister":
 	case isList && bare(t.Elem()).Kind() != reflect.Uint8 && bare(t.Elem()).Kind() != reflect.Interface &&
 		(bare(t.Elem()).Kind() != reflect.Struct || isProgress(bare(t.Elem()))):
 		forEach(v, func(key string, element reflect.Value) { n.flatten(element, path+"["+key+"]", own) })
-	case inner.Kind() != reflect.Struct || !strings.HasPrefix(inner.PkgPath(), own) || isForeign(inner) ||
-		strings.HasSuffix(inner.PkgPath(), "pb") || kind == reflect.Ptr && v.IsNil():
-		if shown := describe(v, path, 0); shown != "" && !isForeign(inner) || inner == timeType {
+	case n.pathOf(v) != "":
+	case inner == timeType:
+		n.fields = append(n.fields, value{Name: path, Value: describe(v, path, 0), Holds: "timer"})
+	case inner.Kind() != reflect.Struct || kind == reflect.Ptr && v.IsNil() || isForeign(inner) ||
+		(!strings.HasPrefix(inner.PkgPath(), own) || strings.HasSuffix(inner.PkgPath(), "pb")) && !isRecord(inner):
+		if shown := describe(v, path, 0); shown != "" && !isForeign(inner) {
 			n.fields = append(n.fields, value{Name: path, Value: shown})
 		}
 	case kind == reflect.Ptr:
-		if n.pathOf(v) == "" {
-			n.paths[pointer{v.Pointer(), t}] = path
-			n.flatten(v.Elem(), path, own)
-		}
+		n.paths[pointer{v.Pointer(), t}] = path
+		n.flatten(v.Elem(), path, own)
 	default:
 		if v.CanAddr() { // Its methods get a pointer to it.
 			n.paths[pointer{v.UnsafeAddr(), reflect.PtrTo(t)}] = path
@@ -97,7 +144,7 @@ func (n *node) flatten(v reflect.Value, path, own string) {
 			if field := t.Field(i); field.Anonymous && bare(field.Type).Kind() == reflect.Struct && !isForeign(bare(field.Type)) &&
 				!strings.HasSuffix(bare(field.Type).PkgPath(), "pb") {
 				n.flatten(v.Field(i), path, own)
-			} else {
+			} else if !strings.HasPrefix(field.Name, "XXX_") {
 				n.flatten(v.Field(i), path+"."+field.Name, own)
 			}
 		}
@@ -107,10 +154,17 @@ func (n *node) flatten(v reflect.Value, path, own string) {
 var timeType = reflect.TypeOf(time.Time{})
 
 func bare(t reflect.Type) reflect.Type {
-	for t.Kind() == reflect.Ptr {
+	for i := 0; i < 4 && t.Kind() == reflect.Ptr; i++ { // A type can point to itself.
 		t = t.Elem()
 	}
 	return t
+}
+
+// isRecord reports whether a type is one of the records that TinyKV's raftstore saves.
+func isRecord(t reflect.Type) bool {
+	name := t.Name()
+	return name == "RaftLocalState" || name == "RaftApplyState" || name == "RaftTruncatedState" ||
+		name == "HardState" && protocol.NameRecord != nil
 }
 
 // isForeign reports whether a type is a struct of the standard library, the lab, or the adapter.
@@ -147,6 +201,9 @@ var names = map[[2]string]string{}
 // Name registers a constant, and the fields that it is used with.
 func Name(name string, constant interface{}, fields ...string) {
 	v := reflect.ValueOf(constant)
+	if v.Kind() > reflect.Float64 {
+		return
+	}
 	if t := v.Type(); t.PkgPath() != "" {
 		fields = []string{t.String()}
 	} else {
@@ -161,27 +218,29 @@ func Name(name string, constant interface{}, fields ...string) {
 
 func number(v reflect.Value) string {
 	if kind := v.Kind(); kind >= reflect.Int && kind <= reflect.Int64 {
-		return fmt.Sprint(v.Int())
+		return strconv.FormatInt(v.Int(), 10)
 	} else if kind >= reflect.Uint && kind <= reflect.Uintptr {
-		return fmt.Sprint(v.Uint())
+		return strconv.FormatUint(v.Uint(), 10)
 	}
 	return fmt.Sprint(v.Float())
 }
 
 // text describes a value in a few words; a pointer into the node is named after its field.
 func text(v reflect.Value, path string, depth int) string {
-	if field := current.pathOf(v); field != "" {
+	if field := current.pathOf(v); field != "" && !isRecord(bare(v.Type())) {
 		return "&" + field
 	}
 	return describe(v, path, depth)
 }
 
 func describe(v reflect.Value, path string, depth int) string {
+	// A pointer can point to itself.
+	for i := 0; i < 8 && (v.Kind() == reflect.Ptr || v.Kind() == reflect.Interface); i++ {
+		v = v.Elem()
+	}
 	switch kind := v.Kind(); {
-	case kind == reflect.Invalid || (kind == reflect.Ptr || kind == reflect.Interface) && v.IsNil():
+	case kind == reflect.Invalid:
 		return "nil"
-	case kind == reflect.Ptr || kind == reflect.Interface:
-		return describe(v.Elem(), path, depth)
 	case kind == reflect.Bool:
 		return fmt.Sprint(v.Bool())
 	case kind == reflect.String:
@@ -200,12 +259,8 @@ func describe(v reflect.Value, path string, depth int) string {
 			}
 		}
 		return number(v)
-	case v.Type() == timeType: // Without a monotonic reading, ext counts seconds.
-		wall, seconds := v.Field(0).Uint(), uint64(v.Field(1).Int())
-		if wall>>63 == 1 {
-			seconds = wall << 1 >> 31
-		}
-		return fmt.Sprintf("%02d:%02d.%03d", seconds/60%60, seconds%60, wall&(1<<30-1)/1e6)
+	case v.Type() == timeType:
+		return sinceStart(v.Field(0).Uint(), v.Field(1).Int())
 	case kind == reflect.Struct && v.Type().Name() == "WriteBatch" && v.NumField() > 0:
 		return "{writes:" + strings.TrimPrefix(describe(v.Field(0), "", 4), "len ") + "}"
 	case kind == reflect.Struct && !isForeign(v.Type()) && depth > 2:
@@ -225,6 +280,19 @@ func describe(v reflect.Value, path string, depth int) string {
 	return ""
 }
 
+// sinceStart describes the two numbers of a time.Time, which reflection can't copy from a private field.
+func sinceStart(wall uint64, seconds int64) string {
+	year := 1
+	if wall>>63 == 1 { // It has a monotonic reading.
+		year, seconds = 1885, int64(wall<<1>>31)
+	}
+	t := time.Date(year, 1, 1, 0, 0, int(seconds), int(wall&(1<<30-1)), time.UTC)
+	if t.IsZero() {
+		return "zero"
+	}
+	return fmt.Sprintf("start%+.3fs", t.Sub(current.startedAt).Seconds())
+}
+
 func members(v reflect.Value, depth int) []value {
 	values := []value{}
 	v = reflect.Indirect(v)
@@ -240,29 +308,51 @@ func members(v reflect.Value, depth int) []value {
 	return values
 }
 
+// An entryLayout says where a log entry has its term and its index.
+type entryLayout struct{ term, index []int }
+
+var layouts = map[reflect.Type]entryLayout{}
+
+func layoutOf(t reflect.Type) entryLayout {
+	layout, isKnown := layouts[t]
+	if !isKnown && t.Kind() == reflect.Struct && t.Name() != "ApplyMsg" {
+		find := func(suffix string) []int {
+			field, _ := t.FieldByNameFunc(func(name string) bool { return strings.HasSuffix(strings.ToLower(name), suffix) })
+			return field.Index
+		}
+		layout = entryLayout{find("term"), find("index")}
+		layouts[t] = layout
+	}
+	return layout
+}
+
+func (l entryLayout) describe(entry reflect.Value) string {
+	if entry.Kind() != reflect.Struct {
+		return "nil"
+	}
+	// An embedded pointer may be nil, and then the field is invalid.
+	term, _ := entry.FieldByIndexErr(l.term)
+	if l.index == nil {
+		return "t" + describe(term, "", 4)
+	}
+	index, _ := entry.FieldByIndexErr(l.index)
+	return describe(index, "", 4) + ":t" + describe(term, "", 4)
+}
+
 // list shows log entries by their terms, and by their indexes if they have any: [6:t2 7:t3].
 func list(v reflect.Value, depth int) string {
 	count, element := v.Len(), bare(v.Type().Elem())
-	has := func(name string) (field reflect.StructField, ok bool) {
-		if element.Kind() == reflect.Struct && v.Kind() != reflect.Map {
-			field, ok = element.FieldByNameFunc(func(own string) bool { return strings.HasSuffix(strings.ToLower(own), name) })
-		}
-		return field, ok
-	}
-	term, isLog := has("term")
+	layout := layoutOf(element)
 	var parts []string
-	switch index, hasIndex := has("index"); {
+	switch {
 	case count > 0 && element.Kind() == reflect.Uint8:
 		return fmt.Sprint(count, " bytes")
-	case isLog:
+	case layout.term != nil && v.Kind() != reflect.Map && depth <= 3:
 		for i := 0; i < count; i++ {
-			if entry := reflect.Indirect(v.Index(i)); i == 2 && count > 6 {
-				parts, i = append(parts, fmt.Sprintf("(%d more)", count-5)), count-4
-			} else if !entry.IsValid() {
-				parts = append(parts, "nil")
-			} else if parts = append(parts, "t"+describe(entry.FieldByIndex(term.Index), "", 4)); hasIndex {
-				parts[len(parts)-1] = describe(entry.FieldByIndex(index.Index), "", 4) + ":" + parts[len(parts)-1]
+			if i == 2 && count > 6 {
+				parts, i = append(parts, fmt.Sprintf("(%d more)", count-5)), count-3
 			}
+			parts = append(parts, layout.describe(reflect.Indirect(v.Index(i))))
 		}
 	case count > mostElements || count > 0 && (element.Kind() >= reflect.Array || depth > 3):
 		return fmt.Sprint("len ", count)

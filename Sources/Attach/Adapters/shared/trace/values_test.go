@@ -20,6 +20,10 @@ func TestValuesAreDescribedBriefly(t *testing.T) {
 	Name("nobody", -1, "votedFor")
 	cycle := new(chain)
 	cycle.Next = cycle
+	var loop interface{}
+	loop = &loop
+	type ApplyMsg struct{ SnapshotTerm int }
+	current.startedAt = time.Date(2000, 1, 1, 0, 2, 0, 0, time.UTC)
 	for _, c := range []struct {
 		value interface{}
 		want  string
@@ -31,7 +35,10 @@ func TestValuesAreDescribedBriefly(t *testing.T) {
 		{role(3), "3"},
 		{struct{ votedFor, term int }{-1, -1}, "{votedFor:nobody(-1) term:-1}"},
 		{150 * time.Millisecond, "150ms"},
-		{time.Date(2000, 1, 1, 0, 2, 3, 45e6, time.UTC), "02:03.045"},
+		{time.Date(2000, 1, 1, 0, 2, 3, 45e6, time.UTC), "start+3.045s"},
+		{loop, ""},
+		{[]ApplyMsg{{1}}, "len 1"},
+		{[]struct{ *entry }{{}}, "[nil:tnil]"},
 		{[]byte("abc"), "3 bytes"},
 		{[]struct{ Term int }{{1}, {2}}, "[t1 t2]"},
 		{[]*entry{{6, 2}, nil}, "[6:t2 nil]"},

@@ -10,7 +10,7 @@ struct AttachedDiskRows: AttachedStoreRows, Localizing {
 
     init(_ store: AttachedStore, in model: Model) {
         let culprit = model.world.stoppingFinding.flatMap { $0.node == .none ? nil : $0.node }
-        let id = model.selectedNode ?? culprit ?? model.target
+        let id = model.selectedNode ?? culprit ?? model.selection.failedStore ?? model.target
         (l10n, note) = (model.l10n, model.l10n.name(id))
         node = store.nodes.dropFirst(id.arrayIndex).first ?? store.nodes[0]
     }

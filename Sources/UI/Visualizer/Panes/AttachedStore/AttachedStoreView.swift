@@ -50,3 +50,14 @@ struct AttachedStoreView<Rows: AttachedStoreRows>: SidePane {
         }
     }
 }
+
+extension Model {
+    /// If a store has failed at the cursor, shows its disk.
+    package mutating func showFailedStore() {
+        guard world.attachedStore != nil, let node = world.stoppingFinding?.node, node != .none
+        else { return }
+        (selection.side, selection.sideOffset, selection.failedStore) = (.disk, 0, node)
+        if selectedNode != node { selectedNode = nil }
+        selection.focus = .messages
+    }
+}

@@ -33,6 +33,11 @@ struct ObservedRowViewModel: Sendable {
         } else if link.cause.event != nil {
             explanations.append(WhyExplainer(l10n).cause(link.cause))
         }
+        if case .observed(.paused) = events[row.headline].kind {
+            explanations.append(l10n.say("live.aboutPauses"))
+        } else {
+            explanations += ObservedNarrator(l10n).caveats(on: events[row.headline].node, in: world)
+        }
         func describe(_ number: Int, isReply: Bool) {
             let flight =
                 world.network.flight(number) ?? world.endedFlights.first { $0.number == number }

@@ -1,0 +1,110 @@
+import LogChecker
+import RaftCore
+
+/// What a finding is about, in the terms of a trace.
+struct Suspicion {
+    /// The node that failed or is stuck, and the one that it was talking to.
+    var node, peer: NodeID?
+    /// The first is the one that is wrong, and the others can make it so.
+    var variables: [RaftVariable] = []
+    /// What was done wrongly, or not at all.
+    var operations: [Trace.Operation] = []
+    /// The records of a store that disagree, by their keys in the protocol.
+    var records: [String] = []
+    /// A function of the lab's interface that has returned something wrong.
+    var function: String?
+    /// Whether the two nodes keep exchanging messages that get them nowhere.
+    var repeats = false
+
+    init(_ finding: AttachFinding) {
+        node = finding.node
+        switch finding.kind {
+        case .violation(.vote(.withoutMajority)), .violation(.vote(.countedStaleVote)),
+            .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
+            .observed(.appendWithoutLeading), .observed(.yieldedToOldTerm):
+            variables = [.role, .vote]
+        case .violation(.vote): variables = [.vote]
+        case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved):
+            variables = [.term, .role]
+        case .violation(.log), .observed(.acceptedWithoutStoring), .observed(.acceptedOtherEntry),
+            .observed(.misstatedLog):
+            variables = [.log, .base]
+        case .violation(.commit): variables = [.commit, .log]
+        case .violation(.service(.differentCommand)):
+            (variables, operations) = ([.log, .snapshot], [.apply])
+        case .violation(.service), .observed(.appliedAfterSnapshot):
+            (variables, operations) = ([.applied, .snapshot], [.apply])
+        case .observed(.matchIndexTooHigh): variables = [.match]
+        case .observed(.timerNeverExpired): (variables, operations) = ([.timer], [.timer])
+        case .endlessMessages: (variables, repeats) = ([.next, .match], true)
+        case .problem(let problem): suspect(problem)
+        case .stall(let stall):
+            // The first cause that names a node decides.
+            node = nil
+            for cause in stall.causes where node == nil { suspect(cause) }
+            node = node ?? finding.node
+        case .store(let violation, _): suspect(violation)
+        case .violation: break
+        }
+    }
+
+    private mutating func suspect(_ problem: NodeProblem) {
+        function = problem.function
+        if problem.kind == .invalid { variables = [.stable, .snapshot, .log, .applied] }
+        if problem.kind == .tester { variables = [.snapshot, .log] }
+        if problem.kind == .invalid || problem.kind == .tester { operations = [.apply, .save] }
+    }
+
+    private mutating func suspect(_ cause: Stall.Cause) {
+        switch cause {
+        case .busy(let id): node = id
+        case .leadsUnannounced(let id): (node, variables) = (id, [.role])
+        case .notAppended(let id): (node, variables) = (id, [.log])
+        case .notApplied(let id, _, _):
+            (node, variables, operations) = (id, [.applied, .commit], [.wake, .apply])
+        case .commitNotLearned(let id, _, _, _): (node, variables) = (id, [.commit])
+        case .compacted(let id, _, _): (node, variables, repeats) = (id, [.log, .next], true)
+        case .behind(let id, _, _, _):
+            (node, variables) = (id, [.log, .next])
+        case .neverCampaigned(let ids):
+            (node, variables, operations) = (ids.first { _ in true }, [.term], [.send, .timer])
+        case .votesIgnored(let id, _, let voters):
+            (node, peer, variables) = (id, voters.first { $0 != id }, [.role])
+        case .storedButNotApplied(let id, _, let holders),
+            .notCommitted(let id, _, let holders, _, _):
+            (node, peer) = (id, holders.first { $0 != id })
+            (variables, operations) = ([.commit, .match, .applied], [.wake, .apply])
+        case .neverAsked(let id, let other, _), .silent(let id, let other, _, _):
+            (node, peer, variables, operations) = (id, other, [.role], [.send, .wake, .timer])
+        case .impatient(let id, let leader, _):
+            (node, peer, variables, operations) = (id, leader, [.timer, .term], [.timer])
+        case .crawled(let id, let follower, _, _, _):
+            (node, peer, variables, repeats) = (id, follower, [.next], true)
+        case .repeated(let request, _, _):
+            (node, peer, variables, repeats) = (request.from, request.to, [.next, .match], true)
+        case .refused(let refusal):
+            (node, peer, variables, repeats) = (refusal.voter, refusal.candidate, [.vote], true)
+        case .splitVotes, .leadersChanged:
+            (variables, operations) = ([.role, .timer], [.timer, .send])
+        }
+    }
+
+    private mutating func suspect(_ violation: StoreViolation) {
+        records = violation.records
+        switch violation {
+        case .recordMissing: break
+        case .wrongLastTerm, .staleTail, .entryNotWritten: variables = [.savedLast]
+        case .entryMissing, .appliedBeyondLast: variables = [.savedLast, .truncated]
+        case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm:
+            variables = [.truncated, .savedApplied]
+        case .entriesNotSaved: (variables, operations) = ([.savedLast], [.send])
+        case .termNotSaved, .voteNotSaved: (variables, operations) = ([.savedVote], [.send])
+        case .wrongData, .appliedNotSaved: (variables, operations) = ([.savedApplied], [.take])
+        case .wrongColumnFamily: operations = [.stage]
+        case .staleRead, .incompleteAnswer: operations = [.answer, .load]
+        case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice,
+            .errorAfterApply:
+            (variables, operations) = ([.proposals], [.answer])
+        }
+    }
+}
