@@ -17,6 +17,8 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
 
     init(_ driver: ClusterDriver) { self.driver = driver }
 
+    var hasFailed: Bool { failure != nil }
+
     func copy() -> any AttachedNodes { AttachedRunner(ClusterDriver(copying: driver)) }
 
     /// Whether a line that begins with this word is for an attached cluster itself.

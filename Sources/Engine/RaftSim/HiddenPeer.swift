@@ -7,5 +7,11 @@
         /// Shadows the public `peer` throughout the package, so that reading a blank peer doesn't
         /// compile. Library clients, and files that import `RaftWorld` itself, get the public one.
         @_disfavoredOverload package var peer: NeedsSimulatorAccess { NeedsSimulatorAccess() }
+
+        /// Stops compiling if a future Swift no longer prefers the shadow.
+        private var shadowCheck: NeedsSimulatorAccess {
+            let inferred = peer
+            return inferred
+        }
     }
 #endif

@@ -1,5 +1,4 @@
 import RaftCore
-import RaftWorld
 
 /// What one page of a walkthrough is about, as the `focus` command names it.
 public struct PageFocus: Hashable, Sendable {

@@ -123,7 +123,8 @@ extension Simulation {
         }
         // The digest of an observed log begins at its base, so compare the entries that both have.
         let start = max(one.firstIndex, other.firstIndex)
-        return one.lastIndex == other.lastIndex
+        let lastTerms = Set([one.last.term, other.last.term]).subtracting([0])
+        return one.lastIndex == other.lastIndex && lastTerms.count <= 1
             && one.entries(from: start).elementsEqual(other.entries(from: start)) {
                 $0.mayEqual($1)
             }

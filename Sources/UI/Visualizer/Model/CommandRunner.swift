@@ -31,6 +31,8 @@ package protocol AttachedNodes: Sendable {
     func extend(_ session: inout SessionRunner, until end: VirtualTime?) -> Bool
     /// The same nodes for a copy of the session, whose new steps leave no trace in the original.
     func copy() -> any AttachedNodes
+    /// Whether `extend` has stopped because the code can't go on, and not because nothing happens.
+    var hasFailed: Bool { get }
 }
 
 /// Runs command lines on a session, whether its cluster is simulated or attached.
@@ -46,7 +48,9 @@ package struct CommandRunner: Sendable {
     var forTrial: CommandRunner { CommandRunner(attached: attached?.copy(), l10n: l10n) }
 
     /// Whether commands can change this cluster. A log, or a recording without its code, is fixed.
-    func canRun(in world: Simulation) -> Bool { attached != nil || world.commandRefusal == nil }
+    func canRun(in world: Simulation) -> Bool {
+        attached.map { !$0.hasFailed } ?? (world.commandRefusal == nil)
+    }
 
     /// - Returns: nil for a blank line or a comment.
     func run(_ text: String, in session: inout SessionRunner) -> CommandOutcome? {

@@ -5,7 +5,9 @@ import TerminalUI
 /// of names and indices, not on the cluster's state, so nothing shifts while it runs.
 struct NodeTableColumns {
     /// A value that has its own slot.
-    enum Field: Hashable { case term, vote, timer, commit, applied, matchIndex, nextIndex, store }
+    enum Field: Hashable {
+        case term, vote, timer, commit, applied, matchIndex, nextIndex, store
+    }
 
     struct Slot {
         let field: Field

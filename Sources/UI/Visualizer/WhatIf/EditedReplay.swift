@@ -94,6 +94,8 @@ struct EditedReplay: Sendable {
     var history: History { session.history ?? source }
     var world: Simulation { history.world }
     var isDone: Bool { cues.isEmpty }
+    /// Whether a violation or a failure of the adapter keeps it from reaching its end.
+    var isCutShort: Bool { world.verdict.isStopped || !commands.canRun(in: world) }
 
     /// How much of the virtual time is replayed, in percent.
     var percentage: Int { 100 * world.now.microseconds / max(1, end.microseconds) }
@@ -142,7 +144,7 @@ struct EditedReplay: Sendable {
             budget -= commands.stepCost
         }
         guard budget > 0 else { return false }
-        if !world.verdict.isStopped { session.history?.moveClock(to: time) }
+        if !isCutShort { session.history?.moveClock(to: time) }
         return true
     }
 

@@ -56,7 +56,7 @@ package struct ComparedRun: Sendable {
         var session = SessionRunner(history: history)
         while commands.extend(&session, until: time) {}
         history = session.history ?? history
-        if !world.verdict.isStopped { history.moveClock(to: time) }
+        if canGoOn, !world.verdict.isStopped { history.moveClock(to: time) }
     }
 
     /// Takes the state at a time as the outcome. A run that is far behind that time ends earlier.

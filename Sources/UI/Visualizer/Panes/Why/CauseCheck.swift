@@ -91,8 +91,8 @@ struct CauseCheck: Sendable {
                 event, in: world, loosely: !suspect.contains(where: action.contains))
         }
         guard isSeen || trial.isDone else { return replay = trial }
-        // A replay that a violation has stopped does not show that the effect stays away.
-        guard isSeen || !trial.world.verdict.isStopped else { return dismiss(as: .unchecked) }
+        // A replay that ends early does not show that the effect stays away.
+        guard isSeen || !trial.isCutShort else { return dismiss(as: .unchecked) }
         // A fault that only decided who leads has changed what the later actions mean.
         guard suspect == action || origin.leader == nil || replayedLeader == origin.leader else {
             return dismiss(as: .chance)
