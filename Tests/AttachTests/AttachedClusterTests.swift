@@ -173,6 +173,23 @@ struct AttachedClusterTests {
         #expect(nodes.failure == nil && nodes.cluster.network.messages.isEmpty)
     }
 
+    @Test("a long log may take more messages to repair than a short one", arguments: [1, 1_000])
+    func longRepair(length: Int) throws {
+        var setup = AttachSetup()
+        setup.isStrict = true
+        var nodes = ScriptedCluster(setup)
+        try nodes.run(
+            "tick n3", .state(.follower, term: 1, log: Array(repeating: 1, count: length)))
+        nodes.adapter.answers = (1...AttachFinding.endlessMessageCount + 500).map { number in
+            var answer = NodeAnswer()
+            answer.sent = [NodeMessage(.heartbeat, to: NodeID(1 + number % 2))]
+            answer.sent[0].index = number
+            return answer
+        }
+        nodes.cluster.run([.tick(NodeID(1), count: 1), .settle(among: [])])
+        #expect(nodes.cluster.failure?.ruleName == (length == 1 ? "endlessMessages" : nil))
+    }
+
     @Test("a cluster that elects nobody does not recover")
     func noLeader() throws {
         var nodes = ScriptedCluster()

@@ -247,7 +247,8 @@ def test_both_requests_of_a_livelock_are_named(attach, folder):
 def test_a_deadline_of_the_lab_is_reported_as_such(fuzz):
     failure = fuzz(500, bug="one-entry-per-round-trip", code=1)["failure"]
     assert (failure["rule"], failure["labTest"]) == ("deadline", "TestFigure8Unreliable")
-    assert "the lab's, not Raft's" in failure["statement"] and "within 10 s" in failure["says"]
+    assert "the lab's, not Raft's" in failure["statement"]
+    assert re.search(r"within 10(\.\d)? s", failure["says"])
 
 
 @pytest.mark.long

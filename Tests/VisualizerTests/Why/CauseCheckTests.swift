@@ -43,6 +43,27 @@ struct CauseCheckTests {
         ],
     ]
 
+    /// Stands for an adapter whose process can't be started again.
+    private final class FailingNodes: AttachedNodes, @unchecked Sendable {
+        var hasFailed = false
+
+        func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
+        func copy() -> any AttachedNodes { FailingNodes() }
+        func extend(_: inout SessionRunner, until _: VirtualTime?) -> Bool {
+            hasFailed = true
+            return false
+        }
+    }
+
+    @Test("a replay whose adapter fails is cut short, and no time passes in it")
+    func failedAdapter() {
+        let model = modelAfter(WhyAnswerTests.lines(Self.start + "run 400ms"))
+        let commands = CommandRunner(attached: FailingNodes(), l10n: model.l10n)
+        var trial = EditedReplay(trialOf: model.history, from: 2, until: model.world.now, commands)
+        while !trial.isDone { trial.advance() }
+        #expect(trial.isCutShort && trial.world.now < model.world.now)
+    }
+
     @Test("a cause is attributed to the user only after the replays", arguments: confirmed)
     func cause(_ example: [String]) throws {
         var model = try chain(example[0], from: example[1])

@@ -199,7 +199,9 @@ extension AttachedCluster {
         var (count, repeats) = (0, RepeatCounter())
         // Each message that is already waiting may start a short exchange.
         let (backlog, firstNew) = (20 * network.messages.count, network.sentCount + 1)
-        let limit = AttachFinding.endlessMessageCount + backlog
+        // A leader may back up and catch up by one entry per round trip, with each follower.
+        let longest = setup.isStrict ? nodes.compactMap { $0.state?.log?.indices.count }.max() : nil
+        let limit = AttachFinding.endlessMessageCount + backlog + 8 * nodes.count * (longest ?? 0)
         while isRunning, !isDone(self),
             let next = nextMessage(among: group.isEmpty ? allNodes : group)
         {
