@@ -28,6 +28,10 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
 
     /// The retired keys, by TOML table.
     private static let retired: [String: [String]] = [
+        "attach.fault": ["unplannedSnapshots"],
+        "attach.pause": ["note"],
+        "attach.remaining": ["snapshots"],
+        "cli.file": ["notSimulated"],
         "clients": [
             "more", "title",
         ],
@@ -37,7 +41,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "whatIf": ["noMessage"],
         "event": ["commandProposed"],
-        "explore": ["deeper"],
+        "explore": ["deeper", "onlyWatched"],
+        "source": ["notInstrumented"],
         "fact": ["voteCountedAgainst"],
         "firstMinute.key": [
             "committed", "leader", "patience",
