@@ -71,6 +71,7 @@ extension SessionRunner {
         // Playing adds `step` and `tick`.
         case "DO" where subject != "cluster" && fields != "step" && fields != "tick":
             return .action(fields)
+        case "DO": return .advance(fields)
         case "AIM": return .intent(fields)
         case "PRINT": return nodes.first.map { .printed($0, text) }
         case "PAUSE": return nodes.first.map { .paused($0, place: text) }

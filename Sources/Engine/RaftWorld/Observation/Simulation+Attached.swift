@@ -5,6 +5,8 @@ import RaftCore
 package enum AttachedPart: Sendable {
     /// The step begins an action of the user, as it ran.
     case action(String)
+    /// The step begins a command that only starts the cluster or moves it on, such as `tick`.
+    case advance(String)
     /// That action as the user gave it, such as `crash leader`.
     case intent(String)
     case event(ObservedEvent, command: String?)
@@ -108,7 +110,7 @@ extension Simulation {
         _ part: AttachedPart, answering request: Flight?, into trace: inout [Event]
     ) {
         switch part {
-        case .action, .intent: break
+        case .action, .advance, .intent: break
         case .event(let event, let command):
             take(event, command, "", into: &trace)
             if case .state = event.kind {} else { observation?.store?.take(event) }
@@ -200,7 +202,8 @@ extension AttachedPart {
     fileprivate var followsChanges: Bool {
         switch self {
         case .sent, .finding, .paused: true
-        case .action, .intent, .event, .input, .entry, .indexes, .printed, .store, .resumed, .stale:
+        case .action, .advance, .intent, .event, .input, .entry, .indexes, .printed, .store,
+            .resumed, .stale:
             false
         }
     }

@@ -433,10 +433,12 @@ extension History {
     /// The command that attached code was running at a step, and the step at which it began.
     package func command(ofStep step: Int) -> (text: Substring, step: Int)? {
         for step in stride(from: step, to: 0, by: -1) {
-            guard let parts = world.logLine(ofStep: step)?.text.split(separator: "\n", maxSplits: 2)
-            else { break }
-            if let part = parts.first(where: { $0.hasPrefix("DO ") }) {
-                return (part.dropFirst(3), step)
+            guard world.logLine(ofStep: step) != nil else { break }
+            for part in branch.attachedParts(ofStep: step) {
+                switch part {
+                case .action(let text), .advance(let text): return (text[...], step)
+                default: break
+                }
             }
         }
         return nil
