@@ -10,8 +10,8 @@
 
         /// Stops compiling if a future Swift no longer prefers the shadow.
         private var shadowCheck: NeedsSimulatorAccess {
-            let inferred = peer
-            return inferred
+            let inferred = \Node.peer
+            return self[keyPath: inferred]
         }
     }
 #endif
