@@ -395,6 +395,7 @@ struct ActionFixture: Sendable {
 
 /// Stands in for attached code, and shows the lines that it gets.
 private final class EchoingCluster: LiveCluster, AttachedNodes {
+    let hasFailed = false
     var nodes: any AttachedNodes { self }
     func copy() -> any AttachedNodes { self }
     func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
