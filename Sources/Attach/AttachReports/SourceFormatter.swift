@@ -120,6 +120,10 @@ extension AttachReport.Case {
         run.requests = FailureAccount.steps(before: failing.finding, in: events).map {
             TracedRun.Request($0)
         }
+        // With long logs, nearly all traced lines would be passes of loops over the entries.
+        run.isBrief = failing.schedule.commands.contains {
+            if case .burst(_, let count) = $0 { count >= 50 } else { false }
+        }
         let evidence =
             run.requests.isEmpty
             ? nil : Evidence(of: failing.finding, in: run, through: run.requests.count - 1)
