@@ -10,7 +10,7 @@ package struct SourcePhrases {
     var nodeStops: MessageKey = "seen.killed"
     var nobodyLeads: MessageKey = "seen.nobodyLeads"
     var noTimer: MessageKey = "why.noTimerRuns"
-    /// The heading of the coming events, and what stands there if there are none.
+    /// The heading of the coming events, and what appears below it if there are none.
     package var forecast: MessageKey = "screen.nowBelowIsWhat"
     package var endOfRecord: MessageKey?
     package var noAnswer: MessageKey = "seen.noAnswer"

@@ -31,7 +31,7 @@ package protocol AttachedNodes: Sendable {
     func extend(_ session: inout SessionRunner, until end: VirtualTime?) -> Bool
     /// The same nodes for a copy of the session, whose new steps leave no trace in the original.
     func copy() -> any AttachedNodes
-    /// Whether `extend` has stopped because the code can't go on, and not because nothing happens.
+    /// Whether `extend` has stopped because of an error, and not because nothing happens.
     var hasFailed: Bool { get }
 }
 
