@@ -7,7 +7,7 @@ package final class LongTask: @unchecked Sendable {
     package private(set) var isCanceled = false
     /// The keys that were pressed meanwhile, for the main loop.
     private var typedKeys: [Key] = []
-    /// Real microseconds, and a function that shows a text and returns a waiting key.
+    /// Real microseconds, and a function that shows a message and returns a waiting key.
     var screen: (clock: () -> Int, show: (String) -> Key?)?
     private var nextUpdate: Int?
 

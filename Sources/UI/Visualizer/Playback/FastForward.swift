@@ -23,7 +23,7 @@ struct FastForward: Sendable {
 
     /// Decides on the speed for the next move.
     /// - Parameters:
-    ///   - limit: a move that ends the stretch anyway, such as that of the next caption.
+    ///   - limit: a move that ends the stretch anyway, such as the next caption's.
     ///   - isBlind: whether the future is up to attached code, and so cannot be forecast.
     mutating func plan(_ history: History, _ playback: Playback, upTo limit: Int, isBlind: Bool) {
         if place != history.place { self = FastForward() }

@@ -48,7 +48,7 @@ struct RunSummary: Sendable {
     private let formatter: CommandFormatter
     /// How many moves have been read.
     private var moves: Int
-    /// The offsets in `writes`, and those of the writes that may still be committed.
+    /// The offset of each entry in `writes`, and of the writes that may still be committed.
     private var offsets: [Position: Int] = [:]
     private var open: [Int] = []
     /// The term that each node was last seen to have at each index after `floor`.
