@@ -129,7 +129,9 @@ package struct Localizer: Sendable {
         say(.member(roleNames[Int(role.rawValue)], of: "role.letter"))
     }
 
-    package func name(_ role: Role) -> String { say(.member("\(role)", of: "role.name")) }
+    package func name(_ role: Role) -> String {
+        say(.member(roleNames[Int(role.rawValue)], of: "role.name"))
+    }
 
     package func name(_ invariant: Invariant) -> String {
         say(.member("\(invariant)", of: "invariant"))

@@ -121,6 +121,7 @@ int cc_start(const cc_options *options) {
     if (!isatty(STDOUT_FILENO)) return CC_NOT_A_TERMINAL;
     if (!attach_keyboard()) return CC_NO_KEYBOARD;
     cc_missing_locale();
+    cc_keep_free_memory();
     // Use the kernel's window size, not stale values in the environment.
     unsetenv("LINES");
     unsetenv("COLUMNS");

@@ -41,3 +41,15 @@ int cc_open_keyboard(void) {
     return open(name ? name : "/dev/tty", O_RDWR | O_CLOEXEC);
 }
 #endif
+
+#ifdef __GLIBC__
+#include <malloc.h>
+
+// By default, glibc returns each frame's buffers to the system, and the next frame waits for them.
+void cc_keep_free_memory(void) {
+    mallopt(M_MMAP_THRESHOLD, 4 << 20);
+    mallopt(M_TRIM_THRESHOLD, 8 << 20);
+}
+#else
+void cc_keep_free_memory(void) {}
+#endif

@@ -16,7 +16,7 @@ public struct Window<Element>: RandomAccessCollection {
 
     @inlinable
     public subscript(index: Int) -> Element {
-        get { storage[index - startIndex] }
+        _read { yield storage[index - startIndex] }
         _modify { yield &storage[index - startIndex] }
     }
 

@@ -58,10 +58,7 @@ package struct EventList: Sendable {
         }
         // New rows are compared with earlier ones, so drop the rows whose events are gone.
         forget(before: events.startIndex)
-        for index in seen..<events.endIndex {
-            let last = index > events.startIndex ? events[index - 1] : nil
-            add(index, of: events, after: last, journal)
-        }
+        for index in seen..<events.endIndex { add(index, of: events, journal) }
         seen = events.endIndex
     }
 
@@ -71,12 +68,12 @@ package struct EventList: Sendable {
         rows.forget(before: firstRow)
     }
 
-    private mutating func add(
-        _ index: Int, of events: Window<Event>, after last: Event?, _ journal: [JournalEntry]
-    ) {
+    private mutating func add(_ index: Int, of events: Window<Event>, _ journal: [JournalEntry]) {
         let event = events[index]
         let level = events.level(of: index)
-        if event.beginsRow(after: last) && !isOneOfSeveral(event, in: events) || rows.isEmpty {
+        if rows.isEmpty || index == events.startIndex
+            || event.beginsRow(after: events[index - 1]) && !isOneOfSeveral(event, in: events)
+        {
             rows.append(
                 EventRow(
                     events: index..<index + 1, step: event.step, time: event.time,
@@ -150,19 +147,19 @@ extension Event {
 
     /// Whether this event starts a new row. Link changes from one command or at one moment share a
     /// row, as do the cuts of a partition.
-    fileprivate func beginsRow(after last: Event?) -> Bool {
+    fileprivate func beginsRow(after last: Event) -> Bool {
         if isPartOfLinkCommand { return false }
-        if case .network(.linkChanged) = kind, last?.isPartOfLinkCommand == true { return true }
-        return switch (kind, last?.kind) {
+        if case .network(.linkChanged) = kind, last.isPartOfLinkCommand { return true }
+        return switch (kind, last.kind) {
         case (.network(let event), .network(let former)):
-            event.beginsRow(after: former) ?? (time != last?.time)
+            event.beginsRow(after: former) ?? (time != last.time)
         case (.observed(.paused), _), (.observed, .observed(.resumed)),
             (.fact, .observed(.resumed)):
             true
         // Each line of an observed log is one row.
-        case (.observed, _): step != last?.step
+        case (.observed, _): step != last.step
         // A client event never joins a row of an earlier step.
-        case (.client, _): kind.beginsRow || step != last?.step
+        case (.client, _): kind.beginsRow || step != last.step
         default: kind.beginsRow
         }
     }

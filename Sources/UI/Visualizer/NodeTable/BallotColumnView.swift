@@ -58,7 +58,11 @@ struct BallotColumnView {
             return flight != nil
         }
         var details = isCounted ? [] : format.reason(of: voter)
-        if details.contains(where: label.containsSubstring) { details = [] }
+        if details.contains(where: {
+            $0.utf8.count <= label.utf8.count && label.containsSubstring($0)
+        }) {
+            details = []
+        }
         if let other = others.first {
             details += format.forms(other.isReply ? "ballot.anotherReply" : "ballot.anotherRequest")
         }

@@ -93,8 +93,7 @@ struct Player: Sendable {
         guard !playback.isPlaying, playback.isForecastShown else { return }
         let detail = playback.detail
         if playback.forecast?.isValid(for: history, detail: detail, count: count) == true { return }
-        let old = playback.forecast
-        playback.forecast = nil
+        let old = playback.forecast.take()?.outlook
         playback.forecast = UpcomingEvents(
             history, latest, detail: detail, count: count, after: old)
     }
@@ -371,7 +370,8 @@ struct Player: Sendable {
         var isFound = false
         // Moves that are already recorded are searched even past the deadline.
         var recorded = history.tipMoves - history.moves
-        history.forecast(limit: Player.lookAheadMoves) { move in
+        var outlook = Outlook(history, after: playback.forecast?.outlook)
+        outlook.look(limit: Player.lookAheadMoves) { move in
             for event in move { events.append(event) }
             story.follow(events, version: version)
             recorded -= 1

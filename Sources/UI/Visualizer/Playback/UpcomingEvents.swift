@@ -9,7 +9,7 @@ package struct UpcomingEvents: Sendable {
     /// The rows at every level of detail.
     let allRows: Window<EventRow>
     /// The simulated future, which the next forecast can reuse.
-    private let outlook: Outlook
+    let outlook: Outlook
     private let detail: Detail
     /// How many rows there was room for.
     private let count: Int
@@ -20,10 +20,10 @@ package struct UpcomingEvents: Sendable {
     /// - Parameters:
     ///   - latest: the rows up to the cursor.
     ///   - count: how many rows there is room for.
-    ///   - old: the previous forecast, most of which may be reusable.
+    ///   - old: the outlook of the previous forecast, most of which may be reusable.
     init(
         _ history: History, _ latest: EventList, detail: Detail, count: Int,
-        after old: UpcomingEvents? = nil
+        after old: consuming Outlook? = nil
     ) {
         self.detail = detail
         self.count = count
@@ -39,7 +39,7 @@ package struct UpcomingEvents: Sendable {
         // Rows that get no more events, and how many of them are shown.
         var finished = first
         var shown = 0
-        var outlook = Outlook(history, after: old?.outlook)
+        var outlook = Outlook(history, after: old)
         outlook.look(limit: UpcomingEvents.moveLimit) { move in
             for event in move { events.append(event) }
             story.follow(events, journal: history.journal, version: 1)
