@@ -41,7 +41,7 @@ struct AttachedReplayTests {
         screen.nextBuild = []
         screen.model.handle(.character("U"))
         #expect(screen.notice.contains("building toy"))
-        _ = screen.model.live?.catchUp(&screen.model)
+        _ = screen.model.backend.catchUp(&screen.model)
         #expect(screen.page.contains("The finding is gone"))
         #expect(screen.page.contains("during 'restart n2'"), "\(screen.page)")
         #expect(screen.page.contains("raftarium attach toy --fuzz"))

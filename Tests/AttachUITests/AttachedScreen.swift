@@ -60,7 +60,7 @@ final class AttachedScreen {
         if model.playback.isPlaying { press(" ") } else { catchUp() }
     }
 
-    private func catchUp() { _ = model.live?.catchUp(&model) }
+    private func catchUp() { _ = model.backend.catchUp(&model) }
 
     var text: String { model.screenText }
     var notice: String { model.input.notice?.text ?? "" }

@@ -26,7 +26,7 @@ final class BackgroundBuildTests {
 
     private func press(_ key: Key) {
         model.handle(key)
-        _ = model.live?.catchUp(&model)
+        _ = model.backend.catchUp(&model)
     }
 
     @Test("the session goes on during a build, and is replayed after it")
@@ -35,7 +35,7 @@ final class BackgroundBuildTests {
         #expect(
             model.history.stepCount == 2 && model.input.notice?.text.contains("building") == true)
         isDone = true
-        _ = model.live?.catchUp(&model)
+        _ = model.backend.catchUp(&model)
         #expect(model.screenText.contains("Rebuilt and replayed") && model.history.stepCount == 2)
     }
 
@@ -43,7 +43,7 @@ final class BackgroundBuildTests {
     func cancels() {
         press(.control("c"))
         isDone = true
-        _ = model.live?.catchUp(&model)
+        _ = model.backend.catchUp(&model)
         #expect(isCanceled && !model.hasQuit && model.input.overlay == nil)
     }
 }

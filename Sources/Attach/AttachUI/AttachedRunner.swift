@@ -118,6 +118,13 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
         _ command: Command, isTickByTick: Bool = false, in session: inout SessionRunner,
         _ l10n: Localizer
     ) -> CommandOutcome {
+        let outcome = pass(command, isTickByTick: isTickByTick, in: &session, l10n)
+        return failure.map { .failed(message: $0.message(l10n)) } ?? outcome
+    }
+
+    private func pass(
+        _ command: Command, isTickByTick: Bool, in session: inout SessionRunner, _ l10n: Localizer
+    ) -> CommandOutcome {
         guard let world = session.history?.world, let tip = session.history?.branch.tip else {
             return .failed(message: ErrorFormatter(l10n).message(.noCluster))
         }

@@ -9,7 +9,9 @@ extension AttachedSession {
     package func takes(_ word: String) -> Bool { AttachedRunner.takes(word) }
 
     package func refusal(ofCommand name: String, _ l10n: Localizer) -> String? {
-        CommandTranslator.refusal(ofCommand: name, driver.greeting, l10n)
+        name == "rules"
+            ? l10n.say("live.noRules")
+            : CommandTranslator.refusal(ofCommand: name, driver.greeting, l10n)
     }
 
     package func refusal(of action: Action, _ l10n: Localizer) -> String? {

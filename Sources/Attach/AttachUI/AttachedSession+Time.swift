@@ -5,7 +5,17 @@ import Visualizer
 
 /// Moving forward: through the steps that a branch already has, and then through new ones.
 extension AttachedSession {
-    package func step(to level: Detail, at node: NodeID?, in model: inout Model) {
+    package func run(until condition: Condition, in model: inout Model) {
+        model.perform("\(Command.runUntil(condition, within: Command.patience))")
+    }
+
+    package func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? {
+        l10n.say("live.future")
+    }
+
+    package func step(
+        to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model
+    ) {
         // Heartbeats alone are not worth recording, so try it on a copy.
         var trial = model.runner
         let stepCount = driver.stepCount

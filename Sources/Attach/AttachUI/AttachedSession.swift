@@ -7,11 +7,11 @@ import Visualizer
 /// Connects the screen to the user's code: its keys and commands, its findings, and rebuilding.
 ///
 /// It is `Sendable` only because the model is. The main loop is its only caller.
-package final class AttachedSession: LiveCluster, @unchecked Sendable {
+package final class AttachedSession: ClusterBackend, @unchecked Sendable {
     package typealias Build = () throws(AttachedCode.BuildFailure) -> AttachedCode
 
     private(set) var runner: AttachedRunner
-    package var nodes: any AttachedNodes { runner }
+    package var nodes: (any AttachedNodes)? { runner }
     var driver: ClusterDriver { runner.driver }
 
     private let name: String
@@ -44,7 +44,7 @@ package final class AttachedSession: LiveCluster, @unchecked Sendable {
             var runner = try driver.newSession()
             try driver.run(schedule.commands.map(SessionCommand.run), in: &runner)
             var model = Model(runner: runner, otherwise: ClusterSetup())
-            model.live = AttachedSession(
+            model.backend = AttachedSession(
                 driver, name: name, isCommand: isCommand, showsNotes: showsNotes
             ) { inBackground?(build) ?? BackgroundBuild(build) }
             model.highlightChanges()

@@ -113,7 +113,7 @@ extension AttachedRunner {
         var trial = session
         let start = session.history?.stepCount ?? 0
         let outcome = advance(script.command, isTickByTick: true, in: &trial, l10n)
-        if let failure = failure.take() { return ([], .failed(message: failure.message(l10n))) }
+        guard failure.take() == nil else { return ([], outcome) }
         let entries = trial.history.map { RecordedBranch($0.branch, in: $0).entries } ?? []
         let commands = joiningTicks(
             entries.drop { $0.lastStep <= start }.compactMap(\.command.clusterCommand))

@@ -45,7 +45,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
 
     /// Adds the branch's new steps to `run`.
     func update(_ model: Model) {
-        let (new, history) = ((model.live as? AttachedSession)?.driver, model.history)
+        let (new, history) = ((model.backend as? AttachedSession)?.driver, model.history)
         if new !== driver || history.current != branch {
             (driver, branch, stepCount, shownStep) = (new, history.current, 0, -1)
             run = TracedRun(on: new?.code.tracer.adapter)
@@ -197,7 +197,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
                 if let found = line(request) { return Place(request, found) }
                 request += isForward ? 1 : -1
             }
-            guard isForward, model.live != nil, !longTask.isCanceled else { break }
+            guard isForward, model.backend is AttachedSession, !longTask.isCanceled else { break }
             model.show(step: stepCount)
             guard model.world.stoppingFinding == nil else { break }
             model.perform("step")

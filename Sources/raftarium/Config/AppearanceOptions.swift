@@ -118,7 +118,7 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         } else if let recorder, recorder.hasWritten {
             let file = recorder.url.path.shellQuoted
             printOut(
-                app.model.live == nil
+                app.model.backend.nodes == nil
                     ? say("cli.look.resume", ["file": file])
                     : say("cli.look.replay", ["file": file]))
             if app.model.hasUserCaptions { printOut(say("cli.look.publish", ["file": file])) }

@@ -36,7 +36,7 @@ struct ActionFixture: Sendable {
     func model() throws -> Model {
         if isPresented { return try PresentationTests.model(session) }
         var model = ActionFixture.model(session, nodes: nodes)
-        if isAttached { (model.live, model.source) = (EchoingCluster(), EchoingSource()) }
+        if isAttached { (model.backend, model.source) = (EchoingCluster(), EchoingSource()) }
         return model
     }
 
@@ -394,16 +394,18 @@ struct ActionFixture: Sendable {
 }
 
 /// Stands in for attached code, and shows the lines that it gets.
-private final class EchoingCluster: LiveCluster, AttachedNodes {
+private final class EchoingCluster: ClusterBackend, AttachedNodes {
     let hasFailed = false
-    var nodes: any AttachedNodes { self }
+    func run(until condition: Condition, in model: inout Model) {}
+    func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? { nil }
+    var nodes: (any AttachedNodes)? { self }
     func copy() -> any AttachedNodes { self }
     func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
     func announce(in model: inout Model) -> Bool { false }
     func takes(_ word: String) -> Bool { false }
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String? { nil }
     func refusal(of action: Action, _ l10n: Localizer) -> String? { nil }
-    func step(to level: Detail, at node: NodeID?, in model: inout Model) {}
+    func step(to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model) {}
     func extend(_ runner: inout SessionRunner, until end: VirtualTime?) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
     let isBuilding = false

@@ -74,7 +74,7 @@ public enum WorldReport {
         json.field("lastIndex", ifKnown: state.lastIndex)
         json.field("snapIndex", ifKnown: state.snapshot?.index)
         json.field("snapTerm", ifKnown: state.snapshot?.term)
-        json.object("conf") { write(NodeStatus(node).configuration, to: &$0) }
+        json.object("conf") { write(state.configuration, to: &$0) }
         json.field("transferee", node.isUp ? Int(raft?.transferee.rawValue ?? 0) : 0)
         if let log = state.log {
             json.array("log", of: log.entries(from: log.firstIndex)) { write($1, to: &$0) }

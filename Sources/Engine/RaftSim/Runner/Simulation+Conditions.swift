@@ -51,7 +51,7 @@ extension Simulation {
         case .violation: readsPeers ? violation != nil : missteps.contains { !$0.isDoubtful }
         case .sent(let kind): network.sentByKind[kind] > before[kind]
         case .quiet:
-            network.isEmpty && nodes.allSatisfy { !$0.isUp || $0.simulatedPeer?.isAtRest != false }
+            network.isEmpty && nodes.allSatisfy { !$0.isUp || $0.isAtRest }
         case .count(let word, let comparison, let number): comparison.holds(count(of: word), number)
         case .leader: leader != nil
         case .leaderIs(let equality, let id): leader.map { equality.holds($0, id) } ?? false

@@ -39,7 +39,6 @@ package struct Shrinker: Sendable {
     /// Shrinks the failure that occurred up to the cursor of a history; nil if there is none.
     package init?(_ history: History, seed: UInt64 = 1) {
         let world = history.world
-        guard !world.isObserved else { return nil }
         let violation = world.violation ?? world.overruled.last
         guard violation != nil || world.nodes.contains(where: { !$0.bugs.isEmpty }) else {
             return nil

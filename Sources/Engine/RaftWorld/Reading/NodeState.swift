@@ -52,6 +52,7 @@ package struct NodeState: Sendable {
     package func term(at index: LogIndex) -> Term? {
         log?.term(at: index) ?? (last?.index == index ? last?.term : nil)
     }
+
 }
 
 /// The replies that a candidate or pre-candidate has received. Its own vote is among `granted`.
@@ -83,6 +84,9 @@ extension Node {
 
     /// Whether its timer is known to stand still while it waits for a write.
     package var isTimerHeld: Bool { peer.holdsTicks }
+
+    /// Whether the node has no work under way that takes time.
+    package var isAtRest: Bool { peer.isAtRest }
     /// The snapshots that it is known to be sending in chunks.
     package var outgoingSnapshots: [OutgoingSnapshot] { isUp ? peer.outgoing : [] }
     /// How far its ready loop has applied and compacted, if Raft hears of that in the next step.

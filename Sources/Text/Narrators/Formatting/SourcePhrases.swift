@@ -13,6 +13,7 @@ package struct SourcePhrases {
     /// The heading of the coming events, and what appears below it if there are none.
     package var forecast: MessageKey = "screen.nowBelowIsWhat"
     package var endOfRecord: MessageKey?
+    package var allClear: MessageKey = "seen.noRuleBroken"
     package var noAnswer: MessageKey = "seen.noAnswer"
     package var answerElsewhere: MessageKey = "notice.answerSeen"
     package var cannotEdit: MessageKey = "refusal.onlyWatched"
@@ -21,6 +22,7 @@ package struct SourcePhrases {
     fileprivate init(for source: ClusterSource) {
         switch source {
         case .simulated:
+            allClear = "linear.everyInvariantHolds"
             answerElsewhere = "notice.answerElsewhere"
             nothingToShorten = "shorten.nothingHere"
         case .attached:

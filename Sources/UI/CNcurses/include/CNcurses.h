@@ -49,6 +49,8 @@ int cc_ask(const char *question, int length, char *answer, int capacity, int mil
 #define CC_EARLY_BYTES 1024
 // Opens the controlling terminal for key input; -1 if there is none.
 int cc_open_keyboard(void);
+// Makes the allocator keep a few megabytes of freed memory for reuse.
+void cc_keep_free_memory(void);
 // Opens the screen. Returns CC_STARTED or an error code.
 int cc_start(const cc_options *options);
 // Restores the terminal, and prints the buffered standard error.

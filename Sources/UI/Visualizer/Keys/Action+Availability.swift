@@ -31,7 +31,7 @@ extension Action {
 
     /// Why the action is disabled right now; nil if it is enabled.
     package func disabledReason(in model: Model) -> String? {
-        if let reason = model.live?.refusal(of: self, model.l10n) { return reason }
+        if let reason = model.backend.refusal(of: self, model.l10n) { return reason }
         if row.group == .cluster, self != .menu, !model.takesCommands {
             return ErrorFormatter(model.l10n).message(InputRefusal.onlyWatched)
         }
@@ -66,13 +66,12 @@ private struct Availability: ModelLocalizing {
         case .stepForward, .storyForward, .nodeForward, .tick, .playOrPause, .overrule:
             return reasonToAdvance
         case .whatIf, .remove, .edit, .insert: return reasonToEdit
-        case .rebuild: return model.live == nil ? say("live.notAttached") : nil
         case .source, .breakpoint, .editor:
             return model.source == nil ? say("live.notAttached") : nil
         case .lessons:
             return model.lessonState.catalog.groups.isEmpty ? say("disabled.noLessons") : nil
         case .selectLeader: return world.leader == nil ? say("disabled.nobodyLeads") : nil
-        case .slower, .faster, .detail, .isolate, .partition, .healAll, .alignTimers,
+        case .rebuild, .slower, .faster, .detail, .isolate, .partition, .healAll, .alignTimers,
             .spreadTimers, .nextPane, .previousPane, .nextView, .previousView, .zoom, .up, .down,
             .left, .right, .pageUp, .pageDown, .command, .search, .help, .why, .whyNot, .back,
             .suspend, .quit, .theme, .setMark, .reveal, .branchTree, .menu, .filter,
@@ -201,6 +200,6 @@ extension Command {
     func forbiddenReason(in model: Model) -> String? {
         model.runner.forbidden.contains(name)
             ? model.l10n.say("exercise.forbidden", ["command": name])
-            : model.live?.refusal(ofCommand: name, model.l10n)
+            : model.backend.refusal(ofCommand: name, model.l10n)
     }
 }

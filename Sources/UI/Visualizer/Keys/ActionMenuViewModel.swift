@@ -46,7 +46,7 @@ struct ActionMenuViewModel: ModelLocalizing {
             case .commands(let commands):
                 commands.compactMap { $0.forbiddenReason(in: model) }.first
             case .draft(let text):
-                model.live?.refusal(ofCommand: String(text.prefix { $0 != " " }), l10n)
+                model.backend.refusal(ofCommand: String(text.prefix { $0 != " " }), l10n)
             }
         return MenuItem(key: key, title: title, effect: effect, disabledReason: reason ?? obstacle)
     }

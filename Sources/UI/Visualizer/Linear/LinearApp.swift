@@ -80,7 +80,7 @@ package struct LinearApp: Sendable {
         let recording = model.recording.number
         var lines = execute(text)
         while model.isSearching { model.advanceSearch() }
-        _ = model.live?.catchUp(&model)
+        _ = model.backend.catchUp(&model)
         // A different recording means a different cluster, about which nothing was reported yet.
         if model.recording.number != recording { changes = LinearChangeTracker(model) }
         // Starting a new cluster replaces the model, so apply these settings again.
@@ -99,7 +99,7 @@ package struct LinearApp: Sendable {
         guard model.playback.isPlaying else { return [] }
         let before = LinearViewSnapshot(model)
         model.elapse(microseconds: microseconds)
-        _ = model.live?.catchUp(&model)
+        _ = model.backend.catchUp(&model)
         return speakable(report(since: before, isUnderWay: true))
     }
 

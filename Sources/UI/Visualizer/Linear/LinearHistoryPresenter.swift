@@ -88,7 +88,12 @@ struct LinearHistoryPresenter: ModelLocalizing {
         let forecast = UpcomingEvents(
             model.history, model.latest, detail: model.playback.detail, count: 6)
         guard !forecast.rows.isEmpty else {
-            return [format.line(.next, model.endOfObserved ?? say("linear.nothingButTimersAnd"))]
+            return [
+                format.line(
+                    .next,
+                    model.backend.endOfForecast(in: model.world, model.l10n)
+                        ?? say("linear.nothingButTimersAnd"))
+            ]
         }
         return forecast.rows.map { row in
             let viewModel = EventRowViewModel(row, of: forecast.events, l10n)

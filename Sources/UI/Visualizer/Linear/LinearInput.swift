@@ -34,7 +34,7 @@ enum LinearInput {
             return .query(query, ["\(node)"])
         }
         let isCommand =
-            (try? SessionParser().parseLine(text)) != nil || model.live?.takes(first) == true
+            (try? SessionParser().parseLine(text)) != nil || model.backend.takes(first)
         if isCommand || PromptQuery.screenQuery(named: first) != nil { return .command(text) }
         if let last = words.last, let node = model.world.nodeID(named: last), words.count > 1,
             let action = action(named: words.dropLast().joined(separator: " ").lowercased())

@@ -162,16 +162,13 @@ struct LinearPresenter: ModelLocalizing {
 
     /// Whether an invariant is violated, in a few words.
     private func safety() -> String {
-        if world.isObserved {
-            return InvariantFormatter(l10n).label(world.verdict) ?? say("seen.noRuleBroken")
-        }
-        return world.violations.isEmpty
-            ? say("linear.everyInvariantHolds") : say("linear.anInvariantIsBroken")
+        guard world.violations.isEmpty else { return say("linear.anInvariantIsBroken") }
+        return InvariantFormatter(l10n).label(world.verdict) ?? say(world.source.phrases.allClear)
     }
 
     func invariants() -> [String] {
-        if world.isObserved {
-            return InvariantFormatter(l10n).findings(of: world).map { format.line(.why, $0) }
+        if let findings = InvariantFormatter(l10n).findings(of: world) {
+            return findings.map { format.line(.why, $0) }
         }
         let broken = world.violations.map(\.invariant)
         return Invariant.allCases.map { invariant in

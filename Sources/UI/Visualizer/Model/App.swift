@@ -54,7 +54,7 @@ package struct App<Screen: Terminal> {
         draw()
         var pending: Key?
         while !model.hasQuit {
-            if model.live?.catchUp(&model) == true {
+            if model.backend.catchUp(&model) {
                 noticeTimer.follow(&model, now: clock())
                 record()
                 draw()
@@ -137,7 +137,7 @@ package struct App<Screen: Terminal> {
         if model.playback.isPlaying { return frameInterval / 1000 }
         // A search, or the scan of a long branch, continues in small pieces without a key press.
         if model.timeline.isBehind || model.isSearching { return 1 }
-        if model.live?.isBuilding == true { return 50 }
+        if model.backend.isBuilding { return 50 }
         let noticeLimit = model.input.notice.map { NoticeTimer.limit(of: $0) / 1000 }
         if arrivals != nil { return min(noticeLimit ?? 250, 250) }
         return model.recording.problem == nil ? noticeLimit : min(noticeLimit ?? 1_000, 1_000)

@@ -86,5 +86,5 @@ extension Model {
     /// False for a log, and for a recording of attached code.
     var takesCommands: Bool { commands.canRun(in: world) }
 
-    package var commands: CommandRunner { CommandRunner(attached: live?.nodes, l10n: l10n) }
+    package var commands: CommandRunner { CommandRunner(attached: backend.nodes, l10n: l10n) }
 }

@@ -54,8 +54,7 @@ extension Model {
         case .stepBack: step { $0.stepBack(to: .init(level: detail)) }
         case .storyForward:
             if let condition = runner.stopCondition {
-                if live != nil { return perform(.runUntil(condition, within: Command.patience)) }
-                return showNotice(player.run(until: condition, l10n))
+                return backend.run(until: condition, in: &self)
             }
             step { $0.stepForward(to: .init(level: .story)) }
         case .storyBack:

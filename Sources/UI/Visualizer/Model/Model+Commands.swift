@@ -59,7 +59,7 @@ extension Model {
     /// Runs one script line, and reports the result.
     /// - Parameter echo: what the notice calls the line.
     package mutating func perform(_ text: String, echo: String? = nil) {
-        if live?.perform(text, in: &self) == true { return }
+        if backend.perform(text, in: &self) { return }
         let (branch, parent) = (history.current, history.branch.name)
         let (options, requestCount) = (world.options, world.requests.count)
         let echo = l10n.withDisplayNames(echo ?? text)
@@ -80,7 +80,7 @@ extension Model {
         case .refused(let reason): showNotice(reason, of: echo, isError: true)
         case .failed(let message): showError(message)
         }
-        live?.announce(in: &self)
+        backend.announce(in: &self)
         synchronize()
         updateForecast()
     }
@@ -229,8 +229,8 @@ extension Model {
             return true
         }
         guard words.count == 1, let rules = RuleSet(rawValue: name) else { return false }
-        guard live == nil else {
-            showError(l10n.say("live.noRules"))
+        if let reason = backend.refusal(ofCommand: "rules", l10n) {
+            showError(reason)
             return true
         }
         preferences.rules = rules

@@ -14,8 +14,8 @@ extension Model {
         if key == .endOfInput { return hasQuit = true }
         if searches.isRunning { return handleWhileSearching(key) }
         let isFree = input.prompt == nil && input.overlay == nil
-        if key == .control("c") || key == .escape && isFree, let live, live.isBuilding {
-            return live.cancelBuild(in: &self)
+        if key == .control("c") || key == .escape && isFree, backend.isBuilding {
+            return backend.cancelBuild(in: &self)
         }
         input.hasReceivedKey = true
         let hadNotice = input.notice != nil

@@ -75,15 +75,7 @@ extension Model {
     }
 
     mutating func stepForward(to target: Player.StepTarget, stopsAtStages: Bool = false) {
-        if let live { return live.step(to: target.level, at: target.node, in: &self) }
-        let failure = player.stepForward(
-            to: target, awaiting: why.request, stopsAtStages: stopsAtStages, l10n)
-        switch failure {
-        case .blocked(let notice): showNotice(notice)
-        case .idle(let advice):
-            showNotice(TextMetrics.fitting(advice, columns: size.width - 2, glyphs: glyphs))
-        case nil: break
-        }
+        backend.step(to: target.level, at: target.node, stopsAtStages: stopsAtStages, in: &self)
     }
 
     mutating func stepBack(to target: Player.StepTarget) { player.stepBack(to: target, l10n) }

@@ -41,12 +41,6 @@ extension Model {
         return true
     }
 
-    /// What a forecast says after the last known step; nil for a simulation, which has no end.
-    var endOfObserved: String? {
-        live == nil
-            ? world.source.phrases.endOfRecord.map { l10n.say($0) } : l10n.say("live.future")
-    }
-
     /// Whether the newest line is on the screen.
     private mutating func isAtEnd() -> Bool {
         history.isAtTip && runner.history?.nextStepTime() == nil

@@ -72,7 +72,7 @@ extension Simulation {
     /// The divisor at automatic speed: playback is faster while there is nothing to watch.
     package var autoDivisor: Int {
         let (idle, busy) = (25, source.appearance.busyDivisor)
-        return network.isEmpty && nodes.allSatisfy { $0.simulatedPeer?.isAtRest != false }
+        return network.isEmpty && nodes.allSatisfy { $0.isAtRest }
             ? idle : busy
     }
 }

@@ -14,8 +14,7 @@ struct Player: Sendable {
     @Versioned private(set) var latest = EventList()
     /// The story-level events of the whole branch.
     @Versioned var timeline = Timeline()
-    /// What runs the nodes of an attached cluster; nil for its recording.
-    var live: (any LiveCluster)?
+    var backend: any ClusterBackend = BuiltInBackend()
     private var fastForward = FastForward()
     /// The revision of `runner` that `latest` and `timeline` reflect.
     private var rowsRevision: Revision?
@@ -53,6 +52,9 @@ struct Player: Sendable {
 
     /// Whether time cannot advance because the recording has no room for another step.
     var isFull: Bool { history.isFull && history.isAtTip }
+
+    /// The user's code, if the next step has to come from it.
+    private var nodesAtTip: (any AttachedNodes)? { history.isAtTip ? backend.nodes : nil }
 
     // MARK: Rows
 
@@ -128,7 +130,7 @@ struct Player: Sendable {
     mutating func playMove(budget: inout Int, gap: Int, skipLimit: Int?) -> Bool {
         if let skipLimit {
             fastForward.plan(
-                history, playback, upTo: skipLimit, isBlind: live != nil && history.isAtTip)
+                history, playback, upTo: skipLimit, isBlind: nodesAtTip != nil)
         } else {
             fastForward = FastForward()
         }
@@ -150,9 +152,9 @@ struct Player: Sendable {
     /// Plays up to the next move, or up to `end` if that comes first.
     /// - Returns: the time of the move; nil if there was none.
     mutating func playMove(until end: VirtualTime) -> VirtualTime? {
-        if let live, history.isAtTip {
+        if let nodes = nodesAtTip {
             playback.sentBefore = world.network.sentByKind
-            if live.nodes.extend(&runner, until: end) { return world.now }
+            if nodes.extend(&runner, until: end) { return world.now }
         }
         guard let due = runner.history?.nextStepTime(), due <= end else {
             runner.history?.advance(to: end)
@@ -216,7 +218,7 @@ struct Player: Sendable {
     /// Runs on to a time that is not before the cursor, and pauses there.
     mutating func run(until time: VirtualTime, _ l10n: Localizer) {
         playback.jumps.leave(history.place)
-        while live != nil, playMove(until: time) != nil, world.stoppingFinding == nil {}
+        while backend.nodes != nil, playMove(until: time) != nil, world.stoppingFinding == nil {}
         if world.stoppingFinding == nil { runner.history?.advance(to: time) }
         halt(l10n)
     }

@@ -178,7 +178,10 @@ func (d *decoder) decodeStruct(v reflect.Value) {
 	}
 	if len(fields) == 0 {
 		if opaque := d.bytes(); len(opaque) > 0 {
-			v.Addr().Interface().(encoding.BinaryUnmarshaler).UnmarshalBinary(opaque)
+			err := v.Addr().Interface().(encoding.BinaryUnmarshaler).UnmarshalBinary(opaque)
+			if err != nil {
+				panic(err)
+			}
 		}
 	}
 }

@@ -171,7 +171,9 @@ struct HistoryView: View {
         var l10n = model.l10n
         l10n.brevity = 1
         if forecast.rows.isEmpty {
-            let text = model.endOfObserved ?? model.l10n.say("screen.nothingButTimersAnd")
+            let text =
+                model.backend.endOfForecast(in: model.world, model.l10n)
+                ?? model.l10n.say("screen.nothingButTimersAnd")
             buffer.put(
                 "  \(text)", at: body.origin,
                 style: .eventFuture, modifiers: .italic, maxWidth: body.width)

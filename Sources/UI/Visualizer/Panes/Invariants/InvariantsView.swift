@@ -8,10 +8,10 @@ struct InvariantsView: View, ModelLocalizing {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let world = model.world
-        if world.isObserved {
+        if let findings = InvariantFormatter(l10n).findings(of: world) {
             let style: StyleRole = world.missteps.isEmpty ? .textDim : .invariantBroken
-            let findings = InvariantFormatter(l10n).findings(of: world).joined(separator: " ")
-            return ParagraphView(findings, style).render(in: rect, on: &buffer)
+            return ParagraphView(findings.joined(separator: " "), style).render(
+                in: rect, on: &buffer)
         }
         let glyphs = buffer.glyphs
         let broken = world.violations.map(\.invariant)
@@ -120,7 +120,9 @@ struct InvariantFormatter: Localizing {
     }
 
     /// The violations found so far, each with its line number in the log.
-    func findings(of world: Simulation) -> [String] {
+    /// - Returns: nil for a simulation, which has a state for each invariant instead.
+    func findings(of world: Simulation) -> [String]? {
+        guard world.isObserved else { return nil }
         let found = world.missteps.map {
             $0.line == 0 ? $0.says : say("explain.inLine", ["says": $0.says, "line": $0.line])
         }

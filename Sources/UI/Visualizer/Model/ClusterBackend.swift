@@ -1,9 +1,10 @@
 import Narrators
 import RaftSim
 
-/// Connects the screen to the user's own code. Only the main loop calls it.
-package protocol LiveCluster: AnyObject, Sendable {
-    var nodes: any AttachedNodes { get }
+/// Connects the screen to whatever runs the cluster. Only the main loop calls it.
+package protocol ClusterBackend: Sendable {
+    /// The user's own code, if that is what runs.
+    var nodes: (any AttachedNodes)? { get }
     /// Whether a line that begins with this word is for the cluster itself.
     func takes(_ word: String) -> Bool
     /// Why the nodes cannot do what this script command or action asks for; nil if they can.
@@ -13,7 +14,12 @@ package protocol LiveCluster: AnyObject, Sendable {
     /// - Returns: false for any other line.
     func perform(_ line: String, in model: inout Model) -> Bool
     /// Steps forward to the next row of a level of detail and, if one is given, of a node.
-    func step(to level: Detail, at node: NodeID?, in model: inout Model)
+    /// - Parameter stopsAtStages: whether to stop at each known stage of the followed request too.
+    func step(to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model)
+    /// Runs forward until the stop condition holds.
+    func run(until condition: Condition, in model: inout Model)
+    /// What a forecast says after the last known step; nil for a simulation, which has no end.
+    func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String?
     /// Tells the user what went wrong in the steps that were added since the last call.
     /// - Returns: false if there is nothing to tell.
     @discardableResult func announce(in model: inout Model) -> Bool
@@ -26,9 +32,9 @@ package protocol LiveCluster: AnyObject, Sendable {
 }
 
 extension Model {
-    package var live: (any LiveCluster)? {
-        get { player.live }
-        set { player.live = newValue }
+    package var backend: any ClusterBackend {
+        get { player.backend }
+        set { player.backend = newValue }
     }
 
     /// Runs `body` on the session. One step back undoes it.
