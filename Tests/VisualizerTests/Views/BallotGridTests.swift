@@ -47,6 +47,28 @@ struct BallotGridTests {
         #expect(screen(of: model).text.contains("can no longer win") == (resend == "off"))
     }
 
+    @Test("History does not give up a term that a resent request can still win")
+    func resentAfterRestart() {
+        var model = model(
+            "cluster nodes=3 rules=paper resend=on; crash n3; campaign n1; campaign n2; run 40ms")
+        #expect(!screen(of: model).text.contains("nobody can win"))
+        model.perform("restart n3")
+        model.perform("run until leader")
+        #expect(model.world.states.allSatisfy { $0.term == 1 })
+    }
+
+    @Test("a note on a log stays out of the grid")
+    func logNotes() {
+        let script =
+            "cluster nodes=3; campaign n1; run 50ms; isolate n1; propose n1 put x 1; campaign n2;"
+            + "run 80ms; crash n1; crash n2; heal"
+        var model = model(script + "; run 20ms; restart n1; run 5ms")
+        #expect(screen(of: model).text.contains("conflicts with"))
+        model.perform("campaign n1")
+        let text = screen(of: model).text
+        #expect(text.contains("own vote") && !text.contains("conflicts with"))
+    }
+
     @Test("identical campaigns share a column, also after a long jump")
     func repeated() {
         var model = model("campaign n1; run 60ms; isolate n5; run until n5.term == 40 within 20s")

@@ -54,7 +54,12 @@ extension Simulation {
             lostTerm = election.term
             let tally = VoteTally(
                 election.votes.map { candidate, from in
-                    (candidate, from.union(votersOf(candidate, in: election.term)).count)
+                    let cast = from.union(votersOf(candidate, in: election.term))
+                    // If a majority has voted for a loser, some of the votes will never count.
+                    return (
+                        candidate,
+                        quorum(of: candidate).isReached(by: cast) ? from.count : cast.count
+                    )
                 })
             record(.termLost(election.term, tally), at: .none, into: &trace)
         }
@@ -120,13 +125,11 @@ extension Simulation {
         return open.subtracting(raft.denials)
     }
 
-    /// Whether a resent request would reach a node that can still vote for the candidate.
+    /// Whether a resent request could still get this vote, if only after a restart or a heal.
     private func mayStillVote(_ voter: NodeID, _ candidate: Raft) -> Bool {
         let (id, state) = (candidate.id, hardState(of: voter.arrayIndex))
-        return nodes[voter.arrayIndex].isUp && !network[id, voter].isCut
-            && !network[voter, id].isCut
-            && (state.term < candidate.term
-                || state.term == candidate.term && [.none, id].contains(state.vote))
+        return state.term < candidate.term
+            || state.term == candidate.term && [.none, id].contains(state.vote)
     }
 
     /// Whether a node still has this candidate's request in its queue, or has not sent its reply.

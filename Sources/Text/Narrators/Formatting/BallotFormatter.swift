@@ -9,13 +9,20 @@ package struct BallotFormatter: Localizing {
     private let cannotWin: Bool
     /// Whether it is known that an unsent vote waits for a write.
     private let knowsDisks: Bool
+    /// The end of a former candidate's log, which may have changed since it asked.
+    private let last: Position?
 
     package init(_ campaign: Campaign, in world: Simulation, _ l10n: Localizer) {
         (self.campaign, self.l10n, cannotWin) = (campaign, l10n, world.cannotWin(campaign))
         knowsDisks = world.nodes[campaign.candidate.arrayIndex].known.contains(.inside)
+        last = campaign.outcome == .running ? nil : world.state(of: campaign.candidate).last
     }
 
     private var node: NodeID { campaign.candidate }
+
+    private func isOutdated(at voter: NodeID) -> Bool {
+        last != nil && last != campaign[voter].candidateLast
+    }
 
     // MARK: The campaign
 
@@ -119,7 +126,9 @@ package struct BallotFormatter: Localizing {
         case .hasLeader(voter): forms("ballot.isLeader")
         case .hasLeader(let leader): forms("ballot.hasLeader", ["node": leader])
         case .laterTerm: forms("ballot.laterTerm")
-        case .logBehind: forms("ballot.logBehind", ["node": node])
+        case .logBehind:
+            forms(
+                isOutdated(at: voter) ? "ballot.logWasBehind" : "ballot.logBehind", ["node": node])
         case nil: []
         }
     }
@@ -127,7 +136,9 @@ package struct BallotFormatter: Localizing {
     /// The comparison of the last entries, if they differ and the answer rests on it (§5.4.1).
     package func comparison(at voter: NodeID) -> [String] {
         guard let (own, theirs) = campaign[voter].differingLogs else { return [] }
-        if theirs == .zero { return forms("ballot.emptyLog", ["node": node]) }
+        if theirs == .zero {
+            return isOutdated(at: voter) ? [] : forms("ballot.emptyLog", ["node": node])
+        }
         let isByTerm = own.term != theirs.term && own != .zero
         let (one, other) = isByTerm ? (own.term, theirs.term) : (own.index, theirs.index)
         return forms(

@@ -52,7 +52,10 @@ struct BallotGrid: Localizing {
             if campaign.isComplete, !boxes.contains("/") {
                 tally.insert("\(boxes) \(tally[0])", at: 0)
             }
-            let text = canvas.fitting(tally + [boxes], room)
+            // With only one space between them, two tallies would read as one.
+            let isTight = columns.shown.contains { $0.x == column.trunk + 1 }
+            let spaced = tally.filter { isTight && canvas.width($0) < room }
+            let text = canvas.fitting(spaced + tally + [boxes], room)
             canvas.put(text, column.x, canvas.area.y + metrics.height, view.style, weight)
         } else if let short = question.last {
             // Without a row of its own, the tally joins the question.

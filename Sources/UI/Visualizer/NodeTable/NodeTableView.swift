@@ -248,17 +248,8 @@ struct NodeTableView: ModelLocalizing {
             notes += pageNotes.notes(on: status, canvas.glyphs).map { ($0, .text) }
         }
         for (forms, style) in notes where !forms.isEmpty {
-            // Right after the log is best; over an idle wire is the last resort.
-            let lower = (y + 1..<y + min(3, shape.lines)).map { ($0, rect.width - 2) }
-            // A page has room below the node's name.
-            let left = (page == nil ? [] : lower).map { y, _ in
-                (y: y, columns: canvas.freeColumns(1, columns.grid + 8, y))
-            }
-            let spaces =
-                left
-                + ([(y, wires)] + lower + [(y, rect.width - 2)]).map { y, end in
-                    (y: y, columns: canvas.freeColumns(start, end, y))
-                }
+            let isOptional = forms == note?.forms && style != .noticeWarning
+            let spaces = spaces(after: start, y, isOptional: isOptional, on: canvas)
             let placement = forms.compactMap { text in
                 spaces.first { canvas.width(text) + 2 <= $0.columns.count }.map { (text, $0) }
             }.first
@@ -268,6 +259,26 @@ struct NodeTableView: ModelLocalizing {
                 canvas.put(" \(text) ", before: rect.width - 2, y, style)
             }
         }
+    }
+
+    /// The free places for a note on a log that ends at `start`, the best one first.
+    private func spaces(after start: Int, _ y: Int, isOptional: Bool, on canvas: borrowing Canvas)
+        -> [(y: Int, columns: Range<Int>)]
+    {
+        let (lower, edge) = (y + 1..<y + min(3, shape.lines), rect.width - 2)
+        let belowName = lower.map { (y: $0, x: 1, end: columns.grid + 8) }
+        // Right after the log is best; over an idle wire is the last resort.
+        var spans = [(y: y, x: start, end: wires)] + (lower + [y]).map { ($0, start, edge) }
+        if page != nil {
+            spans = belowName + spans
+        } else if let grid = ballots?.shown.first?.x {
+            // Inside the ballot grid, a note on the log would seem to be about the vote.
+            let outside = spans.flatMap { [(y: $0.y, x: start, end: grid), ($0.y, wires, $0.end)] }
+            spans = isOptional ? outside : outside + belowName.dropFirst() + spans
+        }
+        var free: [(y: Int, columns: Range<Int>)] = []
+        for span in spans { free.append((span.y, canvas.freeColumns(span.x, span.end, span.y))) }
+        return free
     }
 
     /// Draws the line between two sides of a partition, with the number of voters on each side.
