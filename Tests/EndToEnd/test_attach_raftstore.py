@@ -350,8 +350,7 @@ def test_the_screen_shows_the_store_and_a_fix(program, folder):
         pane.until("The finding is gone", seconds=120)
         type_commands(pane, "cluster snapshot-every=2", "partition n3", "elect n1 n2")
         type_commands(pane, "propose leader put x 1", "propose leader get x", "settle")
-        for _ in range(3):
-            pane.press("r")
+        # The failure has opened the Disk view.
         pane.until("(?s)RaftApplyState.*data x +1.*RaftLocalState.*last write")
         pane.press("r")
         pane.until("get x +x=1")
