@@ -8,9 +8,9 @@ pytestmark = [pytest.mark.screen, pytest.mark.serial]
 # The keys of each step of the tour, and the text that they lead to.
 TOUR = [
     (["Space"], "page 2 of 10"),
-    (["p"], "typing a command for n3"),
+    (["p"], "typing a command for n1"),
     (["Enter", ".", ".", "."], "page 3 of 10"),
-    (["|", "3", "Enter"], "The leader is alone"),
+    (["|", "1", "Enter"], "Leader isolated"),
     (["p", "Enter", "Space"], "only one of five nodes"),
     (["H", "Space"], "x=2 never confirmed"),
 ]
@@ -19,7 +19,7 @@ TOUR = [
 def test_first_run_opens_the_tour_and_the_second_starts_paused(program, folder):
     with Pane(120, 40, folder) as pane:
         pane.run(quoted(program))
-        pane.until("READY", seconds=30)
+        pane.until("page 1 of 10", seconds=30)
         for keys, text in TOUR:
             pane.press(*keys)
             pane.until(text, seconds=30)

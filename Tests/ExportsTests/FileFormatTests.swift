@@ -1,3 +1,4 @@
+import Narrators
 import Foundation
 import RaftSim
 import TerminalUI
@@ -18,7 +19,7 @@ struct FileFormatTests {
             (61_000_010, "61.00001"), (3_600_000_000, "3600"), (123_456_789_012, "123456.789012"),
         ])
     func seconds(_ microseconds: Int, _ text: String) {
-        #expect(AsciicastWriter.seconds(microseconds) == text)
+        #expect(microseconds.millionths == text)
     }
 
     @Test("a recording conforms to asciicast v2, line by line")

@@ -111,6 +111,18 @@ struct StaticExportTests {
         #expect(!text.contains(Rule.campaignAfterSilence.name) && !text.contains(/\bm\d/))
     }
 
+    @Test("commands and arrows have no message IDs or other notation")
+    func notation() throws {
+        let script = try ExportSourceTests.script(
+            "cluster nodes=3\ncampaign n1\nrun until sent MsgVote\ndrop m1\nrun 50ms\n"
+                + "propose n1 put x @1KiB\nrun 20ms")
+        let text = Transcript.text(script, span: script.whole)
+        #expect(text.contains("drop message #1") && text.contains("put x (1KiB of data)"))
+        let labels = LadderLayout(ScriptOutline(script, script.whole), detail: .messages).arrows
+            .map(\.label)
+        #expect(labels.contains("AppendEntries noop") && !labels.joined().contains("prev"))
+    }
+
     @Test("the label of a lost message stays between the lanes")
     func lostLabel() throws {
         let script = try ExportSourceTests.script(

@@ -1,3 +1,4 @@
+import Narrators
 import Localization
 import RaftSim
 import Visualizer
@@ -244,5 +245,19 @@ extension MessageCatalog {
             }
             return text.dropLast(old.count) + new
         }
+    }
+}
+
+extension Localizer {
+    /// A script line for a reader: without defaults, message IDs, or the notation for filler.
+    func readable(_ line: String) -> String {
+        let words = withDisplayNames(line.withoutDefaults).split(
+            separator: " ", omittingEmptySubsequences: false)
+        return words.enumerated().map { index, word in
+            let rest = word.dropFirst()
+            guard rest.first?.isNumber == true else { return String(word) }
+            if index == 1, word.first == "m" { return say("export.message", ["number": rest]) }
+            return word.first == "@" ? say("export.filler", ["size": rest]) : String(word)
+        }.joined(separator: " ")
     }
 }

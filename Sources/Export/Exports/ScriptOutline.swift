@@ -41,7 +41,8 @@ struct ScriptOutline {
     private(set) var eventList = EventList()
     /// A message in flight.
     struct SentMessage {
-        let contents: String
+        /// Its label in a ladder diagram; nil if its name says enough.
+        let contents: String?
         let term: Term
         /// Its label in the article's picture; nil if it carries no news.
         let label: PageMessageLabel?
@@ -86,7 +87,7 @@ struct ScriptOutline {
             switch stop {
             case .switchBranch: break
             case .item(let item): add(.narration(item.narration), world, observe)
-            case .input(let line): add(.command(line.withoutDefaults), world, observe)
+            case .input(let line): add(.command(l10n.readable(line)), world, observe)
             case .skip(let steps, let time): add(.skip(steps: steps, time), world, observe)
             case .jump:
                 jumpCount += 1
@@ -122,9 +123,11 @@ struct ScriptOutline {
             arrivals[events.endIndex] = sent
         }
         if let message = event.sentMessage, let flight = world.network.flight(message) {
+            let label = PageMessageLabeler(l10n).label(of: flight)
             departures[message] = SentMessage(
-                contents: MessageFormatter(l10n).shortContents(flight), term: flight.message.term,
-                label: PageMessageLabeler(l10n).label(of: flight),
+                contents: flight.fields == nil
+                    ? label?.text : MessageFormatter(l10n).contents(flight),
+                term: flight.message.term, label: label,
                 departure: .event(events.endIndex))
         }
         events.append(event)

@@ -225,13 +225,19 @@ function drawNode(frame, node, time, place, columns) {
     'font-size': Math.min(13, (room - (isAlone && isSmall ? 34 : 0)) / (node.ballots.length * 0.56)),
     ...(isBelow ? { x: left, y: line.letters - 3 } : { dx: isAlone ? 0 : 8 }),
   }, escaped(node.ballots)) : '';
+  // In a short row, the words are condensed until the indexes fit beside them.
+  const taken = (isSmall ? 28 : 0) + (ballots && !isBelow ? node.ballots.length * 7.3 : 0)
+    + (keepsRole ? (node.role.length + 8) * 8.5 + node.clients.length * 7 : 0);
+  const scale = hasLogs && place.row < 56 ? (room - 50) / Math.min(room, taken) : 1;
+  const fit = scale < 1 ? { transform: `matrix(${scale} 0 0 1 ${left * (1 - scale)} 0)` } : {};
   return tag('g', { class: `disc ${DISCS[node.tone] ?? node.tone} ${color}` },
     tag('circle', { cx: x, cy: y, r: ring - (isSmall ? 3 : 5) })
     + word(x, y + 5, size, isSmall ? '' : escaped(node.name), { class: 'mid', 'font-weight': 700 }))
     + drawTimer(frame, node, time, place, y)
     + (hasLogs ? drawIndexes(node, place, left, line) : '')
     + word(left, y + (!hasLog && !isBelow ? 5 : isLow ? -4 : -7), isLow ? 13.5 : 15,
-      name + (keepsRole ? escaped(node.role) + term + clients : '') + ballots, { class: color, ...bold })
+      name + (keepsRole ? escaped(node.role) + term + clients : '') + ballots,
+      { class: color, ...bold, ...fit })
     + (hasLogs ? drawRest(node, columns, left + columns.shift, line)
       + drawLog(node, columns, left + columns.shift, line) : '');
 }
@@ -240,8 +246,6 @@ function drawNode(frame, node, time, place, columns) {
 function drawIndexes(node, place, left, line) {
   const style = { class: 'indexes soft' };
   if (place.row >= 56) return word(left, line.top + line.height + 11, 11, escaped(node.indexes), style);
-  const taken = (node.role.length + 8) * 8 + (node.ballots + node.clients).length * 7;
-  if (left + taken + 48 > place.width) return '';
   return node.indexes.split(', ').map((text, row) => word(
     place.width - 2, line.top - 11 + 9 * row, 9, escaped(text), { ...style, 'text-anchor': 'end' })).join('');
 }

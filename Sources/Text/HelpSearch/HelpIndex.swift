@@ -198,7 +198,8 @@ package struct HelpMatch: Hashable, Sendable {
     let isQuoted: Bool
 
     /// Whether it may be presented as the answer. It may not if it leaves out much of the question,
-    /// or only shares parts of a name in the user's code, as `SetMeta` does with "meta".
+    /// and scores little for the rest. Nor may it if the question is little more than a name in the
+    /// user's code, of which it shares only a part, as `SetMeta` does with "meta".
     package func answers(_ question: String) -> Bool {
         let names = question.split { !$0.isLetter && $0 != "_" }.filter { word in
             word.contains("_")
@@ -207,8 +208,10 @@ package struct HelpMatch: Hashable, Sendable {
         let text = ([entry.title, entry.meaning] + entry.phrases + entry.causes).joined(
             separator: " "
         ).lowercased()
-        let knowsName = names.isEmpty || names.contains { text.contains($0.lowercased()) }
-        return isQuoted || knowsName && (isClose || coverage >= 0.6)
+        let knowsName =
+            names.isEmpty || question.split(separator: " ").count > 4
+            || names.contains { text.contains($0.lowercased()) }
+        return isQuoted || knowsName && (isClose || coverage >= 0.6 || score >= 20)
     }
 }
 

@@ -43,14 +43,17 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "event": ["commandProposed"],
         "explore": ["deeper", "onlyWatched"],
         "source": ["notInstrumented"],
-        "fact": ["voteCountedAgainst"],
+        "fact": ["conflictTruncated", "appendRejected", "voteCountedAgainst"],
         "firstMinute.key": [
             "committed", "leader", "patience",
         ],
         "firstMinute.page": [
             "election", "patience",
         ],
-        "grid": ["inspectMessage", "inspectNode", "truncated", "votedRival"],
+        "grid": [
+            "lost", "lostSeveral", "staleLeader", "staleLeaders", "leadOneTerm", "inspectMessage",
+            "inspectNode", "truncated", "votedRival",
+        ],
         "help.signs": [
             "boundaries", "changes", "conflict", "copies", "heartbeat", "log", "messages", "nodes",
             "onDisk", "progress", "roles", "truncated",
@@ -71,7 +74,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "notice": ["faster", "slower"],
         "page": ["upTo"],
         "rows": [
-            "chunk", "command", "entries", "lacks", "preVote", "snapshot", "timeoutNow",
+            "deleted", "deletedSeveral", "notOnDisk", "ready", "chunk", "command", "entries",
+            "lacks", "preVote", "snapshot", "timeoutNow",
             "transferLeader", "vote",
             "answer", "chunks", "commit", "entry", "entryNumber", "frozen", "has", "heartbeat",
             "heartbeatIn", "held", "logEnds", "manyLead", "mayRead", "more", "myVote", "noVote",
@@ -87,12 +91,18 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "leaders", "noLeader", "nodesUpQuorum", "step", "step2", "stepTime", "tabGoesToThe",
         ],
         "status": [
+            "play", "step2", "back", "detail", "help", "quit", "election", "why", "more", "command",
+            "find", "filter", "zoom", "pane", "stopBefore", "sceneAgain", "whatFollows",
             "autoSpeed", "branch", "commitOf", "invariantsOk", "running", "safe",
         ],
         "theme": [
             "missing"
         ],
-        "why": ["log", "log2", "logNewer"],
-        "wire": ["jointVotes", "leads", "timesOutFirst", "votedFor", "votes"],
+        "why": ["pressToProposeA", "entryOfHoldItKnows", "log", "log2", "logNewer"],
+        "tour": ["waits", "pressEnter", "letTimePass", "tourStepOfTour"],
+        "headline": ["readLater", "oneEntry", "severalEntries"],
+        "transfer": ["short"],
+        "breach": ["nobody"],
+        "wire": ["emptyAppend", "jointVotes", "leads", "timesOutFirst", "votedFor", "votes"],
     ]
 }

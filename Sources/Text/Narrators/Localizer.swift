@@ -17,6 +17,8 @@ package struct Localizer: Sendable {
     package var source = ClusterSource.simulated
     /// Which of a message's forms to use: 0 is the longest.
     package var brevity = 0
+    /// Whether a sentence in TinyKV's words names the local message behind it, such as MsgHup.
+    package var namesLocalMessages = true
 
     // The web page has buttons instead of keys.
     #if !hasFeature(Embedded)
@@ -182,10 +184,6 @@ package struct Localizer: Sendable {
         return NodeSetReference(nodes).items.map(\.description).joined(separator: " ")
     }
 
-    func listOrNobody(_ nodes: NodeSet) -> String {
-        nodes.isEmpty ? say("breach.nobody") : list(nodes)
-    }
-
     /// "n1, n3 and n5", or "7 nodes".
     /// - Parameter most: the maximum number of nodes to list by name.
     package func names(_ nodes: some Sequence<NodeID>, most: Int = 5) -> String {
@@ -211,12 +209,13 @@ package struct Localizer: Sendable {
     }
 
     package func entries(_ first: LogIndex, _ last: LogIndex) -> String {
-        first == last
-            ? say("headline.entry", ["index": first])
-            : say("headline.entries", ["first": first, "last": last])
+        guard first != last else { return say("headline.entry", ["index": first]) }
+        return say(
+            first + 1 == last ? "tale.twoEntries" : "headline.entries",
+            ["first": first, "last": last])
     }
 
-    func entries(_ range: ClosedRange<LogIndex>) -> String {
+    package func entries(_ range: ClosedRange<LogIndex>) -> String {
         entries(range.lowerBound, range.upperBound)
     }
 
@@ -271,6 +270,23 @@ extension ClusterSetup {
     /// A simulated node that is named with one letter is shown as `(a)`, like a row of Figure 7.
     package var displayNames: [String] {
         pace == .observed ? names : names.map { $0.count == 1 ? "(\($0))" : $0 }
+    }
+}
+
+extension String {
+    /// The string with a capital first letter. Names such as n3, m7 and x=1 stay as they are.
+    package var capitalizedFirst: String {
+        let isName = dropFirst().first?.isNumber == true || prefix { $0 != " " }.contains("=")
+        return isName ? self : prefix(1).uppercased() + dropFirst()
+    }
+}
+
+extension Int {
+    /// This many millionths as an exact decimal, without trailing zeros: `0.25`.
+    package var millionths: String {
+        var digits = (self % 1_000_000).zeroPadded(to: 6)
+        while digits.last == "0" { digits.removeLast() }
+        return digits.isEmpty ? "\(self / 1_000_000)" : "\(self / 1_000_000).\(digits)"
     }
 }
 

@@ -250,6 +250,7 @@ struct HelpCommandTests {
             ("conflicts with n4", "  An entry marked"),
             ("not known committed", "  [t1]: A pale"), ("WriteToDB", "  In TinyKV"),
             ("region_task.go", "No good answer"),
+            ("rejoined node has conflicting entries", "how is a follower"),
             ("the best pizza topping for a leader", "No good answer"),
         ])
     func labels(question: String, start: String) {

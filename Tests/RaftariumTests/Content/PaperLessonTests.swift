@@ -94,7 +94,9 @@ struct PaperLessonTests {
         "a page shows what its caption says",
         arguments: [
             ("one-command", 2, "x=5 waiting"), ("figure-8", 10, "x=2 never confirmed"),
-            ("figure-7", 7, "nextIndex 10"), ("figure-7", 9, "2  2  2  3  3  3  3  3 ◄ dropped"),
+            ("figure-7", 7, "nextIndex 10, prevLogIndex 9"), ("figure-7", 8, "prevLogIndex 5"),
+            ("a-partition", 10, "t1 x=2  ◄ deleted"), ("one-command", 6, "commitIndex  2"),
+            ("figure-7", 9, "2  2  2  3  3  3  3  3 ◄ deleted"),
             ("two-at-once", 3, "  C-old,new\n"),
             ("two-at-once", 4, "n3 n4 n5: a majority of C-old"),
             ("install-snapshot", 3, "snapshot: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),
@@ -102,6 +104,20 @@ struct PaperLessonTests {
         ])
     func evidence(name: String, page: Int, words: String) throws {
         #expect(text(try pages(name)[page - 1]).contains(words))
+    }
+
+    @Test(
+        "an answer reveals what its question hides",
+        arguments: [
+            ("an-election", 4, "majority: 3 of 5"),
+            ("two-at-once", 3, "n1 n2: a majority of C-new"),
+            ("install-snapshot", 5, "snapshot: x=0"),
+        ])
+    func answer(name: String, page: Int, words: String) throws {
+        var model = try pages(name)[page - 1]
+        #expect(!text(model).contains(words))
+        model.handle(.pageDown)
+        #expect(text(model).contains(words))
     }
 
     @Test("an experiment shows everything, explains its events, ticks, and can be undone")

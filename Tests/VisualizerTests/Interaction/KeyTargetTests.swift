@@ -45,7 +45,7 @@ struct KeyTargetTests {
         #expect(model.input.notice?.text == "heal n3")
         #expect(!model.world.isIsolated(NodeID(3)))
         let row = try #require(model.story.rows.last)
-        #expect(model.headline(of: row) == "all of n3's links are restored")
+        #expect(model.headline(of: row) == "n3 is reconnected to all other nodes")
         press("S", on: &model)
         #expect(model.world.isIsolated(NodeID(3)))
     }

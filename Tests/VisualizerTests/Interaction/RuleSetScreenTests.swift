@@ -58,7 +58,7 @@ struct RuleSetScreenTests {
             "cluster nodes=3 rules=paper\ncampaign n1\nrun until leader\npropose n1 put x 1\n"
                 + "run until applied 1 on all\nrun 100ms\nrun until sent MsgApp")
         model.pin(.rows)
-        #expect(screen(of: model).text.contains("empty AppendEntries"))
+        #expect(screen(of: model).text.contains("heartbeat ╢"))
         press("2", on: &model)
         #expect(screen(of: model).text.contains("lastApplied 1"))
         #expect(!screen(of: model).text.contains("saved to disk"))
@@ -67,7 +67,7 @@ struct RuleSetScreenTests {
         press("x", on: &model)
         #expect(screen(of: model).text.contains("it would restart with commitIndex 0"))
         press("X", on: &model)
-        #expect(screen(of: model).text.contains("commitIndex is volatile, now 0"))
+        #expect(screen(of: model).text.contains("its commitIndex is only 0"))
     }
 
     @Test("linear mode names the running rules, lists the others, and switches")

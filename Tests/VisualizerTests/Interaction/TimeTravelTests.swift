@@ -178,7 +178,8 @@ struct TimeTravelTests {
             press("s", on: &model)
             isSeen =
                 model.playback.changes?.removed(from: NodeState(model.world.nodes[0])) != nil
-            #expect(isSeen == screen(of: model).text.contains("old entries 2 to 4"))
+            #expect(
+                isSeen == screen(of: model).text.contains("deleted its old entries 2 through 4"))
         }
         #expect(isSeen)
     }

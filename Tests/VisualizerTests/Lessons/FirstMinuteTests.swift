@@ -29,14 +29,14 @@ struct FirstMinuteTests {
         for _ in 0..<400 where model.playback.isPlaying { model.elapse(microseconds: 100_000) }
     }
 
-    private func caption(_ model: Model) -> String { model.captions.first?.text ?? "" }
+    private func caption(_ model: Model) -> String { model.captions.last?.text ?? "" }
 
-    @Test("it is the start of the tour, on the cluster that the program started with")
+    @Test("it is the start of the tour")
     func sameAsTour() throws {
         var (first, asked) = (try model(), try newModel())
         asked.startTour()
         #expect(first.captions == asked.captions && !first.captions.isEmpty)
-        #expect(first.world.setup == Self.setup)
+        #expect(first.world.setup == asked.world.setup)
         first.elapse(microseconds: 1_000_000)
         #expect(first.world.now == .start, "the clock waits")
     }
@@ -45,30 +45,37 @@ struct FirstMinuteTests {
     func whole() throws {
         var model = try model()
         #expect(model.lessonState.tour?.steps.count == 10)
-        func turn(_ keys: String, to words: String) {
+        var layouts: Set<[Int?]> = []
+        func turn(_ keys: String, to page: Int, showing words: String) throws {
             press(keys, on: &model)
             play(&model)
-            #expect(caption(model).contains(words))
+            #expect(model.lessonState.tour?.stepIndex == page - 1)
+            #expect(screen(of: model).text.contains(words), "page \(page)")
+            let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+            layouts.insert(model.world.nodes.map { table.point(of: $0.id)?.y } + [table.axis?.end])
         }
-        turn(" ", to: "propose x=1")
-        turn("p\n...", to: "it is committed")
-        #expect(model.world.states.allSatisfy { $0.applied == 2 })
-        turn("|⎋", to: "Now partition the leader")
-        turn("|1\n", to: "Now partition the leader")
-        turn("|3\n", to: "The leader is alone")
-        turn("p\n ", to: "cannot commit")
-        #expect(screen(of: model).text.contains("x=2 waiting"))
-        turn("H ", to: "has replaced your write")
-        #expect(model.world.states.allSatisfy { $0.term(at: 3) == 2 })
-        turn("x ", to: "Why did it win?")
-        turn("w", to: "restart the crashed node")
-        #expect(screen(of: model).text.contains("3 of 5, needs 3"))
-        turn("X ", to: "has caught up")
-        #expect(model.layout?.table != nil && model.world.states.allSatisfy { $0.applied == 4 })
+        try turn(" ", to: 2, showing: "t1 noop")
+        try turn("p\n...", to: 3, showing: "| partition")
+        try turn("|⎋", to: 3, showing: "x=1 OK")
+        try turn("|1\n", to: 4, showing: "space play")
+        try turn("p\n ", to: 5, showing: "! conflict")
+        try turn("H ", to: 6, showing: "t1 x=2 ◄ deleted")
+        try turn("2x ", to: 7, showing: "n3 LEADER")
+        try turn("w", to: 8, showing: "3 of 5 voters, needs 3")
+        #expect(!screen(of: model).text.contains("Caused by"))
+        try turn("X ", to: 9, showing: "t3 noop")
+        #expect(layouts.count == 1)
         for _ in 0..<6 where model.world.leader != nil { press("S", on: &model) }
         #expect(model.lessonState.tour?.isAtEnd == true)
         press("⎋", on: &model)
-        #expect(model.lessonState.tour == nil)
+        #expect(model.lessonState.tour == nil && model.history.isAtTip)
+    }
+
+    @Test("a partition that leaves the leader its majority does not turn the page")
+    func wrongSide() throws {
+        var model = try model()
+        press(":tour skip\n:tour skip\n|3\n", on: &model)
+        #expect(model.world.partitionGroups.count == 2 && model.lessonState.tour?.stepIndex == 2)
     }
 
     @Test("skipping every page does what its keys would have done")
@@ -89,7 +96,7 @@ struct FirstMinuteTests {
             let shown = screen(of: model).text(in: area).split(whereSeparator: \.isWhitespace)
             let missing = Set(caption(model).split(separator: " ")).subtracting(shown)
             #expect(missing == [], "\(caption(model))")
-            model.lessonState.tour?.advance()
+            press(":tour skip\n", on: &model)
         }
     }
 
@@ -132,7 +139,7 @@ struct FirstMinuteTests {
         var model = try model()
         press("  ", on: &model)
         #expect(!model.playback.isPlaying && model.lessonState.tour?.stepIndex == 0)
-        #expect(model.captions.last?.text.contains("press space to continue") == true)
+        #expect(screen(of: model).text.contains("space play"))
         press(" ", on: &model)
         play(&model)
         #expect(model.lessonState.tour?.stepIndex == 1)

@@ -91,6 +91,19 @@ struct ImprovisingTests {
         #expect(logs.operands.contains("<") && buffer.text.contains(logs.operands))
     }
 
+    @Test(
+        "the screen names a fault's effect and the key that repairs it",
+        arguments: [
+            ("isolate n1\npropose n1 put x 3\nrun 20ms", "x=3 is waiting for a majority"),
+            ("isolate n1", "H heal"), ("crash n2", "X restart n2"),
+            ("disk n2 full", "n2's disk runs out of space"),
+            ("disk n2 latency=9ms", "n2's disk now writes at a different speed"),
+        ])
+    func fault(script: String, words: String) {
+        #expect(screen(of: led(script)).text.contains(words))
+        #expect(!screen(of: led()).text.contains(words))
+    }
+
     @Test("at 80x24, help opens on the main keys")
     func help() {
         var model = led()

@@ -68,7 +68,7 @@ struct LectureTests {
             lecture.type("i")
             lecture.expect("4 of 5 voters above", false)
             lecture.type("ec")
-            lecture.expect("n5 its vote")
+            lecture.expect("refuses to vote for n5")
             // Without a no-op, n5 has no entry at all.
             lecture.expect(rules == .paper ? "n5's log is empty" : "its own log is longer")
         }
@@ -85,7 +85,7 @@ struct LectureTests {
             lecture.expect("× partition ×")
             lecture.type("\(leader)p\n⎋")
             lecture.wait(for: "x=1 is not committed yet")
-            lecture.wait(for: "n\(leader) is a stale leader of term 1")
+            lecture.wait(for: "n\(leader) stale LEADER")
             lecture.type("p\n")
             lecture.wait(seconds: 5)
             lecture.expect("conflict")
@@ -125,8 +125,8 @@ struct LectureTests {
             // The leader has the entry only in memory.
             lecture.expect("( t1  )")
             lecture.type("x")
-            lecture.expect("crashes, and x=1 is lost")
-            lecture.expect("is lost: it was not on its disk")
+            lecture.expect("crashes, and the write x=1 is lost")
+            lecture.expect("before the disk write")
         }
     }
 
@@ -150,7 +150,7 @@ struct LectureTests {
     @Test(
         "a lesson opens from the list, and page down alone presents it",
         arguments: [
-            ("Figure 8", 2, "figure-8", "May n1 commit it?"),
+            ("Figure 8", 2, "figure-8", "may it commit that entry?"),
             ("PreVote off and on", 3, "side-by", "disrupts nobody"),
         ])
     func lessons(point: String, most: Int, name: String, says: String) {

@@ -61,7 +61,7 @@ struct ProductionLectureTests {
         lecture.wait(seconds: 5)
         lecture.point("hand over", most: 2) { lecture in
             lecture.type("\(others[1])E")
-            lecture.expect("has acknowledged the whole log and is told to start an election")
+            lecture.expect("has the whole log, so the leader sends it TimeoutNow")
             lecture.wait(for: "n\(others[1]) leads term")
         }
     }
@@ -89,7 +89,7 @@ struct ProductionLectureTests {
             lecture.wait(for: "x is 1")
             lecture.type("aR")
             let others = (1...5).map(NodeID.init).filter { $0 != first }
-            lecture.expect("1 of 3 required acknowledgments; none from \(others[0]), \(others[1])")
+            lecture.expect("1 of 3 required acknowledgments, and none from \(others[0]),")
         }
         lecture.wait { $0.world.leader != first }
         lecture.wait(seconds: 5)

@@ -131,9 +131,9 @@ struct TourTests {
         var model = Model(size: Size(width: 80, height: 24))
         model.offer(tour: try tour())
         model.startTour()
-        #expect(!screen(of: model).text.contains(": playing"))
+        #expect(!screen(of: model).text.contains("space pause"))
         press(" ", on: &model)
-        #expect(screen(of: model).text.contains(": playing"))
+        #expect(screen(of: model).text.contains("space pause"))
     }
 
     @Test("a step whose key is disabled completes if its goal is met, and can be skipped")

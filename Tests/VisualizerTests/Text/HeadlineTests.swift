@@ -28,16 +28,17 @@ struct HeadlineTests {
                 "n3 starts a pre-vote for term 1", "it has 1 of 3 required pre-votes; "
             ),
             (led + "run 200ms", "n3 leads, and all logs match", "its heartbeats keep"),
-            (led + "propose n3 put x 1", "x=1 is not committed yet", "it has 0 of 3 req"),
+            (led + "propose n3 put x 1", "The write x=1 is not committed yet", "it has 0 of 3 req"),
             (
                 led + "propose n3 put x 1\nrun until committed 2", "n3 commits entry 2",
-                "the entry is on disk at"
+                "the entry is stored on"
             ),
             // A past event stops being news after two heartbeats; an ongoing condition does not.
             (led + "run 200ms\ncrash n1", "n1 crashes", "it keeps what is on its disk"),
             (led + "crash n1\nrun 200ms", "n3 leads, and n1 is down", ""),
             (
-                led + "isolate n3\npropose n3 put x 1\nrun 110ms", "x=1 is not committed yet",
+                led + "isolate n3\npropose n3 put x 1\nrun 110ms",
+                "The write x=1 is not committed yet",
                 "it has 1 of 3 required acknowledgments"
             ),
             (led + "propose n3 delete x", "Entry 2 is not committed yet", "it has 0 of 3 req"),
@@ -45,10 +46,11 @@ struct HeadlineTests {
                 led + "run 200ms\nfreeze n3\nrun 101ms", "n3 is the leader, but it is frozen",
                 "it sends no heartbeats"
             ),
-            (led + "isolate n1\npartition n1..n5", "All cut links are restored", "all logs match"),
+            (led + "isolate n1\npartition n1..n5", "The network heals", "all logs match"),
             (
                 led + "change n3 r1 r2 transition=explicit\nrun until outgoing == 5\n"
-                    + "isolate n3\npropose n3 put x 1\nrun 110ms", "x=1 is not committed yet",
+                    + "isolate n3\npropose n3 put x 1\nrun 110ms",
+                "The write x=1 is not committed yet",
                 "it has 1 of 2 new and 1 of 3 old required acknowledgments"
             ),
             (

@@ -30,7 +30,7 @@ struct NodeKnowledgeTests {
     func committed() {
         var model = modelAfter(Self.led + Self.unaware + "propose n2 put y 2")
         #expect(
-            headline(model) == "Entries 3 to 4 are not committed yet / "
+            headline(model) == "Entries 3 and 4 are not committed yet / "
                 + "n2 has yet to learn that the earlier entry 2 is committed")
         model.perform("run until n2.commit == 4")
         #expect(!headline(model).contains("entries 2"))
@@ -44,7 +44,9 @@ struct NodeKnowledgeTests {
     @Test("a stale leader's command can never be committed")
     func staleCommand() {
         let model = modelAfter(Self.stale + "run 100ms")
-        #expect(headline(model).hasPrefix("x=1 is never going to be committed / n1 is a stale"))
+        #expect(
+            headline(model).hasPrefix(
+                "The write x=1 is never going to be committed / n1 is a stale"))
         #expect(
             answer("why not", model).contains(
                 "can never be committed, because entry 2 from term 2 is already committed"))
@@ -157,7 +159,7 @@ struct NodeKnowledgeTests {
         var model = modelAfter(
             Self.led + "crash n2\nchange n1 r2 transition=implicit\ntransfer n1 n2\nrun 400ms")
         #expect(model.world.configuration.isJoint)
-        #expect(headline(model).contains("joint consensus / n1 leaves it only after applying"))
+        #expect(headline(model).contains("joint consensus / n1 must apply one more entry"))
         #expect(answer("why not", model).contains("propose a command"))
         for line in ["propose n1 put x 1", "run 100ms"] { model.perform(line) }
         #expect(!model.world.configuration.isJoint)

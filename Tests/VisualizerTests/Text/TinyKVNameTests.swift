@@ -29,11 +29,15 @@ struct TinyKVNameTests {
         let named = Self.rows(of: lab).filter { $0.contains(", via Msg") }
         #expect(
             named == [
-                "n1 is told to campaign and becomes a candidate in term 1, via MsgHup",
+                "n1 starts an election early and becomes a candidate in term 1, via MsgHup",
                 "n1 sends heartbeats in term 1, via MsgBeat",
                 "a client asks n1 to set x to 1, via MsgPropose",
             ])
         #expect(!Self.rows(of: paper).contains { $0.contains("Msg") })
+        var story = lab
+        (story.playback.detail, story.size) = (.story, Size(width: 100, height: 40))
+        story.pin(.rows)
+        #expect(screen(of: story).text.contains("set x to 1\n"))
         #expect(lab.world.digest == paper.world.digest)
         #expect(Self.rows(of: lab).count == Self.rows(of: paper).count)
     }

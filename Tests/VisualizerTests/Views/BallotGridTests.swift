@@ -104,7 +104,7 @@ struct BallotGridTests {
         var model = model("cluster nodes=63;" + campaigns + "run 3ms", width: 80, height: 24)
         #expect(screen(of: model).text.contains("folded: n4 n5 in t1"))
         press("l", on: &model)
-        #expect(screen(of: model).text.contains("n5? 1/32"))
+        #expect(screen(of: model).text.contains("n5: 1/32"))
     }
 
     @Test("a log gets what its lines support")

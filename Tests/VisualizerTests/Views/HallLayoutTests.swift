@@ -82,9 +82,9 @@ struct HallLayoutTests {
 
     @Test("a headline that is too long for large letters gives way to a shorter one")
     func long() {
-        var model = hall("run until leader\nrun 50ms\nisolate n1\nrun 1ms\nheal")
-        expectToRead("ALL LINKS ARE BACK", .single, model)
-        #expect(screen(of: model).text.contains("All cut links are restored"))
+        var model = hall("run until leader\nrun 50ms\npartition n1 | n2..n5")
+        expectToRead("A PARTITION", .single, model)
+        #expect(screen(of: model).text.contains("The network is partitioned"))
         model = hall("run until leader\nrun 200ms\nfreeze n3\nrun 101ms", 70)
         expectToRead("n3 LEADS", .single, model)
         #expect(screen(of: model).text.contains("n3 is the leader, but it is frozen"))

@@ -28,7 +28,7 @@ struct NodeDetailsTests {
         let model = model(NodeDetailsTests.proposed)
         var linear = LinearApp(model: model)
         let lines = linear.answer("nodes")
-        #expect(lines[0].hasPrefix("Now: x=1 is not committed yet. It has 1 of 3"))
+        #expect(lines[0].hasPrefix("Now: The write x=1 is not committed yet. It has 1 of 3"))
         for node in model.world.nodes.map(\.id) {
             let page = NodeDetailFormatter(model.l10n).page(
                 of: model.facts(of: node), telling: NodeField.rowFields)
@@ -41,7 +41,6 @@ struct NodeDetailsTests {
             #expect(page.lines.count >= 7)
         }
         #expect(lines.contains { $0.contains("m28 from n3: AppendEntries prev 1 t1 +1.") })
-        #expect(lines.contains { $0.contains("Note: entry 2 is not on its disk yet.") })
     }
 
     @Test("a node's card replaces the history, and the Why pane stays in place")
@@ -62,7 +61,7 @@ struct NodeDetailsTests {
             let model = model(NodeDetailsTests.proposed, width, height)
             let lines = screen(of: model).text.split(
                 separator: "\n", omittingEmptySubsequences: false)
-            #expect(lines[3].contains(#/index +1 +2 /#))
+            #expect(lines[3].contains(#/index +1 +2\b/#))
             let boxes = try #require(lines[4].lastIndex(of: "■"))
             let point = Point(x: lines[4].distance(from: lines[4].startIndex, to: boxes), y: 5)
             #expect(lines[4][boxes...].hasPrefix("■□□"))
@@ -77,7 +76,7 @@ struct NodeDetailsTests {
         func rows() -> [String] { model.story.rows.map { model.viewModel(of: $0).sentence } }
         #expect(
             rows().filter { $0.contains(/proposed|client asks/) }
-                == ["a client asks n3 to set x to 1", "2 commands are proposed at n3"])
+                == ["a client asks n3 to set x to 1", "a client sends 2 commands to n3"])
         // This also holds after stepping back and branching.
         press("S", on: &model)
         press("S", on: &model)

@@ -45,7 +45,7 @@ struct NodeTableTests {
             #expect(words.contains("t\(status.term) commit \(status.commit) "), "\(words)")
             #expect(words.contains("voted \(status.vote) applied \(status.applied)"), "\(words)")
         }
-        #expect(lines[2].contains("n3 leads; n2 is a stale leader of term 1"))
+        #expect(lines.contains { $0.hasPrefix("  n2 stale LEADER") })
     }
 
     @Test("from 120 columns, a follower shows its own leader's matchIndex and nextIndex for it")
@@ -173,7 +173,7 @@ struct NodeTableTests {
         model.perform("propose n1 put x 1")
         model.perform("crash n1 keep=0")
         #expect(lines(model).dropFirst(3).contains { $0.contains("entry 2 is lost") })
-        #expect(lines(model)[0].contains("n1 crashes, and x=1 is lost"))
+        #expect(lines(model)[0].contains("n1 crashes, and the write x=1 is lost"))
         press("s", on: &model)
         #expect(!lines(model).dropFirst(3).contains { $0.contains("entry 2 is lost") })
     }

@@ -55,7 +55,7 @@ struct ScreenSpaceTests {
     func links() {
         let model = model(120, 40)
         let first = model.story.rows[0]
-        #expect(model.headline(of: first) == "4 links get new settings")
+        #expect(model.headline(of: first) == "4 links change in speed or reliability")
         #expect(first.events.count == 8)
         #expect(model.headline(of: model.story.rows[1]).contains("n1"))
     }

@@ -108,7 +108,7 @@ struct StoreViewTests {
             propose leader get x
             run 50ms
             """)
-        #expect(model.input.notice?.text == "r2 get x: value 42")
+        #expect(model.input.notice?.text == "get x: value 42")
     }
 
     @Test("unsynced entries have their own column until they are synced")

@@ -105,7 +105,7 @@ struct CauseCheckTests {
             "set checkquorum=on; cut n1 -> n3; campaign n3; run until n3.term == 3",
             from: "n3 times out")
         model.finishCheck()
-        #expect(model.selectedEntry != nil && page(model).contains("n3 is told to campaign"))
+        #expect(model.selectedEntry != nil && page(model).contains("n3 starts an election"))
     }
 
     @Test("the winner of a close race owes it to chance")

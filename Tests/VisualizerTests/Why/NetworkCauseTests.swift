@@ -75,7 +75,7 @@ struct NetworkCauseTests {
         }
         let check = Fact.election(.quorumChecked(active: NodeSet(first: 1), isQuorum: false))
         #expect(
-            FactNarrator(Localizer(), node: NodeID(1)).sentence(check).contains("itself included"))
+            FactNarrator(Localizer(), node: NodeID(1)).sentence(check).contains("counting itself"))
     }
 
     @Test("a campaign started by command is not explained as an election timeout")

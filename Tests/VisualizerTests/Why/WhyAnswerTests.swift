@@ -86,13 +86,13 @@ struct WhyAnswerTests {
             calm("nodes=5 voters=n1..n3") + led
                 + "run until applied 1 on n1..n3 within 200ms\nchange n1 v4 v5\n"
                 + "run until voters == 5 and outgoing == 0 within 500ms\nrun 100ms",
-            ask: "why leader", says: ["2 of 3, needs 2"], neverSays: ["of 5"]),
+            ask: "why leader", says: ["2 of 3 voters, needs 2"], neverSays: ["of 5"]),
         AskedQuestion(
             "or more",
             calm("nodes=5") + led
                 + "run until applied 1 on all within 200ms\nchange n1 r4 r5\n"
                 + "run until voters == 3 and outgoing == 0 within 500ms\nrun 100ms",
-            ask: "why leader", says: ["3 of 5, needs 3"], neverSays: ["of 3, needs"]),
+            ask: "why leader", says: ["3 of 5 voters, needs 3"], neverSays: ["of 3, needs"]),
         AskedQuestion(
             "who has not applied a change must not stand",
             calm("nodes=4 voters=n1..n3") + led
@@ -116,7 +116,7 @@ struct WhyAnswerTests {
                 + "run until applied 1 on all within 200ms\npropose n1 put a 1\n"
                 + "run until applied 2 on all within 200ms\ncampaign n2\n"
                 + "run until leader == n2 within 50ms\ntransfer n2 n3",
-            ask: "history 4", says: ["it has acknowledged 0 of 3 entries"],
+            ask: "history 4", says: ["n3 has acknowledged 0 of 3 entries"],
             neverSays: ["has 0 of 3"]),
     ]
 

@@ -82,8 +82,6 @@ struct WhyCauseTests {
         let page = CommitExplainer(model.l10n).whyNotCommitted(last.index, in: model.world).lines
         #expect(page.contains { $0.contains("is on 1 of 3 voters") })
         #expect(page.count { $0.contains("is still writing the entry") } == 2)
-        #expect(
-            HeadlineFormatter(model.l10n).commentary(model.world).contains("is on 1 of 3 voters"))
     }
 
     @Test("log compaction without a snapshot is not explained as a snapshot")

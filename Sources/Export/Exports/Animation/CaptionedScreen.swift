@@ -55,7 +55,9 @@ struct CaptionedScreen {
         guard screen.height >= Arrangement.rows.smallest.height else { return drawn }
         renderCommand(in: Rect(screen).row(screen.height - 1), on: &drawn)
         var buffer = drawn.lowered(by: captionRows)
-        renderCaption(in: Rect(size).prefix(rows: captionRows), on: &buffer)
+        if let caption {
+            CaptionView.render([caption], in: Rect(size).prefix(rows: captionRows), on: &buffer)
+        }
         return buffer
     }
 
@@ -80,39 +82,12 @@ struct CaptionedScreen {
         buffer.put(text, at: Point(x: rect.maxX - 1 - width, y: rect.y), style: .hintKey)
     }
 
-    private func renderCaption(in rect: Rect, on buffer: inout ScreenBuffer) {
-        guard let caption, rect.height > 0 else { return }
-        let style: StyleRole =
-            switch caption.kind {
-            case .narration: .text
-            case .question: .why
-            case .answer: .invariantOK
-            }
-        var lines = CaptionedScreen.lines(caption, size.width)
-        if lines.count > rect.height {
-            lines = Array(lines[..<rect.height])
-            lines[rect.height - 1] += " \(buffer.glyphs.ellipsis)"
-        }
-        for (row, line) in lines.enumerated() {
-            buffer.put(
-                String(buffer.glyphs.captionBar), at: Point(x: rect.x + 1, y: rect.y + row),
-                style: .eventMark, modifiers: .bold)
-            buffer.put(
-                line, at: Point(x: rect.x + 3, y: rect.y + row), style: style, modifiers: .bold,
-                maxWidth: rect.width - 3)
-        }
-    }
 }
 
 /// A piece of narration, a question or an answer, shown above the screen.
-package struct ExportCaption: Hashable, Sendable {
-    package enum Kind: Hashable, Sendable { case narration, question, answer }
+package typealias ExportCaption = CaptionView.Piece
 
-    package let kind: Kind
-    package let text: String
-
-    package init(_ kind: Kind, _ text: String) { (self.kind, self.text) = (kind, text) }
-
+extension ExportCaption {
     /// Microseconds needed to read the caption: time to notice it, plus time for each character.
     package var readingTime: Int {
         max(Self.minReadingTime, Self.reactionTime + text.unicodeScalars.count * Self.perCharacter)

@@ -96,7 +96,7 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         case .input where burst > 0: burst -= 1
         case .input(let line):
             burst = playhead.restOfBurst
-            let command = ":" + line.withoutDefaults
+            let command = ":" + model.l10n.readable(line)
             screen.command =
                 burst == 0
                 ? command : model.l10n.say("export.burst", ["command": command, "count": burst])

@@ -1,3 +1,4 @@
+import Narrators
 import RaftSim
 import TerminalUI
 
@@ -23,7 +24,7 @@ struct AsciicastWriter {
             json.field("version", 2)
             json.field("width", size.width)
             json.field("height", size.height)
-            json.field("idle_time_limit", raw: AsciicastWriter.seconds(idleLimit))
+            json.field("idle_time_limit", raw: idleLimit.millionths)
             if let title { json.field("title", TextMetrics.escaped(title)) }
             json.object("env") { $0.field("TERM", "xterm-256color") }
             json.object("theme") { json in
@@ -47,18 +48,11 @@ struct AsciicastWriter {
         lastTime = time
         var json = JSONText()
         json.array { json in
-            json.value(raw: AsciicastWriter.seconds(time))
+            json.value(raw: time.millionths)
             json.value(code)
             json.value(data)
         }
         text += json.text + "\n"
     }
 
-    /// Formats microseconds as exact decimal seconds, without trailing zeros: `0.25`.
-    static func seconds(_ microseconds: Int) -> String {
-        var digits = (microseconds % 1_000_000).zeroPadded(to: 6)
-        while digits.last == "0" { digits.removeLast() }
-        let whole = String(microseconds / 1_000_000)
-        return digits.isEmpty ? whole : "\(whole).\(digits)"
-    }
 }

@@ -140,16 +140,9 @@ struct PageArticle {
                 return table.element("td", words: facts.value(of: .vote).text(l10n))
             }
             table.element("td") { table in
-                let leader = world.leader.flatMap { world.state(of: $0).log }
-                var isInConflict = false
                 for entry in newest(of: node) {
                     let isCommitted = entry.index <= facts.status.commit ?? 0
-                    if !isCommitted, let leader,
-                        entry.term <= leader.term(at: leader.lastIndex) ?? 0
-                    {
-                        isInConflict =
-                            isInConflict || leader.term(at: entry.index) ?? entry.term != entry.term
-                    }
+                    let isInConflict = entry.index >= cluster.conflict(at: id) ?? .max
                     let cell = l10n.say(
                         "page.cell",
                         ["term": entry.term, "command": CommandFormatter(l10n).cell(entry)])

@@ -1,3 +1,4 @@
+import Narrators
 import TerminalUI
 
 /// An animation as one self-playing SVG, for a README or a slide. The frames are stacked in a
@@ -66,13 +67,12 @@ package struct AnimatedSVG {
     /// The CSS animation, which shows each frame until the next one is due.
     private func style(height: Int) -> String {
         let steps = frames.enumerated().map { index, frame in
-            // In millionths of a percent, so the formatter for microseconds works here too.
-            let share = AsciicastWriter.seconds(frame.time * 100_000_000 / length)
-            return "\(share)%{transform:translateY(\(-index * height)px)}"
+            let percent = (frame.time * 100_000_000 / length).millionths
+            return "\(percent)%{transform:translateY(\(-index * height)px)}"
         }
         let last = "transform:translateY(\(-(frames.count - 1) * height)px)"
         return "@keyframes film{\(steps.joined())to{\(last)}}"
-            + ".film{animation:film \(AsciicastWriter.seconds(length))s step-end infinite}"
+            + ".film{animation:film \(length.millionths)s step-end infinite}"
             + "@media(prefers-reduced-motion:reduce){.film{animation:none;\(last)}}"
     }
 }

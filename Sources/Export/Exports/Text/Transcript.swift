@@ -18,7 +18,7 @@ package enum Transcript {
         while let stop = playhead.next() {
             switch stop {
             case .item(let item): writer.item(item.narration, history)
-            case .input(let line): writer.line("command", line.withoutDefaults)
+            case .input(let line): writer.line("command", writer.l10n.readable(line))
             case .jump: writer.line("branch", "\(history.branch.name), step \(history.stepCount)")
             case .switchBranch, .skip: break
             case .move(let new): for event in playhead.history.events[new] { writer.event(event) }

@@ -9,13 +9,15 @@ package struct EventNarrator: Localizing {
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
     package func sentence(_ kind: Event.Kind, at node: NodeID) -> String {
-        let text = plainSentence(kind, at: node)
-        return l10n.wording == .tinykv ? naming(LocalMessage(kind), in: text) : text
+        naming(LocalMessage(kind), in: plainSentence(kind, at: node))
     }
 
-    private func naming(_ message: LocalMessage?, in sentence: String) -> String {
-        message.map { say("event.localMessage", ["kind": $0.rawValue, "sentence": sentence]) }
-            ?? sentence
+    private func naming(_ message: @autoclosure () -> LocalMessage?, in sentence: String) -> String
+    {
+        guard l10n.wording == .tinykv, l10n.namesLocalMessages, let message = message() else {
+            return sentence
+        }
+        return say("event.localMessage", ["kind": message.rawValue, "sentence": sentence])
     }
 
     private func plainSentence(_ kind: Event.Kind, at node: NodeID) -> String {
@@ -100,7 +102,7 @@ package struct EventNarrator: Localizing {
         if vote != .none { parts.append(say("event.writtenVote", ["vote": vote])) }
         // A snapshot was already reported, and an answer may be waiting only for earlier writes.
         guard !parts.isEmpty else { return say("event.nothingWritten", ["node": node]) }
-        return say("event.persisted", ["node": node, "parts": parts.joined(separator: ", ")])
+        return say("event.persisted", ["node": node, "parts": l10n.series(parts)])
     }
 
     /// Why a candidate's log is behind the voter's: the last term decides, then the length.
@@ -120,8 +122,7 @@ package struct EventNarrator: Localizing {
     /// A row's sentence, which describes its main event or is a summary of its commands or changed
     /// links.
     package func sentence(of row: EventRow, in events: some EventCollection) -> String {
-        let text = plainSentence(of: row, in: events)
-        return l10n.wording == .tinykv ? naming(LocalMessage(row, of: events), in: text) : text
+        naming(LocalMessage(row, of: events), in: plainSentence(of: row, in: events))
     }
 
     private func plainSentence(of row: EventRow, in events: some EventCollection) -> String {
@@ -130,8 +131,16 @@ package struct EventNarrator: Localizing {
             return say(
                 "event.commandsProposed", ["count": row.commandCount, "node": headline.node])
         }
-        if case .order(.proposed) = headline.kind,
-            let put = row.command.flatMap(CommandFormatter(l10n).assignment)
+        if case .order(.diskFaultsChanged) = headline.kind,
+            case .diskFaults(let node, let faults) = row.input
+        {
+            return faults.isFull.map {
+                say($0 ? "event.diskFills" : "event.diskHasRoom", ["node": node])
+            }
+                ?? say("event.diskSpeed", ["node": node])
+        }
+        if case .order(.proposed) = headline.kind, case .propose(_, let payload, _) = row.input,
+            let put = CommandFormatter(l10n).assignment(payload)
         {
             return say(
                 "event.putProposed", ["key": put.key, "value": put.value, "node": headline.node])

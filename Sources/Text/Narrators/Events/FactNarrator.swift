@@ -15,25 +15,18 @@ package struct FactNarrator: Localizing {
         case .election(let election):
             return electionSentence(election)
                 ?? EventNarrator(l10n).sentence(fact.descriptor, at: node)
-        case .follower(.appendRejected(let previous, let ours, Position.noHint.index, let leader)):
+        case .follower(.appendRejected(let previous, let ours, _, let leader)):
             let own = mismatch(ours, at: previous.index)
             return say(
                 "fact.appendRejectedPlain",
                 ["node": node, "leader": leader, "previous": l10n.entry(previous), "own": own])
-        case .follower(.appendRejected(let previous, let ours, let hint, let leader)):
-            return say(
-                "fact.appendRejected",
-                [
-                    "node": node, "leader": leader, "previous": l10n.entry(previous),
-                    "own": mismatch(ours, at: previous.index), "hint": hint,
-                ])
         case .follower(.appendAccepted(.zero, _, 0, let leader, true)):
             return say("fact.emptyFromStart", ["node": node, "leader": leader])
         case .follower(.conflictTruncated(let leader, let from, let through, let newTerm)):
             return say(
-                "fact.conflictTruncated", count: through - from.index + 1,
+                "fact.conflictDeleted", count: through - from.index + 1,
                 [
-                    "node": node, "from": from.index, "through": through, "term": from.term,
+                    "node": node, "entries": l10n.entries(from.index, through), "term": from.term,
                     "leader": leader, "newTerm": newTerm,
                 ])
         case .leader(.acknowledged(let peer, _, let to)):
@@ -59,7 +52,12 @@ package struct FactNarrator: Localizing {
         case .leadership(.leaderKept(node)): return say("members.leadsItself", ["node": node])
         case .messageIgnored(let kind, let from, let term, let ownTerm, let reason)
         where reason != .staleLeaderTold:
-            let why = ignoreReason(reason, kind, from, term, ownTerm)
+            let why =
+                reason == .wrongRole
+                ? tooLate(kind, ownTerm)
+                : say(
+                    .member("\(reason)", of: "fact.ignored"),
+                    ["node": node, "from": from, "term": term, "ownTerm": ownTerm])
             return say(
                 "fact.messageIgnored",
                 ["node": node, "from": from, "kind": l10n.name(kind), "why": why])
@@ -73,22 +71,6 @@ package struct FactNarrator: Localizing {
         return ours.term == 0
             ? say("fact.log.short", ["index": ours.index])
             : say("fact.log.differs", ["term": ours.term, "index": index])
-    }
-
-    private func ignoreReason(
-        _ reason: IgnoreReason, _ kind: MessageKind, _ from: NodeID, _ term: Term, _ ownTerm: Term
-    ) -> String {
-        switch reason {
-        case .staleTerm, .staleLeaderTold:
-            say("fact.ignored.staleTerm", ["term": term, "ownTerm": ownTerm])
-        case .unknownPeer: say("fact.ignored.unknownPeer", ["from": from])
-        case .wrongRole: tooLate(kind, ownTerm)
-        case .contradictsCommitted: say("fact.ignored.contradictsCommitted")
-        case .beyondLog: say("fact.ignored.beyondLog", ["node": node])
-        case .malformed: say("fact.ignored.malformed")
-        case .removedPeer: say("fact.ignored.removedPeer", ["from": from])
-        case .destroyedPeer: say("fact.ignored.destroyedPeer")
-        }
     }
 
     /// Why a node ignores a message: it has left the role that awaited this answer, or it leads.
@@ -119,7 +101,12 @@ package struct FactNarrator: Localizing {
         case .voteRefused(
             let theirs, let ours, let term, let candidate, let votedFor, let reason,
             let isPreVote):
-            let why = denialReason(reason, l10n.name(votedFor, by: node), candidate, theirs, ours)
+            let why =
+                reason == .logBehind
+                ? EventNarrator(l10n).logComparison(of: theirs, at: candidate, with: ours)
+                : say(
+                    .member("\(reason)", of: "fact.refused"),
+                    ["votedFor": l10n.name(votedFor, by: node)])
             return say(
                 isPreVote ? "fact.preVoteRefused" : "fact.voteRefused",
                 ["node": node, "candidate": candidate, "term": term, "why": why])
@@ -169,18 +156,6 @@ package struct FactNarrator: Localizing {
             ])
     }
 
-    private func denialReason(
-        _ reason: VoteRefusal, _ votedFor: String, _ candidate: NodeID, _ theirs: Position,
-        _ ours: Position
-    ) -> String {
-        switch reason {
-        case .staleTerm: say("fact.refused.staleTerm")
-        case .alreadyVoted: say("fact.refused.alreadyVoted", ["votedFor": votedFor])
-        case .knowsLeader: say("fact.refused.knowsLeader", ["votedFor": votedFor])
-        case .logBehind: EventNarrator(l10n).logComparison(of: theirs, at: candidate, with: ours)
-        }
-    }
-
     /// Where a log ends, in words.
     private func logEnd(_ position: Position) -> String {
         position == .zero
@@ -189,42 +164,23 @@ package struct FactNarrator: Localizing {
 
     private func roleChange(_ change: RoleChange) -> String {
         let isAsking = change.to == .preCandidate
+        let hasLostPreVote = change.from == .preCandidate && change.reason == .voteLost
         // A pre-candidate asks about the term after its own.
-        let asked = isAsking ? change.term + 1 : change.term
-        switch change.reason {
-        case .started: return say("fact.role.started", ["node": node, "term": asked])
-        case .electionTimeout where isAsking:
-            return say("fact.role.preVoteTimeout", ["node": node, "term": asked])
-        case .campaignOrdered where isAsking:
-            return say("fact.role.preVoteOrdered", ["node": node, "term": asked])
-        case .electionTimeout, .campaignOrdered:
-            let isOrdered = change.reason == .campaignOrdered
-            return say(
-                isOrdered ? "fact.role.campaignOrdered" : "fact.role.electionTimeout",
-                ["node": node, "role": l10n.name(change.to), "term": asked])
-        case .preVoteWon: return say("fact.role.preVoteWon", ["node": node, "term": asked])
-        case .voteWon: return say("fact.role.voteWon", ["node": node, "term": asked])
-        case .voteLost:
-            return change.from == .preCandidate
-                ? say("fact.role.preVoteLost", ["node": node, "term": change.term + 1])
-                : say("fact.role.voteLost", ["node": node, "term": asked])
-        case .higherTerm:
-            if change.isStepDown {
-                return say(
-                    "fact.role.stepsDown",
-                    ["node": node, "cause": change.cause, "term": asked, "own": change.oldTerm])
+        let asked = isAsking || hasLostPreVote ? change.term + 1 : change.term
+        let name: String =
+            switch change.reason {
+            case .electionTimeout where isAsking: "preVoteTimeout"
+            case .campaignOrdered where isAsking: "preVoteOrdered"
+            case .voteLost where hasLostPreVote: "preVoteLost"
+            case .higherTerm where change.isStepDown: "stepsDown"
+            case .higherTerm where change.leader != .none: "higherTermLeader"
+            default: "\(change.reason)"
             }
-            return change.leader == .none
-                ? say("fact.role.higherTerm", ["node": node, "term": asked, "cause": change.cause])
-                : say(
-                    "fact.role.higherTermLeader",
-                    ["node": node, "term": asked, "leader": change.leader])
-        case .leaderInTerm:
-            return say(
-                "fact.role.leaderInTerm", ["node": node, "leader": change.leader, "term": asked])
-        case .quorumInactive: return say("fact.role.quorumInactive", ["node": node, "term": asked])
-        case .transferred: return say("fact.role.transferred", ["node": node, "term": asked])
-        case .removed: return say("fact.role.removed", ["node": node, "term": asked])
-        }
+        return say(
+            .member(name, of: "fact.role"),
+            [
+                "node": node, "role": l10n.name(change.to), "term": asked, "own": change.oldTerm,
+                "cause": change.cause, "leader": change.leader,
+            ])
     }
 }

@@ -49,7 +49,9 @@ package struct BallotFormatter: Localizing {
             let halves = forms(
                 "ballot.joint",
                 ["old": had, "oldNeeded": old.needed, "new": count, "needed": needed])
-            return (cannotWin ? halves.map { say("ballot.jointLost", ["tally": $0]) } : []) + halves
+            return
+                (cannotWin ? halves.dropLast().map { say("ballot.jointLost", ["tally": $0]) } : [])
+                + halves
         }
         switch campaign.outcome {
         case .won where count >= needed:

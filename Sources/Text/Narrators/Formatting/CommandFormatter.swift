@@ -57,7 +57,7 @@ package struct CommandFormatter: Localizing {
     }
 
     /// The short form of a simple put, such as `x=1`; nil for any other command.
-    func shortPut(_ payload: [UInt8]) -> String? {
+    package func shortPut(_ payload: [UInt8]) -> String? {
         assignment(payload).map { "\($0.key)=\($0.value)" }
     }
 

@@ -29,25 +29,6 @@ package struct MessageFormatter: Localizing {
         }
     }
 
-    /// A short form of `contents` for a figure: `AppendEntries prev 3 t1 +2`.
-    package func shortContents(_ flight: Flight) -> String {
-        let message = flight.message
-        if flight.fields != nil { return "\(shortName(flight)) \(payload(flight))" }
-        switch flight.cargo {
-        case .message:
-            let payload = payload(message)
-            return l10n.shortName(message.kind) + (payload.isEmpty ? "" : " \(payload)")
-        case .chunk(let chunk):
-            return say(
-                "transfer.short",
-                [
-                    "name": l10n.shortName(.snapshot), "chunk": chunk.number + 1,
-                    "chunks": chunk.count,
-                ])
-        case .reply: return contents(flight)
-        }
-    }
-
     /// What a message carries, in few words.
     private func payload(_ message: Message) -> String {
         switch message.kind {

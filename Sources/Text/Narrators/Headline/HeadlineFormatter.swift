@@ -64,10 +64,8 @@ package struct HeadlineFormatter: Localizing {
                 loss.count == 0 ? .crashed : .crashedWriting, count: loss.count,
                 [("node", node), ("what", EventNarrator(l10n).lostState(loss))])
         case .commandLost(let node, let request):
-            let command =
-                CommandFormatter(l10n).shortPut(request.payload) ?? say("headline.aCommand")
             return Headline(
-                text: say("headline.commandLost", ["node": node, "command": command]),
+                text: say("headline.commandLost", ["node": node, "command": write(request)]),
                 more: say("headline.commandLostMore"))
         case .volatileRestart(let news, let commit):
             return headline(news, [("memory", say("headline.forgotCommit", ["commit": commit]))])
@@ -91,13 +89,7 @@ package struct HeadlineFormatter: Localizing {
                 ])
         case .backlog(let backlog): return headline(backlog)
         case .deletion(let news, let lost):
-            guard
-                let command = lost.last.map({
-                    CommandFormatter(l10n).shortPut($0.payload) ?? say("headline.aCommand")
-                })
-            else {
-                return headline(news)
-            }
+            guard let command = lost.last.map(write) else { return headline(news) }
             let why = say("headline.lostInConflict", count: lost.count, ["command": command])
             return headline(news, [("why", why)])
         case .snapshot(let news, let chunks):
@@ -129,8 +121,7 @@ package struct HeadlineFormatter: Localizing {
                 ?? say("headline.noValue", ["key": key])
             return headline(.readAnswered, [("node", node), ("value", result)])
         case .readWaitsForApply(let node, let index):
-            let later = say("headline.readLater", ["index": index])
-            return headline(.readAnswered, [("node", node), ("value", later)])
+            return headline(.readConfirmed, [("reader", node), ("index", index)])
         default: return nil
         }
     }
@@ -307,17 +298,24 @@ package struct HeadlineFormatter: Localizing {
         return headline(.pending, [("what", what), ("copies", more)])
     }
 
+    private func write(_ request: RequestRecord) -> String {
+        CommandFormatter(l10n).shortPut(request.payload).map {
+            say("headline.write", ["command": $0])
+        } ?? say("headline.aCommand")
+    }
+
     private func subject(of range: ClosedRange<LogIndex>) -> String {
-        range.count == 1
-            ? say("headline.oneEntry", ["index": range.lowerBound])
-            : say("headline.severalEntries", ["first": range.lowerBound, "last": range.upperBound])
+        say(
+            "headline.subject", count: range.count,
+            ["entries": l10n.entries(range).capitalizedFirst])
     }
 
     private func clause(_ next: UncommittedEntries.Next, of leader: NodeID) -> String {
         switch next {
         case .nothing: ""
         case .ownWrite: say("headline.isWritten", ["node": leader])
-        case .replies(let nodes): say("headline.moreComing", ["nodes": l10n.names(nodes, most: 3)])
+        case .replies(let nodes):
+            say("headline.moreComing", count: nodes.count, ["nodes": l10n.names(nodes, most: 3)])
         case .writes(let nodes):
             say(
                 "headline.isBeingWritten", count: nodes.count,
@@ -358,7 +356,7 @@ package struct HeadlineFormatter: Localizing {
 
     /// "3 of the 5 voters", where there are several.
     private func majority(of quorum: Quorum) -> String {
-        guard quorum.outgoing == nil else { return QuorumFormatter(l10n).needed(quorum) }
+        guard quorum.outgoing == nil else { return say("headline.bothMajorities") }
         guard quorum.voters.count > 1 else { return l10n.names(quorum.voters) }
         return say(
             "headline.voters",
@@ -373,11 +371,10 @@ package struct HeadlineFormatter: Localizing {
             : say("headline.majority", ["majority": majority(of: quorum)])
     }
 
-    /// What happens at this moment, in one line that stays the same until something changes.
+    /// The state of a cluster in which nothing has happened yet.
     package func commentary(_ world: Simulation) -> String {
         guard let access = world.access else { return ObservedNarrator(l10n).leadership(world) }
-        if let leader = world.leader.flatMap(world.node) { return leads(leader, world, access) }
-        return headline(HeadlineClaim.withoutLeader(in: world)).text
+        return headline(HeadlineClaim(of: world, access, Window())).text
     }
 
     /// Describes the candidates of one term, or the pre-candidates.
@@ -407,25 +404,4 @@ package struct HeadlineFormatter: Localizing {
             ["id": leader.id, "term": leader.term])
     }
 
-    private func leads(_ leader: Node, _ world: Simulation, _ access: SimulatorAccess) -> String {
-        let raft = leader.peer(access).raft
-        let log = raft.log
-        let start = say("why.leadsTerm", ["id": leader.id, "term": raft.term])
-        guard raft.configuration.electors.contains(leader.id) else {
-            return leadsWithoutVote(raft)
-        }
-        let last = log.entries.lastIndex
-        guard last > log.committed else { return say("why.pressToProposeA", ["start": start]) }
-        let voters = raft.configuration.electors
-        let copies = voters.compactMap(world.node).count {
-            $0.status(access).holds(log.entries.last)
-        }
-        let known = raft.voters(matching: last).count
-        return say(
-            "why.entryOfHoldItKnows", count: voters.count,
-            [
-                "start": start, "last": last, "copies": copies, "id": leader.id, "known": known,
-                "needed": QuorumFormatter(l10n).areNeeded(raft.quorum),
-            ])
-    }
 }

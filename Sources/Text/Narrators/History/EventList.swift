@@ -10,8 +10,8 @@ package struct EventRow: Hashable, Sendable {
     package var level: Detail
     /// The index of the event that the row's sentence describes.
     package var headline: Int
-    /// The command that the user or a script proposed, if the row starts with a proposal.
-    package var command: [UInt8]?
+    /// The proposal or the disk fault that the row starts with, which its event does not spell out.
+    package var input: Input?
     /// How many commands were proposed at once.
     package var commandCount = 1
 }
@@ -78,7 +78,7 @@ package struct EventList: Sendable {
                 EventRow(
                     events: index..<index + 1, step: event.step, time: event.time,
                     level: level ?? .phases, headline: index,
-                    command: command(of: event, in: journal)))
+                    input: input(of: event, in: journal)))
             return
         }
         let row = rows.endIndex - 1
@@ -107,20 +107,22 @@ package struct EventList: Sendable {
         return first.node == event.node && first.time == event.time
     }
 
-    /// The command proposed in an event; nil if the journal is ambiguous, because the same node was
-    /// given different commands of the same length at the same moment.
-    private func command(of event: Event, in journal: [JournalEntry]) -> [UInt8]? {
-        guard case .order(.proposed(let count)) = event.kind else { return nil }
-        var found: [UInt8]?
-        var index = journal.partitioningIndex { $0.step >= event.step }
-        while index < journal.count, journal[index].step == event.step {
-            if case .propose(let node, let payload, _) = journal[index].input,
-                node == event.node, payload.count == count, journal[index].time == event.time
-            {
-                guard found == nil || found == payload else { return nil }
-                found = payload
+    /// The input behind an event; nil if the journal is ambiguous, because the same node was given
+    /// different inputs of that kind and length at the same moment.
+    private func input(of event: Event, in journal: [JournalEntry]) -> Input? {
+        guard case .order(let order) = event.kind else { return nil }
+        let start = journal.partitioningIndex { $0.step >= event.step }
+        var found: Input?
+        for entry in journal[start...].lazy.prefix(while: { $0.step == event.step })
+        where entry.time == event.time {
+            switch (order, entry.input) {
+            case (.proposed(let count), .propose(event.node, let payload, _))
+            where payload.count == count: break
+            case (.diskFaultsChanged, .diskFaults(event.node, _)): break
+            default: continue
             }
-            index += 1
+            guard found == nil || found == entry.input else { return nil }
+            found = entry.input
         }
         return found
     }

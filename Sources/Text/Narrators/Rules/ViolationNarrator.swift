@@ -22,14 +22,14 @@ package struct ViolationNarrator: Localizing {
         case .others(let voters, let expected) where voters == expected:
             say(
                 "members.breach.otherMembers",
-                ["node": node, "voters": l10n.listOrNobody(voters), "place": l10n.entry(position)])
+                ["node": node, "voters": l10n.list(voters), "place": l10n.entry(position)])
         case .others(let voters, let expected):
             say(
                 "members.breach.others",
                 [
-                    "node": node, "voters": l10n.listOrNobody(voters),
+                    "node": node, "voters": l10n.list(voters),
                     "place": l10n.entry(position),
-                    "expected": l10n.listOrNobody(expected),
+                    "expected": l10n.list(expected),
                 ])
         case .secondChange(let index):
             say(
@@ -101,7 +101,7 @@ package struct ViolationNarrator: Localizing {
                 lack == .oldVoters
                     ? "breach.ledByFewOld"
                     : lack == .newVoters ? "breach.ledByFewNew" : "breach.ledByFew",
-                ["node": node, "term": term, "votes": l10n.listOrNobody(votes), "voters": voters])
+                ["node": node, "term": term, "votes": l10n.list(votes), "voters": voters])
         case .preVoteMovedTerm(let from):
             say(
                 "breach.preVoteMovedTerm",
@@ -208,7 +208,7 @@ package struct ViolationNarrator: Localizing {
                     : lack == .newVoters ? "breach.heldByFewNew" : "breach.heldByFew",
                 [
                     "node": node, "place": l10n.entry(position),
-                    "holders": l10n.listOrNobody(holders),
+                    "holders": l10n.list(holders),
                     "voters": voters,
                 ])
         }
@@ -236,7 +236,7 @@ package struct ViolationNarrator: Localizing {
         case .steppedDown(let heard):
             say(
                 "breach.steppedDownHeard",
-                ["node": node, "term": position.term, "heard": l10n.listOrNobody(heard)])
+                ["node": node, "term": position.term, "heard": l10n.list(heard)])
         }
     }
 

@@ -12,9 +12,7 @@ struct StoryActionBuilder: Localizing {
     private func plainAction(_ event: Event) -> StoryAction? {
         guard event.kind.reusesHistorySentence else { return nil }
         let text = EventNarrator(l10n).sentence(event.kind, at: event.node)
-        let isName = text.dropFirst().first?.isNumber == true
-        let capital = text.prefix(1).uppercased() + text.dropFirst()
-        return StoryAction("plain", ["text": isName ? text : capital])
+        return StoryAction("plain", ["text": text.capitalizedFirst])
     }
 
     /// - Parameter world: the world after the event's step.

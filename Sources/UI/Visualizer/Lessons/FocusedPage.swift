@@ -40,7 +40,7 @@ extension Model {
         if let last = lessonState.lastFocus, last.place == history.place {
             page = last.page
         } else if let tour = lessonState.tour {
-            page = tour.step.focus.map { FocusedPage(focus: $0) }
+            page = tour.page
         } else if isOnScript {
             page = lessonState.presentation?.page
         }

@@ -50,12 +50,6 @@ package struct LessonState: Sendable {
         presentation.map { !$0.script.begins(chapter: name, after: $0.presentedCount) } ?? true
     }
 
-    /// Whether esc may leave the tour. One step before the last teaches that key instead.
-    var canLeaveTour: Bool { tour.map { $0.isAtEnd || $0.step.action != .back } ?? true }
-
-    /// Whether the tour waits for its first key.
-    var isAtTourStart: Bool { tour?.stepIndex == 0 }
-
     // MARK: Captions
 
     /// Whether the current script has anything to narrate, so that room is reserved for captions.

@@ -42,6 +42,8 @@ struct Presentation: Sendable {
         place = script.start
     }
 
+    var isAtTitle: Bool { stop == nil && !isPlaying }
+
     private var nextStopIndex: Int { stop.map { $0 + 1 } ?? 0 }
 
     var nextStop: PresentedScript.Stop? {
@@ -54,7 +56,13 @@ struct Presentation: Sendable {
 
     /// The focus of this page. On the way to the next one, nothing recedes and messages show.
     var page: FocusedPage? {
-        if isAtStop { return stop.flatMap(script.page) }
+        if isAtStop {
+            var page = stop.flatMap(script.page)
+            // An answer comes with the evidence that its question had to hide.
+            let next = isAnswered ? script.page(nextStopIndex)?.focus.fields : nil
+            page?.focus.fields.formUnion(next?.intersection([.quorum, .values]) ?? [])
+            return page
+        }
         guard var focus = script.page(nextStopIndex)?.focus else { return nil }
         (focus.headline, focus.nodes, focus.entries) = (nil, nil, nil)
         if isPlaying, !focus.fields.contains(.ballots) { focus.fields.insert(.messages) }

@@ -20,7 +20,7 @@ struct PresentedScript: Sendable {
     struct Stop: Sendable {
         let place: Place
         /// The items that are presented after the previous stop, up to and including this one.
-        let items: Range<Int>
+        fileprivate(set) var items: Range<Int>
         /// The question asked at this stop. The next key shows the answer.
         let question: Question?
     }
@@ -85,9 +85,7 @@ struct PresentedScript: Sendable {
                 if let last = stops.last, last.question != nil, last.items.upperBound == index,
                     last.place == item.place
                 {
-                    stops[stops.count - 1] = Stop(
-                        place: last.place, items: last.items.lowerBound..<index + 1,
-                        question: last.question)
+                    stops[stops.count - 1].items = last.items.lowerBound..<index + 1
                     first = index + 1
                     continue
                 }
@@ -115,9 +113,7 @@ struct PresentedScript: Sendable {
 
     /// Whether a chapter begins after the first `count` items.
     func begins(chapter name: String, after count: Int) -> Bool {
-        items.dropFirst(count).contains { item in
-            if case .mark(name) = item.narration { true } else { false }
-        }
+        items.dropFirst(count).contains { $0.narration == .mark(name) }
     }
 
     /// The name of the chapter that an item belongs to: the last mark before it.

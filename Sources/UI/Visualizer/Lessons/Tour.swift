@@ -6,7 +6,8 @@ import Narrators
 ///
 /// A script defines it: each `say` is a step, with its key in brackets, and the `goal` after
 /// it is that step's goal. A step without a key is watched while the clock runs. The steps before
-/// the second `mark` are the first minute. A `focus` applies to the next `say`.
+/// the second `mark` are the first minute. A `focus` applies to the next `say`. Commands are not
+/// run, but the table keeps room for a `partition`, and for the entries that a `focus` names.
 package struct Tour: Sendable {
     struct Step: Hashable, Sendable {
         let text: String
@@ -22,7 +23,9 @@ package struct Tour: Sendable {
     let steps: [Step]
     /// The cluster that the tour starts with.
     let cluster: ClusterPlan
-    let extent: LessonExtent?
+    private(set) var extent: LessonExtent?
+    /// The nodes when the previous step began, and when this one did.
+    private var states: (previous: StepChanges?, current: StepChanges?)
     private(set) var stepIndex = 0
     private(set) var isKeyPressed = false
     /// Whether it started by itself, on the program's first run.
@@ -33,10 +36,12 @@ package struct Tour: Sendable {
         var steps: [Step] = []
         var cluster: ClusterPlan?
         var marks = 0
+        var sides: [NodeSetReference]?
         var focus: PageFocus?
         for line in session.lines {
             switch line.command {
             case .cluster(let plan): cluster = plan
+            case .partition(let named): sides = named
             case .narration(.mark): marks += 1
             case .narration(.look(.focus(let next))): focus = next
             case .narration(.say(let text)):
@@ -53,7 +58,10 @@ package struct Tour: Sendable {
         self.steps = steps
         self.cluster = cluster
         let fields = Set(steps.flatMap { $0.focus?.fields ?? [] })
-        extent = fields.isEmpty ? nil : LessonExtent(fields: fields)
+        guard !fields.isEmpty else { return }
+        let world = History(setup: cluster.setup(defaultSeed: ClusterSetup.defaultSeed)).world
+        let last = steps.compactMap { $0.focus?.entries?.upperBound }.max() ?? 0
+        extent = LessonExtent(fields: fields, longestLog: last, groups: sides?.map(world.resolve))
     }
 
     /// The actions of the keys in brackets, such as `[x]`, according to `Action.table`.
@@ -80,6 +88,7 @@ package struct Tour: Sendable {
     }
 
     var step: Step { steps[stepIndex] }
+    var page: FocusedPage? { step.focus.map { FocusedPage(focus: $0, before: states.previous) } }
     var isAtEnd: Bool { stepIndex == steps.count - 1 }
 
     /// Notes that the key of an action was pressed.
@@ -92,11 +101,9 @@ package struct Tour: Sendable {
         (step.action == nil || isKeyPressed) && step.goal.map(holds) ?? true
     }
 
-    /// The goal that the tour waits for once the step's key, if it has one, was pressed.
-    var awaited: Condition? { isKeyPressed || step.action == nil ? step.goal : nil }
-
-    mutating func advance() {
+    mutating func advance(from nodes: StepChanges) {
         guard !isAtEnd else { return }
+        states = (states.current, nodes)
         stepIndex += 1
         isKeyPressed = false
     }
@@ -111,24 +118,10 @@ package struct Tour: Sendable {
             && ![.looking, .program].contains(action.row.group)
     }
 
-    /// The tour's captions: the step's sentence, then the progress or what the tour waits for.
-    func captions(isPlaying: Bool, isTyping: Bool, _ l10n: Localizer) -> [CaptionView.Piece] {
-        let (number, count) = (stepIndex + 1, steps.count)
-        var aside = l10n.say("tour.tourStepOfTour", count: count, ["place": number])
-        if awaited != nil {
-            if isTyping {
-                aside = l10n.say("tour.pressEnter", ["place": number, "steps": count])
-            } else if isPlaying, step.action != nil {
-                aside = l10n.say("tour.waits", ["place": number, "steps": count])
-            } else if !isPlaying, [nil, .playOrPause].contains(step.actions.last) {
-                aside = l10n.say(
-                    "tour.letTimePass",
-                    ["place": number, "steps": count, "key": l10n.key(.playOrPause)])
-            }
-        }
-        return [
-            CaptionView.Piece(.narration, Tour.replacingKeys(step.text) { "[\(l10n.key($0))]" }),
-            CaptionView.Piece(.aside, aside),
-        ]
+    /// The step's sentence, below its headline if that is asked for.
+    func captions(hasTitle: Bool, _ l10n: Localizer) -> [CaptionView.Piece] {
+        let text = Tour.replacingKeys(step.text) { "[\(l10n.key($0))]" }
+        guard hasTitle, let title = step.focus?.headline else { return [.init(.narration, text)] }
+        return [.init(.title, title), .init(.narration, text)]
     }
 }

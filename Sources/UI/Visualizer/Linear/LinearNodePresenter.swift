@@ -243,11 +243,3 @@ struct LinearNodePresenter: ModelLocalizing {
                 : [])
     }
 }
-
-extension String {
-    /// The string with a capital first letter. Names such as n3, m7 and x=1 stay as they are.
-    var capitalizedFirst: String {
-        let isName = dropFirst().first?.isNumber == true || prefix { $0 != " " }.contains("=")
-        return isName ? self : prefix(1).uppercased() + dropFirst()
-    }
-}

@@ -65,7 +65,9 @@ extension Model {
         case .nodeBack: step { $0.stepBack(to: .init(level: detail, node: $0.target)) }
         case .tick:
             step { $0.perform(Command.step(count: 1, .tick)) }
-            if !input.hasError { showNotice(player.nextTimeoutNotice(l10n)) }
+            if !input.hasError, lessonState.tour == nil {
+                showNotice(player.nextTimeoutNotice(l10n))
+            }
         case .tickBack: step { $0.player.tickBack($0.l10n) }
         case .goStart: jump(toMove: 0)
         case .goTip: jump(toMove: history.tipMoves)
@@ -177,7 +179,7 @@ extension Model {
             input.search = ""
         } else if selectedNode != nil {
             selectedNode = nil
-        } else if lessonState.canLeaveTour {
+        } else {
             if lessonState.tour != nil { endTour() }
             leaveLesson()
         }

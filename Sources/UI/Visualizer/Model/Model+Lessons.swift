@@ -259,7 +259,11 @@ extension Model {
         let isFresh = history.moves == 0 && history.branches.count == 1
         let setup = tour.cluster.setup(defaultSeed: ClusterSetup.defaultSeed)
         if !isFresh || world.setup != setup {
+            // A cluster that never ran needs no recording.
+            if isFresh { _ = runner.takeRecord() }
+            let (old, words) = (playback, l10n.wording)
             restart(tour.cluster)
+            prefer(speed: old.speed, detail: old.detail, words: words)
             synchronize()
         }
         lessonState.presentation = nil
@@ -309,6 +313,10 @@ extension Model {
         guard lessonState.tour != nil else {
             return showError(l10n.say("tour.noTourIsUnder"))
         }
+        // The last page is in the past, from where playback would repeat the user's actions.
+        if lessonState.tour?.isAtEnd == true {
+            travel(to: Place(branch: history.current, moves: history.tipMoves))
+        }
         lessonState.tour = nil
         playback.isForecastShown = true
         showNotice(l10n.say("tour.theTourIsOver"))
@@ -323,7 +331,7 @@ extension Model {
         if tour.step.action == .partition { perform("isolate leader") }
         if let goal = tour.step.goal { reach(goal, insteadOf: tour.step.action) }
         // If the key was pressed earlier, the tour has already moved on by itself.
-        if lessonState.tour?.stepIndex == tour.stepIndex { lessonState.tour?.advance() }
+        if lessonState.tour?.stepIndex == tour.stepIndex { turnTourPage() }
     }
 
     private mutating func reach(_ goal: Condition, insteadOf action: Action?) {
@@ -340,20 +348,26 @@ extension Model {
         default: break
         }
         if !player.holds(goal) { perform("run until \(goal) within 10s") }
-        if player.holds(goal) { clearNotice() }
     }
 
     /// Moves on to the next step of the tour if the current one is done.
     private mutating func followTour() {
-        guard var tour = lessonState.tour, !tour.isAtEnd, tour.isDone({ player.holds($0) }) else {
+        guard let tour = lessonState.tour, !tour.isAtEnd, tour.isDone({ player.holds($0) }) else {
             return
         }
         // No condition describes the network, so a partition counts once it cuts the leader off.
         if tour.step.action == .partition, world.leaderReachesMajority { return }
-        tour.advance()
-        lessonState.tour = tour
+        turnTourPage()
         // The goal is reached: pause so that the user can look at it.
-        if playback.isPlaying, tour.awaited == nil { player.halt(l10n) }
+        if playback.isPlaying, lessonState.tour?.step.action != nil { player.halt(l10n) }
+    }
+
+    /// Starts the next page with no notice over its keys, and no selection to redirect them.
+    private mutating func turnTourPage() {
+        let nodes = StepChanges(before: world)
+        lessonState.tour?.advance(from: nodes)
+        (selectedNode, selection.isZoomed) = (nil, false)
+        clearNotice()
     }
 
     /// Runs `body` for a key's action. The key counts for the current step of the tour, never for

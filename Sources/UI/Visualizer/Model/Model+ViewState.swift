@@ -22,7 +22,7 @@ extension Model {
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
                 lesson: lessonExtent,
-                wantsTimeline: focusedPage?.shows(.timeline) == true))
+                wantsTimeline: focusedPage?.shows(.timeline)))
     }
 
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.
@@ -174,12 +174,15 @@ extension Model {
     /// The captions for the current moment.
     var captions: [CaptionView.Piece] {
         if let tour = lessonState.tour {
-            return tour.captions(
-                isPlaying: playback.isPlaying, isTyping: input.prompt != nil, l10n)
+            return tour.captions(hasTitle: arrangement != .hall, l10n)
         }
         guard let presentation = lessonState.presentation else {
             return markingUnchecked(
                 CaptionView.pieces(of: runner.narration, in: history, arrow: glyphs.arrow))
+        }
+        if arrangement == .hall, focusedPage != nil, presentation.isAtTitle {
+            // The title is in the large letters.
+            return [.init(.aside, l10n.say("caption.goesOn", ["key": l10n.key(.nextStop)]))]
         }
         return isAtLessonEnd
             ? lessonState.lessonEndCaptions(l10n)

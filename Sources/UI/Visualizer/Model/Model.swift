@@ -182,7 +182,9 @@ package struct Model: Sendable {
         why.request = nil
         guard lessonState.tour == nil else { return }
         let request = RequestViewModel(record, in: world, l10n)
-        showNotice("\(request.title): \(request.outcome)", isError: !request.isSuccess)
+        showNotice(
+            request.outcome, of: CommandFormatter(l10n).full(record.payload),
+            isError: !request.isSuccess)
     }
 
     /// Applies the changed options that concern the screen.

@@ -67,13 +67,6 @@ struct AxisHeadings {
                 isNamed ? [.bold, .underlined] : .bold)
             free = x
         }
-        // The nextIndex marker is usually below the index after the last entry.
-        guard page == nil, canvas.symbols.contains(.nextIndex), axis.columns.last?.isCell == true
-        else { return }
-        let (next, x) = ("\(axis.last + 1)", axis.left(of: axis.last + 1))
-        if canvas.buffer[x - 1, y].isBlank, cluster.world.campaigns.all.isEmpty {
-            canvas.put(next, x, y, .textDim)
-        }
     }
 
     private func drawAcknowledgments(after committed: LogIndex, _ y: Int, on canvas: inout Canvas) {

@@ -57,10 +57,11 @@ struct BallotGrid: Localizing {
             let spaced = tally.filter { isTight && canvas.width($0) < room }
             let text = canvas.fitting(spaced + tally + [boxes], room)
             canvas.put(text, column.x, canvas.area.y + metrics.height, view.style, weight)
-        } else if let short = question.last {
-            // Without a row of its own, the tally joins the question.
+        } else {
+            // Without a row of its own, the tally takes the place of the question.
+            let name = l10n.name(campaign.candidate)
             question =
-                (tally + (campaign.isComplete ? [boxes] : [])).map { "\(short) \($0)" } + question
+                (tally + (campaign.isComplete ? [boxes] : [])).map { "\(name): \($0)" } + question
         }
         canvas.put(
             TextMetrics.fitting(question, columns: room, glyphs: canvas.glyphs), column.x,

@@ -9,7 +9,7 @@ struct EntryCell {
     var captions: [String] = []
     /// Added to the whole cell, as underlining is for an applied entry that has no bar below it.
     var modifiers: Modifiers = []
-    /// Whether its column is at most three wide, so that the term is a bare number.
+    /// Whether its column is so narrow that the term is a bare number.
     var isNarrow = false
 
     private var style: StyleRole { .term(term) }

@@ -42,63 +42,56 @@ enum LegendSymbol: String, CaseIterable {
     }
 
     /// How it looks, with `term` as the example of a term.
-    func sample(term: Term, _ l10n: Localizer, _ glyphs: Glyphs, hasTints: Bool) -> [StyledLine
-        .Span]
-    {
-        let (style, name) = (StyleRole.term(term), "t\(term)")
+    func sample(
+        term: Term, _ l10n: Localizer, _ glyphs: Glyphs, hasTints: Bool, isBare: Bool = false
+    ) -> [StyledLine.Span] {
+        typealias Span = StyledLine.Span
+        let (style, name) = (StyleRole.term(term), isBare ? "\(term)" : "t\(term)")
         func twice(_ symbol: Character) -> String { "\(symbol)\(symbol)" }
-        func packet(_ head: String, isOutbound: Bool = true) -> [StyledLine.Span] {
-            let tip = StyledLine.Span("\(isOutbound ? glyphs.arrowLeft : glyphs.arrowRight)", style)
-            let block = StyledLine.Span(head, style, [.solid, .bold])
+        func packet(_ head: String, isOutbound: Bool = true) -> [Span] {
+            let tip = Span("\(isOutbound ? glyphs.arrowLeft : glyphs.arrowRight)", style)
+            let block = Span(head, style, [.solid, .bold])
             return isOutbound ? [tip, block] : [block, tip]
         }
-        func reply(_ yes: String) -> [StyledLine.Span] {
+        func reply(_ yes: String) -> [Span] {
             packet("\(yes)/\(l10n.say("rows.no"))", isOutbound: false)
         }
         return switch self {
         case .appendEntries: packet("x=1")
-        case .installSnapshot:
-            [StyledLine.Span("\(glyphs.arrowLeft)\(glyphs.boxFull)", .messageSnapshot)]
+        case .installSnapshot: [Span("\(glyphs.arrowLeft)\(glyphs.boxFull)", .messageSnapshot)]
         case .requestVote: packet("n1?")
         case .appendReply: reply(l10n.say("wire.ok"))
         case .voteReply: reply(l10n.say("rows.yes"))
-        case .snapshotReply:
-            [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", .messageSnapshot)]
-        case .heartbeatReply: [StyledLine.Span("\(glyphs.dot)\(glyphs.arrowRight)", style)]
-        case .counted: [StyledLine.Span("\(glyphs.boxFull)", .text)]
-        case .ballotRequest: [StyledLine.Span("\(glyphs.arrowLeft)\(glyphs.wire)", .text)]
-        case .ballotReply: [StyledLine.Span("\(glyphs.arrowRight)\(glyphs.wire)", .text)]
-        case .unsentReply: [StyledLine.Span("\(glyphs.ellipsis)", .text)]
-        case .lostBallot: [StyledLine.Span("\(glyphs.times)", .messageLost)]
-        case .crash: [StyledLine.Span("\(glyphs.wall)", .roleDown)]
-        case .term: [StyledLine.Span(name, style, .bold)]
-        case .committed: [StyledLine.Span(" \(name) ", style, [.solid, .bold])]
-        case .stored:
-            [StyledLine.Span(hasTints ? " \(name) " : "[\(name)]", style, [.pale, .bold])]
-        case .conflicting: [StyledLine.Span("!", .logConflict, [.solid, .bold])]
-        case .memory: [StyledLine.Span("(\(name))", style)]
-        case .narrowMemory: [StyledLine.Span("\(term)", style, .underlined)]
-        case .inFlight: [StyledLine.Span(twice(glyphs.inFlight), style)]
-        case .applied:
-            [StyledLine.Span(twice(hasTints ? glyphs.applied : glyphs.trunk), .logApplied)]
-        case .underlinedApplied: [StyledLine.Span(" \(name) ", style, [.solid, .underlined])]
-        case .compacted: [StyledLine.Span(twice(glyphs.compacted), .logSnapshot)]
-        case .unknown: [StyledLine.Span("?", .textDim)]
-        case .elided: [StyledLine.Span("\(glyphs.ellipsis)", .textDim)]
-        case .folded:
-            [
-                StyledLine.Span("1\(glyphs.dash)9", style),
-                StyledLine.Span(" \(glyphs.times)9", style),
-            ]
-        case .matchIndex: [StyledLine.Span("\(glyphs.matchIndex)", style)]
-        case .nextIndex: [StyledLine.Span("\(glyphs.nextIndex)", style, .bold)]
-        case .acknowledged: [StyledLine.Span("\(glyphs.boxFull)\(glyphs.boxEmpty)", style)]
-        case .candidate: [StyledLine.Span("\(glyphs.campaign)", style, [.pale, .bold])]
-        case .noLeader: [StyledLine.Span(twice(glyphs.missing), style, .pale)]
-        case .held: [StyledLine.Span("\(glyphs.paused)", .messageDelayed, .bold)]
-        case .moreMessages: [StyledLine.Span("+2", .text, .bold)]
-        case .message, .noEntries: [StyledLine.Span("\(glyphs.arrowLeft)\(glyphs.dot)", style)]
-        case .timer: [StyledLine.Span(twice(glyphs.boxFull) + "\(glyphs.missing)", .timerLow)]
+        case .snapshotReply: [Span("\(glyphs.dot)\(glyphs.arrowRight)", .messageSnapshot)]
+        case .heartbeatReply: [Span("\(glyphs.dot)\(glyphs.arrowRight)", style)]
+        case .counted: [Span("\(glyphs.boxFull)", .text)]
+        case .ballotRequest: [Span("\(glyphs.arrowLeft)\(glyphs.wire)", .text)]
+        case .ballotReply: [Span("\(glyphs.arrowRight)\(glyphs.wire)", .text)]
+        case .unsentReply: [Span("\(glyphs.ellipsis)", .text)]
+        case .lostBallot: [Span("\(glyphs.times)", .messageLost)]
+        case .crash: [Span("\(glyphs.wall)", .roleDown)]
+        case .term: [Span(name, style, .bold)]
+        case .committed: [Span(" \(name) ", style, [.solid, .bold])]
+        case .stored: [Span(hasTints ? " \(name) " : "[\(name)]", style, [.pale, .bold])]
+        case .conflicting: [Span("!", .logConflict, [.solid, .bold])]
+        case .memory: [Span("(\(name))", style)]
+        case .narrowMemory: [Span("\(term)", style, .underlined)]
+        case .inFlight: [Span(twice(glyphs.inFlight), style)]
+        case .applied: [Span(twice(hasTints ? glyphs.applied : glyphs.trunk), .logApplied)]
+        case .underlinedApplied: [Span(" \(name) ", style, [.solid, .underlined])]
+        case .compacted: [Span(twice(glyphs.compacted), .logSnapshot)]
+        case .unknown: [Span("?", .textDim)]
+        case .elided: [Span("\(glyphs.ellipsis)", .textDim)]
+        case .folded: [Span("1\(glyphs.dash)9", style), Span(" \(glyphs.times)9", style)]
+        case .matchIndex: [Span("\(glyphs.matchIndex)", style)]
+        case .nextIndex: [Span("\(glyphs.nextIndex)", style, .bold)]
+        case .acknowledged: [Span("\(glyphs.boxFull)\(glyphs.boxEmpty)", style)]
+        case .candidate: [Span("\(glyphs.campaign)", style, [.pale, .bold])]
+        case .noLeader: [Span(twice(glyphs.missing), style, .pale)]
+        case .held: [Span("\(glyphs.paused)", .messageDelayed, .bold)]
+        case .moreMessages: [Span("+2", .text, .bold)]
+        case .message, .noEntries: [Span("\(glyphs.arrowLeft)\(glyphs.dot)", style)]
+        case .timer: [Span(twice(glyphs.boxFull) + "\(glyphs.missing)", .timerLow)]
         }
     }
 
@@ -119,6 +112,7 @@ struct Legend: View {
     /// The term that serves as a symbol's example.
     let term: (LegendSymbol) -> Term
     let hasTints: Bool
+    let hasBareTerms: Bool
     /// Whether the cluster is only watched, so that its disks are not known.
     let isWatched: Bool
     let l10n: Localizer
@@ -135,7 +129,8 @@ struct Legend: View {
             for index in items.indices where lines.count <= rect.height {
                 if index == known.count {
                     let sample = items[index].sample(
-                        term: term(items[index]), l10n, glyphs, hasTints: hasTints)
+                        term: term(items[index]), l10n, glyphs, hasTints: hasTints,
+                        isBare: hasBareTerms)
                     let width = sample.reduce(2) { $0 + TextMetrics.width($1.text, glyphs: glyphs) }
                     known.append((sample, width, items[index].meanings(l10n)))
                 }

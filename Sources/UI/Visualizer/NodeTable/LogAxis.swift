@@ -64,11 +64,14 @@ struct LogAxis {
         let roomy = (isTall ? [8, 6, 5, 4] : [10, 8, 5, 4]).flatMap {
             [($0, 24, preferredWidth), ($0, 12, preferredWidth)]
         }
+        // On a page, the commands matter more than the length of the wires.
+        let named = needs.reserved > 0 && !isTall ? [roomy[0], (9, 12, maxWidth)] : []
         let narrow = [
             (4, 12, maxWidth), (3, 12, maxWidth), (3, 6, maxWidth + reserve), (2, 6, maxWidth),
         ]
         columns =
-            (roomy + narrow).lazy.compactMap { LogAxis.cells(pieces, $0, gaps: $1, in: $2) }.first
+            (named + roomy + narrow).lazy.compactMap { LogAxis.cells(pieces, $0, gaps: $1, in: $2) }
+            .first
             ?? LogAxis.mixed(needs, last: last, in: maxWidth)
             ?? LogAxis.cells(pieces, 1, gaps: 6, in: maxWidth)
             ?? LogAxis.cells(pieces, 1, gaps: 0, in: maxWidth)

@@ -72,10 +72,11 @@ struct LogGrid {
             var cell = cell(at: first, log, on: &canvas)
             guard !column.isCell else {
                 if column.width + height > 5 { cell.captions = command(at: first, log, &commands) }
+                // On a page, a cell with brackets looks like its neighbors without them.
+                cell.isNarrow = column.width <= (page == nil ? 3 : 4)
                 if column.width > 3 {
                     cell.draw(column.x, column.end, y, height: height, on: &canvas)
                 } else {
-                    cell.isNarrow = true
                     cell.drawNarrow(column.x, column.end, y, height: height, on: &canvas)
                 }
                 continue
@@ -216,6 +217,12 @@ struct LogGrid {
         }
         guard let (leader, progress) = cluster.progress(of: status.id), !progress.awaitsSnapshot
         else { return }
+        // For a follower that has caught up, the marks would only repeat the end of its log.
+        if page == nil, progress.match == leader.lastIndex, progress.next == progress.match + 1,
+            log.last == progress.match
+        {
+            return
+        }
         let style = StyleRole.term(leader.term ?? 0)
         if progress.match > 0, progress.match <= axis.last {
             // At the end of the entry, so that it cuts no hole into the bar.

@@ -52,28 +52,17 @@ struct NodeDetailFormatter: Localizing {
         if log.base.index > 0 {
             lines.append(say("nodePage.truncated", ["index": log.base.index]))
         }
-        if let leader = world.leader, leader != status.id, let other = world.state(of: leader).log {
-            lines += comparison(of: log, with: other, of: leader)
+        guard let leader = world.leader, leader != status.id else { return lines }
+        let other = world.state(of: leader)
+        // Unlike `NodeLog.conflict`, this also reports differences from a stale leader.
+        if let first = NodeLog.firstDifference(status, other) {
+            let entries = l10n.entries(first, log.lastIndex)
+            lines.append(say("nodePage.conflicts", ["entries": entries, "leader": leader]))
+        } else if let last = other.log?.lastIndex, last > log.lastIndex {
+            let entries = l10n.entries(log.lastIndex + 1, last)
+            lines.append(say("nodePage.lacks", ["entries": entries, "leader": leader]))
         }
         return lines
-    }
-
-    /// How a log differs from the leader's. Unlike `NodeLog.conflict`, this also reports
-    /// differences from a stale leader.
-    private func comparison(of log: EntryLog, with other: EntryLog, of leader: NodeID) -> [String] {
-        let end = min(log.lastIndex, other.lastIndex)
-        // Equal digests at `end` mean equal logs up to there. The logs may not overlap at all.
-        let start = max(log.base.index, other.base.index) + 1
-        let isDifferent = start <= end && log.digest(at: end) != other.digest(at: end)
-        let first =
-            isDifferent ? (start...end).first { log.term(at: $0) != other.term(at: $0) } : nil
-        if let first {
-            let entries = l10n.entries(first, log.lastIndex)
-            return [say("nodePage.conflicts", ["entries": entries, "leader": leader])]
-        }
-        guard other.lastIndex > log.lastIndex else { return [] }
-        let entries = l10n.entries(log.lastIndex + 1, other.lastIndex)
-        return [say("nodePage.lacks", ["entries": entries, "leader": leader])]
     }
 
     // MARK: What a leader knows

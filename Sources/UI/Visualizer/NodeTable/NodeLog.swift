@@ -93,7 +93,7 @@ struct NodeLog {
         return ends
     }
 
-    private static func firstDifference(_ status: NodeState, _ reference: NodeState) -> LogIndex? {
+    static func firstDifference(_ status: NodeState, _ reference: NodeState) -> LogIndex? {
         guard let log = status.log, let other = reference.log else { return nil }
         let first = max(log.base.index + 1, other.base.index)
         let last = min(log.lastIndex, other.lastIndex)

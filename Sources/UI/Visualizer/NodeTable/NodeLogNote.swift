@@ -28,17 +28,17 @@ struct NodeLogNote {
         let lost = cluster.changes?.removed(from: status)
         let log = cluster.logs[node.id.arrayIndex]
         if let lost {
-            let (first, last) = (lost.lowerBound, lost.upperBound)
-            forms =
-                first == last
-                ? l10n.forms(node.isUp ? "rows.deleted" : "grid.lost", ["index": first])
-                : l10n.forms(
-                    node.isUp ? "rows.deletedSeveral" : "grid.lostSeveral",
-                    ["first": first, "last": last])
+            let entries = l10n.entries(lost)
+            forms = l10n.forms(
+                node.isUp ? "rows.deletedEntries" : "rows.lostEntries", ["entries": entries])
             style = .noticeError
-        } else if node.isUp, let waiting = node.waitingReads(l10n) {
+        } else if node.isUp,
+            let waiting = node.waitingReads(l10n)
+        {
             forms = waiting
             (style, isUrgent) = (.noticeWarning, true)
+        } else if let write = node.stalledWrite(in: cluster, l10n) {
+            (forms, style) = (write, .noticeWarning)
         } else if let leader = cluster.leaders.first, log.conflictsWithLeader {
             (forms, style) = (l10n.forms("rows.contradicts", ["leader": leader]), .logConflict)
         } else if log.conflict != nil {
@@ -68,11 +68,6 @@ struct NodeLogNote {
         case .generate: return l10n.forms("rows.makesSnapshot")
         case nil: break
         }
-        let (first, last) = (peer.raft.log.stable + 1, peer.raft.log.entries.lastIndex)
-        if first <= last {
-            return l10n.forms(
-                "rows.notOnDisk", count: last - first + 1, ["first": first, "last": last])
-        }
         let written = peer.disk.raft.durable.local.hardState
         let own = peer.raft.hardState
         if tellsVote, own.vote != .none, (written.term, written.vote) != (own.term, own.vote) {
@@ -99,6 +94,17 @@ struct NodeLogNote {
 }
 
 extension Node {
+    /// The newest write of a leader that a partition separates from the majority.
+    fileprivate func stalledWrite(in cluster: NodeTableViewModel, _ l10n: Localizer) -> [String]? {
+        let status = cluster.status(of: id)
+        guard cluster.groups.count > 1, status.role == .leader, let log = status.log,
+            log.lastIndex > max(log.base.index, status.commit ?? 0),
+            !cluster.world.reachesMajority(id),
+            let command = CommandFormatter(l10n).shortPut(log[log.lastIndex].payload)
+        else { return nil }
+        return l10n.forms("grid.writeWaits", ["command": command])
+    }
+
     /// What a leader's reads wait for; nil if none waits.
     fileprivate func waitingReads(_ l10n: Localizer) -> [String]? {
         guard let raft = simulatedPeer?.raft, raft.role == .leader else { return nil }

@@ -87,9 +87,8 @@ struct NodeSummary {
         let room = columns.roleEnd - x
         guard room > 0 else { return }
         // A candidate's votes are in the ballot grid.
-        let forms =
-            cluster.hubs.contains(status.id) && status.role != .leader
-            ? role.forms.suffix(1) : role.forms[...]
+        let isCandidate = status.role == .candidate || status.role == .preCandidate
+        let forms = isCandidate ? role.forms.suffix(1) : role.forms[...]
         let text = TextMetrics.fitting(Array(forms), columns: room, glyphs: canvas.glyphs)
         canvas.put(text, x, y, style, facts.isNew(.role) ? modifiers.union(.bold) : modifiers)
     }
@@ -191,14 +190,10 @@ struct NodeSummary {
         guard status.isUp,
             let data = cluster.world.nodes[status.id.arrayIndex].simulatedPeer?.machine.data
         else { return }
-        let isSmall = data.count <= slot.width && data.byteCount < 1024
-        let pairs = isSmall ? data.pairs.map { CommandFormatter(l10n).pair($0.key, $0.value) } : []
-        var lines = TextMetrics.wrap(
-            pairs.joined(separator: " "), columns: slot.width, glyphs: canvas.glyphs)
-        if lines.count > 2 || pairs.count < data.count {
-            lines = [l10n.say("grid.keys", count: data.count)]
+        let forms = data.summaries(l10n).map {
+            TextMetrics.wrap($0, columns: slot.width, glyphs: canvas.glyphs)
         }
-        for (line, text) in lines.enumerated() {
+        for (line, text) in (forms.first { $0.count <= 2 } ?? []).enumerated() {
             canvas.put(text, slot.x, y + line, .logUncommitted)
         }
     }

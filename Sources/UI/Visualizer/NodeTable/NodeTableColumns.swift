@@ -34,22 +34,26 @@ struct NodeTableColumns {
     ///   - digits: the number of digits in the highest index.
     ///   - lines: the lines of a node's band; 0 for names only.
     ///   - hasIndices: false if the grid may take the room of the commit and applied indices.
-    init(width: Int, names: Int, digits: Int, lines: Int, hasIndices: Bool = true) {
+    ///   - isPage: whether it is for a focused page, which spells out its labels.
+    init(
+        width: Int, names: Int, digits: Int, lines: Int, hasIndices: Bool = true,
+        isPage: Bool = false
+    ) {
         nameWidth = min(max(2, names), max(3, width / 8))
         hasLabels = lines > 1
         roleEnd = NodeTableColumns.name + nameWidth + 1
         grid = roleEnd + 1
         let digits = max(width < 100 ? 2 : 3, digits)
-        if lines > 1 { placeLabeled(width, digits, lines, spellsTerm: width >= 100 || !hasIndices) }
+        if lines > 1 { placeLabeled(width, digits, lines, isPage: isPage) }
         if lines == 1 { placeInOneLine(width, digits) }
         if !hasIndices, let commit = slots.first(where: { $0.field == .commit }) { grid = commit.x }
     }
 
-    private mutating func placeLabeled(_ width: Int, _ digits: Int, _ lines: Int, spellsTerm: Bool)
-    {
+    private mutating func placeLabeled(_ width: Int, _ digits: Int, _ lines: Int, isPage: Bool) {
+        let spellsTerm = width >= 100 || isPage
         let block = nameWidth + (width >= 160 ? 31 : spellsTerm ? 24 : width < 80 ? 16 : 19)
         let (term, vote) = (spellsTerm ? 8 : 4, nameWidth + 6)
-        let numbers = (width < 80 ? 4 : 8) + digits
+        let numbers = (width < 80 ? 4 : isPage ? 12 : 8) + digits
         roleEnd = block - term
         slots = [
             Slot(field: .term, x: roleEnd, width: term),

@@ -41,7 +41,7 @@ struct NodeTableView: ModelLocalizing {
             digits: String(longest + 1).count,
             lines: layout.parts == .namesAndGrid ? 0 : shape.lines,
             hasIndices: model.shows(.commit)
-                || model.lessonExtent?.fields.contains(.commit) != false)
+                || model.lessonExtent?.fields.contains(.commit) != false, isPage: page != nil)
         let campaigns = cluster.world.campaigns
         flights = cluster.flights.filter {
             !$0.message.kind.isAboutVotes || campaigns.campaign(of: $0) == nil
@@ -100,7 +100,7 @@ struct NodeTableView: ModelLocalizing {
             rect.width - (widths.first { axis.end + grid.preferred <= rect.width - $0 } ?? minimum)
     }
 
-    /// A page has cells for the lesson's longest log, and for the entries that were just dropped.
+    /// A page has cells for the lesson's longest log, and for the entries that were just deleted.
     private var reservedEntries: LogIndex {
         model.lessonExtent?.longestLog
             ?? cluster.statuses.compactMap { page?.before?.before($0.id)?.lastIndex }.max() ?? 0
@@ -120,13 +120,21 @@ struct NodeTableView: ModelLocalizing {
         }
         let minorities = cluster.groups.filter { 2 * $0.count <= all.count }.compactMap(\.first)
         let crashed = all.filter { !cluster.status(of: $0).isUp }.prefix(count / 3)
-        let special = cluster.leaders + Array(cluster.hubs) + minorities + crashed
+        let special =
+            cluster.leaders + all.filter { cluster.status(of: $0).role ?? .follower != .follower }
+            + minorities + crashed
         var shown: NodeSet = []
         for node in (around ?? []).prefix(1) + special + (around ?? Array(all))
         where shown.count < count {
             shown.insert(node)
         }
         return shown
+    }
+
+    /// Whether the cells are too narrow for the `t` before a term.
+    var hasBareTerms: Bool {
+        axis?.columns.allSatisfy { $0.kind != .entries || $0.width <= (page == nil ? 3 : 4) }
+            == true
     }
 
     private var wiring: Wiring? {

@@ -9,12 +9,10 @@ package struct NodeTableViewModel {
     private(set) var logs: [NodeLog]
     /// The messages in flight.
     let flights: [Flight]
-    /// Those that are a snapshot or a chunk of one.
+    /// Those that are a whole snapshot.
     let snapshotFlights: [Flight]
     /// Who leads, the highest term first.
     let leaders: [NodeID]
-    /// Leaders and candidates.
-    let hubs: NodeSet
     /// The sides of a partition; one group if there is none.
     package let groups: [NodeSet]
     package let members: Configuration
@@ -53,9 +51,7 @@ package struct NodeTableViewModel {
                 committed: committed)
         }
         flights = world.network.flights
-        snapshotFlights = flights.filter { $0.carriesSnapshot }
-        hubs = NodeSet(
-            statuses.filter { $0.role != nil && $0.role != .follower }.map(\.id))
+        snapshotFlights = flights.filter { $0.carriesSnapshot && $0.isWholeMessage }
         groups = world.partitionGroups
         members = world.configuration
         quorum = world.quorum
@@ -94,6 +90,9 @@ package struct NodeTableViewModel {
     package mutating func releaseWorld(for older: NodeTableViewModel) { _world = older._world }
 
     func status(of node: NodeID) -> NodeState { statuses[node.arrayIndex] }
+
+    /// The first entry of a node's log that conflicts with the leader's or with a committed one.
+    package func conflict(at node: NodeID) -> LogIndex? { logs[node.arrayIndex].conflict }
 
     /// The last entry that a node has compacted.
     package func compacted(at node: NodeID) -> Position {
@@ -151,10 +150,7 @@ extension Simulation {
         return groups.count - 1 <= Simulation.maxWalls ? groups : [all]
     }
 
-    /// Whether there is a leader, and no partition separates it from a majority.
-    var leaderReachesMajority: Bool {
-        partitionGroups.contains { leader.map($0.contains) == true && quorum.isReached(by: $0) }
-    }
+    var leaderReachesMajority: Bool { leader.map(reachesMajority) == true }
 }
 
 extension NodeSet {

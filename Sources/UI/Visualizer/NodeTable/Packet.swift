@@ -94,7 +94,7 @@ struct Packet {
             detail = (first + 1...last).text(glyphs)
         case .append where message.isBeat:
             symbol = .noEntries
-            if l10n.wording == .paper { names = l10n.forms("wire.emptyAppend") }
+            if l10n.wording == .paper { names = l10n.forms("wire.heartbeat") }
         case .append:
             (symbol, detail) = (.noEntries, l10n.say("wire.commit", ["index": message.commit]))
         case .heartbeat: symbol = .noEntries

@@ -14,16 +14,20 @@ struct PageNotes: Localizing {
     func notes(on node: NodeState, _ glyphs: Glyphs) -> [[String]] {
         var notes: [[String]] = []
         if page.shows(.progress), let known = cluster.progress(of: node.id)?.progress {
-            notes.append(
-                known.match == 0
-                    ? forms("focus.next", ["next": known.next])
-                    : forms("focus.progress", ["match": known.match, "next": known.next]))
+            let request = cluster.world.network.flightsInOrder.map(\.message).last {
+                $0.to == node.id && $0.kind == .append
+            }
+            if page.shows(.messages), let request {
+                notes.append(forms("focus.probe", ["next": known.next, "previous": request.index]))
+            } else {
+                notes.append(forms("focus.progress", ["match": known.match, "next": known.next]))
+            }
         }
         if let new = page.newEntries(of: node) {
             notes.append(forms("focus.appended", count: new.count, ["range": new.text(glyphs)]))
         }
         if page.shows(.values), node.isUp, let data = peer(node)?.machine.data, data.count > 0 {
-            notes.append(contents(data).map { say("focus.state", ["pairs": $0]) })
+            notes.append(data.summaries(l10n).map { say("focus.state", ["pairs": $0]) })
         }
         if page.shows(.config), case let members = cluster.members, members.isJoint {
             notes.append(
@@ -33,20 +37,24 @@ struct PageNotes: Localizing {
         return notes
     }
 
-    /// Draws below a log what its snapshot holds, and the entries that it has dropped.
+    /// Draws below a log what its snapshot holds, and the entries that it has deleted.
     func drawRail(of node: NodeState, _ y: Int, on canvas: inout Canvas) {
         let file = peer(node)?.disk.files.last { $0.position == node.log?.base }
         if page.shows(.values), let file {
-            let forms = contents(file.data).map { say("focus.snapshot", ["pairs": $0]) }
+            let forms = file.data.summaries(l10n).map { say("focus.snapshot", ["pairs": $0]) }
             canvas.put(canvas.fitting(forms, axis.end - axis.start), axis.start, y, .text, .bold)
         }
         guard page.shows(.changes), let dropped = page.before?.removed(from: node) else { return }
         let label = "\(canvas.glyphs.arrowLeft) \(say("focus.dropped"))"
         canvas.put(label, axis.right(of: dropped.upperBound), y, .noticeError, .bold)
         for column in axis.columns where column.isCell && dropped.overlaps(column.indices) {
-            let term = page.before?.before(node.id)?.term(at: column.indices.lowerBound) ?? 0
-            let text = column.width > 3 ? "t\(term)" : "\(term)"
-            canvas.center(text, column.x, column.end, y, .term(term), .bold)
+            guard let entry = page.before?.before(node.id)?.log?[column.indices.lowerBound] else {
+                continue
+            }
+            let name = column.width > 4 ? "t\(entry.term)" : "\(entry.term)"
+            let text = canvas.fitting(
+                ["\(name) \(CommandFormatter(l10n).cell(entry))", name], column.end - column.x)
+            canvas.center(text, column.x, column.end, y, .term(entry.term), .bold)
         }
     }
 
@@ -87,7 +95,8 @@ struct PageNotes: Localizing {
                 say("focus.majorityOf", ["nodes": l10n.list(side), "halves": $0])
             }
         }
-        return cluster.groups.count > 1 ? [sides.joined(separator: "    ")] : []
+        return cluster.groups.count > 1 && page.shows(.quorum)
+            ? [sides.joined(separator: "    ")] : []
     }
 
     /// Names the halves of a joint configuration that pass a test; nil if neither does.
@@ -100,10 +109,16 @@ struct PageNotes: Localizing {
 
     private func peer(_ node: NodeState) -> Peer? { cluster.world.node(node.id)?.simulatedPeer }
 
-    private func contents(_ data: KeyValueMap) -> [String] {
-        let pairs =
-            data.count > 8 ? nil : data.pairs.map { CommandFormatter(l10n).pair($0.key, $0.value) }
-        return [pairs?.joined(separator: " "), say("grid.keys", count: data.count)].compactMap(
-            \.self)
+}
+
+extension KeyValueMap {
+    /// Its pairs, if they are few, and then its size.
+    func summaries(_ l10n: Localizer) -> [String] {
+        let size = l10n.say("grid.keys", count: count)
+        guard count <= 8 else { return [size] }
+        return [
+            pairs.map { CommandFormatter(l10n).pair($0.key, $0.value) }.joined(separator: " "),
+            size,
+        ]
     }
 }

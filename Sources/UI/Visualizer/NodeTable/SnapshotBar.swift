@@ -20,7 +20,7 @@ struct SnapshotBar {
         if let transfer = cluster.transfers[node] {
             (index, chunks) = (transfer.position.index, transfer.count)
             received = cluster.world.nodes[node.arrayIndex].received(of: transfer)
-        } else if let whole = flights.first(where: \.isWholeMessage)?.message.snapshot {
+        } else if let whole = flights.first?.message.snapshot {
             (index, chunks, received) = (whole.position.index, 1, 0)
         } else {
             return nil

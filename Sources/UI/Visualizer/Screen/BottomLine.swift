@@ -16,7 +16,10 @@ struct BottomLine: View, ModelLocalizing {
         } else if isFirstScreen {
             renderInvitation(in: rect, on: &buffer)
         } else {
-            hints(columns: rect.width).render(in: rect, on: &buffer)
+            let spans: [StyledLine.Span] = shownHints(columns: rect.width).flatMap {
+                [StyledLine.Span($0.key, .hintKey, .bold), StyledLine.Span($0.words, .hint)]
+            }
+            StyledLine(spans).render(in: rect, on: &buffer)
         }
     }
 
@@ -35,8 +38,8 @@ struct BottomLine: View, ModelLocalizing {
                 "lessons": l10n.key(.lessons), "count": model.lessonState.catalog.lessons.count,
                 "help": l10n.key(.help), "play": l10n.key(.playOrPause),
             ])
-        let text = forms.first { TextMetrics.width($0, glyphs: buffer.glyphs) + 2 <= rect.width }
-        buffer.write(" \(text ?? forms.last ?? "")", .notice, in: rect)
+        let text = TextMetrics.fitting(forms, columns: rect.width - 2, glyphs: buffer.glyphs)
+        buffer.write(" \(text)", .notice, in: rect)
     }
 
     /// The most rows that a notice may take.
@@ -56,16 +59,6 @@ struct BottomLine: View, ModelLocalizing {
 
     func cursor(in rect: Rect) -> Point? {
         model.input.prompt.map { PromptView(model: model, prompt: $0).cursor(in: rect) }
-    }
-
-    /// The keys that are most useful now, with their targets.
-    private func hints(columns: Int) -> StyledLine {
-        var line = StyledLine()
-        for hint in shownHints(columns: columns) {
-            line.append(hint.key, .hintKey, .bold)
-            line.append(hint.words, .hint)
-        }
-        return line
     }
 
     /// The hints that fit in `columns`. None is cut short.
@@ -111,13 +104,13 @@ struct BottomLine: View, ModelLocalizing {
         let usual: [Action] =
             if model.isExperimenting {
                 [.nextStop, .overrule, .visitedBack, .playOrPause, .stepForward, .tick]
-                    + Self.everyday
+                    + everyday
             } else if model.isPresenting {
                 model.focusedPage == nil
-                    ? Self.presenting + Self.everyday.dropLast(4)
+                    ? Self.presenting + everyday.dropLast(4)
                     : [.nextStop, .previousStop, .help]
             } else {
-                Self.everyday.filter { $0 != .propose || !prefersWhatIf }
+                everyday.filter { $0 != .propose || !prefersWhatIf }
             }
         let first: [Action] =
             edits + (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
@@ -140,13 +133,19 @@ struct BottomLine: View, ModelLocalizing {
         .nextStop, .previousStop, .resetScene, .reveal, .present,
     ]
 
-    private static let everyday: [Action] = [
-        .overrule,
-        .playOrPause, .stepForward, .stepBack, .propose, .fault, .visitedBack, .help, .quit,
-        .whatIf, .inspect,
-        .inspectMessage, .undo, .detail, .isolate, .campaign, .why, .menu, .command, .search,
-        .filter, .zoom, .nextPane,
-    ]
+    /// While there is a fault, the key that repairs it comes before the keys that cause more.
+    private var everyday: [Action] {
+        let canRestart = !model.isAmongMessages && Action.undo.disabledReason(in: model) == nil
+        let repairs: [Action] =
+            (model.world.partitionGroups.count > 1 ? [.healAll] : []) + (canRestart ? [.undo] : [])
+        let rest: [Action] = [
+            .visitedBack, .help, .quit, .whatIf, .fault, .partition, .inspect, .inspectMessage,
+            .undo, .detail, .isolate, .campaign, .why, .menu, .command, .search, .filter, .zoom,
+            .nextPane,
+        ]
+        return [.overrule, .playOrPause, .stepForward, .stepBack, .propose]
+            + (repairs.isEmpty || model.isAmongMessages ? [.fault] : repairs) + rest
+    }
 
     /// What an action would do now, in a word or two.
     private func hint(for action: Action) -> String {
@@ -157,37 +156,19 @@ struct BottomLine: View, ModelLocalizing {
         default: break
         }
         switch action {
-        case .playOrPause:
-            return model.playback.isPlaying ? say("status.pause") : say("status.play")
-        case .stepForward: return say("status.step2")
-        case .stepBack: return say("status.back")
+        case .playOrPause where model.playback.isPlaying: return say("status.pause")
         case .propose, .fault, .undo, .isolate: return targetedHint(for: action)
         case .inspectMessage where model.input.overlay != nil: return say("status.nextInFlight")
-        case .detail: return say("status.detail")
-        case .help: return say("status.help")
-        case .quit: return say("status.quit")
-        case .campaign: return say("status.election")
-        case .why: return say("status.why")
-        case .menu: return say("status.more")
-        case .command: return say("status.command")
-        case .search: return say("status.find")
-        case .filter: return say("status.filter")
-        case .zoom: return say("status.zoom")
-        case .nextPane: return say("status.pane")
         case .back where model.input.overlay != nil || model.selection.listsEntries:
             return say("status.close")
         case .back where model.lessonState.tour != nil:
             let isAtTop = model.selection.focus == .nodes && model.selectedNode == nil
-            let leaves =
-                isAtTop && model.lessonState.canLeaveTour || model.lessonState.tour?.isAtEnd == true
+            let leaves = isAtTop || model.lessonState.tour?.isAtEnd == true
             return leaves ? say("status.leaveTour") : ActionFormatter(l10n).hint(action)
         case .back:
             return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
                 ?? say("status.backToCluster")
         case .nextStop: return nextStop
-        case .previousStop: return say("status.stopBefore")
-        case .resetScene: return say("status.sceneAgain")
-        case .reveal: return say("status.whatFollows")
         case .present: return say("status.endOfPresenting")
         default: return ActionFormatter(l10n).hint(action)
         }

@@ -2,20 +2,18 @@ import RaftSim
 import TerminalUI
 
 /// The captions: a few lines at a fixed position, in which a script narrates the current step.
-struct CaptionView: View {
+package struct CaptionView: View {
     @Shared var model: Model
-    /// The width reserved for a badge at the end of the first row.
-    let badge: Int
 
     /// One piece of caption text.
-    struct Piece: Hashable, Sendable {
-        enum Kind: Hashable, Sendable { case title, narration, question, answer, aside }
-        let kind: Kind
-        let text: String
+    package struct Piece: Hashable, Sendable {
+        package enum Kind: Hashable, Sendable { case title, narration, question, answer, aside }
+        package let kind: Kind
+        package let text: String
 
-        init(_ kind: Kind, _ text: String) {
+        package init(_ kind: Kind, _ text: String) {
             self.kind = kind
-            self.text = TextMetrics.unshaped(text)
+            self.text = text
         }
     }
 
@@ -23,15 +21,17 @@ struct CaptionView: View {
     static func rows(_ model: Model, in size: Size) -> Int {
         guard model.lessonState.hasCaptions else { return 0 }
         let isSmall = size.width < 100 || size.height < 30
-        // The tour also shows its progress.
-        if model.lessonState.tour != nil { return size.width < 100 ? 4 : 3 }
+        if model.lessonState.tour != nil {
+            // Without the large letters, a page's headline takes a row of its own.
+            return (size.width < 80 ? 3 : 2) + (model.arrangement == .hall ? 0 : 1)
+        }
         let rows =
             model.lessonState.presentation != nil || model.lessonState.hasNarratedCaptions
             ? isSmall ? 2 : 3 : 0
         return rows + (model.lessonState.goals.isEmpty ? 0 : 1)
     }
 
-    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
+    package func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0 else { return }
         buffer.fill(rect, style: .text)
         var body = rect
@@ -39,10 +39,15 @@ struct CaptionView: View {
             renderGoals(in: rect.row(rect.height - 1), on: &buffer)
             body = rect.dropLast(rows: 1)
         }
-        let rows = rows(columns: rect.width - badge - 4, height: body.height, buffer.glyphs)
+        Self.render(model.captions, in: body, on: &buffer)
+    }
+
+    package static func render(_ pieces: [Piece], in rect: Rect, on buffer: inout ScreenBuffer) {
+        let rows = rows(
+            of: pieces, columns: max(1, rect.width - 4), height: rect.height, buffer.glyphs)
         for (index, row) in rows.enumerated() {
             let (style, modifiers) = appearance(row.piece.kind)
-            let line = body.row(index)
+            let line = rect.row(index)
             buffer.put(
                 String(buffer.glyphs.captionBar), at: Point(x: line.x + 1, y: line.y),
                 style: row.piece.kind == .aside ? .textDim : .eventMark, modifiers: .bold)
@@ -54,11 +59,12 @@ struct CaptionView: View {
 
     /// The caption lines. If not all fit, the oldest sentences are dropped, so that the answer, the
     /// question and the latest sentence stay.
-    private func rows(
-        columns: Int, height: Int, _ glyphs: Glyphs
+    private static func rows(
+        of pieces: [Piece], columns: Int, height: Int, _ glyphs: Glyphs
     ) -> [(text: String, piece: Piece)] {
-        let pieces = model.captions
-        var blocks = pieces.map { TextMetrics.wrap($0.text, columns: columns, glyphs: glyphs) }
+        var blocks = pieces.map {
+            TextMetrics.wrap(TextMetrics.unshaped($0.text), columns: columns, glyphs: glyphs)
+        }
         var room = height
         let order = pieces.indices.sorted {
             (pieces[$0].kind.rank, -$0) < (pieces[$1].kind.rank, -$1)
@@ -72,22 +78,16 @@ struct CaptionView: View {
                     room = 0
                     continue
                 }
-                // Before anything is cut off, the last line takes the room below the badge.
-                let width = columns + (room > 1 ? badge : 0)
                 let rest = blocks[index][(room - 1)...].joined(separator: " ")
-                let lines = TextMetrics.wrap(rest, columns: width, glyphs: glyphs)
-                let last = lines[0] + (lines.count > 1 ? " \(glyphs.ellipsis)" : "")
-                blocks[index] =
-                    blocks[index].prefix(room - 1) + [
-                        TextMetrics.truncated(last, columns: width, glyphs: glyphs)
-                    ]
+                let last = TextMetrics.truncated(rest, columns: columns, glyphs: glyphs)
+                blocks[index] = blocks[index].prefix(room - 1) + [last]
             }
             room -= blocks[index].count
         }
         return zip(blocks, pieces).flatMap { block, piece in block.map { ($0, piece) } }
     }
 
-    private func appearance(_ kind: Piece.Kind) -> (StyleRole, Modifiers) {
+    private static func appearance(_ kind: Piece.Kind) -> (StyleRole, Modifiers) {
         switch kind {
         case .title: (.title, .bold)
         case .narration: (.text, .bold)

@@ -1,3 +1,4 @@
+import Localization
 import Narrators
 import TerminalUI
 
@@ -35,7 +36,6 @@ package struct FrameCostFormatter: Localizing {
     }
 
     private func milliseconds(_ microseconds: Int) -> String {
-        let rounded = (microseconds + 50) / 100
-        return "\(rounded / 10).\(rounded % 10)"
+        (Double(microseconds) / 1000).fixed(1)
     }
 }

@@ -10,14 +10,12 @@ struct HeadlineView: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0 else { return }
         buffer.fill(rect, style: .text)
-        // Leave room for the badge at the end of the first row.
-        let badge = PauseBadge(model: model).width(buffer.glyphs) + 1
         guard model.world.verdict.isStopped && !explainsViolation || !hasCurrentCaptions else {
-            return CaptionView(model: model, badge: badge).render(in: rect, on: &buffer)
+            return CaptionView(model: model).render(in: rect, on: &buffer)
         }
-        // Leave room for the "why" key at the end of the second line.
-        let key = " \(model.l10n.key(.why)) \(model.l10n.say("status.why")) "
-        let width = model.preferences.showsKeys ? TextMetrics.width(key, glyphs: buffer.glyphs) : 0
+        // Leave room for the badge at the end of the first row.
+        let badge =
+            model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1
         let headline = HeadlineFormatter(model.l10n).headline(
             of: model.world, model.history.events, tellsNext: model.playback.revealsNextElection)
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text
@@ -30,19 +28,12 @@ struct HeadlineView: View {
             }
         }
         for (index, line) in lines.prefix(rect.height).enumerated() {
-            let room = rect.width - 2 - (index == 0 ? badge : width)
+            let room = rect.width - 2 - (index == 0 ? badge : 0)
             let text = TextMetrics.truncated(line, columns: room, glyphs: buffer.glyphs)
             buffer.write(" \(text)", style, index == 0 ? .bold : [], in: rect.row(index))
         }
-        if rect.height > 1, width > 0 {
-            let area = rect.row(1).suffix(columns: width)
-            StyledLine([
-                StyledLine.Span(" \(model.l10n.key(.why))", .hintKey, .bold),
-                StyledLine.Span(" \(model.l10n.say("status.why")) ", .hint),
-            ]).render(in: area, on: &buffer)
-        }
         if model.isExperimenting, rect.height > 2 {
-            CaptionView(model: model, badge: badge).renderGoals(
+            CaptionView(model: model).renderGoals(
                 in: rect.row(rect.height - 1), on: &buffer)
         }
         buffer.overlay(rect, style: .row, replacing: false)

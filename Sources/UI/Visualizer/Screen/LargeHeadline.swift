@@ -38,12 +38,12 @@ struct LargeHeadline: View {
     private var headline: (forms: [String], fallback: String, style: StyleRole) {
         let (world, l10n) = (model.world, model.l10n)
         if world.verdict.isStopped { return ([], l10n.say("rows.ruleBroken"), .noticeError) }
-        if model.isAtLessonEnd { return ([], l10n.say("focus.remember"), .text) }
         func starts(_ text: String) -> [String] {
             [text, String(text.prefix { !":,".contains($0) })]
         }
         let presentation = model.isOnScript ? model.lessonState.presentation : nil
         var own = [model.focusedPage?.focus.headline].compactMap(\.self)
+        if model.isAtLessonEnd { return (own, l10n.say("focus.remember"), .text) }
         if let question = presentation?.question {
             if presentation?.isAnswered == true {
                 return (starts(question.answer), l10n.say("focus.answer"), .invariantOK)
@@ -52,7 +52,7 @@ struct LargeHeadline: View {
             own += question.text.split(separator: ".").suffix(1).map { String($0).trimmed }
             return (own, l10n.say("focus.question"), .why)
         }
-        if let presentation, presentation.stop == nil, !presentation.isPlaying {
+        if let presentation, presentation.isAtTitle {
             own = presentation.script.title.map(starts) ?? []
         }
         let state =

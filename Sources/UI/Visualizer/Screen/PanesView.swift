@@ -50,7 +50,7 @@ struct PanesView: ModelLocalizing {
             buffer.fill(layout.legend)
             Legend(
                 symbols: Set(panes.flatMap(\.symbols)), term: table.cluster.exampleTerm,
-                hasTints: model.hasTints,
+                hasTints: model.hasTints, hasBareTerms: table.hasBareTerms,
                 isWatched: !model.world.source.appearance.hasDetailedLegend, l10n: l10n
             ).render(in: layout.legend, on: &buffer)
         }
@@ -66,8 +66,8 @@ struct PanesView: ModelLocalizing {
     }
 
     private func renderStatus(on buffer: inout ScreenBuffer) {
-        // Without a headline, the badge for pausing is in this row.
-        let badge = layout.captions.isEmpty ? PauseBadge(model: model).width(buffer.glyphs) + 1 : 0
+        let badge =
+            layout.badge == layout.status ? PauseBadge(model: model).width(buffer.glyphs) + 1 : 0
         StatusLine(model: model, hasTable: table != nil && layout.parts != .namesAndGrid).render(
             in: layout.status.dropLast(columns: badge), on: &buffer)
         if layout.arrangement == .onePane {
@@ -136,6 +136,11 @@ struct PanesView: ModelLocalizing {
         if let selected = model.selectedRow {
             let rows = present.visibleRows
             if let index = rows.offset(of: selected) { parts.append("\(index + 1)/\(rows.count)") }
+        }
+        if parts.isEmpty, model.preferences.showsKeys, model.selection.focus == .nodes,
+            model.focusedPage == nil, model.history.moves > 0
+        {
+            return say("screen.explainsRow", ["key": l10n.key(.why), "mark": model.glyphs.now])
         }
         return parts.joined(separator: "  ")
     }

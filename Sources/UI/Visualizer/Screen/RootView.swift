@@ -22,8 +22,7 @@ package struct RootView: View {
         panes.validate(at: ScreenCacheKey(model, layout, on: buffer))
         PanesView(model: model, layout: layout).render(on: &buffer, keeping: &panes)
         HeadlineView(model: model.pictured).render(in: layout.captions, on: &buffer)
-        let top = layout.captions.isEmpty ? layout.status : layout.captions.row(0)
-        PauseBadge(model: model).render(in: top, on: &buffer)
+        PauseBadge(model: model).render(in: layout.badge, on: &buffer)
         if layout.arrangement == .hall {
             LargeHeadline(model: model.pictured).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)

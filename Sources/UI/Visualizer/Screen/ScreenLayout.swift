@@ -70,6 +70,8 @@ package struct ScreenLayout: Sendable {
     /// The text to read first. In the `hall` arrangement it is below the large letters.
     package let captions: Rect
     let largeHeadline: Rect
+    /// The row that ends with the badge. Beside a caption, it would be read as part of the text.
+    let badge: Rect
     package let bottom: Rect
     /// The panes that are shown. The table of nodes counts as `nodes`, with or without its grid.
     package private(set) var slots: [Slot] = []
@@ -91,7 +93,8 @@ package struct ScreenLayout: Sendable {
         /// Whether the ballot grid's tallies or a page's footnote take a row of the legend.
         var hasTallies = false
         var lesson: LessonExtent?
-        var wantsTimeline = false
+        /// Whether a focused page has the timeline; nil without one.
+        var wantsTimeline: Bool?
 
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
@@ -104,7 +107,8 @@ package struct ScreenLayout: Sendable {
         guard let arrangement = Arrangement.fitting(rect.size, wish: wish) else { return nil }
         self.arrangement = arrangement
         // On a short screen, the large letters make room for a pane below the table.
-        let hasRoom = needs.focus == .nodes || needs.isZoomed && needs.lesson != nil
+        let hasRoom =
+            needs.focus == .nodes || needs.lesson != nil && (needs.isZoomed || needs.focus == .why)
         let hasLetters = arrangement == .hall && (hasRoom || rect.height >= 30)
         let letters = hasLetters ? LargeHeadline.rows(on: rect.size) : 0
         let top = letters + max(needs.captionRows, rect.height < 16 ? 0 : 2)
@@ -116,6 +120,7 @@ package struct ScreenLayout: Sendable {
         (self.largeHeadline, captions) = (
             rect.prefix(rows: letters), rect.prefix(rows: top).dropFirst(rows: letters)
         )
+        badge = needs.captionRows > 0 || captions.isEmpty ? status : captions.row(0)
         legend = rect.prefix(rows: 0)
         reachable = ScreenLayout.order(arrangement)
         let isAlone = needs.isZoomed || isOne
@@ -205,17 +210,20 @@ package struct ScreenLayout: Sendable {
             (slots[0], legend) = (Slot(pane: .nodes, rect: rect), legend.dropFirst(rows: 1))
         }
         rest = rest.dropFirst(rows: legendRows)
-        if needs.wantsTimeline, !hasPanes, !rest.isEmpty {
+        if needs.wantsTimeline == true, !hasPanes, !rest.isEmpty {
             slots.append(Slot(pane: .time, rect: rest.prefix(rows: 1)))
         }
         guard hasPanes, !rest.isEmpty else { return }
         if needs.focus == .time { return slots.append(Slot(pane: .time, rect: rest)) }
         let lanes = needs.nodes + 1
-        let hasLanes = rect.width >= 100 && [.rows, .medium, .large].contains(arrangement)
+        let hasTimeline = arrangement != .hall && needs.wantsTimeline != false
+        let hasLanes =
+            needs.lesson == nil && rect.width >= 100
+            && [.rows, .medium, .large].contains(arrangement)
         if hasLanes, rest.height >= lanes + (isAsked ? 14 : 3) {
             slots.append(Slot(pane: .time, rect: rest.prefix(rows: lanes)))
             rest = rest.dropFirst(rows: lanes)
-        } else if arrangement != .hall, spare > legendRows {
+        } else if hasTimeline, spare > legendRows {
             slots.append(Slot(pane: .time, rect: rest.suffix(rows: 1)))
             rest = rest.dropLast(rows: 1)
         }

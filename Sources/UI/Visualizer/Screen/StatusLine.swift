@@ -20,7 +20,8 @@ struct StatusLine: View, ModelLocalizing {
             var x = rect.x + 1
             let time = canvas.width(l10n.time(model.world.now)) + 2
             for (index, (forms, style, modifiers)) in left.enumerated() {
-                let text = canvas.fitting(forms, end - x - 3 - (index > 1 ? time : 0))
+                let text = canvas.fitting(
+                    forms, end - x - 3 - (index > (hasTable ? 0 : 1) ? time : 0))
                 if !text.isEmpty { x = canvas.put(" \(text) ", x, rect.y, style, modifiers) + 1 }
             }
             for part in right.reversed() { putRight(part, after: x - 1) }
@@ -38,9 +39,11 @@ struct StatusLine: View, ModelLocalizing {
         if let term = leaders.first?.term ?? statuses.compactMap(\.term).max() {
             parts.append(([say("status.term", ["term": term])], .term(term), .bold))
         }
-        // The table shows a single leader by itself.
-        if !hasTable || leaders.count != 1 && model.focusedPage == nil {
-            parts.append((Self.leadership(leaders, l10n), .text, .bold))
+        // The table shows the leaders by itself.
+        if !hasTable || leaders.isEmpty && model.focusedPage == nil {
+            let names = leaders.map { say("rows.leads", ["node": $0.id]) }
+            parts.append(
+                ([names.isEmpty ? say("rows.nobodyLeads") : l10n.series(names)], .text, .bold))
         }
         switch world.source {
         case .attached(let name): return parts + [([name], .textDim, [])]
@@ -107,33 +110,9 @@ struct StatusLine: View, ModelLocalizing {
         return parts
     }
 
-    /// Who leads, the longest form first.
-    /// - Parameter leaders: the highest term first.
-    private static func leadership(_ leaders: [NodeState], _ l10n: Localizer) -> [String] {
-        guard let newest = leaders.first else { return [l10n.say("rows.nobodyLeads")] }
-        let stale: [(id: NodeID, term: Term)] = leaders.compactMap { leader in
-            leader.term.flatMap { $0 < newest.term ?? 0 ? (id: leader.id, term: $0) : nil }
-        }
-        if leaders.count > 1, leaders.contains(where: { $0.term == nil }) {
-            return [leaders.map { l10n.say("rows.leads", ["node": $0.id]) }.joined(separator: "; ")]
-        }
-        guard stale.count == leaders.count - 1 else {
-            return [
-                l10n.say(
-                    "grid.leadOneTerm", ["nodes": l10n.list(NodeSet(leaders.prefix(2).map(\.id)))])
-            ]
-        }
-        let leads = l10n.say("rows.leads", ["node": newest.id])
-        guard let other = stale.first else { return [leads] }
-        let others =
-            stale.count == 1
-            ? l10n.forms("grid.staleLeader", ["node": other.id, "term": other.term])
-            : l10n.forms("grid.staleLeaders", ["count": stale.count])
-        return others.map { "\(leads); \($0)" } + [leads]
-    }
 }
 
-/// The badge at the end of the first row: that the clock is paused, or the lesson's page number.
+/// The badge that says that the clock is paused, or which page of a lesson or the tour this is.
 struct PauseBadge: View, ModelLocalizing {
     @Shared var model: Model
 
@@ -151,8 +130,10 @@ struct PauseBadge: View, ModelLocalizing {
 
     private var text: String {
         if let presentation = model.lessonState.presentation { return presentation.pageLabel(l10n) }
-        guard !model.playback.isPlaying, !model.preferences.isExport else { return "" }
-        return say(model.lessonState.isAtTourStart ? "rows.ready" : "status.paused")
+        if let tour = model.lessonState.tour {
+            return say("caption.stop", ["stop": tour.stepIndex + 1, "stops": tour.steps.count])
+        }
+        return model.playback.isPlaying || model.preferences.isExport ? "" : say("status.paused")
     }
 }
 

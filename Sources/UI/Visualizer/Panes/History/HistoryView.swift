@@ -9,6 +9,13 @@ struct HistoryView: View {
     /// The pane's title row, which gets the names of the ladder's lanes.
     let titleRow: Rect?
 
+    /// Local messages belong to the deeper levels of detail.
+    private var l10n: Localizer {
+        var l10n = model.l10n
+        l10n.namesLocalMessages = model.playback.detail > .story
+        return l10n
+    }
+
     /// The maximum number of forecast rows.
     static let maxForecastRows = 6
 
@@ -112,7 +119,7 @@ struct HistoryView: View {
         let term = StyleRole.term(
             model.timeline.roles.highestTerm(at: model.moves(ofRow: number).upperBound))
         pen.put(" \(buffer.glyphs.leftHalf)", 3, term, on: &buffer)
-        let viewModel = EventRowViewModel(row, of: events, model.l10n)
+        let viewModel = EventRowViewModel(row, of: events, l10n)
         if let ladder {
             ladder.render(viewModel, in: pen.take(ladder.lanesWidth), on: &buffer)
             pen.skip(1)
@@ -134,7 +141,7 @@ struct HistoryView: View {
     ) -> String {
         let whole = viewModel.sentence
         guard TextMetrics.width(whole, glyphs: glyphs) > columns else { return whole }
-        return model.l10n.fitting(columns, glyphs, tried: 1) {
+        return l10n.fitting(columns, glyphs, tried: 1) {
             EventNarrator($0).sentence(of: row, in: events)
         }
     }
@@ -168,7 +175,7 @@ struct HistoryView: View {
         }
         guard let forecast else { return }
         // Use shorter forms: a reason such as "n1 and n3 have it" is not true yet in a forecast.
-        var l10n = model.l10n
+        var l10n = l10n
         l10n.brevity = 1
         if forecast.rows.isEmpty {
             let text =

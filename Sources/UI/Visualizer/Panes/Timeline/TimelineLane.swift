@@ -47,11 +47,7 @@ struct TimelineScale {
             factors.append(factors.removeFirst())
         }
         return stride(from: step, to: span, by: step).map { position in
-            guard isTimed else { return (position, "\(position)") }
-            let (whole, rest) = (position / 1_000_000, position / 10_000 % 100)
-            let fraction =
-                rest == 0 ? "" : rest % 10 == 0 ? ".\(rest / 10)" : ".\(rest / 10)\(rest % 10)"
-            return (position, "\(whole)\(fraction)s")
+            (position, isTimed ? "\(position.millionths)s" : "\(position)")
         }
     }
 

@@ -116,8 +116,7 @@ struct TimelineView: ModelLocalizing {
             }
             let forms = l10n.forms("time.termLedBy", ["term": term, "node": leader])
             canvas.fill(" ", x, end, rect.y, style, .solid)
-            let label = canvas.fitting(
-                forms.dropLast(2).map { " " + $0 } + forms.suffix(3), end - x)
+            let label = canvas.fitting(forms.dropLast().map { " " + $0 } + forms.suffix(2), end - x)
             canvas.put(label, x, rect.y, style, [.solid, .bold])
         }
         guard scale.now < scale.last else { return }

@@ -20,6 +20,11 @@ struct WhyView: View, ModelLocalizing {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         var paragraphs = paragraphs
+        // A focused page has only the decision, its comparison and its rule.
+        if model.focusedPage != nil {
+            paragraphs.removeAll { $0.rank > 3 }
+            for index in paragraphs.indices { paragraphs[index].number = nil }
+        }
         // In a few rows, a short sentence stays whole and leaves room for the comparison.
         if rect.height <= 3, let index = model.explainedRowNumber,
             let whole = paragraphs.firstIndex(where: { $0.isRow })
@@ -58,11 +63,9 @@ struct WhyView: View, ModelLocalizing {
         if model.selection.focus == .log, let story = model.entryLine(columns: 400) {
             return result + [WhyParagraph(story, rank: 0)]
         }
-        if viewModel == nil || model.playback.isPlaying && model.selectedRow == nil {
-            let commentary = HeadlineFormatter(l10n).commentary(model.world)
-            result.append(WhyParagraph(commentary, rank: 0, isBold: viewModel != nil))
+        guard let viewModel else {
+            return result + [WhyParagraph(HeadlineFormatter(l10n).commentary(model.world), rank: 0)]
         }
-        guard let viewModel else { return result }
         result.append(WhyParagraph(row: viewModel.sentence, viewModel.style, rank: 1))
         result += viewModel.bugs.map { WhyParagraph(formatter.injectedBug($0), rank: 2) }
         result.append(
