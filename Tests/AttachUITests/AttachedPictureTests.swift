@@ -18,7 +18,7 @@ struct AttachedPictureTests {
     @Test("a denied vote has its reason, and says no in its cell and in History")
     func deniedVote() throws {
         let screen = try AttachedScreen(after: Self.denial)
-        #expect(screen.text.contains("n2 denies n3 its vote"))
+        #expect(screen.text.contains("n2 refuses to vote for n3"))
         #expect(screen.text.contains("n2 has already voted for n1"))
         #expect(screen.text.contains(/no: voted n1 ►/) && screen.text.contains(/yes ►/))
         screen.press("w")

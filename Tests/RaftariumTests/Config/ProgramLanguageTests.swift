@@ -24,7 +24,7 @@ struct ProgramLanguageTests {
             arguments: ["raftarium"],
             environment: ["XDG_CONFIG_HOME": folder.url.path, parts[0]: parts[1]])
         #expect(speech.catalog.say("event.crashed", ["node": "n1"]) == "n1 stürzt ab")
-        #expect(speech.catalog.say("event.thawed", ["node": "n1"]) == "n1 thaws")
+        #expect(speech.catalog.say("event.thawed", ["node": "n1"]) == "n1 is responsive again")
         #expect(speech.problems.count == 1)
         #expect(
             speech.problems.first?.hasSuffix(

@@ -104,7 +104,7 @@ struct LectureTests {
             lecture.expect("to set x to 1")
             for stage in [
                 "it has 1 of 3", "it is in flight to 4 nodes", "of 3 required acknowledgments",
-                "commits entry \(rules == .paper ? 1 : 2)", "r1 put x 1: OK",
+                "commits entry \(rules == .paper ? 1 : 2)", "put x 1: OK",
             ] {
                 lecture.type("s")
                 lecture.expect(stage)

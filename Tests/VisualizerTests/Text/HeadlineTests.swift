@@ -51,7 +51,7 @@ struct HeadlineTests {
                 led + "change n3 r1 r2 transition=explicit\nrun until outgoing == 5\n"
                     + "isolate n3\npropose n3 put x 1\nrun 110ms",
                 "The write x=1 is not committed yet",
-                "it has 1 of 2 new and 1 of 3 old required acknowledgments"
+                "the leader has 1 of 2 acknowledgments from new voters, and 1 of 3 from old ones"
             ),
             (
                 led + "change n3 r1 r2 r4 r5\nrun until voters == 1 and outgoing == 0 within 1s",

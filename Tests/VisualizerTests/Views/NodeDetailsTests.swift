@@ -75,14 +75,14 @@ struct NodeDetailsTests {
             NodeDetailsTests.proposed + "\npropose leader put y 2\npropose leader put z 3")
         func rows() -> [String] { model.story.rows.map { model.viewModel(of: $0).sentence } }
         #expect(
-            rows().filter { $0.contains(/proposed|client asks/) }
+            rows().filter { $0.contains(/a client/) }
                 == ["a client asks n3 to set x to 1", "a client sends 2 commands to n3"])
         // This also holds after stepping back and branching.
         press("S", on: &model)
         press("S", on: &model)
         model.perform("propose n3 put w 4")
         #expect(
-            rows().last { $0.contains(/proposed|client asks/) } == "a client asks n3 to set w to 4")
+            rows().last { $0.contains(/a client/) } == "a client asks n3 to set w to 4")
         model = self.model(
             "cluster nodes=3 seed=3 gc-limit=4 gc-tick=20ms\ncampaign n1\nrun until leader == n1\n"
                 + "isolate n3\nworkload clients=3 puts=100%\nrun 900ms\nworkload off\nheal\n"

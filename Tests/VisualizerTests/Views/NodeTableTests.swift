@@ -172,10 +172,10 @@ struct NodeTableTests {
         model.playback.isPlaying = false
         model.perform("propose n1 put x 1")
         model.perform("crash n1 keep=0")
-        #expect(lines(model).dropFirst(3).contains { $0.contains("entry 2 is lost") })
+        #expect(lines(model).dropFirst(3).contains { $0.contains("lost entry 2") })
         #expect(lines(model)[0].contains("n1 crashes, and the write x=1 is lost"))
         press("s", on: &model)
-        #expect(!lines(model).dropFirst(3).contains { $0.contains("entry 2 is lost") })
+        #expect(!lines(model).dropFirst(3).contains { $0.contains("lost entry 2") })
     }
 
     @Test(

@@ -21,12 +21,24 @@ package struct QuorumFormatter: Localizing {
 
     /// "2 of 3", or the same for each half in joint consensus.
     package func tally(_ nodes: NodeSet, of quorum: Quorum) -> String {
-        func part(_ half: Majority) -> String {
-            let count = min(half.voters.intersection(nodes).count, half.needed)
-            return say("headline.part", ["count": count, "needed": half.needed])
+        guard let old = quorum.outgoing else { return part(nodes, of: quorum.incoming) }
+        return say(
+            "headline.parts",
+            ["new": part(nodes, of: quorum.incoming), "old": part(nodes, of: old)])
+    }
+
+    /// A whole sentence on both halves; nil outside joint consensus.
+    func jointTally(_ nodes: NodeSet, of quorum: Quorum, areVotes: Bool) -> String? {
+        quorum.outgoing.map {
+            say(
+                areVotes ? "headline.jointVotes" : "headline.jointCopies",
+                ["new": part(nodes, of: quorum.incoming), "old": part(nodes, of: $0)])
         }
-        guard let old = quorum.outgoing else { return part(quorum.incoming) }
-        return say("headline.parts", ["new": part(quorum.incoming), "old": part(old)])
+    }
+
+    private func part(_ nodes: NodeSet, of half: Majority) -> String {
+        let count = min(half.voters.intersection(nodes).count, half.needed)
+        return say("headline.part", ["count": count, "needed": half.needed])
     }
 
     /// Says how many voters are needed, in the singular or plural.

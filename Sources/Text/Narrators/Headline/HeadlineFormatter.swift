@@ -244,9 +244,11 @@ package struct HeadlineFormatter: Localizing {
                 "share": QuorumFormatter(l10n).tally(campaign.grants, of: campaign.quorum),
                 "rest": rest,
             ])
+        let joint = QuorumFormatter(l10n).jointTally(
+            campaign.grants, of: campaign.quorum, areVotes: true)
         return headline(
             campaign.isPreVote ? .asksFirst : .campaigns,
-            [("node", campaign.node), ("term", campaign.term), ("votes", votes)])
+            [("node", campaign.node), ("term", campaign.term), ("votes", joint ?? votes)])
     }
 
     private func headline(among rivals: [CampaignProgress]) -> Headline {
@@ -289,6 +291,7 @@ package struct HeadlineFormatter: Localizing {
                 range.count == 1 ? "headline.copies" : "headline.copiesOfFirst",
                 ["share": QuorumFormatter(l10n).tally(nodes, of: quorum)])
             more += clause(next, of: leader)
+            more = QuorumFormatter(l10n).jointTally(nodes, of: quorum, areVotes: false) ?? more
         }
         if let known = backlog.committed {
             more = say(

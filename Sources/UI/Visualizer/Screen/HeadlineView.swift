@@ -16,8 +16,17 @@ struct HeadlineView: View {
         // Leave room for the badge at the end of the first row.
         let badge =
             model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1
-        let headline = HeadlineFormatter(model.l10n).headline(
-            of: model.world, model.history.events, tellsNext: model.playback.revealsNextElection)
+        func current(_ l10n: Localizer) -> Headline {
+            HeadlineFormatter(l10n).headline(
+                of: model.world, model.history.events, tellsNext: model.playback.revealsNextElection
+            )
+        }
+        var headline = current(model.l10n)
+        if !headline.isViolation, TextMetrics.width(headline.more) > rect.width - 2 {
+            headline.more = model.l10n.fitting(rect.width - 2, buffer.glyphs, tried: 1) {
+                current($0).more
+            }
+        }
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text
         var lines = [headline.text, headline.more]
         if headline.isViolation, model.world.source.appearance.wrapsFindings, rect.height > 1 {
