@@ -56,7 +56,7 @@ type zzStep struct {
 	report zzprotocol.Store
 	outbox []zzEnvelope
 	// Send fails for node N if bit N is set.
-	unreachable uint64
+	unreachable int
 	// The snapshot that PeerStorage has handed out, and how often it was asked for one.
 	snapshot         *zzSnapshot
 	snapshotRequests int

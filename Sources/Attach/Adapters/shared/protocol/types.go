@@ -32,28 +32,34 @@ type Point struct {
 
 // Request is one line from Raftarium.
 type Request struct {
-	Do             string
-	Node           int
-	Draw           int64
-	Nodes          int
-	Base           int
-	SnapshotEvery  int
-	Strict         bool
-	From           int
-	Data           []byte
-	Call, Reply    int64
-	More           bool
-	Command        int64
-	Point          string
-	Trace, Last    bool
-	Brief          bool
-	Op, Key, Value string
-	Writes         int
-	Unreachable    uint64 // bit N stands for node N
+	Do            string `json:"do"`
+	Node          int    `json:"node"`
+	Draw          int64  `json:"draw"`
+	Nodes         int    `json:"nodes"`
+	Base          int    `json:"base"`
+	SnapshotEvery int    `json:"snapshotEvery"`
+	Strict        bool   `json:"strict"`
+	From          int    `json:"from"`
+	Data          []byte `json:"data"`
+	Call          int64  `json:"call"`
+	Reply         int64  `json:"reply"`
+	More          bool   `json:"more"`
+	Command       int64  `json:"command"`
+	Point         string `json:"point"`
+	Trace         bool   `json:"trace"`
+	Last          bool   `json:"last"`
+	Brief         bool   `json:"brief"`
+	Op            string `json:"op"`
+	Key           string `json:"key"`
+	Value         string `json:"value"`
+	Writes        int    `json:"writes"`
+	Unreachable   int    `json:"unreachable"` // bit N stands for node N
 
 	// The cluster's options for the library. Zero stands for the default.
-	MaxInflight, MaxMessageBytes int
-	PreVote, CheckQuorum         bool
+	MaxInflight     int  `json:"max-inflight"`
+	MaxMessageBytes int  `json:"max-message-bytes"`
+	PreVote         bool `json:"pre-vote"`
+	CheckQuorum     bool `json:"check-quorum"`
 }
 
 // Number is an optional number. Its zero value is unknown.
