@@ -73,20 +73,25 @@ func (n *zzNode) handle(request *zzprotocol.Request, answer *zzprotocol.Answer) 
 
 func zzKnown(value uint64) zzprotocol.Number { return zzprotocol.Known(int64(value)) }
 
+// zzDescribeStatus returns a node's state without its log.
+func zzDescribeStatus(raft zzRaft, nodes int) *zzprotocol.State {
+	role, hard := raft.status()
+	state := &zzprotocol.State{Role: role, Term: int64(hard.term), Vote: zzKnown(hard.vote), Commit: zzKnown(hard.commit)}
+	if role == "leader" {
+		state.Match, state.Next = raft.progress(nodes)
+	}
+	return state
+}
+
 func (n *zzNode) describe() *zzprotocol.State {
-	role, state := n.raft.status()
-	result := &zzprotocol.State{Role: role, Term: int64(state.term), Vote: zzKnown(state.vote)}
+	result := zzDescribeStatus(n.raft, len(n.disk.members))
 	if zzStage == "elections" { // Votes don't have to depend on the log yet.
-		return result
+		return &zzprotocol.State{Role: result.Role, Term: result.Term, Vote: result.Vote}
 	}
 	count := len(n.disk.log)
 	numbers := make([]int64, 2*count)
 	for i, entry := range n.disk.log {
 		numbers[i], numbers[count+i] = int64(entry.term), entry.command()
-	}
-	result.Commit = zzKnown(state.commit)
-	if role == "leader" {
-		result.Match, result.Next = n.raft.progress(len(n.disk.members))
 	}
 	result.Log = &zzprotocol.Log{
 		Base: int64(n.disk.base.index), BaseTerm: zzKnown(n.disk.base.term),

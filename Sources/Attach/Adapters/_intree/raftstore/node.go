@@ -11,7 +11,6 @@ import (
 	zzmessage "raftarium/lab/kv/raftstore/message"
 	zzsnap "raftarium/lab/kv/raftstore/snap"
 	zzengine "raftarium/lab/kv/util/engine_util"
-	zzworker "raftarium/lab/kv/util/worker"
 	zzmetapb "raftarium/lab/proto/pkg/metapb"
 	zzprotocol "raftarium/shared/protocol"
 )
@@ -207,6 +206,3 @@ func zzMust(err error) {
 		panic(err)
 	}
 }
-
-// zzTask is what a background worker gets.
-type zzTask = zzworker.Task

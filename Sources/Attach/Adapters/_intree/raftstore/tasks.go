@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	zzrunner "raftarium/lab/kv/raftstore/runner"
+	zzworker "raftarium/lab/kv/util/worker"
 	zzpb "raftarium/pb"
 	zzprotocol "raftarium/shared/protocol"
 )
 
 type zzTasks struct {
-	regionQueue, gcQueue, ignored chan zzTask
-	regionTasks, gcTasks          []zzTask
+	regionQueue, gcQueue, ignored chan zzworker.Task
+	regionTasks, gcTasks          []zzworker.Task
 	regionWorker                  *zzThread // nil until its first task
 	blockedAt                     []string  // where the region worker waits, if it does
 	blockedSteps                  int       // for how long another task has waited behind it
@@ -20,7 +21,8 @@ type zzTasks struct {
 
 func zzNewTasks() zzTasks {
 	return zzTasks{
-		regionQueue: make(chan zzTask, 128), gcQueue: make(chan zzTask, 128), ignored: make(chan zzTask, 128),
+		regionQueue: make(chan zzworker.Task, 128), gcQueue: make(chan zzworker.Task, 128),
+		ignored: make(chan zzworker.Task, 128),
 	}
 }
 
@@ -59,7 +61,7 @@ func (n *zzNode) hasSnapshotToApply() bool {
 	return n.regionWorker.isBusy()
 }
 
-func zzTaskName(task zzTask) string {
+func zzTaskName(task zzworker.Task) string {
 	switch task.(type) {
 	case *zzrunner.RegionTaskGen:
 		return "generate"

@@ -9,18 +9,9 @@ import (
 
 // ZZStatus returns a node's state without its log, its last index, and what it has handed over.
 func ZZStatus(node *RawNode, nodes int) (state *zzprotocol.State, last, applied uint64) {
-	n := zzRawNode{node: node}
-	role, hard := n.status()
-	state = &zzprotocol.State{
-		Role: role, Term: int64(hard.term), Vote: zzKnown(hard.vote), Commit: zzKnown(hard.commit),
-	}
-	if role == "leader" {
-		state.Match, state.Next = n.progress(nodes)
-	}
-	return state, n.lastIndex(), node.Raft.RaftLog.applied
+	raftLog := node.Raft.RaftLog
+	return zzDescribeStatus(zzRawNode{node: node}, nodes), raftLog.LastIndex(), raftLog.applied
 }
-
-func (n zzRawNode) lastIndex() uint64 { return n.node.Raft.RaftLog.LastIndex() }
 
 // ZZOnReady sees each Ready that the raftstore takes.
 var ZZOnReady func(Ready)

@@ -98,7 +98,7 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 
 func (c *calmRun) profile(isIncomplete bool) *profile {
 	p := &profile{Points: append(monitor.Points(), c.changes.all()...), HidesNoOps: c.hidesNoOps()}
-	c.signs.compacts = c.signs.compacts || c.states.log.hasSeenCompaction()
+	c.signs.compacts = c.signs.compacts || c.states.log.hasShrunk
 	c.signs.conclude(p, c.lab.hasSnapshots())
 	unknowns := append(c.states.conclude(p), c.messages.conclude(p)...)
 	hopeless := append(c.anyStates.conclude(new(profile)), c.anyMessages.conclude(new(profile))...)
@@ -128,24 +128,19 @@ const stoppedEarlyNote = "Your code failed in the calm run that verifies where i
 
 // elect changes the leader a few times, so that terms differ from indexes and node numbers.
 func (c *calmRun) elect() bool {
-	if !c.runUntil(patience, func() bool { return c.leader() != nil }) {
-		return false
-	}
-	return c.settle() && c.changeLeader() && c.changeLeader()
+	return c.awaitLeader() && c.settle() && c.changeLeader() && c.changeLeader()
 }
 
 func (c *calmRun) replicate() bool { return c.commit(5) && c.changeLeader() && c.commit(2) }
 
 // overwrite lets a new leader replace several entries of the old leader with one.
 func (c *calmRun) overwrite() bool {
-	old := c.leader().server.id
-	c.isolated = old
+	old := c.leader()
+	c.isolated = old.server.id
 	for range 3 {
-		c.commands++
-		c.ask(protocol.Request{Do: "propose", Node: old, Command: c.commands})
+		c.propose(old)
 	}
-	isElected := c.runUntil(patience, func() bool { return c.leader() != nil })
-	return isElected && c.commit(1) && c.reconnect() && c.lab.hasSnapshots()
+	return c.awaitLeader() && c.commit(1) && c.reconnect() && c.lab.hasSnapshots()
 }
 
 // compact takes snapshots at different indexes, none of which is the last.
@@ -159,7 +154,7 @@ func (c *calmRun) compact() bool {
 		if !c.commit(1) {
 			return false
 		}
-		if !c.signs.compacts && !c.states.log.hasSeenCompaction() {
+		if !c.signs.compacts && !c.states.log.hasShrunk {
 			return false
 		}
 	}
@@ -198,7 +193,16 @@ func (c *calmRun) takeSnapshot(id int, lag int64) {
 
 func (c *calmRun) changeLeader() bool {
 	c.isolated = c.leader().server.id
-	return c.runUntil(patience, func() bool { return c.leader() != nil }) && c.reconnect()
+	return c.awaitLeader() && c.reconnect()
+}
+
+func (c *calmRun) awaitLeader() bool {
+	return c.runUntil(patience, func() bool { return c.leader() != nil })
+}
+
+func (c *calmRun) propose(n *node) *protocol.Answer {
+	c.commands++
+	return c.ask(protocol.Request{Do: "propose", Node: n.server.id, Command: c.commands})
 }
 
 func (c *calmRun) reconnect() bool {
@@ -214,10 +218,8 @@ func (c *calmRun) commit(count int) bool {
 		if leader == nil {
 			return false
 		}
-		c.commands++
-		request := protocol.Request{Do: "propose", Node: leader.server.id, Command: c.commands}
 		// If Start blocks, it fills in this answer later.
-		answer := c.ask(request)
+		answer := c.propose(leader)
 		isAccepted := func() bool { return answer.Accepted.IsKnown }
 		if !isAccepted() && !c.runUntil(time.Second, isAccepted) {
 			return false

@@ -96,8 +96,6 @@ func (g *logGuesses) beginCompaction() {
 
 var snapshotTermName = spelled(`(includ|snap|base|compact|ss).*term`)
 
-func (g *logGuesses) hasSeenCompaction() bool { return g.hasShrunk }
-
 // check looks at a node that has applied its whole log.
 func (g *logGuesses) check(n *node, terms map[int64]int64) {
 	explains := func(layout *logLayout) bool {

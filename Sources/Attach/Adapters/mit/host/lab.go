@@ -32,15 +32,6 @@ type server struct {
 	node            *node // nil while it is down
 }
 
-func newLab(t *testing.T, makeRaft any) *lab {
-	return &lab{
-		t:        t,
-		makeRaft: reflect.ValueOf(makeRaft),
-		profile:  new(profile),
-		servers:  map[int]*server{},
-	}
-}
-
 func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {
 	if request.Do == "start" {
 		l.servers[request.Node] = &server{

@@ -8,6 +8,7 @@ package host
 
 import (
 	"os"
+	"reflect"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
@@ -21,8 +22,10 @@ func Main(makeRaft any, fields map[string]string, year int) {
 	runtime.GOMAXPROCS(1)
 	// Only a test can create a synctest bubble.
 	run := func(t *testing.T) {
-		lab := newLab(t, makeRaft)
-		lab.year = testerYear(year)
+		lab := &lab{
+			t: t, makeRaft: reflect.ValueOf(makeRaft), year: testerYear(year),
+			profile: new(profile), servers: map[int]*server{},
+		}
 		if os.Getenv(studyVariable) != "" {
 			study(lab, fields)
 		} else {

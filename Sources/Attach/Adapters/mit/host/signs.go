@@ -54,9 +54,7 @@ func (s *signs) conclude(p *profile, hasSnapshots bool) {
 func (c *calmRun) provokeSigns() {
 	c.isolated, c.isGuessing = 0, false
 	for range 3 {
-		c.commands++
-		node := cmp.Or(c.leader(), c.node(1))
-		c.ask(protocol.Request{Do: "propose", Node: node.server.id, Command: c.commands})
+		c.propose(cmp.Or(c.leader(), c.node(1)))
 	}
 	c.runUntil(time.Second, func() bool { return false })
 	for id := 1; id <= calmNodes; id++ {

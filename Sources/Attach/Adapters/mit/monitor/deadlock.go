@@ -16,7 +16,7 @@ import (
 type goroutine struct {
 	state        string // such as "chan send"
 	waitsForLock bool
-	frames       []frame
+	frames       []protocol.Frame
 }
 
 var (
@@ -33,7 +33,7 @@ func (m *Monitor) Deadlock(method string) protocol.Problem {
 	defer guard.Unlock()
 	if !m.raftLock.isHeld() {
 		for _, g := range goroutines {
-			if strings.HasSuffix(g.frames[len(g.frames)-1].function, "."+method) {
+			if strings.HasSuffix(g.frames[len(g.frames)-1].Function, "."+method) {
 				problem.Message += ": it is blocked in " + g.operation()
 				problem.Where = innermostLines(g.frames)
 				break
@@ -46,7 +46,7 @@ func (m *Monitor) Deadlock(method string) protocol.Problem {
 	problem.Where = taken.lines()
 	if holder := findHolder(goroutines, taken.frames()); holder != nil {
 		problem.Message += fmt.Sprintf(", and %s is blocked in %s",
-			holder.frames[0].line, holder.operation())
+			holder.frames[0].Line, holder.operation())
 		problem.Where = append(problem.Where[:1], innermostLines(holder.frames)...)
 	}
 	return problem
@@ -65,7 +65,7 @@ func (g *goroutine) operation() string {
 }
 
 // findHolder returns the goroutine that has gone on from where the lock was taken, if there is one.
-func findHolder(goroutines []goroutine, taken []frame) (holder *goroutine) {
+func findHolder(goroutines []goroutine, taken []protocol.Frame) (holder *goroutine) {
 	best := 0
 	for i, g := range goroutines {
 		if g.state == "sleep" || slices.Equal(g.frames, taken) {
@@ -73,7 +73,7 @@ func findHolder(goroutines []goroutine, taken []frame) (holder *goroutine) {
 		}
 		score := 0
 		for depth := 1; depth <= min(len(g.frames), len(taken)); depth++ {
-			if g.frames[len(g.frames)-depth].function != taken[len(taken)-depth].function {
+			if g.frames[len(g.frames)-depth].Function != taken[len(taken)-depth].Function {
 				break
 			}
 			score += 2
@@ -104,7 +104,7 @@ func goroutinesInBubble() (goroutines []goroutine) {
 		}
 		for _, call := range callLines.FindAllStringSubmatch(calls, -1) {
 			if line, ok := protocol.UserFile(call[2]); ok {
-				g.frames = append(g.frames, frame{call[1], line})
+				g.frames = append(g.frames, protocol.Frame{Function: call[1], Line: line})
 			}
 		}
 		if len(g.frames) > 0 {
@@ -112,7 +112,7 @@ func goroutinesInBubble() (goroutines []goroutine) {
 		}
 	}
 	slices.SortStableFunc(goroutines, func(a, b goroutine) int {
-		return strings.Compare(a.frames[0].line, b.frames[0].line)
+		return strings.Compare(a.frames[0].Line, b.frames[0].Line)
 	})
 	return goroutines
 }

@@ -74,7 +74,8 @@ func (e *encoder) binary(name string, value []byte) {
 }
 
 // reflected writes a rare value with encoding/json.
-func (e *encoder) reflected(value interface{}) {
+func (e *encoder) reflected(name string, value interface{}) {
+	e.key(name)
 	encoded, _ := json.Marshal(value)
 	e.bytes = append(e.bytes, encoded...)
 }
@@ -157,23 +158,18 @@ func (e *encoder) effects(answer *Answer) {
 		e.close(']')
 	}
 	if len(answer.Problems) > 0 {
-		e.key("problems")
-		e.reflected(answer.Problems)
+		e.reflected("problems", answer.Problems)
 	}
 	if len(answer.Paused) > 0 {
-		e.key("paused")
-		e.reflected(answer.Paused)
+		e.reflected("paused", answer.Paused)
 	}
 	if answer.Store != nil {
-		e.key("store")
-		e.reflected(answer.Store)
+		e.reflected("store", answer.Store)
 	}
 	if answer.trace != nil {
-		e.key("trace")
-		e.reflected(answer.trace)
+		e.reflected("trace", answer.trace)
 	}
 	if answer.Error != "" {
-		e.key("abort")
-		e.reflected(answer.Error)
+		e.reflected("abort", answer.Error)
 	}
 }

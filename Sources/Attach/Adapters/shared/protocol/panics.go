@@ -43,18 +43,34 @@ func describe(value interface{}) string {
 	return text
 }
 
-// Where returns the innermost lines of the user's Raft package on this goroutine's stack.
-func Where() (lines []string) {
-	counters := make([]uintptr, 64)
-	frames := runtime.CallersFrames(counters[:runtime.Callers(2, counters)])
-	for more := true; more && len(lines) < 4; {
-		var frame runtime.Frame
-		frame, more = frames.Next()
-		if name, ok := UserFile(frame.File); ok {
-			lines = append(lines, fmt.Sprint(name, ":", frame.Line))
+// A Frame is a call in the user's code.
+type Frame struct{ Function, Line string }
+
+// UserFrames returns the user's part of a stack, innermost first.
+func UserFrames(counters []uintptr) (frames []Frame) {
+	all := runtime.CallersFrames(counters)
+	for more := true; more; {
+		var call runtime.Frame
+		call, more = all.Next()
+		if name, ok := UserFile(call.File); ok {
+			frames = append(frames, Frame{call.Function, fmt.Sprint(name, ":", call.Line)})
 		}
 	}
+	return frames
+}
+
+// Lines returns the lines of the innermost frames.
+func Lines(frames []Frame, limit int) (lines []string) {
+	for i := 0; i < len(frames) && i < limit; i++ {
+		lines = append(lines, frames[i].Line)
+	}
 	return lines
+}
+
+// Where returns the innermost lines of the user's Raft package on this goroutine's stack.
+func Where() []string {
+	counters := make([]uintptr, 64)
+	return Lines(UserFrames(counters[:runtime.Callers(2, counters)]), 4)
 }
 
 // UserFile returns a path relative to the user's Raft package, if the file is the user's.

@@ -86,7 +86,7 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 		if request.Do == "hello" {
 			greeting := greet()
 			greeting.Protocol, greeting.Parallel, greeting.Trace = 1, true, Tracer != nil
-			out.reflected(greeting)
+			out.bytes, _ = json.Marshal(greeting)
 		} else {
 			if request.Do == "start" || request.Do == "restart" || request.Do == "crash" {
 				delete(lastStates, request.Node)
