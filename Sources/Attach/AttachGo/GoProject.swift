@@ -18,7 +18,7 @@ package struct GoAdapter {
 package struct GoProject: Sendable {
     /// The folder of the Raft package.
     package let folder: String
-    package private(set) var kind: GoKind
+    package internal(set) var kind: GoKind
     /// The value of `--stage`.
     package var requestedStage: Stage?
     /// Variables to set for the `go` command, such as another `PATH`.
@@ -41,15 +41,8 @@ package struct GoProject: Sendable {
         guard let kind = GoKind.all.first(where: { $0.recognizes(source) }) else { return nil }
         // A link may lead into a checkout, or from a checkout to a solution that is kept elsewhere.
         let resolved = path.resolvedPath ?? path
-        (folder, self.kind) = (
-            [resolved, path].first(where: source.fitsCheckout) ?? resolved, kind
-        )
-    }
-
-    func with(_ kind: GoKind) -> GoProject {
-        var project = self
-        project.kind = kind
-        return project
+        folder = [resolved, path].first(where: source.fitsCheckout) ?? resolved
+        self.kind = kind
     }
 
     /// Searches breadth first, and gives up on a folder that is as large as a whole disk.
@@ -103,38 +96,30 @@ package struct GoProject: Sendable {
         let path = scratch.path.resolvedPath ?? scratch.path
         var go = try GoToolchain(
             in: folder, scratch: path, requiring: kind.minimumVersion, variables: environment)
-        try go.substitute(substitutes, scratch: path)
+        try go.substitute(substitutes, as: "substitute")
         var plain = try overlay(for: go)
         plain.requestedStage = requestedStage ?? .elections
         // The user may edit the files before the traced adapter is built.
         let (raft, texts) = (plain.raft, plain.solutionTexts)
         let instrumented =
             kind.hasPausePoints
-            ? try plain.instrumented(texts, pauses: true, traces: false, using: go, in: path) : nil
+            ? try plain.instrumented(texts, pauses: true, traces: false, using: go) : nil
         var firstErrors: String?
         for (start, hasPoints) in (instrumented.map { [($0, true)] } ?? []) + [(plain, false)] {
             var overlay = start
             try kind.addAdapter(&overlay, fields)
             // Some loggers have a `Fatal` with other parameters.
             for trapsExits in [true, false] {
-                guard let errors = try compile(overlay, trapsExits: trapsExits, with: go, in: path)
-                else {
+                guard let errors = try compile(overlay, trapsExits: trapsExits, with: go) else {
                     WorkingFolder.create(at: path + "/work", like: raft.folder)
                     return GoAdapter(
                         command: [path + "/adapter"], sourceFolder: plain.sourceFolder,
                         temporaryFolder: scratch,
                         lacksPausePoints: kind.hasPausePoints && !hasPoints
                     ) { [go] () throws(GoError) in
-                        try buildTraced(trapsExits: trapsExits, with: go, in: path) {
-                            failures throws(GoError) in
-                            guard
-                                var traced = try plain.instrumented(
-                                    texts, pauses: hasPoints, traces: true, failures: failures,
-                                    using: go, in: path)
-                            else { return nil }
-                            try kind.addAdapter(&traced, fields)
-                            return traced
-                        }
+                        try buildTraced(
+                            plain, texts, fields, pauses: hasPoints, trapsExits: trapsExits,
+                            with: go)
                     }
                 }
                 // Without the overlay, the errors are exactly those of the user's own build.
@@ -154,16 +139,17 @@ package struct GoProject: Sendable {
 
     /// Shows the compiler's errors to the instrumenter, until it has left out what causes them.
     private func buildTraced(
-        trapsExits: Bool, with go: GoToolchain, in path: String,
-        overlay: (_ failures: [String]) throws(GoError) -> GoOverlay?
+        _ plain: GoOverlay, _ texts: [String: String], _ fields: [String: String], pauses: Bool,
+        trapsExits: Bool, with go: GoToolchain
     ) throws(GoError) -> (command: [String], map: SourceMap?) {
         var failures: [String] = []
-        while let traced = try overlay(failures),
-            failures.count(where: { $0 == failures.last }) < 3, failures.count < 20
+        while failures.count(where: { $0 == failures.last }) < 3, failures.count < 20,
+            var traced = try plain.instrumented(
+                texts, pauses: pauses, traces: true, failures: failures, using: go)
         {
-            let errors = try compile(
-                traced, as: "traced", trapsExits: trapsExits, with: go, in: path)
-            guard let errors else { return ([path + "/traced"], traced.sourceMap) }
+            try kind.addAdapter(&traced, fields)
+            let errors = try compile(traced, as: "traced", trapsExits: trapsExits, with: go)
+            guard let errors else { return ([go.scratch + "/traced"], traced.sourceMap) }
             failures.append(errors)
         }
         throw .incompatible(output: failures.last ?? "")
@@ -184,30 +170,14 @@ package struct GoProject: Sendable {
 
     /// - Returns: Go's messages if the build fails.
     private func compile(
-        _ adapter: GoOverlay, as name: String = "adapter", trapsExits: Bool, with go: GoToolchain,
-        in scratch: String
+        _ adapter: GoOverlay, as name: String = "adapter", trapsExits: Bool, with go: GoToolchain
     ) throws(GoError) -> String? {
-        var overlay = adapter
+        var (overlay, go) = (adapter, go)
         overlay.instrument(trapsExits: trapsExits)
-        var copies = go.substitutes
-        for (number, (path, text)) in overlay.files.enumerated() {
-            copies[path] = "\(scratch)/\(number).overlay"
-            try text.write(toScratchFile: "\(scratch)/\(number).overlay")
-        }
-        let json = (try? JSONEncoder().encode(["Replace": copies])) ?? Data()
-        try String(decoding: json, as: UTF8.self).write(toScratchFile: scratch + "/overlay.json")
-        let errors = try go.build([
-            "-overlay", scratch + "/overlay.json", "-ldflags=-w", "-o", scratch + "/" + name,
-            overlay.importPath(of: "main", from: overlay.raft.folder),
-        ])
-        return errors.map { errors in
-            // Go may name a copy, and by a relative path.
-            errors.split(separator: "\n").map { line in
-                let name = String(line.prefix { $0 != ":" })
-                let copy = copies.first { !$0.value.isEmpty && $0.value.fileName == name.fileName }
-                return (copy?.key ?? name) + line.dropFirst(name.count)
-            }.joined(separator: "\n")
-        }
+        try go.substitute(overlay.files, as: "overlay")
+        let main = overlay.importPath(of: "main", from: overlay.raft.folder)
+        let errors = try go.build(["-ldflags=-w", "-o", go.scratch + "/" + name, main])
+        return errors?.split(separator: "\n").map(go.restoringPath).joined(separator: "\n")
     }
 
     private static func classify(_ output: String) -> GoError {

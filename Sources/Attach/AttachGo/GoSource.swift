@@ -134,15 +134,13 @@ extension String {
 
     /// The absolute path of an existing file, in which only the last component may be a link.
     var resolvingParent: String {
-        let name = split(separator: "/").last ?? "."
-        guard name != ".", name != "..", let parent = parentOfLastComponent.resolvedPath else {
+        let parts = split(separator: "/")
+        let name = parts.last ?? "."
+        let folder = (hasPrefix("/") ? "/" : "./") + parts.dropLast().joined(separator: "/")
+        guard name != ".", name != "..", let parent = folder.resolvedPath else {
             return resolvedPath ?? self
         }
         return (parent == "/" ? "" : parent) + "/" + name
-    }
-
-    private var parentOfLastComponent: String {
-        (hasPrefix("/") ? "/" : "./") + split(separator: "/").dropLast().joined(separator: "/")
     }
 
     /// The absolute path without symbolic links; nil if there is no such file.

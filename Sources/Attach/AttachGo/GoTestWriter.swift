@@ -78,7 +78,7 @@ package struct GoTestWriter {
 
     /// "TwoLeaders" for `two_leaders_test.go`.
     private static func name(ofFile path: String) -> String {
-        let file = (path.split(separator: "/").last ?? "").prefix { $0 != "." }
+        let file = path.fileName.prefix { $0 != "." }
         return file.split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }
             .filter { $0 != "test" && $0 != "raftarium" }
             .map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()

@@ -4,19 +4,20 @@ import Platform
 /// The user's own `go` command, with the user's own settings, as it runs in one folder.
 struct GoToolchain {
     let version: GoVersion
+    /// A folder for everything that Go writes, except its caches.
+    let scratch: String
     /// The file that Go reads in place of each of these; an empty path if it is to see none.
-    private(set) var substitutes: [String: String] = [:]
+    private var substitutes: [String: String] = [:]
     private let folder: String
     private var environment: [String: String]
     /// Flags for every command that loads packages.
     private var flags = ["-buildvcs=false", "-trimpath=false"]
 
-    /// - Parameter scratch: a folder for everything that Go writes, except its caches.
     init(
         in folder: String, scratch: String, requiring required: GoVersion,
         variables: [String: String]
     ) throws(GoError) {
-        self.folder = folder
+        (self.folder, self.scratch) = (folder, scratch)
         environment = variables.merging(["GOTMPDIR": scratch]) { $1 }
         // The folder matters, because its go.mod may select another release.
         let result = try GoToolchain.run(["version"], in: folder, environment)
@@ -26,11 +27,11 @@ struct GoToolchain {
         }
         guard version >= required else { throw .oldGo(found: version, required: required) }
         self.version = version
-        try protectModuleFiles(scratch: scratch)
+        try protectModuleFiles()
     }
 
     /// Selects GOPATH mode if there is no module, and otherwise keeps Go from updating it.
-    private mutating func protectModuleFiles(scratch: String) throws(GoError) {
+    private mutating func protectModuleFiles() throws(GoError) {
         let settings = try GoToolchain.run(["env", "GOMOD", "GOFLAGS"], in: folder, environment)
             .output.split(separator: "\n", omittingEmptySubsequences: false)
         guard settings.count > 1 else { return }
@@ -38,13 +39,9 @@ struct GoToolchain {
             environment["GO111MODULE"] = "off"
             try addCheckoutToGoPath()
         } else if settings[1].contains("-mod=mod"), !settings[1].contains("-modfile") {
-            for name in ["/go.mod", "/go.sum"] {
-                let path = String(settings[0]).parentFolder + name
-                guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
-                    continue
-                }
-                try text.write(toScratchFile: scratch + name)
-            }
+            let module = GoSource(
+                folder: String(settings[0]).parentFolder, names: ["go.mod", "go.sum"])
+            for (name, text) in module.files { _ = try write(text, to: name) }
             flags.append("-modfile=\(scratch)/go.mod")
         }
     }
@@ -78,16 +75,34 @@ struct GoToolchain {
     }
 
     /// Makes all later commands see other text in some files, or no file for nil.
-    mutating func substitute(_ texts: [String: String?], scratch: String) throws(GoError) {
+    mutating func substitute(_ texts: [String: String?], as name: String) throws(GoError) {
         guard !texts.isEmpty else { return }
         for (number, (path, text)) in texts.enumerated() {
-            substitutes[path] = text == nil ? "" : "\(scratch)/\(number).substitute"
-            try text?.write(toScratchFile: "\(scratch)/\(number).substitute")
+            substitutes[path] = if let text { try write(text, to: "\(number).\(name)") } else { "" }
         }
-        let json = (try? JSONEncoder().encode(["Replace": substitutes])) ?? Data()
-        try String(decoding: json, as: UTF8.self).write(
-            toScratchFile: scratch + "/substitutes.json")
-        flags.append("-overlay=\(scratch)/substitutes.json")
+        // Go uses the last of these flags.
+        flags.append("-overlay=" + (try write(json: ["Replace": substitutes], to: name + ".json")))
+    }
+
+    /// Go may name a substitute in its messages, and by a relative path.
+    func restoringPath(in line: Substring) -> String {
+        let name = String(line.prefix { $0 != ":" })
+        let copy = substitutes.first { !$0.value.isEmpty && $0.value.fileName == name.fileName }
+        return (copy?.key ?? name) + line.dropFirst(name.count)
+    }
+
+    /// Writes a file in the scratch folder, and returns its path.
+    func write(_ text: String, to name: String) throws(GoError) -> String {
+        let path = scratch + "/" + name
+        do { try text.write(toFile: path, atomically: false, encoding: .utf8) } catch {
+            throw .system(LaunchError(path: path, code: errno))
+        }
+        return path
+    }
+
+    func write(json value: some Encodable, to name: String) throws(GoError) -> String {
+        let json = (try? JSONEncoder().encode(value)) ?? Data()
+        return try write(String(decoding: json, as: UTF8.self), to: name)
     }
 
     /// The package in the folder and all that it imports, except the standard library.
@@ -130,9 +145,7 @@ struct GoToolchain {
 
     private static func run(
         _ arguments: [String], in folder: String, _ environment: [String: String]
-    )
-        throws(GoError) -> (code: Int32, output: String, errors: String)
-    {
+    ) throws(GoError) -> (code: Int32, output: String, errors: String) {
         do {
             return try ChildProcess.run(["go"] + arguments, in: folder, environment: environment)
         } catch { throw .system(error) }
@@ -165,12 +178,4 @@ struct GoPackage {
     var isImportable: Bool { !importPath.hasPrefix("_/") }
 
     var source: GoSource { GoSource(folder: folder, names: fileNames) }
-}
-
-extension String {
-    func write(toScratchFile path: String) throws(GoError) {
-        do { try write(toFile: path, atomically: false, encoding: .utf8) } catch {
-            throw .system(LaunchError(path: path, code: errno))
-        }
-    }
 }

@@ -26,20 +26,16 @@ extension GoOverlay {
     /// - Returns: nil if the files cannot be instrumented, for example because they do not parse.
     func instrumented(
         _ texts: [String: String], pauses: Bool, traces: Bool, failures: [String] = [],
-        using go: GoToolchain,
-        in scratch: String
+        using go: GoToolchain
     ) throws(GoError) -> GoOverlay? {
         var program: [String] = []
         for path in AdapterFiles.paths(in: "instrument") {
-            let copy = "\(scratch)/instrument_\(path.fileName)"
-            try AdapterFiles.text(path).write(toScratchFile: copy)
-            program.append(copy)
+            program.append(try go.write(AdapterFiles.text(path), to: "instrument_" + path.fileName))
         }
         let job = Job(
             folder: sourceFolder, files: texts, pauses: pauses, traces: traces, failures: failures)
-        try String(decoding: (try? JSONEncoder().encode(job)) ?? Data(), as: UTF8.self)
-            .write(toScratchFile: scratch + "/job.json")
-        guard let output = try go.run(program: program, arguments: [scratch + "/job.json"]),
+        let input = try go.write(json: job, to: "job.json")
+        guard let output = try go.run(program: program, arguments: [input]),
             let result = try? JSONDecoder().decode(Instrumented.self, from: Data(output.utf8))
         else { return nil }
         var overlay = self
@@ -53,8 +49,7 @@ extension GoOverlay {
         overlay.sourceMap = result.map
         overlay.add(
             text: "package trace\n\nconst table = \(table)\n", named: "table.go",
-            toPackage: "shared/trace"
-        )
+            toPackage: "shared/trace")
         for package in localPackages {
             if let hook = result.hooks?[package.folder] {
                 overlay.add(text: hook, named: "trace.go", to: package)

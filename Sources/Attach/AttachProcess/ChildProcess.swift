@@ -94,11 +94,8 @@ package final class ChildProcess {
                 if texts[index].appendRead(from: streams[index].fd) == 0 { streams[index].fd = -1 }
             }
         }
-        let (output, errors) = (texts[0], texts[1])
-        return (
-            child.wait(), String(decoding: output, as: UTF8.self),
-            String(decoding: errors, as: UTF8.self)
-        )
+        let printed = texts.map { String(decoding: $0, as: UTF8.self) }
+        return (child.wait(), printed[0], printed[1])
     }
 
     /// Sends a signal to the program and to everything that it started.
@@ -155,16 +152,14 @@ package final class TemporaryFolder {
             .first { !$0.isEmpty }
         var template = Array(
             ((parent ?? "/tmp") + "/raftarium-" + String(repeating: "X", count: 6)).utf8CString)
-        guard
-            let created = template.withUnsafeMutableBufferPointer({ buffer in
-                buffer.baseAddress.flatMap { mkdtemp($0) }.map { String(cString: $0) }
-            })
-        else { throw LaunchError(path: parent ?? "/tmp", code: errno) }
-        path = created
+        guard mkdtemp(&template) != nil else {
+            throw LaunchError(path: parent ?? "/tmp", code: errno)
+        }
+        path = String(decoding: template.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self)
         ChildProcess.spawning.lock()
         defer { ChildProcess.spawning.unlock() }
         // A compiler that is being killed at the same moment may still create a file.
-        janitor = try Janitor(running: #"rm -rf "$0" || { sleep 1; rm -rf "$0"; }"#, created)
+        janitor = try Janitor(running: #"rm -rf "$0" || { sleep 1; rm -rf "$0"; }"#, path)
     }
 }
 

@@ -12,11 +12,8 @@ struct GoStackTraces {
     func problem(in text: String, exitCode: Int32, wasKilled: Bool) -> NodeProblem {
         let lines = text.split(separator: "\n")
         if wasKilled { return NodeProblem(.exit, message: GoStackTraces.killed) }
-        let prefixes = ["panic: ", "fatal error: "]
-        guard
-            let start = lines.firstIndex(where: { line in prefixes.contains(where: line.hasPrefix) }
-            )
-        else {
+        let start = lines.firstIndex { $0.hasPrefix("panic: ") || $0.hasPrefix("fatal error: ") }
+        guard let start else {
             let message = lines.last.map { String($0.prefix(300)) } ?? "exit \(exitCode)"
             return NodeProblem(.exit, message: message, locations: locationInLastLine(of: text))
         }

@@ -37,8 +37,10 @@ extension GoProject {
             return .absent
         }
         let isStub = Set(handler).isSubset(of: ["if d.stopped {", "return", "}"])
+        var project = self
+        project.kind = .raftstore
         return isStub || kind.binding?(GoSource(folder: folder)).stage != .snapshots
-            ? .unwritten : .written(with(.raftstore))
+            ? .unwritten : .written(project)
     }
 }
 
@@ -51,9 +53,8 @@ extension GoOverlay {
 
     fileprivate mutating func addStoreAdapter() {
         guard let store, let binding = GoKind.tinykv.binding?(raft.source) else { return }
-        aliases = binding.aliases.merging(["library": raft.importPath, "raft": store.importPath]) {
-            $1
-        }
+        aliases = binding.aliases
+        (aliases["library"], aliases["raft"]) = (raft.importPath, store.importPath)
         for path in binding.paths + ["host/serve.go", "host/stage.go"] { add(path, to: raft) }
         for name in ["greeting", "store"] { add("_intree/tinykv/\(name).go", to: raft) }
         for package in ["badger", "badger/table", "badger/y"] {
