@@ -70,11 +70,9 @@ package struct AttachNarrator: Localizing {
     /// The violated rule with its section of the paper; nil for a problem in the code.
     package func rule(of finding: AttachFinding) -> String? {
         switch finding.kind {
-        case .violation(let violation):
-            RuleFormatter(l10n).statementWithSource(violation.rule, toAuthors: true)
         case .observed(.matchIndexTooHigh): say("attach.matchRule")
         case .observed(.appendWithoutLeading): say("attach.senderRule")
-        case .observed, .store:
+        case .violation, .observed, .store:
             finding.rule.map { RuleFormatter(l10n).statementWithSource($0, toAuthors: true) }
         case .stall(let stall): StallNarrator(l10n: l10n).rule(stall)
         case .problem, .endlessMessages: nil

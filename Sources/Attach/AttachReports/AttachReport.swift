@@ -5,8 +5,6 @@ package struct AttachReport {
     /// A failure or a warning, ready to be shown.
     package struct Case: Sendable {
         package let failing: FailingSchedule
-        /// Whether it failed again in a new process.
-        let isRepeatable: Bool
         /// What happened when it ran for the last time.
         let events: [ClusterEvent]
         /// Whether no plain delay or loss can stand in for its pause.
@@ -20,8 +18,8 @@ package struct AttachReport {
         var function: LabFunction?
 
         /// Runs the schedule once more to learn what each command did.
-        package init(_ shrunk: ShrunkFailure, on tree: AnswerTree) {
-            (failing, isRepeatable) = (shrunk.failing, shrunk.isRepeatable)
+        package init(_ failing: FailingSchedule, on tree: AnswerTree) {
+            self.failing = failing
             var cluster = AttachedCluster(
                 failing.schedule.setup, on: tree, ignoring: failing.ignoredRules,
                 recordsEvents: true)
@@ -108,9 +106,7 @@ package struct AttachReport {
     var ownVerdict: Verdict {
         guard failures.allSatisfy(belongsToRaftPackage) else { return .broken }
         guard let tally = effort?.tally else { return .none }
-        return tally.isConclusive
-            && probe.limit != .cutShort
-            ? .none : .unfinished
+        return tally.isConclusive && probe.limit != .cutShort ? .none : .unfinished
     }
 
     /// The verdict on all layers together.

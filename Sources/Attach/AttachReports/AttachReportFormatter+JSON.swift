@@ -79,7 +79,7 @@ extension AttachReportFormatter {
         json.field("cluster", failing.schedule.setup.description)
         json.array("commands", of: failing.schedule.commands) { $0.value($1.description) }
         json.array("harshFaults", of: failing.harshFaults.map(\.rawValue).sorted()) { $0.value($1) }
-        json.field("repeatable", item.isRepeatable)
+        json.field("repeatable", failing.isRepeatable)
         json.array("output", of: printedLines(of: item)) { $0.value($1) }
         json.text("sourceProblem", item.sourceProblem)
         json.array("source", of: item.source) { json, line in

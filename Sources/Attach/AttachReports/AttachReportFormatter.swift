@@ -198,7 +198,7 @@ package struct AttachReportFormatter: Localizing {
             failing.schedule.setup, events: failure.events, report.greeting, l10n: l10n
         ).lines
         let plain = failing.schedule.lines
-        let schedule = failure.isRepeatable && annotated.count == plain.count ? annotated : plain
+        let schedule = failing.isRepeatable && annotated.count == plain.count ? annotated : plain
         let account = account(of: failure)
         var sentences = (account.overtakings + [account.trigger, narrator.sentence(finding)])
             .compactMap { $0.map(indented) }
@@ -238,14 +238,13 @@ package struct AttachReportFormatter: Localizing {
         if !failing.harshFaults.isEmpty {
             advice.append(say("attach.needsHarshFaults", ["faults": list(failing.harshFaults)]))
         }
-        if report.greeting.isMITLab, finding.labTest == nil,
-            failing.schedule.commands.contains(where: {
-                if case .compact = $0 { true } else { false }
-            })
-        {
+        let compacts = failing.schedule.commands.contains {
+            if case .compact = $0 { true } else { false }
+        }
+        if report.greeting.isMITLab, finding.labTest == nil, compacts {
             advice.append(say("attach.ownSnapshots"))
         }
-        if !failure.isRepeatable { advice.append(say("attach.notRepeatable")) }
+        if !failing.isRepeatable { advice.append(say("attach.notRepeatable")) }
         if let lesson = narrator.lesson(for: finding) {
             advice.append(say("explain.lesson", ["name": lesson]))
         }

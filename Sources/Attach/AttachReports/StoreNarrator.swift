@@ -119,43 +119,37 @@ package struct StoreNarrator: Localizing {
     private func sentence(aboutClient violation: StoreViolation, _ node: String) -> String {
         switch violation {
         case .successWithoutCommit(let request, nil, _):
-            say("attach.store.successWithoutEntry", ["node": node, "request": "\(request)"])
+            say("attach.store.successWithoutEntry", ["node": node, "request": request])
         case .successWithoutCommit(let request, let index?, isReplaced: true):
             say(
                 "attach.store.successOfReplaced",
-                ["node": node, "request": "\(request)", "index": index])
+                ["node": node, "request": request, "index": index])
         case .successWithoutCommit(let request, let index?, _):
-            say(
-                "attach.store.earlySuccess",
-                ["node": node, "request": "\(request)", "index": index])
+            say("attach.store.earlySuccess", ["node": node, "request": request, "index": index])
         case .answerToAnother(let request, let kind):
-            say(
-                "attach.store.answerToAnother",
-                ["node": node, "request": "\(request)", "kind": kind])
+            say("attach.store.answerToAnother", ["node": node, "request": request, "kind": kind])
         case .incompleteAnswer(let request, let part):
-            say("attach.store.incomplete", ["node": node, "request": "\(request)", "part": part])
+            say("attach.store.incomplete", ["node": node, "request": request, "part": part])
         case .staleRead(let request, let got, let expected, let since):
             say(
                 "attach.store.staleRead",
                 [
-                    "node": node, "request": "\(request)", "got": text(got),
+                    "node": node, "request": request, "got": text(got),
                     "expected": text(expected), "index": since,
                 ])
         case .neverAnswered(let request, let index):
-            say(
-                "attach.store.neverAnswered",
-                ["node": node, "request": "\(request)", "index": index])
+            say("attach.store.neverAnswered", ["node": node, "request": request, "index": index])
         case .wrongColumnFamily(let request, let used, let requested):
             say(
                 "attach.store.columnFamily",
-                ["node": node, "request": "\(request)", "used": used, "family": requested])
+                ["node": node, "request": request, "used": used, "family": requested])
         case .answeredTwice(let request):
-            say("attach.store.answeredTwice", ["node": node, "request": "\(request)"])
+            say("attach.store.answeredTwice", ["node": node, "request": request])
         case .errorAfterApply(let request, let error):
             say(
                 "attach.store.errorAfterApply",
                 [
-                    "node": node, "request": "\(request)",
+                    "node": node, "request": request,
                     "error": PrintedOutput.line(error, limit: 120),
                 ])
         default: ""

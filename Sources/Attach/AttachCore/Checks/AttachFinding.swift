@@ -90,7 +90,7 @@ package struct AttachFinding: Hashable, Sendable {
     /// Whether both are probably the same bug: the same rule, or the same panic on the same line.
     package func isLike(_ other: AttachFinding) -> Bool {
         // A loop is interrupted on any of its lines.
-        if case .problem(let one) = kind, case .problem(let two) = other.kind,
+        if let one = problem, let two = other.problem,
             one.kind == .panic || one.kind.isWarning, one.locations.first != two.locations.first
         {
             return false
@@ -111,8 +111,7 @@ package struct AttachFinding: Hashable, Sendable {
             }
         }
         return ruleName == other.ruleName && labTest == other.labTest
-            && isWarning == other.isWarning
-            && function == other.function
+            && isWarning == other.isWarning && function == other.function
     }
 }
 
@@ -153,10 +152,7 @@ package enum AttachViolation: Hashable, Sendable {
         switch self {
         case .matchIndexTooHigh: "matchIndex"
         case .appendWithoutLeading: "onlyLeaderAppends"
-        case .acceptedWithoutStoring, .acceptedOtherEntry, .keptLeading, .appliedAfterSnapshot,
-            .misstatedLog,
-            .campaignNotSaved, .timerNeverExpired, .yieldedToOldTerm:
-            rule?.name ?? ""
+        default: rule?.name ?? ""
         }
     }
 }

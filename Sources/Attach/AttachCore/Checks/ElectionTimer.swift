@@ -16,18 +16,13 @@ struct ElectionTimer {
         case .resume, .crash, .restart: self = ElectionTimer()
         case .start, .deliver, .fail, .propose, .compact, .task, .arm: break
         }
-        var mayReset = isPaused || step.answer.isBusy
-        if let kind = step.delivered?.message.kind, kind != .vote, kind != .preVote {
-            mayReset = true
+        let refused = step.sent.count {
+            $0.message.kind == .voteReply && $0.message.isSuccess == false
         }
-        for flight in step.sent {
-            let isVoteReply = flight.message.kind == .voteReply
-            if isVoteReply, flight.message.isSuccess == false {
-                refusals += 1
-            } else {
-                mayReset = true
-            }
-        }
+        let mayReset =
+            isPaused || step.answer.isBusy || refused < step.sent.count
+            || step.delivered?.message.kind.asksForVote == false
+        refusals += refused
         if mayReset { (ticks, refusals) = (0, 0) }
         guard refusals >= ElectionTimer.refusalLimit, ticks * tick >= ElectionTimer.timeLimit else {
             return nil

@@ -40,11 +40,11 @@ extension AttachedCluster {
             run(ticks: AttachedCluster.patience / 3, among: group) {
                 $0.checker.leaders.count > elected
             }
-        case .settle(let group): settle(among: group) { _ in false }
-        case .recover(let commits): recover(commits: commits)
+        case .settle(let group): settle(among: group)
+        case .recover(let commits): checkProgress(commits: commits) { $0.recover(&$1) }
         case .stabilize(let group, let commits):
-            stabilize(group.isEmpty ? allNodes : group, commits: commits)
-        case .idle: idle()
+            checkProgress(among: group, commits: commits) { $0.stabilize(&$1) }
+        case .idle: checkProgress(commits: false) { $0.idle(&$1) }
         case .pause(let node, let point): pause(node, at: point)
         case .resume(let node): resumeGoroutines(of: node.map { [$0] } ?? allNodes)
         case .burst(let node, let count):
@@ -122,12 +122,10 @@ extension AttachedCluster {
 
     // MARK: Time
 
-    package var hasDueMessage: Bool { nextMessage(among: allNodes) != nil }
+    package var hasDueMessage: Bool { hasDueMessage(among: []) }
 
     /// - Parameter group: empty for all nodes.
-    package func hasDueMessage(among group: NodeSet) -> Bool {
-        nextMessage(among: group.isEmpty ? allNodes : group) != nil
-    }
+    package func hasDueMessage(among group: NodeSet) -> Bool { nextMessage(among: group) != nil }
 
     /// Delivers the oldest message that is due, or else lets time pass until there is one.
     private mutating func step() {
@@ -135,17 +133,15 @@ extension AttachedCluster {
         let before = nodes.map(\.state?.withoutProgress)
         for _ in 0..<AttachedCluster.patience where isRunning {
             tick(only: nil)
-            if nextMessage(among: allNodes) != nil || nodes.map(\.state?.withoutProgress) != before
-            {
-                return
-            }
+            if hasDueMessage || nodes.map(\.state?.withoutProgress) != before { return }
         }
     }
 
     /// Advances one node's clock, or all clocks.
     mutating func tick(only node: NodeID?) {
         if node != nil { note(.clockDrift) }
-        if setup.hasStore { for node in node.map({ [$0] }) ?? allNodes { runTasks(of: node) } }
+        let group: NodeSet = node.map { [$0] } ?? allNodes
+        if setup.hasStore { for node in group { runTasks(of: node) } }
         if greeting.faults == .mit, !setup.usesAllFaults {
             loseMessages { [ticks, tick = greeting.tick] in $0.isOverdue(at: ticks + 1, tick) }
         }
@@ -156,7 +152,7 @@ extension AttachedCluster {
         {
             announceTicks()
         }
-        for node in node.map({ NodeSet([$0]) }) ?? allNodes {
+        for node in group {
             if !network.failedCalls.isEmpty { failCalls(of: node) }
             if self[node].isUp { ask(node, .tick) }
         }
@@ -195,18 +191,17 @@ extension AttachedCluster {
 
     /// Delivers the messages within a group, oldest first, until none is left.
     /// - Parameter group: empty for all nodes.
-    mutating func settle(among group: NodeSet, until isDone: (AttachedCluster) -> Bool) {
+    mutating func settle(among group: NodeSet, until isDone: (Self) -> Bool = { _ in false }) {
         var (count, repeats) = (0, RepeatCounter())
         // Each message that is already waiting may start a short exchange.
         let (backlog, firstNew) = (20 * network.messages.count, network.sentCount + 1)
         // A leader may back up and catch up by one entry per round trip, with each follower.
         let longest = setup.isStrict ? nodes.compactMap { $0.state?.log?.indices.count }.max() : nil
         let limit = AttachFinding.endlessMessageCount + backlog + 8 * nodes.count * (longest ?? 0)
-        while isRunning, !isDone(self),
-            let next = nextMessage(among: group.isEmpty ? allNodes : group)
-        {
+        while isRunning, !isDone(self), let next = nextMessage(among: group) {
             count += 1
             let flight = network.messages[next]
+            let (kind, from) = (flight.message.kind, flight.from)
             // Code with blocking calls may retry until a timer stops it, so it only needs time.
             if count > 200, flight.message.call != nil { return }
             // Most exchanges are over before it is worth comparing their messages.
@@ -215,10 +210,7 @@ extension AttachedCluster {
             {
                 let times = repeats.add(flight, in: self)
                 if flight.message.call == nil, times > AttachFinding.endlessRepeatCount + backlog {
-                    return report(
-                        AttachFinding(
-                            .endlessMessages(flight.message.kind, isCycle: true), node: flight.from)
-                    )
+                    return report(AttachFinding(.endlessMessages(kind, isCycle: true), node: from))
                 }
                 // The first cycle gets long enough for code that counts its retries.
                 if flight.message.call != nil,
@@ -230,15 +222,15 @@ extension AttachedCluster {
                 }
             }
             guard count <= limit else {
-                return report(
-                    AttachFinding(.endlessMessages(flight.message.kind), node: flight.from))
+                return report(AttachFinding(.endlessMessages(kind), node: from))
             }
             deliver(at: next)
         }
     }
 
     private func nextMessage(among group: NodeSet) -> Int? {
-        network.messages.firstIndex {
+        let group = group.isEmpty ? allNodes : group
+        return network.messages.firstIndex {
             $0.dueAtTick <= ticks && group.contains($0.from) && group.contains($0.to)
         }
     }

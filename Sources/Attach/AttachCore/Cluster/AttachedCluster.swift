@@ -116,8 +116,15 @@ package struct AttachedCluster {
     var leaders: [NodeID] { allNodes.filter { self[$0].isUp && self[$0].state?.role == .leader } }
 
     /// The live leader with the highest term.
-    package var leader: NodeID? {
-        leaders.max { self[$0].state?.term ?? 0 < self[$1].state?.term ?? 0 }
+    package var leader: NodeID? { leader(among: allNodes) }
+
+    func leader(among group: NodeSet) -> NodeID? {
+        var best: (node: NodeID, term: Int)?
+        for node in group where self[node].isUp && self[node].state?.role == .leader {
+            let term = self[node].state?.term ?? 0
+            if term > best?.term ?? .min { best = (node, term) }
+        }
+        return best?.node
     }
 
     /// How many leaders have been elected.
@@ -189,10 +196,8 @@ package struct AttachedCluster {
         var findings = checker.check(step)
         let violatesRaft = setup.hasStore && findings.contains { !$0.isWarning }
         findings = storeChecker?.check(step, checker, after: findings) ?? findings
-        if traffic != nil {
-            for flight in sent {
-                traffic?.append(SentMessage(flight: flight, sender: checker[node].state))
-            }
+        for flight in sent {
+            traffic?.append(SentMessage(flight: flight, sender: checker[node].state))
         }
         if events != nil { record(.step(step, applied: applied(at: node))) }
         for flight in sent { send(flight) }

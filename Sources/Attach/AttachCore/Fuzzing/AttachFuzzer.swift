@@ -105,7 +105,7 @@ package struct AttachFuzzer: Sendable {
     /// Shrinks a failure. If it stays long, later seeds with the same bug often shrink further.
     package func shortestRun(
         like found: FailingSchedule, on adapter: any Adapter, shouldStop: @escaping () -> Bool
-    ) -> ShrunkFailure {
+    ) -> FailingSchedule {
         adapter.stop()
         var failure = found
         // A run that stalls is slow to shrink, and often needs nothing but its check of progress.
@@ -125,12 +125,12 @@ package struct AttachFuzzer: Sendable {
         let budget = ScheduleShrinker.budget / (isMinor || isLong ? 6 : 1)
         var best = ScheduleShrinker.shrink(
             failure, on: AnswerTree(adapter, shouldStop: shouldStop), budget: budget)
-        if best.failing.ignoredRules != ignoredRules, best.isRepeatable,
+        if best.ignoredRules != ignoredRules, best.isRepeatable,
             let alone = FailingSchedule(
-                running: best.failing.schedule, on: adapter, ignoring: ignoredRules),
+                running: best.schedule, on: adapter, ignoring: ignoredRules),
             alone.finding.isLike(failure.finding)
         {
-            best = ShrunkFailure(alone, isRepeatable: true)
+            best = alone
         }
         // A loop, a deadlock or a long log takes seconds each time.
         guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic, !isLong
@@ -141,9 +141,8 @@ package struct AttachFuzzer: Sendable {
         plain.usesPauses = false
         // Each run that stalls has to wait for its deadline.
         let shortEnough = failure.finding.stall == nil ? 6 : 10
-        while best.failing.schedule.commands.count > shortEnough || !best.isRepeatable
-            || best.failing.schedule.hasPause, spare > 0,
-            !shouldStop()
+        while best.schedule.commands.count > shortEnough || !best.isRepeatable
+            || best.schedule.hasPause, spare > 0, !shouldStop()
         {
             seed &+= 1
             let search = AnswerTree(adapter, reusesAnswers: false, shouldStop: shouldStop)
@@ -153,10 +152,9 @@ package struct AttachFuzzer: Sendable {
             let tree = AnswerTree(adapter, shouldStop: shouldStop)
             let shrunk = ScheduleShrinker.shrink(other, on: tree, budget: spare)
             spare -= tree.cost
-            let isSimpler =
-                (shrunk.failing.schedule.commands.count < best.failing.schedule.commands.count
-                    || best.failing.schedule.hasPause)
-                && shrunk.failing.harshFaults.isSubset(of: best.failing.harshFaults)
+            let isShorter = shrunk.schedule.commands.count < best.schedule.commands.count
+            let isMild = shrunk.harshFaults.isSubset(of: best.harshFaults)
+            let isSimpler = (isShorter || best.schedule.hasPause) && isMild
             if shrunk.isRepeatable, isSimpler || !best.isRepeatable { best = shrunk }
         }
         return best

@@ -13,6 +13,8 @@ package struct FailingSchedule: Sendable {
     package var skippedRules: Set<String>
     /// Whether a store's Raft had violated one of its own rules before.
     let followsRaftViolation: Bool
+    /// False if shrinking could not make it fail again in a new process.
+    package var isRepeatable = true
 
     package init(_ schedule: Schedule, _ finding: AttachFinding, in cluster: AttachedCluster) {
         (self.schedule, self.finding) = (schedule, finding)
@@ -64,8 +66,7 @@ package struct FailingSchedule: Sendable {
         ]
         for (begin, end) in faults {
             var paused = NodeSet()
-            let commands: [ClusterCommand] = schedule.commands.flatMap {
-                command -> [ClusterCommand] in
+            let commands = schedule.commands.flatMap { command -> [ClusterCommand] in
                 switch command {
                 case .pause(let node, _):
                     paused.insert(node)
@@ -90,7 +91,7 @@ package struct FailingSchedule: Sendable {
 
     /// Runs the schedule again in a new process.
     /// - Returns: nil if the bug does not show this time.
-    package func repeated(on adapter: any Adapter) -> FailingSchedule? {
+    func repeated(on adapter: any Adapter) -> FailingSchedule? {
         adapter.stop()
         return trying(schedule, on: AnswerTree(adapter))
     }

@@ -22,24 +22,21 @@ package struct ScheduleShrinker {
     /// result in a new process.
     /// - Returns: the shortest schedule that failed again; or the original one, unconfirmed.
     static func shrink(_ failure: FailingSchedule, on tree: AnswerTree, budget: Int)
-        -> ShrunkFailure
+        -> FailingSchedule
     {
         // Most of a stalled run is the wait for its deadline, so the tries get a short one. If the
         // result turns out to be merely slow, they are repeated with the real one.
-        if let stall = failure.finding.stall, stall.labTest == nil,
-            case let hasty = shrink(
-                failure, on: tree, budget: budget, deadline: AttachedCluster.patience / 8),
-            hasty.isRepeatable,
-            hasty.failing.schedule != failure.schedule
-        {
-            return hasty
+        if let stall = failure.finding.stall, stall.labTest == nil {
+            let deadline = AttachedCluster.patience / 8
+            let hasty = shrink(failure, on: tree, budget: budget, deadline: deadline)
+            if hasty.isRepeatable, hasty.schedule != failure.schedule { return hasty }
         }
         return shrink(failure, on: tree, budget: budget, deadline: AttachedCluster.patience)
     }
 
     private static func shrink(
         _ failure: FailingSchedule, on tree: AnswerTree, budget: Int, deadline: Int
-    ) -> ShrunkFailure {
+    ) -> FailingSchedule {
         var shrinker = ScheduleShrinker(
             best: failure, tree: tree, costLimit: tree.cost + budget, deadline: deadline)
         shrinker.removeFaults()
@@ -59,11 +56,12 @@ package struct ScheduleShrinker {
         if let explicit, length <= max(6, shrinker.commands.count + 2) { results.append(explicit) }
         for result in results.dropFirst().reversed() {
             if let confirmed = result.repeated(on: tree.adapter) {
-                return ShrunkFailure(
-                    confirmed.tidied(on: tree), isRepeatable: true)
+                return confirmed.tidied(on: tree)
             }
         }
-        return ShrunkFailure(failure, isRepeatable: false)
+        var unconfirmed = failure
+        unconfirmed.isRepeatable = false
+        return unconfirmed
     }
 
     /// The same failure for a driver that cannot seed the nodes' timeouts, such as a Go test.
@@ -246,18 +244,6 @@ extension FailingSchedule {
             rest.removeFirst(count)
         }
         return result
-    }
-
-}
-
-/// A failure after shrinking.
-package struct ShrunkFailure: Sendable {
-    package let failing: FailingSchedule
-    /// Whether it failed again in a new process.
-    package let isRepeatable: Bool
-
-    package init(_ failing: FailingSchedule, isRepeatable: Bool) {
-        (self.failing, self.isRepeatable) = (failing, isRepeatable)
     }
 }
 

@@ -190,12 +190,9 @@ private struct Trial {
             for event in cluster.takeEvents() {
                 guard case .step(let step, _) = event.kind else { continue }
                 hasSent = hasSent || step.sent.contains { $0.message.kind == .snapshot }
-                hasInstalled =
-                    hasInstalled
-                    || step.node == follower
-                        && step.answer.applied.contains {
-                            $0.isSnapshot && $0.index > cluster.setup.base
-                        }
+                let snapshots =
+                    step.node == follower ? step.answer.applied.filter(\.isSnapshot) : []
+                hasInstalled = hasInstalled || snapshots.contains { $0.index > cluster.setup.base }
             }
         }
         // In TinyKV, it is not the student's code that shortens the log.

@@ -33,7 +33,7 @@ extension PlannedRound {
         switch point.newRole {
         case .leader:
             func candidate(in cluster: AttachedCluster) -> NodeID? {
-                cluster.network.messages.last { [.vote, .preVote].contains($0.message.kind) }?.from
+                cluster.network.messages.last { $0.message.kind.asksForVote }?.from
             }
             let win = PlanStep.then { cluster, _ in
                 let node = candidate(in: cluster) ?? follower

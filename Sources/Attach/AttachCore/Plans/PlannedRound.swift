@@ -191,7 +191,7 @@ struct PlannedRound {
     }
 
     private func overtake(_ random: inout Random) -> Steps {
-        guard let point = random.point(of: greeting) else { return [.random] }
+        guard let point = random.pick(greeting.points, by: \.weight) else { return [.random] }
         var parts: [Steps] = [
             proposals(random.next(in: 1...3)) + [.replicate()],
             proposals(random.next(in: 3...4)) + [.replicate(among: others, rounds: 1)],
@@ -200,7 +200,7 @@ struct PlannedRound {
         if random.next(below: 2) == 0 {
             parts.append(proposals(random.next(in: 1...2)) + [.replicate()])
         }
-        parts.insert([.run(.pause(follower, point: point))], at: random.pick([0, 0, 0, 2]))
+        parts.insert([.run(.pause(follower, point: point.name))], at: random.pick([0, 0, 0, 2]))
         return Array(parts.joined()) + [.run(.resume(follower))]
     }
 

@@ -49,7 +49,7 @@ struct ScheduleGenerator {
         remaining = style.length ?? (greeting.faults == .mit ? 80 : 150)
         chooseWeights()
         if !style.mustFinish, random.next(below: 2) == 0 {
-            points = (0..<2).compactMap { _ in random.point(of: greeting) }
+            points = (0..<2).compactMap { _ in random.pick(greeting.points, by: \.weight)?.name }
         }
         let majority = random.subset(
             of: NodeSet(first: setup.nodeCount), count: setup.nodeCount / 2 + 1)
@@ -192,15 +192,9 @@ struct ScheduleGenerator {
 
     private mutating func randomCommand(in cluster: AttachedCluster) -> ClusterCommand {
         if random.next(below: 7) == 0 { connected = random.group(of: setup.nodeCount) }
-        let total = weights.reduce(0) { $0 + $1.weight }
         while true {
-            var drawn = random.next(below: total)
-            for (move, weight) in weights {
-                drawn -= weight
-                guard drawn < 0 else { continue }
-                if let command = command(move, cluster) { return command }
-                break
-            }
+            let move = random.pick(weights, by: \.weight)?.move
+            if let move, let command = command(move, cluster) { return command }
         }
     }
 
@@ -283,13 +277,13 @@ extension Random {
         return count == size ? [] : subset(of: NodeSet(first: size), count: count)
     }
 
-    /// The name of a pause point, chosen by weight; nil if there is none.
-    mutating func point(of greeting: Greeting) -> String? {
-        let total = greeting.points.reduce(0) { $0 + $1.weight }
+    /// - Returns: nil if no option has any weight.
+    mutating func pick<Option>(_ options: [Option], by weight: (Option) -> Int) -> Option? {
+        let total = options.reduce(0) { $0 + weight($1) }
         var drawn = total > 0 ? next(below: total) : 0
-        return greeting.points.first { point in
-            drawn -= point.weight
+        return options.first { option in
+            drawn -= weight(option)
             return drawn < 0
-        }?.name
+        }
     }
 }

@@ -45,7 +45,7 @@ struct ProgressCheck {
     /// The check of `recover`, whose steps recordings depend on.
     mutating func recover(_ cluster: inout AttachedCluster) {
         for _ in 0..<patience {
-            cluster.settle(among: group) { _ in false }
+            cluster.settle(among: group)
             proposeIfDue(&cluster)
             if isDone(cluster) { return }
             cluster.tick(only: nil)
@@ -63,7 +63,7 @@ struct ProgressCheck {
     /// Without `commits`, it waits only for a leader.
     private mutating func awaitNewCommand(_ cluster: inout AttachedCluster) {
         while true {
-            cluster.settle(among: group) { _ in false }
+            cluster.settle(among: group)
             let term = leader(cluster).flatMap { cluster[$0].state?.term }
             if term != reign.term { reign = (term, cluster.ticks) }
             if openGoal(cluster) == .newCommand, !awaitsFollowers(cluster) {
@@ -93,7 +93,7 @@ struct ProgressCheck {
             {
                 guard cluster.ticks < end else { return }
                 cluster.tick(only: nil)
-                cluster.settle(among: group) { _ in false }
+                cluster.settle(among: group)
             }
             if isOver(cluster) || reign.term == nil { return }
         }
@@ -102,14 +102,7 @@ struct ProgressCheck {
 
     // MARK: Waiting
 
-    private func leader(_ cluster: borrowing AttachedCluster) -> NodeID? {
-        var best: (node: NodeID, term: Int)?
-        for node in group where cluster[node].isUp && cluster[node].state?.role == .leader {
-            let term = cluster[node].state?.term ?? 0
-            if term > best?.term ?? -1 { best = (node, term) }
-        }
-        return best?.node
-    }
+    private func leader(_ cluster: AttachedCluster) -> NodeID? { cluster.leader(among: group) }
 
     private func behind(_ cluster: AttachedCluster) -> NodeSet {
         NodeSet(group.lazy.filter { cluster.checker[$0].newestCommand < firstCommand })
@@ -129,7 +122,7 @@ struct ProgressCheck {
         else { return }
         proposed = (term, cluster.ticks)
         cluster.propose(nil, at: leader)
-        cluster.settle(among: group) { _ in false }
+        cluster.settle(among: group)
     }
 
     /// An uncommitted entry of the leader's term from before our first proposal in that term. A
@@ -152,9 +145,8 @@ struct ProgressCheck {
         guard cluster.setup.isStrict, commits, proposed.term != reign.term else { return [] }
         return NodeSet(
             group.filter { node in
-                let (commit, applied) = (
-                    cluster[node].state?.commit ?? 0, cluster.applied(at: node)
-                )
+                let commit = cluster[node].state?.commit ?? 0
+                let applied = cluster.applied(at: node)
                 return cluster.checker.committed.indices.contains {
                     $0 > applied && $0 <= commit && cluster.checker.committed[$0]?.command ?? 0 > 0
                 }
@@ -215,7 +207,7 @@ struct ProgressCheck {
         cluster.traffic?.removeAll { $0.flight.message.term != reign.term }
         cluster.propose(nil, at: leader)
         while (cluster.ticks - start) * cluster.greeting.tick < ProgressCheck.agreementTime {
-            cluster.settle(among: group) { _ in false }
+            cluster.settle(among: group)
             if isDone(cluster) { return }
             cluster.tick(only: nil)
         }
@@ -254,7 +246,7 @@ struct ProgressCheck {
                 (stall.behind, stall.causes) = ([rival], [silence])
                 return cluster.report(AttachFinding(.stall(stall)))
             }
-            cluster.settle(among: group) { _ in false }
+            cluster.settle(among: group)
         }
     }
 
@@ -289,22 +281,14 @@ struct ProgressCheck {
 }
 
 extension AttachedCluster {
-    mutating func recover(commits: Bool) {
-        checkProgress(among: allNodes, commits: commits) { $0.recover(&$1) }
-    }
-
-    mutating func idle() { checkProgress(among: allNodes, commits: false) { $0.idle(&$1) } }
-
     /// Does nothing unless the group is a majority.
-    mutating func stabilize(_ group: NodeSet, commits: Bool) {
-        guard group.count >= checker.majority else { return }
-        checkProgress(among: group, commits: commits) { $0.stabilize(&$1) }
-    }
-
-    private mutating func checkProgress(
-        among group: NodeSet, commits: Bool,
+    /// - Parameter group: empty for all nodes.
+    mutating func checkProgress(
+        among group: NodeSet = [], commits: Bool,
         _ run: (inout ProgressCheck, inout AttachedCluster) -> Void
     ) {
+        let group = group.isEmpty ? allNodes : group
+        guard group.count >= checker.majority else { return }
         var check = ProgressCheck(among: group, commits: commits, in: &self)
         // With fixed timeouts, nodes that tie without raising their terms would tie forever.
         (drawsByTime, traffic) = (true, [])

@@ -56,11 +56,11 @@ struct StallEvidence {
 
     /// Whether some node has started an election, or tried to, within the last ticks.
     func hasNewTerms(in ticks: Int) -> Bool {
-        recent(ticks).contains { $0.kind == .vote || $0.kind == .preVote }
+        recent(ticks).contains(where: \.kind.asksForVote)
     }
 
     private var electionCauses: [Stall.Cause] {
-        let requests = traffic.filter { $0.kind == .vote || $0.kind == .preVote }
+        let requests = traffic.filter(\.kind.asksForVote)
         let replies = traffic.filter {
             ($0.kind == .voteReply || $0.kind == .preVoteReply) && group.contains($0.flight.to)
         }
@@ -73,12 +73,10 @@ struct StallEvidence {
         let candidates = group.subtracting(idle).sorted { lastEntry(of: $0) > lastEntry(of: $1) }
         guard let candidate = candidates.first, unknown.isEmpty else { return causes }
         let own = requests.filter { $0.flight.from == candidate }
-        for voter in group where voter != candidate {
-            let asked = own.filter { $0.flight.to == voter && $0.isOfSendersTerm }
-            guard asked.isEmpty else { continue }
+        let asked = NodeSet(own.filter(\.isOfSendersTerm).map(\.flight.to))
+        if let voter = group.subtracting(asked).subtracting([candidate]).first {
             causes.append(
                 .neverAsked(candidate: candidate, voter: voter, blocker: blocker(of: candidate)))
-            break
         }
         let refusals = replies.filter {
             $0.flight.to == candidate && $0.flight.message.isSuccess == false
@@ -202,30 +200,24 @@ struct StallEvidence {
         guard let log = state.log else { return waiting.first.map(exchange) ?? [] }
         func common(_ node: NodeID) -> Int? { cluster[node].state?.log?.lastCommonIndex(with: log) }
         let holders = NodeSet(group.filter { common($0) == log.lastIndex })
-        if let commit = state.commit, commit < log.lastIndex, log.terms.last == state.term,
-            holders.count >= cluster.checker.majority
-        {
+        let isCommittable =
+            log.terms.last == state.term && holders.count >= cluster.checker.majority
+        if isCommittable, let commit = state.commit, commit < log.lastIndex {
             let cause = Stall.Cause.notCommitted(
                 leader: leader, index: log.lastIndex, holders: holders, commit: commit,
                 match: state.matchIndexes)
-            return [cause]
-                + (holders.subtracting([leader]).first.map(exchange) ?? [])
+            return [cause] + (holders.subtracting([leader]).first.map(exchange) ?? [])
         }
-        if state.commit == nil, cluster.applied(at: leader) < log.lastIndex,
-            log.terms.last == state.term, holders.count >= cluster.checker.majority
-        {
+        if isCommittable, state.commit == nil, cluster.applied(at: leader) < log.lastIndex {
             return [.storedButNotApplied(leader: leader, index: log.lastIndex, holders: holders)]
         }
         if let follower = waiting.subtracting(holders).first {
-            if let base = cluster[follower].state?.log?.base,
-                let previous = requests(to: follower, in: traffic).last(where: {
-                    $0.message.kind == .append
-                })?.message.index,
+            let append = requests(to: follower, in: traffic).last { $0.message.kind == .append }
+            if let base = cluster[follower].state?.log?.base, let previous = append?.message.index,
                 previous < base, previous >= log.base
             {
-                return exchange(with: follower) + [
-                    .compacted(follower: follower, base: base, previous: previous)
-                ]
+                return exchange(with: follower)
+                    + [.compacted(follower: follower, base: base, previous: previous)]
             }
             let position = common(follower).map {
                 Stall.Cause.behind(
@@ -261,9 +253,8 @@ struct StallEvidence {
         guard let leader, leader != follower else { return [] }
         let window = AttachedCluster.patience / 5
         if let crawl = crawl(toward: follower, in: window) { return [crawl] }
-        let (all, latest) = (
-            requests(to: follower, in: traffic), requests(to: follower, in: recent(window * 3 / 4))
-        )
+        let all = requests(to: follower, in: traffic)
+        let latest = requests(to: follower, in: recent(window * 3 / 4))
         guard let request = latest.last(where: { $0.message.kind != .heartbeat }) ?? latest.last
         else {
             let since =

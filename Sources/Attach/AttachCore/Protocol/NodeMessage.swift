@@ -7,6 +7,8 @@ package struct NodeMessage: Hashable, Sendable {
         case vote, voteReply, preVote, preVoteReply, append, appendReply
         case heartbeat, heartbeatReply, snapshot, snapshotReply
         case other(name: String)
+
+        var asksForVote: Bool { self == .vote || self == .preVote }
     }
 
     package var to: NodeID

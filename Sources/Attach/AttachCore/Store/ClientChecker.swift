@@ -123,9 +123,7 @@ struct ClientChecker {
     /// An error is never a failure, because the client tries again.
     private mutating func check(
         _ reply: StoreReport.Reply, to request: Request, _ raft: StepChecker
-    )
-        -> StoreViolation?
-    {
+    ) -> StoreViolation? {
         let operation = request.operation
         guard reply.error == nil else { return nil }
         if !reply.operation.isEmpty, reply.operation != operation.words[0] {
@@ -145,14 +143,11 @@ struct ClientChecker {
         }
         func visible(at index: Int) -> [String: String] {
             let state = states[index - base]
-            return if case .get(let key) = operation { state.filter { $0.key == key } } else {
-                state
-            }
+            guard case .get(let key) = operation else { return state }
+            return state.filter { $0.key == key }
         }
-        guard
-            let index = (request.since...lastIndex).first(where: { visible(at: $0) == reply.values }
-            )
-        else {
+        let allowed = request.since...lastIndex
+        guard let index = allowed.first(where: { visible(at: $0) == reply.values }) else {
             return .staleRead(
                 operation, got: reply.values, expected: visible(at: request.since),
                 since: request.since)

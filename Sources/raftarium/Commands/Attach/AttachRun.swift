@@ -147,8 +147,7 @@ struct AttachRun {
         report.idleCommands = result.notes
         report.hadRecordedFailure = script.recording?.hasFailure(ignoring: ignoredRules) == true
         func describe(_ finding: AttachFinding) -> AttachReport.Case {
-            let failing = FailingSchedule(schedule, finding, in: cluster)
-            return AttachReport.Case(ShrunkFailure(failing, isRepeatable: true), on: tree)
+            AttachReport.Case(FailingSchedule(schedule, finding, in: cluster), on: tree)
         }
         try attachment.checkAdapter()
         if let failure = cluster.failure { try add(describe(failure)) }
