@@ -28,6 +28,12 @@ struct AttachParsingTests {
         #expect(!answer.isFatal)
     }
 
+    @Test("the data of an indented answer is passed on in one line")
+    func indentedAnswer() throws {
+        let answer = try answer("{\"send\": [{\"to\": 2, \"data\": [\r\n1\n]}]}")
+        #expect(answer.sent.first?.data == Array("[  1 ]".utf8))
+    }
+
     @Test(
         "a wrong answer names what was expected",
         arguments: [

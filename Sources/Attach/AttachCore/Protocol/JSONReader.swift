@@ -137,7 +137,10 @@ struct JSONReader {
     mutating func rawValue() throws(ProtocolError) -> [UInt8] {
         let start = offset
         try skipValue()
-        return Array(bytes[start..<offset])
+        // The value goes into a later request, which must be one line even if the answer was not.
+        return bytes[start..<offset].map {
+            $0 == UInt8(ascii: "\n") || $0 == UInt8(ascii: "\r") ? UInt8(ascii: " ") : $0
+        }
     }
 
     mutating func skipValue() throws(ProtocolError) {
