@@ -4,6 +4,7 @@ package host
 
 import (
 	"reflect"
+	"runtime"
 	"testing"
 
 	"raftarium/shared/protocol"
@@ -33,6 +34,8 @@ type server struct {
 }
 
 func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {
+	// Start a new time slice, so that Go has no reason to preempt one of the node's goroutines.
+	runtime.Gosched()
 	if request.Do == "start" {
 		l.servers[request.Node] = &server{
 			id:            request.Node,

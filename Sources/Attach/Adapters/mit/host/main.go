@@ -57,8 +57,6 @@ func serve(lab *lab) {
 	}
 	protocol.Serve(greet, func(request *protocol.Request, answer *protocol.Answer) {
 		heap.collectIfDue()
-		// Start a new time slice, so that Go has no reason to preempt one of the node's goroutines.
-		runtime.Gosched()
 		lab.handle(request, answer)
 	})
 }
