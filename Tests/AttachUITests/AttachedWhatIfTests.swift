@@ -1,6 +1,7 @@
 import RaftSim
 import Testing
 
+@testable import AttachUI
 @testable import Visualizer
 
 @Suite("Changing the past of attached code")
@@ -25,7 +26,12 @@ struct AttachedWhatIfTests {
         finish(screen)
         #expect(
             screen.text.contains("n3 wins term 2"), "\(screen.text)")
-        #expect(try open(screen.recording()).runner.history?.branches.count == 2)
+        screen.press("w")
+        #expect(screen.text.contains("In 8 replays"), "\(screen.text)")
+        let recording = try open(screen.recording())
+        #expect(recording.runner.history?.branches.count == 2)
+        let tidied = try Walkthrough(try #require(recording.tidied())).runner.history
+        #expect(tidied?.branches.count == 1 && tidied?.world.leader == NodeID(3))
     }
 
     @Test("an edit that changes nothing gives the same run, and leader means the new leader")
@@ -54,6 +60,32 @@ struct AttachedWhatIfTests {
         finish(screen)
         #expect(screen.text.contains("crash of n2, x=1 is committed"), "\(screen.text)")
         #expect(screen.model.history.branches.allSatisfy { $0.tip.moves <= steps })
+    }
+
+    @Test("a shifted trial gives the code other random numbers, and the session keeps its own")
+    func shifts() throws {
+        let model = try lostElection().model
+        let draws: [[Int]] = try [0, 1, 2, 0].map { shift in
+            var trial = EditedReplay(
+                trialOf: model.history, from: 2, shift: shift, until: model.world.now,
+                model.commands)
+            trial.finish()
+            let driver = try #require(trial.commands.attached as? AttachedRunner).driver
+            return driver.details.flatMap(\.requests).map(\.request.draw)
+        }
+        #expect(Set(draws).count == 3 && draws[0] == draws[3])
+    }
+
+    @Test(
+        "why not names lost requests and a healthy leader",
+        arguments: [
+            ("isolate n3;campaign n3;heal;why not n3", "n2 never got the request"),
+            ("why not n2", "n1 leads term 1 and can reach n2"),
+        ])
+    func whyNot(lines: String, text: String) throws {
+        let screen = try AttachedScreen()
+        screen.type("campaign n1;run 20ms;" + lines)
+        #expect(screen.text.contains(text), "\(screen.text)")
     }
 
     @Test("a command says why the code could not run it")

@@ -80,7 +80,11 @@ def test_a_saved_failure_opens_without_the_code_and_shows_a_fix(program, folder)
     faulty, saved = python_raft("forget-vote"), folder / "bug.raft"
     attach(program, *faulty, "--fuzz", "--runs", "200", "--save", saved, code=1)
     program.output("verify", saved)
-    for command in (["tidy"], ["shorten"], ["fuzz", "--crash-sweep"]):
+    tidied = folder / "tidied.raft"
+    tidied.write_text(program.output("tidy", saved))
+    program.output("verify", tidied)
+    attach(program, *faulty, "--replay", tidied, code=1)
+    for command in (["shorten"], ["fuzz", "--crash-sweep"]):
         assert "needs a simulated cluster" in program.run(*command, saved).stderr
     same = json.loads(attach(program, *faulty, "--replay", saved, "--json", code=1).stdout)
     fixed = json.loads(attach(program, *python_raft(), "--replay", saved, "--json").stdout)

@@ -542,8 +542,9 @@ def test_an_old_go_is_named_before_anything_is_built(program, folder):
 @pytest.mark.parametrize(
     "bug, lines, expected",
     [
-        ("", "crash leader; elect" + "; why" * 4, "You did this. In a replay without 'crash n3'"),
+        ("", "crash leader; elect" + "; why" * 4, "You did this. In 8 replays without 'crash n3'"),
         ("", "isolate n3; time", "Inputs: 3"),
+        ("", "run 13ms; propose n3 put x 1; settle" + "; why" * 3, "You did this"),
         ("", "propose n3; deliver n3 -> n1; crash n3; timeout n1; settle; why not", "5.4.2"),
         (
             "commit-needs-everyone",
@@ -560,7 +561,7 @@ def test_an_old_go_is_named_before_anything_is_built(program, folder):
         (
             "",
             "propose n3 put x 1; settle" + "; why" * 3,
-            "In a replay without 'propose n3 x=1'",
+            "In 8 replays without 'propose n3 x=1'",
         ),
         (
             "round-waits-for-replies",

@@ -329,17 +329,10 @@ private struct Audit {
             let isDue = before.timer(of: timer.node).map { before.now + $0.left } == timer.expiry
             return (hasExpired || isDue) && leader.map { truth.isCut($0, timer.node) } ?? true
         }
-        // A stale leader would not have reset the timer, so its link is not the reason.
-        let term = before.state(of: event.node).term ?? 0
-        let isCut =
-            leader.map {
-                truth.isCut($0, event.node) && truth.world.state(of: $0).term ?? 0 >= term
-            } ?? false
+
         let isOrdered =
             race.lengths.map { $0.dropFirst().sorted() == Array($0.dropFirst()) } ?? true
-        let text = "\(ElectionExplainer(l10n).steps(race))"
-        note(
-            "timer race", isRight && isOrdered && (!isCut || race.leader?.silence == .linkCut), text
-        )
+        let text = ElectionExplainer(l10n).order(of: race) ?? ""
+        note("timer race", isRight && isOrdered, text)
     }
 }

@@ -19,7 +19,9 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
 
     var hasFailed: Bool { failure != nil }
 
-    func copy() -> any AttachedNodes { AttachedRunner(ClusterDriver(copying: driver)) }
+    func copy(shift: Int) -> any AttachedNodes {
+        AttachedRunner(ClusterDriver(copying: driver, shift: shift))
+    }
 
     /// Whether a line that begins with this word is for an attached cluster itself.
     static func takes(_ word: String) -> Bool {

@@ -37,6 +37,8 @@ final class ClusterDriver {
     /// If set, each recorded step includes its source. That works only without branches.
     var sourceRecorder: SourceRecorder?
     var longTask: LongTask?
+    /// The `AttachedCluster.drawShift` of new steps.
+    private var drawShift = 0
 
     /// After this many deliveries without a tick, `settle` finds out whether they ever end.
     private static let longestBurst = 200
@@ -49,10 +51,10 @@ final class ClusterDriver {
     }
 
     /// A driver that knows the same steps, and keeps its new ones to itself.
-    init(copying other: ClusterDriver) {
+    init(copying other: ClusterDriver, shift: Int) {
         (code, setup, ignoredRules) = (other.code, other.setup, other.ignoredRules)
         (tree, narrator, points) = (other.tree, other.narrator, other.points)
-        details = other.details
+        (details, drawShift) = (other.details, shift == 0 ? other.drawShift : shift)
     }
 
     var greeting: Greeting { code.adapter.greeting }
@@ -94,7 +96,8 @@ final class ClusterDriver {
     func run(_ command: SessionCommand, aim: String? = nil, in runner: inout SessionRunner)
         throws(Failure)
     {
-        let before = try cluster(in: &runner)
+        var before = try cluster(in: &runner)
+        before.drawShift = drawShift
         var (after, header, burst) = (before, command.lines, 0)
         if let aim { header.append("AIM \(aim)") }
         switch try point(in: &runner) {

@@ -40,6 +40,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "sameOutcome", "similarOutcome", "violation",
         ],
         "whatIf": ["noMessage"],
+        "why.silence": ["frozen", "linkCut", "lostOrLate"],
         "event": ["commandProposed"],
         "explore": ["deeper", "onlyWatched"],
         "source": ["notInstrumented"],

@@ -38,11 +38,34 @@ extension Simulation {
 
     /// Whether a running node can exchange messages with a majority of the voters.
     package func reachesMajority(_ id: NodeID) -> Bool {
-        let reached = nodes.filter {
-            $0.isRunning && !network[id, $0.id].isCut && !network[$0.id, id].isCut
+        node(id)?.isRunning == true && quorum(of: id).isReached(by: reachable(from: id))
+    }
+
+    /// The running nodes that a node can exchange messages with.
+    package func reachable(from id: NodeID) -> NodeSet {
+        let connected = NodeSet(first: nodes.count).filter {
+            !network[id, $0].isCut && !network[$0, id].isCut
         }
-        return node(id)?.isRunning == true
-            && quorum(of: id).isReached(by: NodeSet(reached.map(\.id)))
+        return NodeSet(connected.filter { nodes[$0.arrayIndex].isRunning })
+    }
+
+    /// Whether attached code is still a candidate, although it has a majority of the votes.
+    package func isUnpromoted(_ id: NodeID) -> Bool {
+        guard source.isAttached, let campaign = CampaignProgress(of: id, in: self) else {
+            return false
+        }
+        return !campaign.isPreVote && campaign.quorum.isReached(by: campaign.grants)
+    }
+
+    /// Whether enough is known about the nodes and their messages to answer "why not".
+    package var isExplainable: Bool {
+        guard source.isAttached else { return access != nil }
+        return network.flights.allSatisfy {
+            $0.message.kind != .append || $0.completeMessage != nil
+        }
+            && states.allSatisfy {
+                $0.log != nil && $0.last != nil && $0.vote != nil && $0.commit != nil
+            }
     }
 
     /// The nodes that hold an entry and could win an election with the logs as they are (§5.4.1).

@@ -53,6 +53,8 @@ extension GroundTruth {
         case .configuration(let news, let voters, let outsider):
             return confirms(news) && configuration?.voters == voters
                 && outsider.map { leads($0) && !voters.contains($0) } ?? true
+        case .stalledTransfer(let from, let to):
+            return raft(from).transferee == to && !reaches(from, to)
         case .transfer(let from, let to, let isCaughtUp):
             return leads(from) && raft(from).transferee == to
                 && (raft(from).progress(of: to)?.match == log(from).lastIndex) == isCaughtUp
@@ -106,6 +108,16 @@ extension GroundTruth {
         return switch campaign.rest {
         case .ownVote: !own.grants.contains(id)
         case .silence: own.denials.isEmpty
+        case .noMajority: !hasMajority(id)
+        case .lost(let voters):
+            voters.allSatisfy { voter in
+                events.reversed().contains {
+                    guard case .network(.lost(_, let kind, let from, let to, _)) = $0.kind else {
+                        return false
+                    }
+                    return kind.isAboutVotes && Set([from, to]) == [id, voter]
+                }
+            }
         case .isolated: own.quorum.voters.allSatisfy { $0 == id || isCut(id, $0) }
         case .refused(let voters):
             voters == own.denials && voters.allSatisfy { hasDenied($0, id, in: campaign.term) }
@@ -136,6 +148,7 @@ extension GroundTruth {
             else { return false }
             return switch next {
             case .nothing: true
+            case .noMajority: !hasMajority(id)
             case .ownWrite: !hasOnDisk(id, first.position)
             case .replies(let senders):
                 senders.allSatisfy { sender in
@@ -155,9 +168,19 @@ extension GroundTruth {
         }
     }
 
+    private func reaches(_ id: NodeID, _ other: NodeID) -> Bool {
+        id == other || node(other).isRunning && !isCut(id, other) && !isCut(other, id)
+    }
+
+    private func hasMajority(_ id: NodeID) -> Bool {
+        raft(id).quorum.isReached(by: nodes { reaches(id, $0) })
+    }
+
     private func confirms(_ lag: FollowerLag) -> Bool {
         let (last, members) = (log(lag.leader).last, raft(lag.leader).configuration.members)
-        guard leads(lag.leader) else { return false }
+        guard leads(lag.leader),
+            lag.reachesMajority == (node(lag.leader).isRunning && hasMajority(lag.leader))
+        else { return false }
         return switch lag.kind {
         case .late: lag.nodes.allSatisfy { !has($0, last) }
         case .down: lag.nodes.allSatisfy { !isUp($0) }

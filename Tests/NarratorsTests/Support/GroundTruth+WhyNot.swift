@@ -122,7 +122,6 @@ extension GroundTruth {
         case .tooFewRunning(let running, let quorum):
             return running == nodes { node($0).isRunning && quorum.voters.contains($0) }
                 && !quorum.isReached(by: running)
-        case .notPromoted: return false
         case .noConnectedMajority:
             let running = all.filter { node($0).isRunning }
             return running.allSatisfy { id in

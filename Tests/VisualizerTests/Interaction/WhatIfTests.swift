@@ -100,7 +100,7 @@ struct WhatIfTests {
             let new = try state(of: model.history.branch.name, in: model.runner)
             if round % 2 == 0 {
                 #expect(model.history.branch.name != parent && new == states[parent])
-                let notes = try #require(model.input.edits[model.history.current]?.notes)
+                let notes = try #require(model.comparisonNotes)
                 #expect(notes.allSatisfy { round > 0 && $0.contains("unchecked") })
             }
             for (name, old) in states { #expect(try state(of: name, in: model.runner) == old) }
@@ -130,7 +130,7 @@ struct WhatIfTests {
     func skipped() throws {
         var model = recorded("run 1ms\ncampaign n1\nrun until sent MsgVote\ndrop m1\ncrash n4")
         try change("campaign n1", to: "crash n4", in: &model)
-        let notes = try #require(model.input.edits[model.history.current]?.notes)
+        let notes = try #require(model.comparisonNotes)
         #expect(notes.count == 2 && model.history.journal.count == 1)
         #expect(notes.joined().contains("skipped drop m1: that message is not in flight"))
         #expect(notes.joined().contains("skipped crash n4: n4 is down"))
@@ -165,8 +165,11 @@ struct WhatIfTests {
     func notes(removed: String, rest: String, note: String) throws {
         var model = recorded("tick n1 30\nrun 40ms\n\(removed)\nrun 40ms\n\(rest)")
         try change(removed, to: nil, in: &model)
-        let notes = try #require(model.input.edits[model.history.current]?.notes)
+        let notes = try #require(model.comparisonNotes)
         #expect(notes.count == 1 && notes[0].contains(note), "\(notes)")
+        model = Model(walkthrough: try reopened(&model))
+        model.acceptCommand("compare")
+        #expect(model.comparisonNotes == notes)
     }
 
     @Test("a later caption is unchecked until it is confirmed, also in recordings")
@@ -292,5 +295,11 @@ struct WhatIfTests {
         )
         press("www", on: &model)
         #expect(model.selectedEntry.map(model.text)?.hasPrefix("partition") == true)
+    }
+}
+
+extension Model {
+    fileprivate var comparisonNotes: [String]? {
+        if case .comparison(let sides, _) = input.overlay { sides.notes } else { nil }
     }
 }

@@ -399,7 +399,7 @@ private final class EchoingCluster: ClusterBackend, AttachedNodes {
     func run(until condition: Condition, in model: inout Model) {}
     func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? { nil }
     var nodes: (any AttachedNodes)? { self }
-    func copy() -> any AttachedNodes { self }
+    func copy(shift _: Int) -> any AttachedNodes { self }
     func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
     func announce(in model: inout Model) -> Bool { false }
     func takes(_ word: String) -> Bool { false }

@@ -67,7 +67,7 @@ struct NodeKnowledgeTests {
     @Test("an isolated follower times out because of the partition, not because of a race")
     func isolated() {
         let why = answer("why", modelAfter(Self.led + "isolate n3\nrun until n3.role == candidate"))
-        #expect(why.contains("n3 cannot hear from leader n1: the link is cut"))
+        #expect(why.contains("from n1 to n3 is lost: the link is cut"))
         #expect(!why.contains("shortest") && !why.contains("first"))
     }
 

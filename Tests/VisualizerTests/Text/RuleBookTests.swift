@@ -16,7 +16,7 @@ struct RuleBookTests {
 
     @Test("every invariant belongs to a rule, and every injected bug's rule has a lesson")
     func complete() {
-        let watched = Set(Rule.allCases.flatMap(\.row.checks))
+        let watched = Set(Rule.allCases.flatMap(\.checks))
         #expect(watched == Set(Invariant.allCases))
         for bug in Bug.allCases { #expect(bug.rule.row.lesson != nil, "\(bug)") }
     }

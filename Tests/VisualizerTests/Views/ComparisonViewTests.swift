@@ -110,13 +110,35 @@ struct ComparisonViewTests {
     @Test("a write that was committed before the change is not said to be missing")
     func repeatedWrite() {
         let (start, put) = ("campaign n1\nrun 40ms\n", "propose n1 put x 1\nrun 40ms\n")
-        var model = modelAfter(start + put + put, nodes: 3)
-        press("=jj-", on: &model)
-        #expect(screen(of: model).text.contains("the later x=1 never reaches a log"))
+        var model = modelAfter(
+            start + put + "compact n1\ncompact n2\ncompact n3\nrun 1s\n" + put, nodes: 3)
+        press("=jjjjj-", on: &model)
+        let text = screen(of: model).text
+        #expect(text.contains("x=1 is committed 2 times") && !text.contains("never"), "\(text)")
         // The crash loses the reply, so the client retries.
         model = modelAfter(start + "client c1 put x 1\nrun until committed 2\ncrash n1", nodes: 3)
         press("=jj-", on: &model)
         #expect(screen(of: model).text.contains("Without the crash of n1, n1 stays leader."))
+    }
+
+    @Test("esc cancels a comparison, its w and its s at any point", arguments: [1, 40, 700])
+    func cancel(polls: Int) throws {
+        var (model, time) = (Self.model(), 0)
+        let task = LongTask()
+        func clock() -> Int {
+            time += 1
+            return time > polls ? 1_000_000 : 0
+        }
+        (task.screen, model.searches.longTask) = ((clock, { _ in .escape }), task)
+        type("compare off", &model)
+        #expect(task.isCanceled && sides(model)?.claims.chance == nil)
+        task.screen = nil
+        task.reset(afterKey: true)
+        model.acceptCommand("compare off")
+        let before = try #require(sides(model))
+        (task.screen, time) = ((clock, { _ in .escape }), polls - 1)
+        press("ws", on: &model)
+        #expect(sides(model) == before && model.input.notice?.text.contains("canceled") == true)
     }
 
     @Test("s extends a run that has not settled")
@@ -136,6 +158,18 @@ struct ComparisonViewTests {
         model.acceptLines("run 400ms\nbeat leader\nrun 1s\ncrash leader\nrun 20ms\ntimers align")
         press("=-", on: &model)
         #expect(screen(of: model).text.contains("This may be chance"))
+    }
+
+    @Test("deeply nested branches keep their names in the tree")
+    func deepTree() {
+        var model = modelAfter("run 1s", nodes: 3)
+        for depth in 1...14 {
+            model.perform(
+                "branch \"try-\(depth)\" from \"\(model.history.branch.name)\" at \(20 + depth)")
+            model.perform("step 5")
+        }
+        press("B", on: &model)
+        #expect(screen(of: model).text.contains("try-13"))
     }
 
     @Test("a wrong branch name is reported with the closest match")

@@ -26,6 +26,10 @@ struct CauseCheckTests {
 
     private static let confirmed: [[String]] = [
         ["crash n1; run 400ms", "wins a majority", "crash n1"],
+        [
+            "link n1 -> n3 loss=100%; run until n3.role == candidate", "n3 times out",
+            "link n1 -> n3 loss=100%",
+        ],
         ["crash n1; campaign n2; run 50ms", "wins a majority", "campaign n2"],
         [
             "crash n3; \(writes)run 300ms; campaign n2; run 100ms; restart n3; run 200ms",
@@ -48,7 +52,7 @@ struct CauseCheckTests {
         var hasFailed = false
 
         func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
-        func copy() -> any AttachedNodes { FailingNodes() }
+        func copy(shift _: Int) -> any AttachedNodes { FailingNodes() }
         func extend(_: inout SessionRunner, until _: VirtualTime?) -> Bool {
             hasFailed = true
             return false
@@ -84,11 +88,51 @@ struct CauseCheckTests {
     @Test("a fault that the chain does not reach is found, and w goes there")
     func otherFault() throws {
         var model = try chain(
-            "link n1 -> n3 loss=100%; run until n3.role == candidate", from: "n3 times out")
+            "link n1 -> n3 latency=900ms; run until n3.role == candidate", from: "n3 times out")
         model.finishCheck()
         #expect(page(model).contains("depends on step"))
         model.followCause()
         #expect(page(model).contains("replays without 'link n1 -> n3"))
+    }
+
+    @Test("a fault that only decided the tally is not why a minority can't win")
+    func minority() throws {
+        var model = modelAfter(
+            WhyAnswerTests.lines(
+                """
+                cluster nodes=5 seed=346 rules=tinykv ordered=on; run until leader; run 60ms
+                \(String(repeating: "propose leader put x 1; ", count: 6))run 5ms
+                isolate n1; run 400ms; heal; run 100ms; partition n2 n5; run 100ms; set loss=20%
+                run 5ms; propose leader put x 7; propose leader put x 8; run 100ms
+                """))
+        model.scanWholeBranch()
+        let row = model.story.rows.lastIndex { model.headline(of: $0).contains("can win term") }
+        model.followChain(from: try #require(row))
+        model.finishCheck()
+        model.followCause()
+        #expect(page(model).contains("partition separates") && !page(model).contains("loss"))
+    }
+
+    @Test("a later partition replaces the earlier one as the cause of a loss")
+    func laterPartition() throws {
+        let model = try chain(
+            "isolate n3; run 9ms; partition n1 | n2 | n3; run until n3.role == candidate",
+            from: "n3 times out")
+        #expect(model.selectedEntry.map(model.text)?.hasPrefix("partition") == true)
+    }
+
+    @Test(
+        "headlines name what stands in the way",
+        arguments: [
+            ("crash n1; crash n2; campaign n3; run 20ms", "n3 cannot reach a majority"),
+            ("crash n2; crash n3; run 300ms", "n1 cannot reach a majority"),
+            ("crash n3; run 1ms; transfer n1 n3; run 5ms", "n1 cannot reach n3"),
+        ])
+    func obstacle(script: String, text: String) {
+        let model = modelAfter(WhyAnswerTests.lines(Self.start + script))
+        #expect(
+            HeadlineFormatter(model.l10n).headline(of: model.world, model.history.events).more
+                .contains(text))
     }
 
     @Test("an old fault that only decided who leads is not the cause")

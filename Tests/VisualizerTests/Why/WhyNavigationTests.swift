@@ -146,7 +146,7 @@ struct WhyNavigationTests {
         model.handle(.character("2"))
         model.handle(.character("W"))
         #expect(page(model).contains("What n2 needs to become leader"))
-        #expect(page(model).contains("It needs 3 of 5 votes"))
+        #expect(page(model).contains("needs 3 of 5 votes"))
         // With a leader, W explains the node's uncommitted entries first.
         model = modelAfter("run until leader\nrun 100ms\npropose leader put x 1\nrun 6ms")
         model.handle(.character("2"))

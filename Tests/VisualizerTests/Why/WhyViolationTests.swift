@@ -81,7 +81,7 @@ struct WhyViolationTests {
         guard bug.firstFailingSeed.invariant != nil, bug.firstFailingSeed.seed < 50 else { return }
         let found = try #require(
             FuzzCase(seed: bug.firstFailingSeed.seed, bugs: [bug]).run().violation)
-        #expect(found.rule.row.checks.contains(found.invariant))
+        #expect(found.rule.checks.contains(found.invariant))
         let text = ViolationNarrator(Localizer(), violation: found).details()
         #expect(text.contains("\(found.node)") && text.count > 25, "\(text)")
         #expect(ViolationNarrator(Localizer(), violation: found).summary().contains(text))

@@ -61,6 +61,8 @@ package struct AttachedCluster {
     var ticks = 0
     /// Whether random timeouts also depend on the time. See `draw(for:)`.
     var drawsByTime = false
+    /// Anything but 0 gives the nodes other random numbers, for an experiment.
+    package var drawShift = 0
     /// The text that the user gave each command, by its number minus one.
     var proposals: [String?] = []
     /// How many steps a partial command may still take.
@@ -240,6 +242,7 @@ package struct AttachedCluster {
     /// from a schedule does not change the later ones.
     private func draw(for node: NodeID) -> Int {
         var hash = Random.mix(UInt64(truncatingIfNeeded: setup.seed) << 8 | UInt64(node.rawValue))
+        hash &+= UInt64(truncatingIfNeeded: drawShift) << 32
         for part in [self[node].state?.term ?? 0, drawsByTime ? ticks : 0] {
             hash = Random.mix(hash &+ UInt64(truncatingIfNeeded: part))
         }

@@ -8,7 +8,7 @@ extension Walkthrough {
     /// another path without them.
     /// - Returns: nil if no such script leads to the same end.
     package func tidied() -> Session? {
-        guard let history = runner.history, !history.world.isObserved else { return nil }
+        guard let history = runner.history, history.world.source != .log else { return nil }
         let teachesLines = presentedItems.map(\.narration).filter {
             if case .teaches = $0 { true } else { false }
         }
@@ -17,7 +17,10 @@ extension Walkthrough {
         }
         let own: Engine? = history.world.setup.engine
         for (engine, isExact) in [(nil, false), (own, false), (own, true)] {
-            let body = LinearizedBranch(history, bodyItems, isExact: isExact).lines
+            let body =
+                history.world.isObserved
+                ? observations(in: history)
+                : LinearizedBranch(history, bodyItems, isExact: isExact).lines
             var plan = ClusterPlan(history.world.setup)
             plan.options.engine = engine
             let session = Session(
@@ -31,6 +34,23 @@ extension Walkthrough {
             return session
         }
         return nil
+    }
+
+    /// Attached code can't run here, so its script repeats the recorded steps of the branch.
+    private func observations(in branch: History) -> [SessionLine] {
+        var (history, lines) = (branch, [SessionLine]())
+        let items = Dictionary(grouping: bodyItems, by: \.step)
+        for step in 0...branch.branch.tip.steps {
+            history.go(toStep: step)
+            if let text = history.world.logLine(ofStep: step)?.text {
+                let time = WorldReport.milliseconds(history.world.lastStepAt)
+                lines.append(SessionLine(.observe(line: step, "\(time) \(text)")))
+            }
+            lines += (items[step] ?? []).map {
+                SessionLine($0.narration, isUnchecked: $0.isUnchecked)
+            }
+        }
+        return lines
     }
 
     /// The narration after the `cluster` line: all but the header and what the recorder adds.

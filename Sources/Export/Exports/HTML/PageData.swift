@@ -161,9 +161,13 @@ struct PageData {
 
     /// Compares the outcomes of the last branch and another one, and then steps through both.
     private mutating func addComparison() {
+        let (session, commands) = (
+            SessionRunner(history: script.history), CommandRunner(l10n: l10n)
+        )
         guard let other = script.compared, let world = script.history.world(at: place),
             var sides = ComparisonViewModel(
-                script.history, place.branch, other, CommandRunner(l10n: l10n))
+                script.history, place.branch, other, commands,
+                madeBy: BranchEdit(of: place.branch, in: session, commands))
         else { return }
         let (formatter, outcome) = (ComparisonFormatter(l10n), OutcomeFormatter(sides, l10n))
         addStop(step: world.steps, world, isRead: true)
@@ -178,7 +182,7 @@ struct PageData {
                 figure(&$0)
             }
         }
-        add(outcome.sentences + outcome.caveats) { [sides, l10n] in
+        add(outcome.sentences + outcome.caveats + sides.notes) { [sides, l10n] in
             PageComparison.writeTimeline(sides, l10n, to: &$0)
         }
         guard let divergence = sides.divergence else { return }

@@ -338,7 +338,9 @@ extension IncidentBuilder {
                 .distrusted, first, who: [first.writer], other: Array(Set(own.compactMap(\.peer))),
                 clues: Array(own.prefix(2) + expiry))
         }
-        let stalls = ids.flatMap { absences(of: $0, gap.lastWrite - election, until) }.filter {
+        // After a stall, a member's randomized timeout may take twice as long as the shortest one.
+        let since = gap.lastWrite - (cause.kind == .unanswered ? 2 : 1) * election
+        let stalls = ids.flatMap { absences(of: $0, since, until) }.filter {
             $0.kind == .waitedForDisk && $0.end - $0.start >= election
         }
         let isOfDisks =

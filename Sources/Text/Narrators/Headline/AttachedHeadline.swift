@@ -24,7 +24,8 @@ struct AttachedHeadline: Localizing {
             return headline
         }
         var state =
-            stateClaim.map(headline(ofState:))
+            stateClaim(isTimeout: step.contains { $0.kind.isElectionTimeout }).map(
+                headline(ofState:))
             ?? Headline(text: ObservedNarrator(l10n).leadership(world))
         if state.more.isEmpty, let leader = world.leader, !world.reachesMajority(leader) {
             state.more = say("live.noMajority", ["node": leader])
@@ -42,7 +43,7 @@ struct AttachedHeadline: Localizing {
         }
         if case .backlog(let backlog) = claim, let first = backlog.open?.first.position,
             case .notAdvanced(let entry, _, _)? =
-                AttachedOutlook(world)?.count(first, at: backlog.leader).last
+                CommitClaim.whyNot(first.index, on: backlog.leader, in: world).last
         {
             headline.more = say("live.notAdvancedShort", ["index": entry.index])
         }
@@ -70,10 +71,16 @@ struct AttachedHeadline: Localizing {
         }
     }
 
-    private var stateClaim: HeadlineClaim? {
+    private func stateClaim(isTimeout: Bool) -> HeadlineClaim? {
         let states = world.states
         let leaders = states.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }
-        let campaigns = states.compactMap { CampaignProgress(of: $0.id, in: world) }
+        let campaigns = states.compactMap { CampaignProgress(of: $0.id, in: world) }.filter {
+            switch $0.rest {
+            // Once it is no news, a campaign that gets nowhere matters less than the leader.
+            case .isolated, .noMajority, .lost: isTimeout || leaders.isEmpty
+            default: true
+            }
+        }
         if let term = campaigns.map({ $0.term }).max(), term > leaders.first?.term ?? 0 {
             let rivals = campaigns.filter { $0.term == term }
             let candidates = rivals.filter { !$0.isPreVote }

@@ -35,7 +35,9 @@ package struct CrashLoss: Hashable, Sendable {
 package struct CampaignProgress: Sendable {
     /// The state of the votes that it does not have.
     package enum Rest: Sendable {
-        case ownVote, isolated, silence
+        case ownVote, isolated, noMajority, silence
+        /// The request to each of these, or its reply, was lost.
+        case lost(NodeSet)
         case inFlight(NodeSet)
         case refused(NodeSet)
     }
@@ -59,6 +61,7 @@ package struct CampaignProgress: Sendable {
         let open = quorum.voters.subtracting(grants.union(votes.denied))
         let coming = NodeSet(
             open.filter { campaign[$0].answer == .yes && campaign[$0].stage == .reply(.inFlight) })
+        let lost = NodeSet(open.filter { campaign[$0].isLost })
         if open.contains(node) {
             rest = .ownVote
         } else if !coming.isEmpty {
@@ -67,12 +70,25 @@ package struct CampaignProgress: Sendable {
             rest = .refused(votes.denied)
         } else if quorum.voters.subtracting([node]).allSatisfy({ world.network[node, $0].isCut }) {
             rest = .isolated
+        } else if world.nodes[id.arrayIndex].isRunning, !world.reachesMajority(id) {
+            rest = .noMajority
+        } else if !lost.isEmpty {
+            rest = .lost(lost)
         }
     }
 
     static func all(_ role: Role, in world: Simulation) -> [CampaignProgress] {
         NodeSet(first: world.nodes.count).compactMap { CampaignProgress(of: $0, in: world) }
             .filter { $0.isPreVote == (role == .preCandidate) }
+    }
+}
+
+extension Ballot {
+    var isLost: Bool {
+        switch stage {
+        case .request(.lost), .reply(.lost): true
+        default: false
+        }
     }
 }
 
@@ -110,7 +126,7 @@ package struct UncommittedEntries: Sendable {
 
     /// Where the next acknowledgment will come from.
     package enum Next: Sendable {
-        case ownWrite, nothing
+        case ownWrite, nothing, noMajority
         case replies(from: NodeSet)
         case writes(at: NodeSet)
         case appends(to: NodeSet)
@@ -176,6 +192,11 @@ package struct UncommittedEntries: Sendable {
         var next: Next = writers.isEmpty ? .nothing : .writes(at: NodeSet(writers.map(\.id)))
         if !appends.isEmpty { next = .appends(to: appends) }
         if !replies.isEmpty { next = .replies(from: replies) }
+        if !quorum.isReached(
+            by: known.union(replies).union(world.reachable(from: leader)).union([leader]))
+        {
+            next = .noMajority
+        }
         if known.isEmpty, stable < entry.index { next = .ownWrite }
         return .acknowledgments(known, quorum, next)
     }
@@ -189,6 +210,7 @@ package struct FollowerLag: Sendable {
     package let kind: Kind
     /// The members that are late, down or ahead.
     package let nodes: NodeSet
+    package let reachesMajority: Bool
 
     init(behind leader: NodeID, in world: Simulation) {
         let statuses = world.states
@@ -203,7 +225,7 @@ package struct FollowerLag: Sendable {
         ]
         let found = differences.first { !$0.1.isEmpty }
         let same: Kind = others.count + 1 == statuses.count ? .equal : .membersEqual
-        self.leader = leader
+        (self.leader, reachesMajority) = (leader, world.reachesMajority(leader))
         kind = others.isEmpty ? .alone : found?.0 ?? same
         nodes = NodeSet(found?.1.map(\.id) ?? [])
     }

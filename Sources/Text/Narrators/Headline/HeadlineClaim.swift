@@ -27,6 +27,8 @@ package enum HeadlineClaim: Sendable {
     case snapshot(HeadlineEvent, chunks: (received: Int, count: Int)?)
     case configuration(HeadlineEvent, voters: NodeSet, nonvotingLeader: NodeID?)
     case transfer(from: NodeID, to: NodeID, isCaughtUp: Bool)
+    /// The target is not running, or a link to or from it is cut.
+    case stalledTransfer(from: NodeID, to: NodeID)
     case readWaits(NodeID, acknowledged: NodeSet, Quorum)
     case readResult(NodeID, key: [UInt8], value: [UInt8]?)
     case readWaitsForApply(NodeID, LogIndex)
@@ -112,6 +114,8 @@ package enum HeadlineClaim: Sendable {
             return rivals.count > 1
                 ? .contest(rivals) : CampaignProgress(of: node.id, in: world).map { .campaign($0) }
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
+        case .handsOver where !world.reachable(from: node.id).contains(raft.transferee):
+            return .stalledTransfer(from: node.id, to: raft.transferee)
         case .handsOver:
             let match = raft.progress(of: raft.transferee)?.match
             return .transfer(

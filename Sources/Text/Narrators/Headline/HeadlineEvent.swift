@@ -75,6 +75,7 @@ package struct HeadlineEvent: Sendable {
         case .rejoined: return !links(of: event.node).contains(true)
         case .linkChanged(let from, let to, let isCut):
             return world.network[from, to].isCut == isCut
+                && [from, to].contains { world.nodes[$0.arrayIndex].isUp }
         case .held(let message): return world.network.flight(message)?.isHeld == true
         default: return true
         }

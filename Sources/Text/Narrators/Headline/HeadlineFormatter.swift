@@ -128,10 +128,16 @@ package struct HeadlineFormatter: Localizing {
 
     private func headline(ofState claim: HeadlineClaim) -> Headline {
         switch claim {
+        case .stalledTransfer(let leader, let next):
+            Headline(
+                text: headline(.handsOver, [("node", leader), ("next", next)]).text,
+                more: say("headline.transferStalls", ["node": leader, "next": next]))
         case .leader(let leader, let lag, let reachesAll):
             Headline(
                 text: say("headline.oneLeads", ["leader": leader, "lag": clause(lag)]),
-                more: reachesAll ? say("headline.oneLeadsMore") : "")
+                more: !lag.reachesMajority
+                    ? say("live.noMajority", ["node": leader])
+                    : reachesAll ? say("headline.oneLeadsMore") : "")
         case .twoLeaders(let leader, let stale, let term):
             Headline(
                 text: say("headline.twoLead", ["leader": leader, "old": stale]),
@@ -235,6 +241,8 @@ package struct HeadlineFormatter: Localizing {
                 say("headline.yesToo", count: nodes.count, ["nodes": l10n.names(nodes, most: 3)])
             case .refused(let nodes): say("headline.saidNo", ["nodes": l10n.names(nodes)])
             case .isolated: say("headline.nobodyHearsIt")
+            case .noMajority: say("live.noMajority", ["node": campaign.node])
+            case .lost(let nodes): say("headline.votesLost", ["nodes": l10n.names(nodes, most: 3)])
             case .silence:
                 say(campaign.grants.count > 1 ? "headline.othersSilent" : "headline.nobodyElse")
             }
@@ -316,6 +324,7 @@ package struct HeadlineFormatter: Localizing {
     private func clause(_ next: UncommittedEntries.Next, of leader: NodeID) -> String {
         switch next {
         case .nothing: ""
+        case .noMajority: "; " + say("live.noMajority", ["node": leader])
         case .ownWrite: say("headline.isWritten", ["node": leader])
         case .replies(let nodes):
             say("headline.moreComing", count: nodes.count, ["nodes": l10n.names(nodes, most: 3)])

@@ -7,11 +7,9 @@ package struct RuleRow: Sendable {
     package var lesson: String?
     /// The injected bug whose effect looks as if the rule were broken.
     package var bug: Bug?
-    /// The invariants that check the rule in a simulated cluster.
-    package var checks: [Invariant] = []
 
-    private init(_ lesson: String, _ bug: Bug? = nil, checks: [Invariant] = []) {
-        (self.lesson, self.bug, self.checks) = (lesson, bug, checks)
+    private init(_ lesson: String, _ bug: Bug? = nil) {
+        (self.lesson, self.bug) = (lesson, bug)
     }
 
     fileprivate init() {}
@@ -19,108 +17,90 @@ package struct RuleRow: Sendable {
     /// Rules that only explain, and can hardly be broken, need no row.
     fileprivate static let book: [Rule: RuleRow] = [
         .higherTermWins: RuleRow("stale-leader"),
-        .termGrows: RuleRow("term-survives-a-blackout", checks: [.monotonic]),
+        .termGrows: RuleRow("term-survives-a-blackout"),
         .staleTermIgnored: RuleRow("stale-append", .staleAppendAccepted),
         .votesOfTerm: RuleRow("late-vote"),
         .newTermClearsVote: RuleRow("new-term-new-vote", .voteKeptAcrossTerms),
         .candidateRaisesTerm: RuleRow("new-term-new-vote"),
         .candidateVotesForItself: RuleRow("one-vote-a-term"),
         .requestTellsLast: RuleRow("up-to-date-log"),
-        .voteOncePerTerm: RuleRow("one-vote-a-term", .doubleVote, checks: [.voteOnce]),
+        .voteOncePerTerm: RuleRow("one-vote-a-term", .doubleVote),
         .voteIsNoted: RuleRow("vote-on-disk-first", .doubleVote),
         .logUpToDate: RuleRow("up-to-date-log", .anyLogWins),
         .lastTermFirst: RuleRow("longer-is-not-newer", .longestLogWins),
         .voteIsGranted: RuleRow("up-to-date-log"),
-        .majority: RuleRow("half-is-no-majority", .halfQuorum, checks: [.electedByMajority]),
+        .majority: RuleRow("half-is-no-majority", .halfQuorum),
         .majorityIsEnough: RuleRow("an-election"),
-        .oneLeader: RuleRow("one-vote-a-term", .doubleVote, checks: [.electionSafety]),
+        .oneLeader: RuleRow("one-vote-a-term", .doubleVote),
         .campaignAfterSilence: RuleRow("heartbeats"),
         .leaderHeartbeats: RuleRow("heartbeats"),
         .campaignAgain: RuleRow("split-vote"),
         .electionTimeoutRandomised: RuleRow("timers-in-step"),
         .campaignOnOrder: RuleRow("hand-over"),
-        .onlyVotersCampaign: RuleRow(
-            "removed-server", .removedCampaigns, checks: [.onlyVotersLead]),
+        .onlyVotersCampaign: RuleRow("removed-server", .removedCampaigns),
         .leaderOfTermIsFollowed: RuleRow("candidate-concedes"),
         .preVote: RuleRow("rejoin-with-prevote"),
-        .preVoteChangesNothing: RuleRow(
-            "rejoin-with-prevote", .preVoteRaisesTerm, checks: [.preVoteChangesNothing]),
+        .preVoteChangesNothing: RuleRow("rejoin-with-prevote", .preVoteRaisesTerm),
         .leaderLease: RuleRow("removed-server"),
-        .checkQuorum: RuleRow(
-            "deaf-leader", .silenceForgotten, checks: [.leaderIsHeard, .leavingHasReason]),
-        .leaderAppendOnly: RuleRow("a-partition", checks: [.appendOnly]),
+        .checkQuorum: RuleRow("deaf-leader", .silenceForgotten),
+        .leaderAppendOnly: RuleRow("a-partition"),
         .newLeaderAppendsEmptyEntry: RuleRow("first-commit"),
         .previousEntryMatches: RuleRow("previous-entry", .noPreviousCheck),
         .requestTellsPrevious: RuleRow("previous-entry"),
         .appendIsAccepted: RuleRow("previous-entry", .appendBelowCommitRejected),
         .heartbeatIsChecked: RuleRow("heartbeat-commit", .heartbeatCommitUncapped),
-        .logMatching: RuleRow("previous-entry", .noPreviousCheck, checks: [.logMatching]),
-        .termsGrowAlongLog: RuleRow("previous-entry", checks: [.logTerms]),
+        .logMatching: RuleRow("previous-entry", .noPreviousCheck),
+        .termsGrowAlongLog: RuleRow("previous-entry"),
         .truncateOnlyConflict: RuleRow("truncate-conflict", .truncateAlways),
         .conflictsAreRemoved: RuleRow("truncate-conflict"),
-        .committedNeverTruncated: RuleRow(
-            "a-partition", .staleAppendAccepted, checks: [.appendOnly]),
+        .committedNeverTruncated: RuleRow("a-partition", .staleAppendAccepted),
         .acknowledgeWhatMatched: RuleRow("acknowledge-what-matched", .acknowledgeTooMuch),
-        .countedIsOnDisk: RuleRow(
-            "persist-before-send", .acknowledgeBeforeSync, checks: [.matchIsDurable]),
-        .matchGrows: RuleRow("acknowledge-what-matched", checks: [.monotonic]),
-        .commitByMajority: RuleRow("majority-commits", .halfQuorum, checks: [.committedByMajority]),
+        .countedIsOnDisk: RuleRow("persist-before-send", .acknowledgeBeforeSync),
+        .matchGrows: RuleRow("acknowledge-what-matched"),
+        .commitByMajority: RuleRow("majority-commits", .halfQuorum),
         .heldIsCommitted: RuleRow("majority-commits"),
         .commitOnlyOwnTerm: RuleRow("figure-8", .figure8),
-        .commitUpToLastNew: RuleRow("commit-minimum", .commitNoMinimum, checks: [.ordered]),
+        .commitUpToLastNew: RuleRow("commit-minimum", .commitNoMinimum),
         .commitIsLearned: RuleRow("majority-commits"),
-        .commitGrows: RuleRow("restart", .commitNotPersisted, checks: [.monotonic]),
+        .commitGrows: RuleRow("restart", .commitNotPersisted),
         .heartbeatCommit: RuleRow("heartbeat-commit", .heartbeatCommitUncapped),
-        .leaderIsComplete: RuleRow(
-            "up-to-date-log", .longestLogWins, checks: [.leaderCompleteness, .electableIsComplete]),
-        .sameCommands: RuleRow("figure-8", .figure8, checks: [.stateMachineSafety]),
+        .leaderIsComplete: RuleRow("up-to-date-log", .longestLogWins),
+        .sameCommands: RuleRow("figure-8", .figure8),
         .backUpByTerm: RuleRow("back-up-by-hint"),
         .leaderGoesBack: RuleRow("back-up-one-by-one", .nextKeptAfterRejection),
-        .answersBringFurther: RuleRow(
-            "back-up-one-by-one", .nextKeptAfterRejection, checks: [.sendingHasEffect]),
+        .answersBringFurther: RuleRow("back-up-one-by-one", .nextKeptAfterRejection),
         .probeThenReplicate: RuleRow("window-of-appends"),
-        .inflightWindow: RuleRow("window-of-appends", .windowIgnored, checks: [.windowIsKept]),
+        .inflightWindow: RuleRow("window-of-appends", .windowIgnored),
         .proposalsGoToLeader: RuleRow("proposal-at-a-follower"),
-        .changeWhenApplied: RuleRow(
-            "single-server-change", .changeWhenAppended, checks: [.membersFollowLog]),
-        .oneChangeAtATime: RuleRow("one-change-at-a-time", .secondChange, checks: [.oneChange]),
+        .changeWhenApplied: RuleRow("single-server-change", .changeWhenAppended),
+        .oneChangeAtATime: RuleRow("one-change-at-a-time", .secondChange),
         .jointIsLeftFirst: RuleRow("two-at-once"),
-        .majoritiesOverlap: RuleRow("two-at-once", .directSwap, checks: [.membersFollowLog]),
-        .bothHalvesDecide: RuleRow(
-            "two-at-once", .newHalfDecides, checks: [.electedByMajority, .committedByMajority]),
-        .removedPeersEnd: RuleRow("destroyed-peer", checks: [.leavingHasReason]),
+        .majoritiesOverlap: RuleRow("two-at-once", .directSwap),
+        .bothHalvesDecide: RuleRow("two-at-once", .newHalfDecides),
+        .removedPeersEnd: RuleRow("destroyed-peer"),
         .removedLeaderMakesWay: RuleRow("leader-leaves"),
         .leaderHandsOver: RuleRow("hand-over"),
-        .transferWhenCaughtUp: RuleRow(
-            "hand-over", .transferWithoutLog, checks: [.transferIsCaughtUp]),
-        .transferEnds: RuleRow("hand-over-cut-short", .transferNeverEnds, checks: [.workGoesOn]),
+        .transferWhenCaughtUp: RuleRow("hand-over", .transferWithoutLog),
+        .transferEnds: RuleRow("hand-over-cut-short", .transferNeverEnds),
         .readConfirmedByQuorum: RuleRow("lease", .readConfirmedAlone),
         .readAfterOwnCommit: RuleRow("first-commit", .readBeforeOwnCommit),
         .readByLease: RuleRow("slow-clock"),
         .snapshotWhenCompacted: RuleRow("snapshot-life", .failedGenerationNotNotified),
-        .newestSnapshot: RuleRow(
-            "newest-snapshot", .olderSnapshotSent, checks: [.snapshotIsChosen]),
-        .snapshotReplacesLog: RuleRow(
-            "snapshot-brings-members", .membersOutliveSnapshot, checks: [.membersFollowLog]),
+        .newestSnapshot: RuleRow("newest-snapshot", .olderSnapshotSent),
+        .snapshotReplacesLog: RuleRow("snapshot-brings-members", .membersOutliveSnapshot),
         .snapshotTerm: RuleRow("snapshot-life", .snapshotLastTermForgotten),
-        .snapshotCovers: RuleRow(
-            "snapshot-life", .snapshotKeepsOldRecords, checks: [.appliedWithData]),
-        .persistBeforeSend: RuleRow(
-            "persist-before-send", .acknowledgeBeforeSync,
-            checks: [.electedByMajority, .committedByMajority]),
+        .snapshotCovers: RuleRow("snapshot-life", .snapshotKeepsOldRecords),
+        .persistBeforeSend: RuleRow("persist-before-send", .acknowledgeBeforeSync),
         .stableMatchesTerm: RuleRow("stable-term", .stableIgnoresTerm),
         .restartKeepsHardState: RuleRow("vote-survives-a-crash", .hardStateNotPersisted),
-        .startsFromDisk: RuleRow(
-            "snapshot-crash", .snapshotCrashNotRepaired, checks: [.recoverable]),
-        .diskHoldsLog: RuleRow("stale-tail", .staleTailLeft, checks: [.logIsWhole]),
-        .appliedIndexWithData: RuleRow(
-            "crash-while-applying", .dataAndAppliedIndexInTwoBatches),
-        .sameData: RuleRow(
-            "crash-while-applying", .appliedIndexNeverPersisted, checks: [.appliedWithData]),
+        .startsFromDisk: RuleRow("snapshot-crash", .snapshotCrashNotRepaired),
+        .diskHoldsLog: RuleRow("stale-tail", .staleTailLeft),
+        .appliedIndexWithData: RuleRow("crash-while-applying", .dataAndAppliedIndexInTwoBatches),
+        .sameData: RuleRow("crash-while-applying", .appliedIndexNeverPersisted),
         .applyInOrder: RuleRow("crash-while-applying", .writeBatchWrittenTwice),
-        .applyCommitted: RuleRow("majority-commits", checks: [.ordered]),
+        .applyCommitted: RuleRow("majority-commits"),
         .applyBehindSnapshot: RuleRow("restart", .snapshotAppliedIndexForgotten),
-        .appliedGrows: RuleRow("crash-while-applying", checks: [.monotonic]),
+        .appliedGrows: RuleRow("crash-while-applying"),
         .appliedIsCommitted: RuleRow("restart", .commitNotPersisted),
         .logEndsAtLastIndex: RuleRow("stale-tail", .staleTailLeft),
         .gcKeepsUntruncated: RuleRow("log-gc", .gcDeletesTwoTooMany),
@@ -128,18 +108,13 @@ package struct RuleRow: Sendable {
         .onlyGCTruncates: RuleRow("log-gc"),
         .snapshotInstalledWhole: RuleRow("snapshot-life", .snapshotKeepsOldRecords),
         .snapshotAwaited: RuleRow("snapshot-awaited", .snapshotNotAwaited),
-        .failureIsTold: RuleRow(
-            "full-disk-workers", .failedGenerationNotNotified, checks: [.workGoesOn]),
-        .answerAfterApply: RuleRow(
-            "overridden-proposal", .acknowledgeAtPropose, checks: [.acknowledgedIsCommitted]),
-        .answeredOnce: RuleRow(
-            "overridden-proposal", .overriddenProposalsNeverAnswered, checks: [.answeredOnce]),
+        .failureIsTold: RuleRow("full-disk-workers", .failedGenerationNotNotified),
+        .answerAfterApply: RuleRow("overridden-proposal", .acknowledgeAtPropose),
+        .answeredOnce: RuleRow("overridden-proposal", .overriddenProposalsNeverAnswered),
         .answerMatchesTerm: RuleRow("answer-by-term", .proposalMatchedByIndexOnly),
         .readThroughLog: RuleRow("stale-read", .localReadWithoutLog),
-        .readsAreFresh: RuleRow(
-            "stale-read", .localReadWithoutLog,
-            checks: [.readIsFresh, .clientHistory, .readIndexIsFresh]),
-        .oneOrderOfCommands: RuleRow("paid-twice", .repliesNotRemembered, checks: [.linearizable]),
+        .readsAreFresh: RuleRow("stale-read", .localReadWithoutLog),
+        .oneOrderOfCommands: RuleRow("paid-twice", .repliesNotRemembered),
         .requestCountsOnce: RuleRow("paid-twice", .repliesNotRemembered),
     ]
 }

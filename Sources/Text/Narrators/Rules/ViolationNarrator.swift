@@ -4,46 +4,40 @@ import RaftSim
 package struct ViolationNarrator: Localizing {
     package let l10n: Localizer
     private let violation: Violation
+    private var node: NodeID { violation.node }
+    private var other: NodeID { violation.other }
+    private var position: Position { violation.position }
+    private var place: String { l10n.entry(position) }
 
     package init(_ l10n: Localizer, violation: Violation) {
         (self.l10n, self.violation) = (l10n, violation)
     }
 
     private func details(_ breach: MemberBreach) -> String {
-        let (node, position) = (violation.node, violation.position)
-        return switch breach {
+        switch breach {
         case .withoutOld(let voters, let old):
             say(
                 "members.breach.withoutOld",
-                [
-                    "node": node, "voters": l10n.list(voters), "place": l10n.entry(position),
-                    "old": l10n.list(old),
-                ])
+                ["node": node, "voters": l10n.list(voters), "place": place, "old": l10n.list(old)])
         case .others(let voters, let expected) where voters == expected:
             say(
                 "members.breach.otherMembers",
-                ["node": node, "voters": l10n.list(voters), "place": l10n.entry(position)])
+                ["node": node, "voters": l10n.list(voters), "place": place])
         case .others(let voters, let expected):
             say(
                 "members.breach.others",
                 [
-                    "node": node, "voters": l10n.list(voters),
-                    "place": l10n.entry(position),
+                    "node": node, "voters": l10n.list(voters), "place": place,
                     "expected": l10n.list(expected),
                 ])
         case .secondChange(let index):
-            say(
-                "members.breach.secondChange",
-                ["node": node, "place": l10n.entry(position), "index": index])
+            say("members.breach.secondChange", ["node": node, "place": place, "index": index])
         case .leadsWithoutVote:
             say("members.breach.leadsWithoutVote", ["node": node, "term": position.term])
         case .orderedTooEarly(let last):
             say(
                 "members.breach.orderedTooEarly",
-                [
-                    "node": node, "next": violation.other, "last": last,
-                    "place": l10n.entry(position),
-                ])
+                ["node": node, "next": other, "last": last, "place": place])
         case .staleRead(let read, let index):
             say(
                 "members.breach.staleRead",
@@ -54,9 +48,7 @@ package struct ViolationNarrator: Localizing {
 
     /// The invariant's name, and the action that violated it.
     package func summary() -> String {
-        say(
-            "violation.broken",
-            ["invariant": l10n.name(violation.invariant), "deed": details()])
+        say("violation.broken", ["invariant": l10n.name(violation.invariant), "deed": details()])
     }
 
     /// Like `summary`, but with the invariant's name as scripts spell it.
@@ -79,7 +71,7 @@ package struct ViolationNarrator: Localizing {
     }
 
     private func details(_ breach: TermBreach) -> String {
-        let (node, other, term) = (violation.node, violation.other, violation.position.term)
+        let term = position.term
         return switch breach {
         case .votedTwice(let second):
             say(
@@ -104,8 +96,7 @@ package struct ViolationNarrator: Localizing {
                 ["node": node, "term": term, "votes": l10n.list(votes), "voters": voters])
         case .preVoteMovedTerm(let from):
             say(
-                "breach.preVoteMovedTerm",
-                ["node": node, "other": other, "from": from, "to": term])
+                "breach.preVoteMovedTerm", ["node": node, "other": other, "from": from, "to": term])
         case .preVoteMovedVote(let vote):
             say("breach.preVoteMovedVote", ["node": node, "other": other, "vote": vote])
         case .preVoteMovedTimer:
@@ -114,7 +105,7 @@ package struct ViolationNarrator: Localizing {
     }
 
     private func details(_ breach: IndexBreach) -> String {
-        let (node, other, index) = (violation.node, violation.other, violation.position.index)
+        let index = position.index
         return switch breach {
         case .commitWentBack(let to):
             say("breach.commitWentBack", ["node": node, "from": index, "to": to])
@@ -134,89 +125,66 @@ package struct ViolationNarrator: Localizing {
     }
 
     private func details(_ breach: LogBreach) -> String {
-        let (node, position) = (violation.node, violation.position)
         switch breach {
         case .leaderRewrote(let last):
-            return say(
-                "breach.leaderRewroteLog",
-                ["node": node, "place": l10n.entry(position), "last": l10n.entry(last)])
+            say(
+                "breach.leaderRewroteLog", ["node": node, "place": place, "last": l10n.entry(last)])
         case .committedReplaced(let own, let isOnDisk):
-            let found = found(own, insteadOf: position)
-            return say(
+            say(
                 isOnDisk ? "breach.committedLost" : "breach.committedReplaced",
-                ["node": node, "place": l10n.entry(position), "found": found])
+                ["node": node, "place": place, "found": found(own)])
+        case .differs where other == .none:
+            say("breach.logDiffers", ["node": node, "place": place])
         case .differs(let own, let theirs):
-            guard violation.other != .none else {
-                return say("breach.logDiffers", ["node": node, "place": l10n.entry(position)])
-            }
-            return say(
+            say(
                 "breach.logsDiffer",
                 [
-                    "node": node, "other": violation.other, "place": l10n.entry(position),
-                    "own": l10n.entry(own),
-                    "theirs": l10n.entry(Position(index: own.index, term: theirs)),
+                    "node": node, "other": other, "place": place, "own": l10n.entry(own),
+                    "theirs": entry(own.index, theirs),
                 ])
         case .termAhead(let term):
-            return say(
-                "breach.termAhead", ["node": node, "place": l10n.entry(position), "term": term])
+            say("breach.termAhead", ["node": node, "place": place, "term": term])
         case .termsShrink(let before):
-            return say(
-                "breach.termsShrink",
-                ["node": node, "place": l10n.entry(position), "before": before])
+            say("breach.termsShrink", ["node": node, "place": place, "before": before])
         }
     }
 
     private func details(_ breach: CommitBreach) -> String {
-        let (node, position) = (violation.node, violation.position)
         switch breach {
         case .ofAnother(let own):
-            let found = found(own, insteadOf: position)
-            return say(
-                "breach.committedOther",
-                ["node": node, "place": l10n.entry(position), "found": found])
-        case .unseen: return say("breach.committedUnseen", ["node": node, "index": position.index])
+            say("breach.committedOther", ["node": node, "place": place, "found": found(own)])
+        case .unseen: say("breach.committedUnseen", ["node": node, "index": position.index])
+        case .appliedAnother(0): say("breach.appliedUncommitted", ["node": node, "place": place])
         case .appliedAnother(let term):
-            guard term > 0 else {
-                return say(
-                    "breach.appliedUncommitted", ["node": node, "place": l10n.entry(position)])
-            }
-            let committed = Position(index: position.index, term: term)
-            return say(
+            say(
                 "breach.appliedOther",
-                ["node": node, "place": l10n.entry(position), "committed": l10n.entry(committed)])
+                ["node": node, "place": place, "committed": entry(position.index, term)])
         case .missingAtLeader(let own, let term):
-            let found = found(own, insteadOf: position)
-            return say(
+            say(
                 "breach.leadsWithoutCommitted",
-                ["node": node, "term": term, "place": l10n.entry(position), "found": found])
+                ["node": node, "term": term, "place": place, "found": found(own)])
         case .missingAtElectable(let voters):
-            return say(
+            say(
                 "breach.electableWithoutCommitted",
-                ["node": node, "place": l10n.entry(position), "voters": l10n.list(voters)])
+                ["node": node, "place": place, "voters": l10n.list(voters)])
         case .countedMissing(let theirs):
-            let found = found(theirs, insteadOf: position)
-            return say(
+            say(
                 "breach.countedMissing",
-                [
-                    "node": node, "other": violation.other, "place": l10n.entry(position),
-                    "found": found,
-                ])
+                ["node": node, "other": other, "place": place, "found": found(theirs)])
         case .heldByFew(let holders, let voters, let lack):
-            return say(
+            say(
                 lack == .oldVoters
                     ? "breach.heldByFewOld"
                     : lack == .newVoters ? "breach.heldByFewNew" : "breach.heldByFew",
                 [
-                    "node": node, "place": l10n.entry(position),
-                    "holders": l10n.list(holders),
+                    "node": node, "place": place, "holders": l10n.list(holders),
                     "voters": voters,
                 ])
         }
     }
 
     private func details(_ breach: LeadingBreach) -> String {
-        let (node, other, position) = (violation.node, violation.other, violation.position)
-        return switch breach {
+        switch breach {
         case .unheard(let ticks, let limit):
             say(
                 "breach.unheard",
@@ -228,11 +196,10 @@ package struct ViolationNarrator: Localizing {
         case .olderSnapshot(let chosen):
             say(
                 "breach.olderSnapshot",
-                ["node": node, "other": other, "place": l10n.entry(position), "chosen": chosen])
+                ["node": node, "other": other, "place": place, "chosen": chosen])
         case .inVain(let times):
             say(
-                "breach.sentInVain",
-                ["node": node, "other": other, "place": l10n.entry(position), "times": times])
+                "breach.sentInVain", ["node": node, "other": other, "place": place, "times": times])
         case .steppedDown(let heard):
             say(
                 "breach.steppedDownHeard",
@@ -240,8 +207,12 @@ package struct ViolationNarrator: Localizing {
         }
     }
 
+    private func entry(_ index: LogIndex, _ term: Term) -> String {
+        l10n.entry(Position(index: index, term: term))
+    }
+
     /// Says what a log has instead of the expected entry.
-    private func found(_ own: Position, insteadOf position: Position) -> String {
+    private func found(_ own: Position) -> String {
         if own == .zero { return say("breach.logIsEmpty") }
         if own.index < position.index { return say("breach.logEnds", ["last": l10n.entry(own)]) }
         return own == position
@@ -249,7 +220,6 @@ package struct ViolationNarrator: Localizing {
     }
 
     private func details(_ breach: StoreBreach) -> String {
-        let (node, position) = (violation.node, violation.position)
         switch breach {
         case .truncatedBeyondApplied(let applied):
             return say(
@@ -270,11 +240,11 @@ package struct ViolationNarrator: Localizing {
         case .lastNotKept(let noted):
             return say(
                 "breach.lastNotKept",
-                ["node": node, "last": l10n.entry(position), "noted": l10n.entry(noted)])
+                ["node": node, "last": place, "noted": l10n.entry(noted)])
         case .entriesLeftBehind(let through):
             return say(
                 "breach.entriesLeftBehind",
-                ["node": node, "last": l10n.entry(position), "through": through])
+                ["node": node, "last": place, "through": through])
         case .cannotStart(let error):
             return say(
                 "breach.cannotStart", ["node": node, "error": EventNarrator(l10n).reason(error)])
@@ -303,22 +273,17 @@ package struct ViolationNarrator: Localizing {
     }
 
     private func details(_ breach: AnswerBreach) -> String {
-        let (node, position) = (violation.node, violation.position)
-        return switch breach {
+        switch breach {
         case .again(let request):
             say("breach.answeredAgain", ["node": node, "request": request])
         case .never(let request):
-            say(
-                "breach.neverAnswered",
-                ["node": node, "request": request, "place": l10n.entry(position)])
+            say("breach.neverAnswered", ["node": node, "request": request, "place": place])
         case .voided(let request):
-            say(
-                "breach.voidedByLeader",
-                ["node": node, "request": request, "place": l10n.entry(position)])
+            say("breach.voidedByLeader", ["node": node, "request": request, "place": place])
         case .uncommitted(let request):
             say(
                 "breach.acknowledgedUncommitted",
-                ["node": node, "request": request, "place": l10n.entry(position)])
+                ["node": node, "request": request, "place": place])
         case .stale(let request, let index):
             say(
                 "breach.readStale",

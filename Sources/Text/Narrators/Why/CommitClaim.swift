@@ -88,7 +88,11 @@ extension CommitClaim {
                 return conflict(own, with: leading, at: leader, world)
             }
             switch world.fate(of: own) {
-            case .superseded(let other): return [.superseded(own, by: other)]
+            case .superseded(let other):
+                guard let leader = statuses.first(where: { $0.id == world.leader }), leading == own,
+                    leader.term < other.term, index > leader.log.base.index
+                else { return [.superseded(own, by: other)] }
+                return [.staleEntry(leader.log[index], leader: leader.id, by: other)]
             case .committed:
                 let unaware = [id, world.leader].compactMap(\.self).first {
                     entry(at: $0) == own && statuses[$0.arrayIndex].commit < index
@@ -104,8 +108,7 @@ extension CommitClaim {
             let last = statuses[leader.id.arrayIndex].log.last
             return [holders, .notAtLeader(index, leader: leader.id, last: last)]
         }
-        if let access = world.access { return count(leading, at: leader, world, access) }
-        return AttachedOutlook(world)?.count(leading, at: leader.id) ?? [holders]
+        return count(leading, at: leader, world) ?? [holders]
     }
 
     private static func conflict(
@@ -127,36 +130,56 @@ extension CommitClaim {
         return claims + flights.map { .replacement($0, rival: rival) }
     }
 
-    private static func count(
-        _ entry: Position, at leader: Node, _ world: Simulation, _ access: SimulatorAccess
-    ) -> [Self] {
-        let raft = leader.peer(access).raft
-        let voters = raft.configuration.electors
-        // Ask the disks: a node does not count a write that ends after its term has changed.
-        let stored = world.nodes.filter { $0.peer(access).disk.raft.durable.entries.matches(entry) }
-        let holders = NodeSet(stored.map(\.id).filter { !world.lacks(entry, at: $0) })
-            .intersection(voters)
-        var claims: [Self] = [
-            .copies(raft.log.entries[entry.index], holders: holders, raft.quorum),
-            .acknowledged(entry, leader: leader.id, by: raft.voters(matching: entry.index)),
-        ]
-        if leader.isFrozen { claims.append(.frozenLeader(leader.id)) }
+    /// Counts the copies of an entry in the leader's log. For attached code, it names a fault only
+    /// if that would stop correct code too, so that it never hides a bug.
+    private static func count(_ entry: Position, at leader: Node, _ world: Simulation) -> [Self]? {
+        let (id, state, quorum) = (leader.id, NodeState(leader), world.quorum(of: leader.id))
+        // Wrong code may have compacted an entry that is not committed.
+        guard world.isExplainable, let log = state.log, let term = state.term,
+            entry.index > log.base.index
+        else { return nil }
+        func holders(_ entry: Position) -> NodeSet {
+            // Ask the disks: a node does not count a write that ends after its term has changed.
+            let stored = quorum.voters.compactMap(world.node).filter {
+                $0.simulatedPeer?.disk.raft.durable.entries.matches(entry) ?? true
+            }
+            return NodeSet(stored.map(\.id).filter { !world.lacks(entry, at: $0) })
+        }
+        func known(_ index: LogIndex) -> NodeSet {
+            // Without matchIndex, only the copies themselves can be counted.
+            leader.simulatedPeer?.raft.voters(matching: index)
+                ?? holders(log[index].position).intersection(
+                    world.acknowledgers(of: index, at: id) ?? quorum.voters)
+        }
+        let hasIndexes = world.acknowledgers(of: entry.index, at: id) != nil
+        var claims: [Self] = [.copies(log[entry.index], holders: holders(entry), quorum)]
+        if hasIndexes { claims.append(.acknowledged(entry, leader: id, by: known(entry.index))) }
+        if leader.isFrozen { claims.append(.frozenLeader(id)) }
         var target = entry
-        if let companion = CurrentTermEntry(of: entry, at: raft) {
+        if entry.term < term, !leader.bugs.contains(.figure8) {
+            let companion = CurrentTermEntry(id, term, log) { known($0) }
             claims.append(.olderTerm(entry, companion))
             guard let own = companion.position else {
-                return claims + [.needsOwnEntry(leader: leader.id, raft.term)]
+                return claims + [.needsOwnEntry(leader: id, term)]
             }
-            claims.append(.needsMajority(own, companion, raft.quorum))
+            if state.isSimulated { claims.append(.needsMajority(own, companion, quorum)) }
             target = own
         }
+        let counted = known(target.index)
+        if !state.isSimulated, quorum.isReached(by: counted) {
+            return claims + [.notAdvanced(target, leader: id, isAcknowledged: hasIndexes)]
+        }
+        let reachable = world.reachable(from: id)
+        let omitsFaults = !state.isSimulated && quorum.isReached(by: counted.union(reachable))
+        let missing = (omitsFaults ? reachable : quorum.voters).subtracting(counted).compactMap(
+            world.node)
         return claims
-            + voters.subtracting(raft.voters(matching: target.index)).compactMap(world.node).map {
-                .voter($0.id, leader: leader.id, target, blocker(of: target, at: $0, leader, world))
+            + missing.map {
+                .voter($0.id, leader: id, target, blocker(of: target, at: $0, leader, world))
             }
     }
 
-    static func blocker(
+    private static func blocker(
         of entry: Position, at node: Node, _ leader: Node, _ world: Simulation
     ) -> Blocker {
         guard let statuses = world.statuses(knowing: [.log, .term]) else { return .silent }
@@ -175,7 +198,8 @@ extension CommitClaim {
         if let blocker = blocker(at: node, term: term) { return blocker }
         if status.holds(entry) {
             if world.network[node.id, leader.id].isCut { return .replyCut }
-            return node.lacksRoom ? .stalled : .unacknowledged(nil)
+            return node.lacksRoom
+                ? .stalled : status.knows(.inside) ? .unacknowledged(nil) : .uncounted
         }
         if status.log.matches(entry) { return .writing(isDiskFull: node.lacksRoom) }
         if node.lacksRoom { return .stalled }

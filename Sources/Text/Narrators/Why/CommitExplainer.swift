@@ -6,12 +6,6 @@ package struct CommitExplainer: Localizing {
 
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
-    package func committedFromStart(_ index: LogIndex) -> TextPage {
-        TextPage(
-            title: say("why.commitOf2", ["index": index]),
-            lines: [say("why.entryWasCommittedBefore", ["index": index])])
-    }
-
     /// - Parameters:
     ///   - id: the node whose entry is meant; nil for the leader's.
     package func whyNotCommitted(

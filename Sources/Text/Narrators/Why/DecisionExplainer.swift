@@ -10,6 +10,8 @@ package struct WhyStep: Hashable, Sendable {
         self.operands = operands
         self.outcome = outcome
     }
+
+    package var text: String { operands.isEmpty ? outcome : "\(operands): \(outcome)" }
 }
 
 /// Explains one node's decision as a comparison and its outcome. `quorum` follows that node's own
@@ -18,6 +20,7 @@ package struct DecisionExplainer: Localizing {
     package let l10n: Localizer
     private let node: NodeID
     private let quorum: Quorum
+    private var needed: String { QuorumFormatter(l10n).needed(quorum) }
 
     package init(_ l10n: Localizer, node: NodeID, quorum: Quorum) {
         (self.l10n, self.node, self.quorum) = (l10n, node, quorum)
@@ -38,17 +41,12 @@ package struct DecisionExplainer: Localizing {
             WhyStep(
                 say("why.term2", ["term": term, "ownTerm": ownTerm]),
                 say("why.isToldOfTerm", ["from": from, "ownTerm": ownTerm]))
-        case .requestSkipped(_, let answered, let serial, let last, let client, let reason, _):
-            switch reason {
-            case .repeated:
-                WhyStep(
-                    comparison(serial, last), say("why.requestRepeated", ["answered": answered]))
-            case .outdated:
-                WhyStep(
-                    comparison(serial, last), say("why.requestOutdated", ["client": "c\(client)"]))
-            case .expired:
-                WhyStep("", say("why.requestExpired", ["node": node, "client": "c\(client)"]))
-            }
+        case .requestSkipped(_, let answered, let serial, let last, _, .repeated, _):
+            WhyStep(comparison(serial, last), say("why.requestRepeated", ["answered": answered]))
+        case .requestSkipped(_, _, let serial, let last, let client, .outdated, _):
+            WhyStep(comparison(serial, last), say("why.requestOutdated", ["client": "c\(client)"]))
+        case .requestSkipped(_, _, _, _, let client, .expired, _):
+            WhyStep("", say("why.requestExpired", ["node": node, "client": "c\(client)"]))
         case .messageIgnored, .membership, .leadership, .read: plainStep(fact)
         }
     }
@@ -60,9 +58,7 @@ package struct DecisionExplainer: Localizing {
 
     /// How many voters agree, and how many must.
     private func tally(_ nodes: NodeSet) -> String {
-        say(
-            "why.ofNeeds", count: nodes.count,
-            ["voters": quorum.voters.count, "ofVoters": QuorumFormatter(l10n).needed(quorum)])
+        say("why.ofNeeds", count: nodes.count, ["voters": quorum.voters.count, "ofVoters": needed])
     }
 
     private func step(_ fact: ElectionFact) -> WhyStep {
@@ -70,7 +66,13 @@ package struct DecisionExplainer: Localizing {
         case .roleChanged(let change): return step(change)
         case .voteGranted(let theirs, let ours, _, let candidate, let isPreVote):
             let act = isPreVote ? say("why.wouldVote") : say("why.votes")
-            return voteStep(theirs, ours, candidate, act)
+            // A node with a bug may vote for a log that is behind.
+            let outcome = say(
+                theirs == ours
+                    ? "why.logIsAsUp"
+                    : theirs.isUpToDate(with: ours) ? "why.logIsNewer" : "why.logIsBehindYet",
+                ["candidate": candidate, "node": node, "act": act])
+            return WhyStep(comparison(theirs, ours), outcome)
         case .voteRefused(let theirs, let ours, let term, let candidate, let other, let reason, _):
             switch reason {
             case .logBehind:
@@ -108,13 +110,10 @@ package struct DecisionExplainer: Localizing {
                     ? say("why.countsAsDenial", ["node": node, "term": term])
                     : say("why.saysNothingOfVote", ["voter": voter, "term": term]))
         case .quorumChecked(let active, let isQuorum):
+            let names = l10n.list(active)
             return WhyStep(
-                say(
-                    "why.heardNeeds", count: active.count,
-                    ["voters": QuorumFormatter(l10n).needed(quorum)]),
-                say(
-                    isQuorum ? "why.stillAMajority" : "why.noMajority",
-                    ["active": l10n.list(active)]))
+                say("why.heardNeeds", count: active.count, ["voters": needed]),
+                say(isQuorum ? "why.stillAMajority" : "why.noMajority", ["active": names]))
         case .timerReset(_, let ticks):
             return WhyStep(
                 say("why.timerTicks", ["ticks": ticks]),
@@ -132,26 +131,7 @@ package struct DecisionExplainer: Localizing {
             : say("why.lastTerms", ["theirs": theirs.term, "sign": sign, "ours": ours.term])
     }
 
-    /// A granted vote; a node with an injected bug may grant it to a log that is behind.
-    private func voteStep(_ theirs: Position, _ ours: Position, _ candidate: NodeID, _ act: String)
-        -> WhyStep
-    {
-        if theirs == ours {
-            return WhyStep(
-                comparison(theirs, ours),
-                say("why.logIsAsUp", ["candidate": candidate, "node": node, "act": act]))
-        }
-        return theirs.isUpToDate(with: ours)
-            ? WhyStep(
-                comparison(theirs, ours),
-                say("why.logIsNewer", ["candidate": candidate, "node": node, "act": act]))
-            : WhyStep(
-                comparison(theirs, ours),
-                say("why.logIsBehindYet", ["candidate": candidate, "node": node, "act": act]))
-    }
-
     private func step(_ change: RoleChange) -> WhyStep {
-        let needed = QuorumFormatter(l10n).needed(quorum)
         let (term, own, leader) = (change.term, change.oldTerm, change.leader)
         switch change.reason {
         case .started:
@@ -210,21 +190,16 @@ package struct DecisionExplainer: Localizing {
                 say(
                     "why.takesAllTheSame", ["node": node, "leader": leader, "last": last.index]))
         case .appendAccepted(let previous, let last, let appended, let leader, _):
-            let first = last.index - appended + 1
+            let (kept, new) = (
+                last.index - appended, l10n.entries(last.index - appended + 1, last.index)
+            )
             return WhyStep(
                 previous == .zero
                     ? say("why.prevIsTheStart")
                     : say("why.prevOwn", ["previous": l10n.entry(previous)]),
                 appended > 0
-                    ? say(
-                        "why.agreeUpToAppends",
-                        [
-                            "first": first - 1, "node": node,
-                            "lastIndex": l10n.entries(first, last.index),
-                        ])
-                    : say(
-                        "why.logAgreesWithUp",
-                        ["node": node, "leader": leader, "index": last.index]))
+                    ? say("why.agreeUpToAppends", ["first": kept, "node": node, "lastIndex": new])
+                    : say("why.logAgreesWithUp", ["node": node, "leader": leader, "index": kept]))
         case .appendRejected(let previous, let ours, let hint, _):
             return WhyStep(
                 ours.term == 0
@@ -303,14 +278,11 @@ package struct DecisionExplainer: Localizing {
         case .commitAdvanced(let from, let to, let term, let holders):
             return commitStep(from, to, term, holders)
         case .commitHeldBack(let position, let term, let holders):
-            return WhyStep(
-                "t\(position.term) ≠ t\(term)",
-                say(
-                    "why.holdButCountingCommits", count: holders.count,
-                    [
-                        "holders": l10n.names(holders, most: 9), "place": l10n.entry(position),
-                        "term": term,
-                    ]))
+            let (names, place) = (l10n.names(holders, most: 9), l10n.entry(position))
+            let outcome = say(
+                "why.holdButCountingCommits", count: holders.count,
+                ["holders": names, "place": place, "term": term])
+            return WhyStep("t\(position.term) ≠ t\(term)", outcome)
         case .progressChanged, .sendingPaused, .proposalDropped: return flowStep(fact)
         }
     }

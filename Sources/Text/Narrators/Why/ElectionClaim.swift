@@ -11,8 +11,7 @@ package enum ElectionClaim: Sendable {
     /// No candidate has a majority of these votes.
     case lostTerm(Term, [Vote], Quorum)
     case canWin(CampaignProgress)
-    /// Attached code has received a majority of the votes, and is still a candidate.
-    case notPromoted(NodeID, Term)
+
     /// With the votes that went to other candidates.
     case cannotWin(CampaignProgress, [Vote])
     /// The candidates of one term.
@@ -51,8 +50,8 @@ package enum ElectionClaim: Sendable {
         case hopeless([Obstacle])
     }
 
-    /// Whether a follower gets its leader's heartbeats.
-    package enum Contact: Sendable { case cut, frozen, resetsTimer, withoutTimer }
+    /// Whether a follower gets its leader's heartbeats. Attached code may not send any.
+    package enum Contact: Sendable { case cut, frozen, possible, resetsTimer, withoutTimer }
 
     /// Why a voter does not vote for a candidate.
     package struct Obstacle: Sendable {
@@ -85,48 +84,55 @@ package enum ElectionClaim: Sendable {
     }
 }
 
-/// Finds the claims about elections that are true of a world.
+/// Finds the claims about elections that are true of a world. For attached code, they say what the
+/// paper's rules would allow in the reported state, and never what the code is going to do.
 package struct ElectionOutlook {
     private let world: Simulation
-    private let access: SimulatorAccess
+    private let states: [NodeState]
 
     package init?(_ world: Simulation) {
-        guard let access = world.access else { return nil }
-        (self.world, self.access) = (world, access)
+        guard world.isExplainable else { return nil }
+        (self.world, states) = (world, world.states)
     }
+
+    private func raft(of id: NodeID) -> Raft? { world.node(id)?.simulatedPeer?.raft }
 
     package var whyNoLeader: [ElectionClaim] {
         let quorum = world.quorum
         let running = NodeSet(world.nodes.filter(\.isRunning).map(\.id)).intersection(quorum.voters)
         let isEnough = quorum.isReached(by: running)
-        let isUnwinnable = isEnough && world.electable == nil
+        let isUnwinnable = isEnough && world.access != nil && world.electable == nil
         var claims: [ElectionClaim] = isEnough ? [] : [.tooFewRunning(running, quorum)]
         if isUnwinnable { claims.append(.nobodyElectable) }
         if claims.isEmpty, !world.nodes.contains(where: { world.reachesMajority($0.id) }) {
             claims.append(.noConnectedMajority)
         }
+        let standings: [ElectionClaim] = states.compactMap { state in
+            standing(of: state, isVain: isUnwinnable).map { .node(state.id, $0) }
+        }
+        guard world.access != nil else {
+            return (claims.isEmpty && campaigning.isEmpty ? [.noCandidate] : claims) + standings
+        }
         func campaigns(_ role: Role) -> [CampaignProgress] {
             CampaignProgress.all(role, in: world).filter { running.contains($0.node) }
         }
         let (candidates, early) = (campaigns(.candidate), campaigns(.preCandidate))
-        if candidates.count == 1 {
+        let winners = world.contenders.intersection(NodeSet(candidates.map(\.node)))
+        // It would mislead to say that a candidate has not lost while it can't reach a majority.
+        let isTelling = winners.allSatisfy(world.reachesMajority)
+        if isTelling, candidates.count == 1 {
             claims.append(chances(of: candidates[0]))
-        } else if Set(candidates.map(\.term)).count == 1 {
-            let winners = world.contenders.intersection(NodeSet(candidates.map(\.node)))
+        } else if isTelling, Set(candidates.map(\.term)).count == 1 {
             claims.append(.rivals(candidates, canWin: winners))
         }
         if early.count > 1 { claims.append(.preCandidates(early)) }
         if candidates.isEmpty, early.isEmpty, isEnough, !isUnwinnable { claims.append(idleClaim) }
-        claims += world.nodes.compactMap { node in
-            standing(of: node, isVain: isUnwinnable).map { .node(node.id, $0) }
-        }
-        return claims + noteOnRetries(by: candidates.map(\.node))
+        return claims + standings + noteOnRetries(by: candidates.map(\.node))
     }
 
     private func noteOnRetries(by candidates: [NodeID]) -> [ElectionClaim] {
         guard world.options.rules == .paper, !world.options.resend else { return [] }
-        let rafts = candidates.compactMap { world.node($0)?.peer(access).raft }
-        return rafts.flatMap(obstacles).contains(where: \.isLoss) ? [.notResent] : []
+        return candidates.flatMap(obstacles).contains(where: \.isLoss) ? [.notResent] : []
     }
 
     private func chances(of campaign: CampaignProgress) -> ElectionClaim {
@@ -135,13 +141,14 @@ package struct ElectionOutlook {
         return .cannotWin(campaign, votes.filter { $0.candidate != campaign.node })
     }
 
+    private var campaigning: NodeSet {
+        NodeSet(world.nodes.filter { $0.isRunning && NodeState($0).role != .follower }.map(\.id))
+    }
+
     /// The claim that applies while no running voter campaigns.
     private var idleClaim: ElectionClaim {
-        let outsiders = world.nodes.filter {
-            $0.isRunning && $0.peer(access).raft.role != .follower
-        }
-        guard outsiders.isEmpty else { return .outsiders(NodeSet(outsiders.map(\.id))) }
-        let term = world.nodes.map { $0.status(access).term }.max() ?? 0
+        guard campaigning.isEmpty else { return .outsiders(campaigning) }
+        let term = states.compactMap(\.term).max() ?? 0
         let votes = votes(in: term, among: world.quorum.voters)
         let isWon = votes.contains { vote in
             world.quorum.isReached(
@@ -153,54 +160,82 @@ package struct ElectionOutlook {
 
     /// The votes of one term, as recorded in the nodes' memory or on their disks.
     private func votes(in term: Term, among voters: NodeSet) -> [ElectionClaim.Vote] {
-        world.statuses(access).filter {
-            $0.term == term && $0.vote != .none && voters.contains($0.id)
-        }.map { ElectionClaim.Vote(voter: $0.id, candidate: $0.vote) }
+        states.filter { $0.term == term && $0.vote != NodeID.none && voters.contains($0.id) }
+            .map { ElectionClaim.Vote(voter: $0.id, candidate: $0.vote ?? .none) }
     }
 
-    private func standing(of node: Node, isVain: Bool) -> ElectionClaim.Standing? {
-        guard node.isRunning else { return node.isUp ? .frozen : .down }
-        let raft = node.peer(access).raft
-        return switch raft.role {
-        case .leader: .leads(raft.term)
+    private func standing(of state: NodeState, isVain: Bool) -> ElectionClaim.Standing? {
+        let (id, term) = (state.id, state.term ?? 0)
+        guard world.node(id)?.isRunning == true else { return state.isUp ? .frozen : .down }
+        return switch state.role {
+        case .leader: .leads(term)
         case .follower where isVain:
-            raft.campaignRefusal == .notVoter ? .notVoter : .hopeless(obstacles(to: raft))
-        case .follower: .follows(raft.term, timeout: world.timer(of: node.id)?.left)
-        case .candidate, .preCandidate:
-            CampaignProgress(of: raft.id, in: world).map { .campaigns($0, obstacles(to: raft)) }
+            raft(of: id)?.campaignRefusal == .notVoter ? .notVoter : .hopeless(obstacles(to: id))
+        case .follower: .follows(term, timeout: state.isSimulated ? world.timer(of: id)?.left : nil)
+        default: CampaignProgress(of: id, in: world).map { .campaigns($0, obstacles(to: id)) }
         }
     }
 
     // MARK: Missing votes
 
-    private func obstacles(to raft: Raft) -> [ElectionClaim.Obstacle] {
-        raft.configuration.electors.subtracting(raft.grants.union([raft.id]))
-            .compactMap(world.node).compactMap { voter in
-                reason(of: voter, against: raft).map {
-                    ElectionClaim.Obstacle(voter: voter.id, reason: $0)
+    private func obstacles(to id: NodeID) -> [ElectionClaim.Obstacle] {
+        let (state, raft) = (states[id.arrayIndex], raft(of: id))
+        // A candidate asks in its own term; a node that starts an election now asks in the next.
+        let term = (state.term ?? 0) + (state.role == .candidate ? 0 : 1)
+        return world.quorum(of: id).voters.subtracting([id]).compactMap(world.node).compactMap {
+            voter in
+            let found =
+                if let raft { reason(of: voter, against: raft, in: term) } else {
+                    reportedReason(of: voter, against: id, in: term)
                 }
-            }
+            return found.map { ElectionClaim.Obstacle(voter: voter.id, reason: $0) }
+        }
     }
 
-    private func reason(of voter: Node, against raft: Raft) -> ElectionClaim.Reason? {
-        let other = voter.peer(access).raft
-        // A candidate asks in its own term; a node that starts an election now asks in the next.
-        let isCandidate = raft.role == .candidate
-        let term = isCandidate ? raft.term : raft.term + 1
-        let stored = voter.peer(access).disk.raft.durable.local.hardState
+    private func reportedReason(of voter: Node, against id: NodeID, in term: Term) -> ElectionClaim
+        .Reason?
+    {
+        let veto = newerLog(at: voter.id, than: id) ?? veto(of: voter, in: term, to: id)
+        let campaign = world.campaigns.latest(of: id)
+        let ballot = campaign?.outcome == .running ? campaign?[voter.id] : nil
+        switch (ballot?.answer, ballot?.stage) {
+        case (.yes, .reply(.inFlight)), (.yes, .reply(.delivered)): return nil
+        // A fault that came after a denial does not explain it.
+        case (.no, _): return veto ?? .refused
+        case (_, .request(.lost)), (_, .reply(.lost)):
+            return fault(between: id, and: voter) ?? veto ?? ballot.map(lostVote)
+        default: return fault(between: id, and: voter) ?? veto
+        }
+    }
+
+    private func fault(between id: NodeID, and voter: Node) -> ElectionClaim.Reason? {
+        guard voter.isRunning else { return voter.isUp ? .frozen : .down }
+        if world.network[id, voter.id].isCut { return .requestCut }
+        return world.network[voter.id, id].isCut ? .replyCut : nil
+    }
+
+    private func newerLog(at voter: NodeID, than id: NodeID) -> ElectionClaim.Reason? {
+        guard let own = states[id.arrayIndex].last, let theirs = states[voter.arrayIndex].last
+        else { return nil }
+        return own.isUpToDate(with: theirs) ? nil : .moreUpToDate(theirs, than: own)
+    }
+
+    private func reason(of voter: Node, against raft: Raft, in term: Term) -> ElectionClaim.Reason?
+    {
+        guard !raft.grants.contains(voter.id), let peer = voter.simulatedPeer else { return nil }
+        let (isCandidate, stored) = (
+            raft.role == .candidate, peer.disk.raft.durable.local.hardState
+        )
         let lacksRoom = voter.isDiskFull && (stored.term < term || stored.vote == .none)
         if isCandidate, !raft.denials.contains(voter.id), !lacksRoom || stored.term > term,
             world.isGrantInFlight(from: voter.id, to: raft), !world.network[voter.id, raft.id].isCut
         {
             return nil
         }
-        guard voter.isRunning else { return voter.isUp ? .frozen : .down }
-        if world.network[raft.id, voter.id].isCut { return .requestCut }
-        if world.network[voter.id, raft.id].isCut { return .replyCut }
+        if let fault = fault(between: raft.id, and: voter) { return fault }
         if world.ignoresRemoved(raft.id, at: voter.id) { return .knowsRemoval }
         if !world.hears(raft.id, at: voter.id) { return .destroyed }
-        let (own, theirs) = (raft.log.entries.last, other.log.entries.last)
-        if !own.isUpToDate(with: theirs) { return .moreUpToDate(theirs, than: own) }
+        if let log = newerLog(at: voter.id, than: raft.id) { return log }
         if isCandidate, world.prospect(of: voter.id, for: raft.id) == .lost,
             let campaign = world.campaigns.latest(of: raft.id),
             !world.openVoters(in: campaign).contains(voter.id)
@@ -229,8 +264,12 @@ package struct ElectionOutlook {
     /// Why a node grants no vote in a term, whatever log the candidate has.
     private func veto(of voter: Node, in term: Term, to candidate: NodeID) -> ElectionClaim.Reason?
     {
-        let raft = voter.peer(access).raft
-        if raft.term > term { return .laterTerm(raft.term, asked: term) }
+        guard let own = states[voter.id.arrayIndex].term,
+            let vote = states[voter.id.arrayIndex].vote
+        else { return nil }
+        if own > term { return .laterTerm(own, asked: term) }
+        let isTaken = own == term && vote != .none && vote != candidate
+        guard let raft = raft(of: voter.id) else { return isTaken ? .votedFor(vote) : nil }
         if raft.options.isSticky, !raft.options.checkQuorum, raft.role == .leader {
             return .stickyLeader
         }
@@ -239,8 +278,7 @@ package struct ElectionOutlook {
             let hasLease = raft.options.protectsLeader && raft.leader != .none && ticks > 0
             if hasLease { return .lease(leader: raft.leader, ticks: ticks) }
         }
-        if raft.term < term { return nil }
-        guard raft.vote == .none else { return raft.vote == candidate ? nil : .votedFor(raft.vote) }
+        guard own == term, vote == .none else { return isTaken ? .votedFor(vote) : nil }
         let isFree = raft.leader == .none || world.follows(.votesDespiteLeader)
         return isFree ? nil : .followsLeader(raft.leader, term)
     }
@@ -250,23 +288,17 @@ package struct ElectionOutlook {
     package func whyNoVictory(of id: NodeID) -> [ElectionClaim] {
         guard let node = world.node(id) else { return [] }
         guard node.isRunning else { return [.stopped(id, isFrozen: node.isFrozen)] }
-        let raft = node.peer(access).raft
-        guard raft.role != .leader else {
-            return [.leads(id, raft.term, later: world.members(beyondTermOf: raft, access))]
-        }
-        var claims: [ElectionClaim] = []
-        let contact = world.leader.flatMap(world.node).flatMap { self.contact(of: raft, with: $0) }
-        if let contact { claims.append(.follows(id, leader: raft.leader, raft.term, contact)) }
-        if let timer = world.timer(of: id), raft.role == .follower {
+        guard states[id.arrayIndex].role != .leader else { return [leadership(of: id)] }
+        let (raft, quorum) = (raft(of: id), world.quorum(of: id))
+        var claims = world.leader.map { [contact(of: id, with: $0) ?? leadership(of: $0)] } ?? []
+        if raft?.role == .follower, let timer = world.timer(of: id) {
             claims.append(.timer(id, left: timer.left))
         }
-        if let refusal = raft.campaignRefusal { return claims + [.cannotCampaign(id, refusal)] }
-        let obstacles = obstacles(to: raft)
-        let voters = raft.configuration.electors
-        let open = voters.subtracting(NodeSet(obstacles.map(\.voter)))
-        claims.append(.openVotes(id, open, raft.quorum))
-        claims += obstacles.map { .obstacle(candidate: id, $0) }
-        guard raft.quorum.isReached(by: open), raft.role == .follower else {
+        if let refusal = raft?.campaignRefusal { return claims + [.cannotCampaign(id, refusal)] }
+        let obstacles = obstacles(to: id)
+        let open = quorum.voters.subtracting(NodeSet(obstacles.map(\.voter)))
+        claims += [.openVotes(id, open, quorum)] + obstacles.map { .obstacle(candidate: id, $0) }
+        guard let raft, raft.role == .follower, quorum.isReached(by: open) else {
             return claims + noteOnRetries(by: [id])
         }
         // With PreVote it keeps its term at first, so the leader's heartbeat still counts.
@@ -276,20 +308,31 @@ package struct ElectionOutlook {
         }
         claims.append(.wouldWin(id, unless: rival))
         let flights = world.network.flights.filter {
-            voters.contains($0.message.to)
+            quorum.voters.contains($0.message.to)
                 && ([.vote, .snapshot, .timeoutNow].contains($0.message.kind)
                     || !$0.message.entries.isEmpty)
         }
-        let isWriting = world.nodes.contains { $0.isRunning && !$0.peer(access).isAtRest }
+        let isWriting = world.nodes.contains { $0.isRunning && $0.simulatedPeer?.isAtRest == false }
         return claims + (flights.isEmpty && !isWriting ? [] : [.mayChange(flights)])
     }
 
     /// - Returns: nil unless the node follows this leader in its term, and is one of its members.
-    private func contact(of raft: Raft, with leader: Node) -> ElectionClaim.Contact? {
-        guard raft.leader == leader.id, raft.term == leader.peer(access).raft.term,
-            leader.peer(access).raft.configuration.members.contains(raft.id)
+    private func contact(of id: NodeID, with leader: NodeID) -> ElectionClaim? {
+        let (own, other) = (states[id.arrayIndex], states[leader.arrayIndex])
+        guard let term = own.term, term == other.term, own.leader ?? leader == leader,
+            other.configuration.members.contains(id)
         else { return nil }
-        if world.network[leader.id, raft.id].isCut { return .cut }
-        return leader.isFrozen ? .frozen : raft.isPromotable ? .resetsTimer : .withoutTimer
+        var contact: ElectionClaim.Contact =
+            raft(of: id).map { $0.isPromotable ? .resetsTimer : .withoutTimer } ?? .possible
+        if world.node(leader)?.isFrozen == true { contact = .frozen }
+        return .follows(id, leader: leader, term, world.network[leader, id].isCut ? .cut : contact)
+    }
+
+    private func leadership(of id: NodeID) -> ElectionClaim {
+        let (term, members) = (
+            states[id.arrayIndex].term ?? 0, states[id.arrayIndex].configuration.members
+        )
+        let later = NodeSet(states.filter { $0.isUp && $0.term ?? 0 > term }.map(\.id))
+        return .leads(id, term, later: later.intersection(members))
     }
 }

@@ -36,27 +36,27 @@ package struct ElectionExplainer: Localizing {
         return TextPage(title: say("why.whyHasNotVoted", ["id": id]), lines: lines)
     }
 
-    package func whyNoLeader(in world: Simulation)
-        -> TextPage
-    {
-        page(
-            say("why.whyNobodyLeads2"),
-            AttachedOutlook(world)?.whyNoLeader ?? ElectionOutlook(world)?.whyNoLeader ?? []
-        )
+    package func whyNoLeader(in world: Simulation) -> TextPage {
+        world.nodes.compactMap { unpromoted($0.id, in: world) }.first
+            ?? page(say("why.whyNobodyLeads2"), ElectionOutlook(world)?.whyNoLeader)
     }
 
-    package func whyNoVictory(
-        of id: NodeID, in world: Simulation
-    ) -> TextPage {
-        page(
-            say("why.whatNeedsToLead2", ["id": id]),
-            AttachedOutlook(world)?.whyNoVictory(of: id)
-                ?? ElectionOutlook(world)?.whyNoVictory(of: id) ?? [])
+    package func whyNoVictory(of id: NodeID, in world: Simulation) -> TextPage {
+        unpromoted(id, in: world)
+            ?? page(
+                say("why.whatNeedsToLead2", ["id": id]),
+                ElectionOutlook(world)?.whyNoVictory(of: id))
     }
 
-    private func page(_ title: String, _ claims: [ElectionClaim]) -> TextPage {
+    private func unpromoted(_ id: NodeID, in world: Simulation) -> TextPage? {
+        guard world.isUnpromoted(id), let term = world.state(of: id).term else { return nil }
+        let line = say("live.notPromoted", ["node": id, "term": term])
+        return TextPage(title: say("why.whatNeedsToLead2", ["id": id]), lines: [line])
+    }
+
+    private func page(_ title: String, _ claims: [ElectionClaim]?) -> TextPage {
         var page = TextPage(title: title, lines: [])
-        for claim in claims {
+        for claim in claims ?? [] {
             switch claim {
             case .node: page.add(line(claim), under: say("why.nodeByNode"))
             case .obstacle: page.add(line(claim), under: say("why.whoStandsInIts"))
@@ -78,8 +78,6 @@ package struct ElectionExplainer: Localizing {
                 "why.onlyOfRunAnd", count: nodes.count,
                 ["votersCount": quorum.voters.count, "needed": needed])
         case .nobodyElectable: return say("why.nobodyCanEverWin")
-        case .notPromoted(let node, let term):
-            return say("live.notPromoted", ["node": node, "term": term])
         case .noConnectedMajority: return say("why.noConnectedMajority")
         case .notResent: return say("why.notResent")
         case .noCandidate: return say("why.nobodyAsksForVotes")
@@ -124,27 +122,32 @@ package struct ElectionExplainer: Localizing {
             return later.isEmpty ? leads : "\(leads) \(stale)."
         case .follows(_, let leader, let term, .frozen):
             return say("why.leaderIsFrozen", ["leader": leader, "term": term])
+        case .follows(let node, let leader, let term, .possible):
+            return say("why.leaderCanReach", ["id": node, "leader": leader, "term": term])
         case .follows(let node, let leader, let term, let contact):
             return say(
                 contact == .cut
                     ? "why.doesNotHear"
                     : contact == .resetsTimer ? "why.hearsFromWhichLeads" : "why.hearsAsLearner",
                 ["id": node, "leader": leader, "term": term])
-        case .timer(_, let left):
-            return say("why.itsTimerWouldRun", ["left": l10n.milliseconds(left)])
-        case .cannotCampaign(_, .notVoter): return say("why.itIsNoVoter")
+        case .timer(let node, let left):
+            return say("why.itsTimerWouldRun", ["id": node, "left": l10n.milliseconds(left)])
+        case .cannotCampaign(let node, .notVoter): return say("why.itIsNoVoter", ["id": node])
         case .cannotCampaign(let node, let refusal):
             return FactNarrator(l10n, node: node).sentence(
                 Fact.election(.campaignRefused(reason: refusal)))
-        case .openVotes(_, let open, let quorum):
+        case .openVotes(let node, let open, let quorum):
             return say(
                 quorum.outgoing == nil ? "why.itNeedsOfVotes" : "why.itNeedsBothHalves",
                 count: quorum.voters.count,
-                ["quorum": QuorumFormatter(l10n).needed(quorum), "value": open.count])
+                ["id": node, "quorum": QuorumFormatter(l10n).needed(quorum), "value": open.count])
         case .obstacle(let candidate, let obstacle): return clause(obstacle, to: candidate)
-        case .wouldWin(_, let leader?):
-            return say("why.soItWouldWinUnless", ["leader": leader, "key": l10n.key(.campaign)])
-        case .wouldWin: return say("why.soItWouldWin", ["key": l10n.key(.campaign)])
+        case .wouldWin(let node, let leader?):
+            return say(
+                "why.soItWouldWinUnless",
+                ["id": node, "leader": leader, "key": l10n.key(.campaign)])
+        case .wouldWin(let node, _):
+            return say("why.soItWouldWin", ["id": node, "key": l10n.key(.campaign)])
         case .mayChange(let flights) where !flights.isEmpty:
             let messages = flights.map { "m\($0.number) \(l10n.name($0.message.kind))" }
             return say("why.butSomethingComes", ["messages": messages.joined(separator: ", ")])
@@ -228,16 +231,8 @@ package struct ElectionExplainer: Localizing {
         return "\(l10n.name(obstacle.voter)) \(reason)"
     }
 
-    /// Says why the node heard no leader, and whose timer expired first.
-    package func steps(_ race: ElectionRace) -> [WhyStep] {
-        let own = race.timers[0]
-        let silence = race.leader.map {
-            say(.member("\($0.silence)", of: "why.silence"), ["node": own.node, "leader": $0.node])
-        }
-        return [silence, order(of: race)].compactMap(\.self).map { WhyStep("", $0) }
-    }
-
-    private func order(of race: ElectionRace) -> String? {
+    /// Says whose timer expired first; nil if there was no other.
+    package func order(of race: ElectionRace) -> String? {
         guard race.timers.count > 1 else { return nil }
         let (own, next, lengths) = (race.timers[0], race.timers[1], race.lengths)
         let timers = race.timers.enumerated().map { index, timer in

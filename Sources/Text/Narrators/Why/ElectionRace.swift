@@ -1,7 +1,6 @@
 import RaftSim
 
-/// Why a node's election timer expired: the leader that it does not hear, and the other timers that
-/// nothing resets either.
+/// An election timer that has expired, and the rival timers that nothing resets either.
 package struct ElectionRace {
     package struct Timer {
         package let node: NodeID
@@ -11,12 +10,8 @@ package struct ElectionRace {
         fileprivate var run: (start: VirtualTime, length: Duration)?
     }
 
-    /// Why a leader's messages have not reset the timer.
-    package enum Silence { case linkCut, frozen, lostOrLate }
-
     /// The timer that this race is about, then the others in the order in which they expire.
     package private(set) var timers: [Timer]
-    package private(set) var leader: (node: NodeID, silence: Silence)?
     /// The term that ended without a winner just before.
     package private(set) var lostTerm: Term?
 
@@ -33,22 +28,16 @@ package struct ElectionRace {
         let earlier = events[..<row.events.lowerBound].suffix(Self.searchLimit)
         timers = [Timer(node: timeout.node, expiry: timeout.time)]
         let running = world.leader.flatMap(world.node).flatMap { $0.isFrozen ? nil : $0.id }
-        if let leader = world.leader, leader != timeout.node {
-            let isCut = world.network[leader, timeout.node].isCut
-            // A stale leader's messages would not have reset the timer, even if they had arrived.
-            let isStale = world.state(of: leader).term ?? term < term
-            let silence: Silence = isCut ? .linkCut : running == nil ? .frozen : .lostOrLate
-            self.leader = (leader, isStale ? .lostOrLate : silence)
-        }
         // The timers that expired while this one was running, unless for an earlier election.
         var expired: [NodeID: Event] = [:]
         for event in earlier.reversed() {
             if case .timer(.electionTimedOut(term...)) = event.kind, event.number > timeout.cause {
-                expired[event.node] = event
+                expired[event.node] = expired[event.node] ?? event
             }
             if case .termLost(term, _) = event.kind { lostTerm = term }
         }
-        for voter in world.quorum.voters where voter != timeout.node {
+        let rivals = world.quorum.voters.intersection(world.reachable(from: timeout.node))
+        for voter in rivals where voter != timeout.node {
             // The leader keeps resetting the timers of the nodes that hear it.
             if let running, !world.network[running, voter].isCut { continue }
             // A timer is paused while its node waits for a write, so its expiry is unknown.

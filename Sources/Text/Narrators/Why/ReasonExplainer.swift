@@ -8,6 +8,8 @@ package struct ReasonExplainer: Localizing {
         package let sentence: String
         /// The event that is responsible; nil if the chain of causes ends here.
         package var event: Event?
+        /// What else stood in the way, although the chain does not follow it.
+        var others: [Event] = []
     }
 
     let history: History
@@ -28,7 +30,7 @@ package struct ReasonExplainer: Localizing {
         if case .fact(.leader(.commitAdvanced(_, let entry, _, _)))? = effect?.kind {
             return creation(of: entry, before: event)
         }
-        return refusal(event) ?? replication(event) ?? silence(before: event)
+        return refusal(event) ?? loss(event) ?? replication(event) ?? silence(before: event)
     }
 
     private var finder: CauseFinder { CauseFinder { history.event(numbered: $0)?.event } }
@@ -68,19 +70,62 @@ package struct ReasonExplainer: Localizing {
             return reason(say("why.reason.laterTerm", ["node": event.node]), for: event) {
                 $0.node == event.node && $0.raisesTerm
             }
-        case .network(.lost(_, _, _, _, .chance)), .network(.lost(_, _, _, _, .damaged)):
-            return Reason(sentence: say("why.reason.chance"))
-        case .network(.lost(_, _, _, let node, .receiverDown)) where event.cause == 0:
-            let crash = history.lastEvent(upTo: move(of: event)) { $0.node == node && $0.stops }
-            return Reason(sentence: say("why.reason.down", ["node": node]), event: crash?.event)
-        case .network(.lost(_, _, _, _, .dropped)):
-            let isOrdered = history.command(ofStep: event.step)?.text.hasPrefix("drop") ?? true
-            return Reason(sentence: say(isOrdered ? "why.reason.dropped" : "why.reason.overdue"))
+        case .termLost(let term, let tally):
+            // The last vote to go missing decides nothing if no candidate could have won anyway.
+            let (end, candidates) = (move(of: event), tally.results.map(\.candidate))
+            guard !candidates.contains(where: world(after: end).reachesMajority),
+                let start = history.lastEvent(
+                    upTo: end, where: { $0.castsVote(at: candidates[0], in: term) }),
+                let cause = decisive(missingVotes(since: start.event, end), in: world(after: end))
+            else { return nil }
+            return Reason(sentence: say("why.reason.minority"), event: cause)
         case .fact(.election(.roleChanged(let change))) where change.reason == .electionTimeout:
             let timeout = history.lastEvent(upTo: move(of: event)) {
                 $0.node == event.node && $0.kind.isElectionTimeout
             }
             return timeout.flatMap { silence(before: $0.event) }
+        default: return nil
+        }
+    }
+
+    private func loss(_ event: Event) -> Reason? {
+        guard case .network(.lost(_, _, let from, let to, let loss)) = event.kind else {
+            return nil
+        }
+        let end = move(of: event)
+        switch loss {
+        case .chance, .damaged:
+            func rate(after move: Int) -> Int {
+                let world = world(after: move)
+                let (link, all) = (world.network[from, to].faults, world.options)
+                return loss == .chance ? link.loss ?? all.loss : link.corrupt ?? all.corrupt
+            }
+            let setting = history.lastEvent(upTo: end) {
+                $0.kind.changesSettings && rate(after: move(of: $0)) > rate(after: move(of: $0) - 1)
+            }
+            return Reason(sentence: say("why.reason.chance"), event: setting?.event)
+        case .receiverDown where event.cause == 0:
+            return Reason(
+                sentence: say("why.reason.down", ["node": to]), event: stop(of: to, upTo: end))
+        case .linkCut:
+            guard let cut = history.event(numbered: event.cause)?.event else { return nil }
+            // A partition sets every link, and so replaces the earlier cuts unless it repeats them.
+            let partition = last(after: cut, end) {
+                guard case .network(.partitioned) = $0.kind,
+                    case .network(.linkChanged) = history.event(numbered: $0.number + 1)?.event.kind
+                else { return false }
+                return true
+            }
+            let isUp = world(after: end).state(of: to).isUp
+            guard partition != nil || !isUp else { return nil }
+            let sentence =
+                isUp
+                ? say("why.reason.stillCut", ["step": cut.step])
+                : say("why.reason.alsoDown", ["node": to])
+            return Reason(sentence: sentence, event: partition ?? cut)
+        case .dropped:
+            let isOrdered = history.command(ofStep: event.step)?.text.hasPrefix("drop") ?? true
+            return Reason(sentence: say(isOrdered ? "why.reason.dropped" : "why.reason.overdue"))
         default: return nil
         }
     }
@@ -113,7 +158,7 @@ package struct ReasonExplainer: Localizing {
     /// What keeps a node's entry from a majority; nil if only time is missing.
     package func reason(whyUncommitted index: LogIndex, on node: NodeID) -> Reason? {
         let world = history.world
-        guard world.source != .log, world.states.allSatisfy({ $0.log != nil }),
+        guard world.states.allSatisfy({ $0.log != nil }),
             let term = world.node(node).map(NodeState.init)?.log?.term(at: index)
         else { return nil }
         let entry = Position(index: index, term: term)
@@ -211,8 +256,7 @@ package struct ReasonExplainer: Localizing {
             return failure == nil && moves < min(end, origin.moves + Self.searchLimit)
         }
         if let failure {
-            guard failure.kind == .order(.thawed) else { return failure }
-            return history.lastEvent(upTo: moves) { $0.node == node && $0.stops }?.event
+            return failure.kind == .order(.thawed) ? stop(of: node, upTo: moves) : failure
         }
         let world = world(after: end)
         let isRunning = world.node(node)?.isRunning == true
@@ -221,9 +265,9 @@ package struct ReasonExplainer: Localizing {
         }
         if let flight, isRunning { return last { $0.postpones == flight.number } }
         // Nothing was sent, so the oldest of the reasons for that decides.
-        let stop = isRunning ? nil : history.lastEvent(upTo: end) { $0.node == node && $0.stops }
+        let stop = isRunning ? nil : stop(of: node, upTo: end)
         let cut = cut(from: leader, to: node, upTo: end)
-        return [stop?.event, cut, last { endsLeadership(of: leader, $0) }].compactMap { $0 }
+        return [stop, cut, last { endsLeadership(of: leader, $0) }].compactMap { $0 }
             .min { $0.number < $1.number }
     }
 
@@ -236,7 +280,11 @@ package struct ReasonExplainer: Localizing {
         let moves = history.lastMove(of: history.current, before: end + 1) { world, _ in
             world.nodes.contains { world.has(entry, at: $0.id) }
         }
-        return moves.flatMap { history.lastEvent(upTo: $0) { $0.kind.isFact && !$0.isOutput } }
+        return moves.flatMap {
+            history.lastEvent(upTo: $0) {
+                if case .observed(.noted) = $0.kind { false } else { $0.kind.isFact }
+            }
+        }
     }
 
     private func removes(_ entry: Position, _ event: Event) -> Bool {
@@ -288,20 +336,53 @@ package struct ReasonExplainer: Localizing {
         let world = world(after: end)
         let state = world.state(of: node)
         let candidate = [node, state.vote ?? node].first { $0 != .none && world.isUnpromoted($0) }
-        if world.access == nil, known == nil, let candidate,
-            let term = world.state(of: candidate).term
-        {
+        if known == nil, let candidate, let term = world.state(of: candidate).term {
             return Reason(
                 sentence: say("why.reason.notPromoted", ["node": candidate, "term": term]))
         }
         if known == nil, let reason = failedElection(at: node, since: reset.step, upTo: end) {
             return reason
         }
-        guard let leader = known ?? world.leader, leader != node else {
+        let unanswered = state.role == .preCandidate ? missingVotes(since: reset, end) : []
+        let retry = unanswered.isEmpty ? [] : [say("why.reason.preVoteFailed", ["node": node])]
+        let reason: Reason
+        if let leader = known ?? world.leader, leader != node {
+            guard let found = silence(of: leader, isKnown: known != nil, from: reset, to: timeout)
+            else { return nil }
+            reason = found
+        } else if let cause = decisive(unanswered, in: world) ?? disruption(
+            of: node, since: reset.step, upTo: end)
+            ?? history.lastEvent(upTo: end, where: { endsLeadership(of: $0.node, $0) })?.event
+        {
+            reason = Reason(sentence: say("why.reason.leaderless"), event: cause)
+        } else {
             let isFirst = reset.number == 0 || reset.kind == .observed(.started)
-            guard isFirst, world.source.isAttached else { return nil }
+            guard isFirst, !state.isSimulated else { return nil }
             return Reason(sentence: say("why.reason.neverHeard", ["node": node]))
         }
+        return Reason(
+            sentence: ([reason.sentence] + retry).joined(separator: " "), event: reason.event,
+            others: unanswered.map(\.event))
+    }
+
+    /// The start of the election whose term a node has adopted since a step, if nobody won it.
+    private func disruption(of node: NodeID, since step: Int, upTo end: Int) -> Event? {
+        let raise = history.lastEvent(upTo: end) {
+            $0.step < step || $0.node == node && $0.raisesTerm
+        }?.event
+        guard let raise, raise.step >= step, let term = raise.roleChange?.term else { return nil }
+        let last = history.lastEvent(upTo: end) {
+            $0.roleChange.map { $0.term == term && [.candidate, .leader].contains($0.to) } == true
+        }
+        return last?.event.roleChange?.to == .candidate ? last?.event : nil
+    }
+
+    /// Why nothing from a leader arrived between a timer's reset and its expiry.
+    private func silence(of leader: NodeID, isKnown: Bool, from reset: Event, to timeout: Event)
+        -> Reason?
+    {
+        let (end, node) = (move(of: timeout) - 1, timeout.node)
+        let world = world(after: end)
         func loss(_ event: Event) -> LossReason? {
             guard case .network(.lost(_, let kind, leader, node, let reason)) = event.kind,
                 kind.isFromLeader
@@ -317,24 +398,27 @@ package struct ReasonExplainer: Localizing {
         }
         let found =
             last(after: reset, end) { loss($0) == .linkCut } ?? stop?.event
+            ?? disruption(of: node, since: reset.step + 1, upTo: end)
             ?? last(after: reset, end) { $0.node == node && $0.raisesTerm }
             ?? last(after: reset, end) { loss($0) != nil }
             ?? last(after: reset, end) { event in flights.contains { $0.number == event.postpones }
             }
             ?? cut(from: leader, to: node, upTo: end)
-        var sentence = say(
-            known == nil ? "why.reason.unheard" : "why.reason.silence",
+        let sentence = say(
+            isKnown ? "why.reason.silence" : "why.reason.unheard",
             ["node": node, "leader": leader, "step": reset.step])
-        if found == nil, world.source.isAttached, known != nil, leads == true, flights.isEmpty {
-            let span = timeout.time - reset.time
-            sentence +=
-                " "
-                + say(
-                    "why.reason.nothingSent",
-                    ["node": node, "leader": leader, "span": l10n.milliseconds(span)])
+        let hasLed =
+            self.world(after: move(of: reset)).leader == leader
+            && world.state(of: leader).term ?? 0 >= world.state(of: node).term ?? 0
+        if found == nil, world.source.isAttached, isKnown || hasLed, leads == true, flights.isEmpty
+        {
+            let span = l10n.milliseconds(timeout.time - reset.time)
+            let more = say(
+                "why.reason.nothingSent", ["node": node, "leader": leader, "span": span])
+            return Reason(sentence: sentence + " " + more)
         }
-        guard found != nil || known != nil && reset.cause > 0 else { return nil }
-        return Reason(sentence: sentence, event: found)
+        return found != nil || isKnown && reset.cause > 0
+            ? Reason(sentence: sentence, event: found) : nil
     }
 
     /// The event that last reset a timer, or one numbered 0, and the leader that the node followed.
@@ -373,11 +457,7 @@ package struct ReasonExplainer: Localizing {
         guard let vote, vote.event.step >= step else { return nil }
         let candidacy = history.lastEvent(upTo: end) { $0.castsVote(at: candidate, in: term) }
         guard let start = candidacy else { return nil }
-        var failures: [(node: NodeID, event: Event)] = []
-        for voter in world.quorum.voters {
-            let failure = last(after: start.event, end) { $0.withholds(voter, from: candidate) }
-            if let failure { failures.append((node: voter, event: failure)) }
-        }
+        let failures = missingVotes(since: start.event, end)
         // The candidate may also have crashed, or have won and failed to reach the node.
         let interruption = last(after: start.event, end) { event in
             if case .network(.lost(_, let kind, candidate, node, _)) = event.kind {
@@ -385,9 +465,23 @@ package struct ReasonExplainer: Localizing {
             }
             return event.node == candidate && event.stops
         }
+        let (sentence, cause) = (
+            say("why.reason.noLeader", ["node": node, "term": term]), decisive(failures, in: world)
+        )
         return Reason(
-            sentence: say("why.reason.noLeader", ["node": node, "term": term]),
-            event: decisive(failures, in: world) ?? interruption)
+            sentence: sentence, event: cause ?? interruption,
+            others: cause == nil ? [] : failures.map(\.event))
+    }
+
+    /// What has kept each vote from the node that began to campaign in an event.
+    private func missingVotes(since start: Event, _ end: Int) -> [(node: NodeID, event: Event)] {
+        let world = world(after: end)
+        let granted = world.votes(for: start.node)?.granted ?? []
+        return world.quorum.voters.compactMap { voter in
+            let isSilent = world.node(voter)?.isFrozen == true && !granted.contains(voter)
+            let failure = last(after: start, end) { $0.withholds(voter, from: start.node) }
+            return (failure ?? (isSilent ? stop(of: voter, upTo: end) : nil)).map { (voter, $0) }
+        }
     }
 
     private func endsLeadership(of node: NodeID, _ event: Event) -> Bool {
@@ -400,6 +494,10 @@ package struct ReasonExplainer: Localizing {
     private func last(after first: Event, _ end: Int, _ matches: (Event) -> Bool) -> Event? {
         let found = history.lastEvent(upTo: end) { $0.number <= first.number || matches($0) }?.event
         return found.flatMap { $0.number > first.number ? $0 : nil }
+    }
+
+    private func stop(of node: NodeID, upTo end: Int) -> Event? {
+        history.lastEvent(upTo: end) { $0.node == node && $0.stops }?.event
     }
 
     /// The event that cut a link; nil if the link is not cut.
@@ -425,7 +523,14 @@ extension ReasonExplainer.Reason {
     /// The reason and the event that is responsible, as the Why pane says them.
     package func text(_ l10n: Localizer) -> String {
         guard let event else { return sentence }
-        return "\(sentence) \(WhyExplainer(l10n).cause(WhyCause(kind: .earlier, event: event)))"
+        var seen: Set<Int> = [event.onset]
+        let rest = others.filter { seen.insert($0.onset).inserted }.prefix(2).map {
+            l10n.say(
+                "why.reason.also",
+                ["step": $0.step, "event": EventNarrator(l10n).sentence($0.kind, at: $0.node)])
+        }
+        let cause = WhyExplainer(l10n).cause(WhyCause(kind: .earlier, event: event))
+        return ([sentence, cause] + rest).joined(separator: " ")
     }
 }
 
@@ -453,7 +558,7 @@ extension Simulation {
 }
 
 extension Event {
-    fileprivate var roleChange: RoleChange? {
+    package var roleChange: RoleChange? {
         if case .fact(.election(.roleChanged(let change))) = kind { change } else { nil }
     }
 
@@ -475,11 +580,10 @@ extension Event {
     /// Whether a voter refuses or ignores a candidate, or the request or the reply is lost.
     fileprivate func withholds(_ voter: NodeID, from candidate: NodeID) -> Bool {
         switch kind {
-        case .network(.lost(_, .vote, candidate, voter, _)),
-            .network(.lost(_, .voteResponse, voter, candidate, _)):
-            return true
-        case .fact(.election(.voteRefused(_, _, _, candidate, _, _, false))),
-            .fact(.election(.voteIgnored(candidate, _, _, _, false))):
+        case .network(.lost(_, let kind, let from, let to, _)) where kind.isAboutVotes:
+            return (kind.isResponse ? (to, from) : (from, to)) == (candidate, voter)
+        case .fact(.election(.voteRefused(_, _, _, candidate, _, _, _))),
+            .fact(.election(.voteIgnored(candidate, _, _, _, _))):
             return node == voter
         default: return false
         }
@@ -493,14 +597,14 @@ extension Event {
         }
     }
 
-    fileprivate func creates(_ entry: Position) -> Bool {
+    package func creates(_ entry: Position) -> Bool {
         guard case .fact(.leader(.proposalAppended(let first, let count))) = kind else {
             return false
         }
         return first.term == entry.term && (first.index..<first.index + count).contains(entry.index)
     }
 
-    fileprivate func commits(_ index: LogIndex) -> Bool {
+    package func commits(_ index: LogIndex) -> Bool {
         guard case .fact(.leader(.commitAdvanced(let from, let to, _, _))) = kind else {
             return false
         }
@@ -517,9 +621,7 @@ extension Event {
         }
     }
 
-    fileprivate var isOutput: Bool { if case .observed(.noted) = kind { true } else { false } }
-
-    fileprivate func castsVote(at voter: NodeID, in term: Term) -> Bool {
+    package func castsVote(at voter: NodeID, in term: Term) -> Bool {
         if case .fact(.election(.voteGranted(_, _, term, _, false))) = kind { return node == voter }
         if case .observed(.voted(_, term)) = kind { return node == voter }
         return node == voter && roleChange.map { $0.to == .candidate && $0.term == term } == true

@@ -19,10 +19,6 @@ package struct WhyCause: Hashable, Sendable {
     /// The event in which the message was sent, which may be later than `event`.
     package var sent: Event?
 
-    /// Whether `event` or `sent` has one of these numbers.
-    package func isContained(in numbers: Set<Int>) -> Bool {
-        [event, sent].contains { $0.map { numbers.contains($0.number) } ?? false }
-    }
 }
 
 /// Finds causes by following the `cause` numbers of events.
@@ -83,7 +79,10 @@ package struct CauseFinder {
     /// The event that decided an outcome which is only noticed later, when a node gets to it: a
     /// split vote, or the need to generate a snapshot.
     private func decision(behind event: Event) -> Event? {
-        guard event.kind.isNoticedLater else { return nil }
+        switch event.kind {
+        case .termLost, .store(.generationStarted): break
+        default: return nil
+        }
         for number in (max(1, event.number - CauseFinder.searchLimit)..<event.number).reversed() {
             guard let former = find(number) else { return nil }
             let isThere = event.node == .none || event.node == former.node
@@ -143,6 +142,26 @@ extension Event.Kind {
         if case .timer(.electionTimedOut) = self { true } else { false }
     }
 
+    /// The follower that needs a snapshot in this event.
+    package var snapshotReceiver: NodeID? {
+        switch self {
+        case .fact(.snapshot(.snapshotChosen(let peer, _, _, _))),
+            .fact(.snapshot(.snapshotUnavailable(let peer, _, _))),
+            .transfer(.transferStarted(_, let peer, _, _)), .network(.sent(_, .snapshot, let peer)):
+            peer
+        default: nil
+        }
+    }
+
+    /// Whether it changes options or a link's faults. The event doesn't say which.
+    package var changesSettings: Bool {
+        if case .network(.linkFaultsChanged) = self {
+            true
+        } else {
+            self == .order(.optionsChanged)
+        }
+    }
+
     /// The message that this event delivers or loses. A loss may be caused by a cut or a crash.
     fileprivate var transit: (number: Int, kind: MessageKind, from: NodeID)? {
         switch self {
@@ -151,13 +170,6 @@ extension Event.Kind {
             (number, kind, from)
         case .transfer(.chunkDelivered(let number, _, _, let from)): (number, .snapshot, from)
         default: nil
-        }
-    }
-
-    fileprivate var isNoticedLater: Bool {
-        switch self {
-        case .termLost, .store(.generationStarted): true
-        default: false
         }
     }
 
@@ -204,13 +216,4 @@ extension Event.Kind {
         default: nil
         }
     }
-}
-
-/// Who issued an input.
-package enum InputAuthor {
-    case person
-    /// The script that is open.
-    case script
-    /// It happened by itself, or at random.
-    case nobody
 }

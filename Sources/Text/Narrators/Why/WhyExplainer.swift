@@ -44,7 +44,7 @@ package struct WhyExplainer: Localizing {
     }
 
     /// What made something happen, in one sentence.
-    package func cause(_ cause: WhyCause) -> String {
+    func cause(_ cause: WhyCause) -> String {
         let event = cause.event
         switch cause.kind {
         case .message(let number, let kind, let from):
@@ -68,15 +68,16 @@ package struct WhyExplainer: Localizing {
         }
     }
 
-    /// Names the origin of an event that no other event caused.
-    package func author(of kind: Event.Kind, _ author: InputAuthor) -> String {
-        switch (kind, author) {
-        case (.termLost, _): say("why.theVotesWereSplit")
-        case (.client, .nobody): say("why.aClientDidThis")
-        case (.network(.duplicated), .nobody): say("why.theNetworkDidThis")
-        case (_, .script): say("why.theScriptDidThis")
-        case (_, .person), (_, .nobody): say("why.youDidThis")
-        }
+    /// Names what a message's sender was reacting to. The message itself is no news at its arrival.
+    package func cause(_ cause: WhyCause, of subject: Event) -> String {
+        guard case .network(.delivered(_, _, let from)) = subject.kind, let sent = cause.sent,
+            let event = cause.event, event.number != sent.number
+        else { return self.cause(cause) }
+        let sending = say("why.sentAt", ["from": from, "step": sent.step])
+        // What attached code reports in a step need not be why it sent the message.
+        if case .observed = event.kind { return sending }
+        return sending + " "
+            + self.cause(WhyCause(kind: .earlier, event: event))
     }
 
     /// Words a sentence as the effect of an event.
@@ -91,16 +92,6 @@ package struct WhyExplainer: Localizing {
 
     /// The message shown when there is no earlier cause to go to.
     package var noCause: String { say("why.nothingMadeThatHappen") }
-
-    /// Since when a follower is known to hold what was committed.
-    package func held(by node: NodeID, since event: Event) -> String {
-        say("why.sinceStep", ["node": node, "step": event.step, "time": l10n.time(event.time)])
-    }
-
-    /// The hint that lists the keys to try on the current explanation.
-    package func keyHint(_ offers: [(key: String, act: String)]) -> String {
-        say("why.try") + " " + offers.map { "\($0.key) \($0.act)" }.joined(separator: ", ")
-    }
 
     /// The hint for `W`: the question that it would answer.
     package func hint(_ question: WhyQuestion) -> String {

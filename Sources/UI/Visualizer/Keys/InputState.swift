@@ -21,8 +21,6 @@ package struct InputState: Sendable {
     var resumesAfterMenu = false
     /// Text that goes to the clipboard with the next frame.
     package internal(set) var clipboard: String?
-    /// How each what-if branch of this session was made.
-    var edits: [BranchID: BranchEdit] = [:]
     private var noticeCount = 0
 
     var hasError: Bool { notice?.isError == true }

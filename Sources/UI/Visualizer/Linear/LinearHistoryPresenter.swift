@@ -36,17 +36,14 @@ struct LinearHistoryPresenter: ModelLocalizing {
         if let viewModel = ObservedRowViewModel(index, in: model) {
             return ["\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)"]
                 + (viewModel.rule.map { [format.rule($0)] } ?? [])
-                + viewModel.explanations.map { format.line(.why, $0) }
+                + viewModel.explanations.prefix(isBrief ? 1 : .max).map { format.line(.why, $0) }
         }
         let viewModel = WhyViewModel(index, in: model)
         lines.append("\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)")
         lines += viewModel.bugs.map { format.line(.why, RuleFormatter(l10n).injectedBug($0)) }
         lines.append(format.line(.why, viewModel.causeSentence))
         if isBrief { return lines + viewModel.rules.prefix(1).map(format.rule) }
-        lines += viewModel.steps.map { step in
-            format.line(
-                .why, step.operands.isEmpty ? step.outcome : "\(step.operands): \(step.outcome)")
-        }
+        lines += viewModel.steps.map { format.line(.why, $0.text) }
         if !viewModel.holders.isEmpty {
             let holders = viewModel.holders.joined(separator: "; ")
             lines.append(format.line(.why, "\(say("why.knownToHoldIt")) \(holders)"))
@@ -157,7 +154,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
                     ["name": sides.runs[side].name, "time": format.time($0.time), "text": $0.text])
             }
         }
-        let notes = outcome.caveats + (sides.edit?.notes ?? []) + marks
+        let notes = outcome.caveats + sides.notes + marks
         return outcome.sentences.map { format.line(.difference, $0) }
             + notes.map { format.line(.note, $0) } + sideBySide(sides)
             + [format.line(.hint, say("comparison.linearHint"))]

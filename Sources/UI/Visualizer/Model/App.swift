@@ -40,6 +40,7 @@ package struct App<Screen: Terminal> {
         longTask.screen = (clock, shared.show)
         self.clock = clock
         self.frameInterval = frameInterval
+        self.model.searches.longTask = longTask
         self.model.handle(.resize(terminal.size))
         self.model.applyHallLayout()
         self.model.isASCII = terminal.glyphs == .ascii

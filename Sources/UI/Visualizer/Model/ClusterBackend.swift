@@ -53,7 +53,6 @@ extension Model {
         recording.restart(after: runner.takeRecord())
         (runner, why, selectedRow) = (new, WhyState(), nil)
         (playback.forecast, playback.jumps) = (nil, JumpHistory())
-        input.edits = [:]
         l10n.names = world.setup.names
         player.resetRows(filter: filter, l10n)
         player.halt(l10n)

@@ -30,7 +30,8 @@ package protocol AttachedNodes: Sendable {
     /// - Returns: false if nothing happens by `end`.
     func extend(_ session: inout SessionRunner, until end: VirtualTime?) -> Bool
     /// The same nodes for a copy of the session, whose new steps leave no trace in the original.
-    func copy() -> any AttachedNodes
+    /// - Parameter shift: anything but 0 gives those steps other random numbers.
+    func copy(shift: Int) -> any AttachedNodes
     /// Whether `extend` has stopped because of an error, and not because nothing happens.
     var hasFailed: Bool { get }
 }
@@ -39,13 +40,19 @@ package protocol AttachedNodes: Sendable {
 package struct CommandRunner: Sendable {
     var attached: (any AttachedNodes)?
     var l10n: Localizer
+    private let task: LongTask?
 
-    package init(attached: (any AttachedNodes)? = nil, l10n: Localizer) {
-        (self.attached, self.l10n) = (attached, l10n)
+    package init(attached: (any AttachedNodes)? = nil, task: LongTask? = nil, l10n: Localizer) {
+        (self.attached, self.task, self.l10n) = (attached, task, l10n)
     }
 
     /// A runner for a copy of the session that is thrown away.
-    var forTrial: CommandRunner { CommandRunner(attached: attached?.copy(), l10n: l10n) }
+    func forTrial(shift: Int = 0) -> CommandRunner {
+        CommandRunner(attached: attached?.copy(shift: shift), task: task, l10n: l10n)
+    }
+
+    /// False once the user has canceled. Replays that keep the screen waiting must ask often.
+    var proceeds: Bool { task?.proceeds(l10n.say("comparison.running")) ?? true }
 
     /// Whether commands can change this cluster. A log, or a recording without its code, is fixed.
     func canRun(in world: Simulation) -> Bool {
@@ -86,5 +93,7 @@ extension Model {
     /// False for a log, and for a recording of attached code.
     var takesCommands: Bool { commands.canRun(in: world) }
 
-    package var commands: CommandRunner { CommandRunner(attached: backend.nodes, l10n: l10n) }
+    package var commands: CommandRunner {
+        CommandRunner(attached: backend.nodes, task: searches.longTask, l10n: l10n)
+    }
 }

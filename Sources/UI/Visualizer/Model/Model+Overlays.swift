@@ -385,11 +385,14 @@ extension Model {
     }
 
     /// Opens the comparison of two branches, at their outcomes.
-    mutating func compare(_ one: BranchID, _ other: BranchID) {
+    mutating func compare(_ one: BranchID, _ other: BranchID, madeBy known: BranchEdit? = nil) {
         playback.isPlaying = false
-        guard
-            var sides = ComparisonViewModel(history, one, other, commands, madeBy: input.edits[one])
-        else { return }
+        // A lesson's branches are written by hand.
+        let edit =
+            known ?? (isPresenting ? nil : BranchEdit(of: one, in: runner, commands))
+        guard var sides = ComparisonViewModel(history, one, other, commands, madeBy: edit) else {
+            return showNotice(l10n.say("comparison.canceled"))
+        }
         if case .branches = input.overlay { sides.returnsToTree = true }
         input.overlay = .comparison(sides, offset: 0)
     }
@@ -397,12 +400,11 @@ extension Model {
     /// `:compare [[ONE] OTHER]`.
     /// - Returns: false if more than two names are given.
     mutating func compare(_ names: [String]) -> Bool {
-        switch history.branchesToCompare(names) {
-        case nil: return false
-        case .branches(let one, let other): compare(one, other)
-        case .noOther(let name):
-            showError(ComparisonFormatter(l10n).whyNoComparison(than: name, in: history))
-        }
+        guard names.count <= 2 else { return false }
+        do {
+            let (one, other) = try history.branchesToCompare(names, l10n)
+            compare(one, other)
+        } catch { showNotice(error) }
         return true
     }
 
@@ -431,6 +433,7 @@ extension Model {
             guard let new = scrolled(offset, by: key) else { return reject(key) }
             offset = new
         }
+        guard commands.proceeds else { return showNotice(l10n.say("whatIf.canceled")) }
         if sides.explanation != nil, offset == 0 || sides.time != time {
             (sides.explanation, offset) = (nil, 0)
         }

@@ -21,6 +21,12 @@ extension Model {
     mutating func answer(_ question: WhyQuestion) {
         let answer = WhyResolver(history: history, l10n: l10n).answer(question)
         show(answer)
+        guard case .message = question, case .event(let found, _) = answer else { return }
+        if case .network(.lost) = found.event.kind { return }
+        // Select the cause of the send: it matters more than the send itself.
+        if selectedRow != nil, let row = player.row(ofEventNumbered: found.event.cause) {
+            select(row: row)
+        }
     }
 
     /// Explains why the selected entry is not committed, or why the selected node has not won.
@@ -30,18 +36,11 @@ extension Model {
         show(answer)
     }
 
-    private mutating func show(_ answer: WhyResolver.Answer?) {
+    private mutating func show(_ answer: WhyResolver.Answer) {
         switch answer {
         case .page(let page): open(page)
         case .notice(let notice): showNotice(notice)
         case .event(let found, let subject): show(found, subject)
-        case .send(let found, let subject):
-            show(found, subject)
-            // Select the cause of the send: it matters more than the send itself.
-            if selectedRow != nil, let row = player.row(ofEventNumbered: found.event.cause) {
-                select(row: row)
-            }
-        case nil: break
         }
     }
 
@@ -65,13 +64,14 @@ extension Model {
     }
 
     /// Explains an event, and follows its causes to the end of the chain.
-    mutating func explanation(of found: History.FoundEvent) -> [String] {
+    mutating func explanation(of found: History.FoundEvent, _ commands: CommandRunner) -> [String] {
         show(found, "")
         var lines = LinearHistoryPresenter(self).why(isBrief: true)
         for link in 0..<12 {
             let (row, place) = (explainedRowNumber, history.place)
             followCause()
-            while isSearching { advanceSearch() }
+            while isCheckingCause, commands.proceeds { advanceCauseCheck(with: commands) }
+            guard commands.proceeds else { break }
             let next = LinearHistoryPresenter(self).why(isBrief: true)
             guard row != explainedRowNumber || place != history.place else {
                 return lines + (link == 0 || chainStep?.check != nil ? [] : next.dropFirst())
@@ -133,9 +133,9 @@ extension Model {
         if story.events[story.rows[explained].events.lowerBound].kind.isElectionTimeout {
             effect.followsTimeout = true
         }
-        if var check = chainStep?.check, case .otherFault(let fault, let replays)? = check.verdict {
+        if var check = chainStep?.check, case .otherFault(let fault)? = check.verdict {
             go(to: fault, of: effect, after: nil)
-            check.verdict = .confirmed(replays: replays)
+            check.verdict = .confirmed
             why.path.updateLast { $0.check = check }
         } else if let found = link.cause.event.flatMap({ history.event(numbered: $0.number) }) {
             go(to: found, of: effect, after: link.subject)
@@ -201,8 +201,8 @@ extension Model {
         if case .confirmed? = chainStep?.check?.verdict { true } else { false }
     }
 
-    mutating func advanceCauseCheck() {
-        let (history, commands) = (history, commands)
+    mutating func advanceCauseCheck(with runner: CommandRunner? = nil) {
+        let (history, commands) = (history, runner ?? commands)
         why.path.updateLast { $0.check?.advance(in: history, commands) }
     }
 

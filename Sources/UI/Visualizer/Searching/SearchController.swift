@@ -7,6 +7,7 @@ package struct SearchController: Sendable {
     package var executor = ParallelExecutor.serial
     /// Returns the stored minimal counterexample for an injected bug.
     package var storedStory: @Sendable (Bug) -> String? = { _ in nil }
+    var longTask: LongTask?
     private var job: Job?
 
     /// A class, because every pane has a copy of the model, and those copies must not prevent

@@ -15,7 +15,7 @@ struct EditedReplay: Sendable {
     /// The copy of the session, whose current branch is the new one.
     private(set) var session: SessionRunner
     var intent: IntentKeeper
-    private let commands: CommandRunner
+    let commands: CommandRunner
     private let source: History
     private var original: BranchReader
     /// When the new branch ends.
@@ -44,12 +44,13 @@ struct EditedReplay: Sendable {
             history, in: copy, actions: history.actionMoves.filter { $0 >= moves.upperBound },
             narration: session.narrationHere.filter { $0.place.moves > fork },
             commands)
+        let old = moves.isEmpty ? nil : history.action(atMove: fork + 1)
+        intent.edit = BranchEdit(old: old?.resolved, new: line, count: moves.count)
         guard let line else { return }
         if let time { self.session.history?.moveClock(to: time) }
         let outcome = commands.run(line, in: &self.session)
         if let new = self.history.action(atMove: fork + 1) {
-            intent.follow(
-                moves.isEmpty ? nil : history.action(atMove: fork + 1), editedTo: new)
+            intent.follow(old, editedTo: new)
             return
         }
         if case .refused(let reason) = outcome { throw .error("\(line): \(reason)") }
@@ -68,11 +69,13 @@ struct EditedReplay: Sendable {
     ) {
         var copy = history
         copy.forkTrial(afterMove: first - 1)
-        if shift != 0, copy.world.canShiftRandomNumbers { copy.shiftRandomNumbers(shift) }
+        if shift != 0, commands.attached == nil, copy.world.canShiftRandomNumbers {
+            copy.shiftRandomNumbers(shift)
+        }
         self.init(
             history, in: SessionRunner(history: copy),
             actions: history.actionMoves.filter { $0 >= first && !removed.contains($0) },
-            narration: [], commands.forTrial)
+            narration: [], commands.forTrial(shift: shift))
         self.end = end
     }
 
@@ -99,6 +102,9 @@ struct EditedReplay: Sendable {
 
     /// How much of the virtual time is replayed, in percent.
     var percentage: Int { 100 * world.now.microseconds / max(1, end.microseconds) }
+
+    /// Replays the rest, unless the user cancels.
+    mutating func finish() { while !isDone, commands.proceeds { advance() } }
 
     /// Replays the next slice, and reports each event with the cluster after it.
     mutating func advance(_ observe: (Event, Simulation) -> Void = { _, _ in }) {
@@ -175,7 +181,9 @@ extension History {
 
 extension Simulation {
     /// Whether a trial's `shift` has an effect.
-    var canShiftRandomNumbers: Bool { setup.pace == .auto && options.corrupt == 0 }
+    var canShiftRandomNumbers: Bool {
+        source.isAttached || setup.pace == .auto && options.corrupt == 0
+    }
 
     /// Whether a simulation has taken every step of an instant, as it has after `run`.
     fileprivate func hasFinished(_ time: VirtualTime) -> Bool {

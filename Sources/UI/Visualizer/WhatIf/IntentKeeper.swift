@@ -10,7 +10,7 @@ struct IntentKeeper: Localizing, Sendable {
     /// For each command that would end a fault of the original, the one that ends it now.
     private var repairs: [Command: Command] = [:]
     /// The lines of the last note, if they were skipped and nothing has followed them.
-    private var skipped: (first: Substring, count: Int, problem: String?)?
+    private var skipped: (first: String, count: Int, problem: String?)?
     /// Whether the edit changed nothing, so that all narration still holds.
     private var isUnchanged = false
 
@@ -60,8 +60,8 @@ struct IntentKeeper: Localizing, Sendable {
         let isInBurst = action.name == "propose" && source.action(atMove: move)?.name == "propose"
         let earlier = skipped.take().flatMap { isInBurst && $0.problem == problem ? $0 : nil }
         guard let new, let history = session.history else {
-            let (first, count) = (earlier?.first ?? quoted(line), earlier?.count ?? 0)
-            let lines = count > 0 ? say("whatIf.burst", count: count, ["first": first]) : "\(first)"
+            let (first, count) = (earlier?.first ?? l10n.quoted(line), earlier?.count ?? 0)
+            let lines = count > 0 ? say("whatIf.burst", count: count, ["first": first]) : first
             if count > 0 { edit.notes.removeLast() }
             skipped = (first, count + 1, problem)
             return edit.notes.append(
@@ -71,7 +71,10 @@ struct IntentKeeper: Localizing, Sendable {
             edit.notes.append(
                 say(
                     "whatIf.redirected",
-                    ["time": time, "line": quoted(action.line), "new": quoted(new.resolved)]))
+                    [
+                        "time": time, "line": l10n.quoted(action.line),
+                        "new": l10n.quoted(new.resolved),
+                    ]))
         }
         let events = Array(history.events[history.lastMove])
         guard !history.world.verdict.isStopped, !isUnchanged,
@@ -85,7 +88,7 @@ struct IntentKeeper: Localizing, Sendable {
         }
         guard !wasIdle else { return }
         edit.notes.append(
-            say("whatIf.noEffect", ["time": time, "line": quoted(line), "reason": reason]))
+            say("whatIf.noEffect", ["time": time, "line": l10n.quoted(line), "reason": reason]))
     }
 
     /// The line that means in the new cluster what this one meant in the old, or why none does.
@@ -163,9 +166,6 @@ struct IntentKeeper: Localizing, Sendable {
         }
     }
 
-    private func quoted(_ line: String) -> Substring {
-        l10n.withDisplayNames(line.withoutDefaults).prefix(60)
-    }
 }
 
 extension Command {

@@ -122,10 +122,9 @@ extension Model {
         }
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
-        var whatIf = try EditedReplay(
+        let whatIf = try EditedReplay(
             replacing: first..<end, with: line, at: isAtCursor ? world.now : old?.time, in: runner,
             commands)
-        whatIf.intent.edit = BranchEdit(old: old?.resolved, new: line, count: end - first)
         searches.start(whatIf)
         advanceSearch()
     }
@@ -134,7 +133,6 @@ extension Model {
     mutating func adopt(_ whatIf: EditedReplay) {
         let (original, options) = (history.place, world.options)
         var edit = whatIf.intent.edit
-        edit.actionCounts = [whatIf.history.actionMoves.count, history.actionMoves.count]
         runner = whatIf.session
         let unchecked = runner.narrationHere.count(where: \.isUnchecked)
         if unchecked > 0 {
@@ -151,8 +149,7 @@ extension Model {
         synchronize()
         updateForecast()
         clearNotice()
-        input.edits[history.current] = edit
-        compare(history.current, original.branch)
+        compare(history.current, original.branch, madeBy: edit)
     }
 
     /// Runs the line of a key or a menu item. If the user meant the leader rather than a particular

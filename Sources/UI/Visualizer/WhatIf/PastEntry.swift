@@ -1,3 +1,4 @@
+import Narrators
 import RaftSim
 
 /// Something that the user or a script put into a branch: an action, caption, mark or question.
@@ -10,7 +11,7 @@ package struct PastEntry: Hashable, Sendable {
 }
 
 /// An action of a branch, as script lines.
-struct PastAction {
+struct PastAction: Equatable {
     /// As it was given, such as `crash leader`.
     let line: String
     /// As it was carried out, such as `crash n1`.
@@ -42,9 +43,16 @@ extension History {
         return PastAction(line: command, resolved: command)
     }
 
+    /// The actions of one row, as a sentence names them.
+    func quote(_ moves: [Int], _ l10n: Localizer) -> String {
+        let line = l10n.quoted(action(atMove: moves[0])?.resolved ?? "")
+        return l10n.say(
+            "why.check.action", count: moves.count, ["line": line, "more": moves.count - 1])
+    }
+
     /// An entry for each action, but only one for three or more proposals in a row.
     /// - Parameter splitAfter: the moves that narration follows.
-    fileprivate func actionRows(splitAfter: Set<Int>) -> [PastEntry] {
+    func actionRows(splitAfter: Set<Int>) -> [PastEntry] {
         func proposes(_ move: Int) -> Bool {
             let step = branch.steps(atMove: move)
             if step > branch.steps(atMove: move - 1) {
@@ -170,5 +178,12 @@ extension Model {
         }
         let suffix = numbers.max().map { "\(Int($0) + 1)" } ?? ""
         return "abcdefghij".map { "\($0)\(suffix)" }
+    }
+}
+
+extension Localizer {
+    /// A command, short enough for a sentence.
+    func quoted(_ line: String) -> String {
+        String(withDisplayNames(line.withoutDefaults).prefix(60))
     }
 }

@@ -13,13 +13,18 @@ struct BranchesView: View, ModelLocalizing {
             width: min(rect.width - 4, 104), height: min(rect.height - 4, max(8, rows.count + 5)))
         let box = rect.centered(size)
         let inside = buffer.drawPopup(say("branches.title"), note: "\(rows.count)", in: box)
-        let columns = Columns(width: inside.width, l10n: l10n)
-        columns.renderTitles(in: inside.row(0), on: &buffer)
+        let titles = [
+            say("branches.leftAt"), say("branches.steps"), say("branches.inputs"),
+            say("branches.until"),
+        ]
+        var pen = TableRowWriter(inside.row(0))
+        pen.put("   " + say("branches.branch"), nameWidth(in: inside) + 3, .textDim, on: &buffer)
+        finish(&pen, titles, .textDim, say("branches.beginsWith"), in: inside, on: &buffer)
         let list = inside.dropFirst(rows: 1).dropLast(rows: 2)
         let index = rows.firstIndex { $0.id == selected } ?? 0
         let first = max(0, min(index - list.height / 2, rows.count - list.height))
         for (number, row) in rows.dropFirst(first).prefix(list.height).enumerated() {
-            render(row, columns, in: list.row(number), on: &buffer)
+            render(row, in: list.row(number), on: &buffer)
         }
         StyledLine(keyHints: [
             ("enter", say("branches.goesThere")), ("r", say("branches.renames")),
@@ -29,34 +34,21 @@ struct BranchesView: View, ModelLocalizing {
         buffer.overlay(box, style: .menu, replacing: false)
     }
 
-    /// How wide the columns are.
-    private struct Columns {
-        let width: Int
-        let l10n: Localizer
-        static let left = 8
-        static let length = 8
-        static let inputs = 8
-        static let time = 10
+    private func nameWidth(in rect: Rect) -> Int { min(40, max(16, rect.width * 2 / 5)) }
 
-        var isWide: Bool { width >= 70 }
-        var name: Int { min(40, max(16, width * 2 / 5)) }
-
-        func renderTitles(in rect: Rect, on buffer: inout ScreenBuffer) {
-            var pen = TableRowWriter(rect)
-            pen.put("   " + l10n.say("branches.branch"), name + 3, .textDim, on: &buffer)
-            pen.right(l10n.say("branches.leftAt"), Columns.left, .textDim, on: &buffer)
-            pen.right(l10n.say("branches.steps"), Columns.length, .textDim, on: &buffer)
-            pen.right(l10n.say("branches.inputs"), Columns.inputs, .textDim, on: &buffer)
-            if isWide {
-                pen.right(l10n.say("branches.until"), Columns.time, .textDim, on: &buffer)
-            }
-            pen.put("  " + l10n.say("branches.beginsWith"), pen.remaining, .textDim, on: &buffer)
+    /// Writes the columns after the name. The time is left out if there is no room.
+    private func finish(
+        _ pen: inout TableRowWriter, _ numbers: [String], _ style: StyleRole, _ input: String,
+        in rect: Rect, on buffer: inout ScreenBuffer
+    ) {
+        for (text, width) in zip(numbers, rect.width >= 70 ? [8, 8, 8, 10] : [8, 8, 8]) {
+            pen.right(text, width, style, on: &buffer)
         }
+        pen.skip(2)
+        pen.put(input, pen.remaining, .textDim, on: &buffer)
     }
 
-    private func render(
-        _ row: BranchRow, _ columns: Columns, in rect: Rect, on buffer: inout ScreenBuffer
-    ) {
+    private func render(_ row: BranchRow, in rect: Rect, on buffer: inout ScreenBuffer) {
         let history = model.history
         guard let branch = history.branch(row.id) else { return }
         let isHere = branch.id == history.current
@@ -64,22 +56,19 @@ struct BranchesView: View, ModelLocalizing {
         var pen = TableRowWriter(rect)
         pen.put(row.id == selected ? "\(glyphs.now)" : "", 2, .cursor, .bold, on: &buffer)
         let marker = isHere ? "\(glyphs.mark) " : ""
-        let stem = row.stem.map { glyphs.stem($0) }.joined()
+        // Deep branches are indented no further, so that their names stay visible.
+        let depth = max(1, (nameWidth(in: rect) - 20) / 3)
+        let stem = row.stem.suffix(depth).map(glyphs.stem).joined()
         pen.put(
             " \(stem)\(marker)\(branch.name)\(isHere ? " \(say("screen.isHere"))" : "")",
-            columns.name + 1,
+            nameWidth(in: rect) + 1,
             branch.parent == nil ? .branchMain : .branchOther, isHere ? .bold : [], on: &buffer)
         let left = branch.parent == nil ? "" : String(branch.forkStep)
-        pen.right(left, Columns.left, .text, on: &buffer)
-        let own = branch.tip.steps - branch.forkStep
-        pen.right(String(own), Columns.length, .text, on: &buffer)
-        pen.right(String(branch.ownActions), Columns.inputs, .text, on: &buffer)
-        if columns.isWide {
-            pen.right(l10n.time(branch.tip.time), Columns.time, .text, on: &buffer)
-        }
-        pen.skip(2)
-        let first = branch.ownJournal.first
-        pen.put(first.map { "\($0.input)" } ?? "", pen.remaining, .textDim, on: &buffer)
+        let (steps, end) = (branch.tip.steps - branch.forkStep, l10n.time(branch.tip.time))
+        let first = branch.ownJournal.first.map { "\($0.input)" } ?? ""
+        finish(
+            &pen, [left, "\(steps)", "\(branch.ownActions)", end], .text, first, in: rect,
+            on: &buffer)
         if row.id == selected { buffer.overlay(rect, style: .selection) }
     }
 }

@@ -7,6 +7,7 @@ package struct ComparedRun: Sendable {
     /// The cluster at the outcome, and what led there.
     @Shared private(set) var end: Simulation
     @Shared private(set) var summary: RunSummary
+    private let past: RunSummary
     /// Where the recorded branch ends.
     let tip: VirtualTime
     let commands: CommandRunner
@@ -25,13 +26,11 @@ package struct ComparedRun: Sendable {
         end.options.tick * (end.access == nil ? 40 : end.options.election)
     }
 
-    init(_ id: BranchID, of original: History, fork: Int, _ commands: CommandRunner) {
-        var history = original
-        (history.limits, history.exceededLimit, history.remainingMoves) = (nil, nil, nil)
-        history.switchBranch(to: id)
-        (tip, self.commands) = (history.branch.tip.time, commands.forTrial)
+    /// - Parameter past: the summary up to the fork.
+    init(_ history: History, after past: RunSummary, _ commands: CommandRunner) {
+        (tip, self.commands, self.past) = (history.branch.tip.time, commands.forTrial(), past)
         end = history.world
-        summary = RunSummary(of: history, fork: fork, commands.l10n)
+        summary = past
         self.history = history
     }
 
@@ -39,7 +38,9 @@ package struct ComparedRun: Sendable {
     /// - Returns: when they began to agree, or else when `patience` ran out.
     mutating func settle() -> VirtualTime {
         var (time, since, agreement) = (tip, tip, world.agreement)
-        while canGoOn, agreement == nil ? time < tip + patience : time <= since + timeout * 2 {
+        while canGoOn, commands.proceeds,
+            agreement == nil ? time < tip + patience : time <= since + timeout * 2
+        {
             guard !world.verdict.isStopped else { return world.now }
             time = time + end.options.tick
             extend(until: time)
@@ -54,9 +55,9 @@ package struct ComparedRun: Sendable {
         history.go(toMove: history.tipMoves)
         guard canGoOn, time >= world.now else { return }
         var session = SessionRunner(history: history)
-        while commands.extend(&session, until: time) {}
+        while commands.proceeds, commands.extend(&session, until: time) {}
         history = session.history ?? history
-        if canGoOn, !world.verdict.isStopped { history.moveClock(to: time) }
+        if canGoOn, commands.proceeds, !world.verdict.isStopped { history.moveClock(to: time) }
     }
 
     /// Takes the state at a time as the outcome. A run that is far behind that time ends earlier.
@@ -77,33 +78,27 @@ package struct ComparedRun: Sendable {
 
     /// The same actions with other random numbers, concluded no earlier than this run.
     /// - Returns: nil if an action on a message no longer finds it, which is another experiment.
-    func shifted(by shift: Int, after fork: Int) -> ComparedRun? {
+    func shifted(by shift: Int) -> ComparedRun? {
         var replay = EditedReplay(
-            trialOf: history, from: fork + 1, shift: shift, until: tip, commands)
-        while !replay.isDone { replay.advance() }
-        guard !replay.intent.hasMissedMessage else { return nil }
-        var run = ComparedRun(replay.history.current, of: replay.history, fork: fork, commands)
+            trialOf: history, from: past.fork + 1, shift: shift, until: tip, commands)
+        replay.finish()
+        guard replay.isDone, !replay.intent.hasMissedMessage else { return nil }
+        var run = ComparedRun(replay.history, after: past, replay.commands)
         run.conclude(at: max(end.now, run.settle()))
-        return run
+        return commands.proceeds && run.canGoOn ? run : nil
     }
 }
 
 extension Simulation {
-    /// The running members that the leader can talk to, itself included; nil without a majority.
-    var ledMajority: [NodeID]? {
-        guard let leader, nodes[leader.arrayIndex].isRunning else { return nil }
-        let reached = state(of: leader).configuration.members.filter {
-            node($0)?.isRunning == true && !network[leader, $0].isCut && !network[$0, leader].isCut
-        }
-        return quorum.isReached(by: NodeSet(reached)) ? Array(reached) : nil
-    }
 
     /// The term and last index on which the leader and all nodes that it reaches agree; nil while
     /// they have work to do. A workload never ends, so with one only the term counts.
     fileprivate var agreement: Position? {
-        guard let leader = leader.map(state), let others = ledMajority?.map(state),
-            let term = leader.term, others.allSatisfy({ $0.term == term })
+        guard let leader = leader.map(state), let term = leader.term, reachesMajority(leader.id)
         else { return nil }
+        let others = reachable(from: leader.id).intersection(leader.configuration.members).map(
+            state)
+        guard others.allSatisfy({ $0.term == term }) else { return nil }
         if workload != nil {
             return lastCommitted.term == term ? Position(index: 0, term: term) : nil
         }
@@ -118,5 +113,15 @@ extension Simulation {
             return nil
         }
         return Position(index: leader.lastIndex ?? 0, term: term)
+    }
+}
+
+extension History {
+    /// A copy without limits, at the tip of a branch.
+    func unlimited(on id: BranchID) -> History {
+        var copy = self
+        (copy.limits, copy.exceededLimit, copy.remainingMoves) = (nil, nil, nil)
+        copy.switchBranch(to: id)
+        return copy
     }
 }

@@ -22,9 +22,8 @@ struct ComparisonClaims: Sendable {
                 case .found(let finding, _): finding.name
                 case .clear, .suspicious: nil
                 }
-            (fates, leader, hasMajority) = (
-                run.summary.fates, run.end.leader, run.end.ledMajority != nil
-            )
+            (fates, leader) = (run.summary.fates, run.end.leader)
+            hasMajority = leader.map(run.end.reachesMajority) ?? false
             wins = run.summary.decisions.map(\.decision).filter {
                 if case .wins = $0 { true } else { false }
             }
@@ -103,22 +102,25 @@ struct ComparisonClaims: Sendable {
     }
 
     /// Replays both runs with shifted random numbers, to see which differences need the edit.
-    mutating func checkChance(_ runs: [ComparedRun], fork: Int) {
-        // Only a simulation that runs by itself draws from one generator for everything.
-        guard !aspects.isEmpty, runs[0].end.setup.pace == .auto else { return }
+    mutating func checkChance(_ runs: [ComparedRun]) {
+        guard !aspects.isEmpty, runs[0].end.setup.pace != .manual else { return }
+        let fork = runs[0].summary.fork
+        let limit = Self.moveLimit / min(10, runs[0].commands.stepCost)
         let moves = runs[0].history.tipMoves + runs[1].history.tipMoves - 2 * fork
         let start = runs[0].history.world(at: Place(branch: runs[0].history.current, moves: fork))
-        guard moves <= Self.moveLimit, start?.canShiftRandomNumbers == true,
-            runs.allSatisfy(\.end.canShiftRandomNumbers)
+        guard moves <= limit, start?.canShiftRandomNumbers == true,
+            runs.allSatisfy({ $0.canGoOn && $0.end.canShiftRandomNumbers })
         else { return chance = nil }
         var (lefts, rights) = ([one], [other])
         for shift in 1...Self.shifts where chance != aspects {
-            if let run = runs[0].shifted(by: shift, after: fork) { lefts.append(Outcome(run)) }
-            if let run = runs[1].shifted(by: shift, after: fork) { rights.append(Outcome(run)) }
+            if let run = runs[0].shifted(by: shift) { lefts.append(Outcome(run)) }
+            if let run = runs[1].shifted(by: shift) { rights.append(Outcome(run)) }
             chance = aspects.filter { aspect in
                 lefts.contains { left in rights.contains { areAlike(left, $0, in: aspect) } }
             }
         }
-        if chance == [], min(lefts.count, rights.count) == 1 { chance = nil }
+        if chance == [], min(lefts.count, rights.count) == 1 || !runs[0].commands.proceeds {
+            chance = nil
+        }
     }
 }

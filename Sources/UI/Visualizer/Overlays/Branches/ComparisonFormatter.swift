@@ -1,4 +1,3 @@
-import Localization
 import Narrators
 import RaftSim
 
@@ -45,7 +44,7 @@ package struct ComparisonFormatter: Localizing {
             var model = Model(
                 runner: SessionRunner(history: run.history), otherwise: ClusterSetup())
             model.l10n = l10n
-            return ["\(run.name):"] + model.explanation(of: found)
+            return ["\(run.name):"] + model.explanation(of: found, run.commands)
         }
     }
 
@@ -57,24 +56,6 @@ package struct ComparisonFormatter: Localizing {
         case .candidate: say("linear.candidate")
         case .leader: say("linear.leader")
         }
-    }
-
-    /// Why there is no other branch to compare with.
-    func whyNoComparison(than name: String?, in history: History) -> String {
-        let names = history.branches.map(\.name)
-        guard names.count > 1 || name != nil else { return say("linear.thereIsOneBranch") }
-        guard let name else {
-            return say("linear.chooseAnotherBranch", ["list": names.joined(separator: ", ")])
-        }
-        if let branch = history.branch(named: name) {
-            return branch.id == history.current
-                ? say("comparison.isThePresentBranch", ["name": name])
-                : say("comparison.namedTwice", ["name": name])
-        }
-        return say("comparison.thereIsNoBranch", ["name": name])
-            + (SpellingSuggester.nearest(to: name, among: names).map {
-                say("comparison.didYouMean", ["value": $0])
-            } ?? say("comparison.listsThem", ["key": l10n.key(.branchTree)]))
     }
 
     /// One node's value in a row of differences.

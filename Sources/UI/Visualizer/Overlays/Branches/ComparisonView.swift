@@ -14,7 +14,7 @@ struct ComparisonView: View, ModelLocalizing {
 
     /// The page with the answer to `w`, or with all notes and the values that differ.
     var details: PageView {
-        let lines = outcome.sentences + outcome.caveats + (sides.edit?.notes ?? [])
+        let lines = outcome.sentences + outcome.caveats + sides.notes
         let page =
             sides.explanation.map { TextPage(title: say("comparison.why"), lines: $0) }
             ?? TextPage(
@@ -36,7 +36,7 @@ struct ComparisonView: View, ModelLocalizing {
                 rest = rest.dropFirst(rows: 1)
             }
         }
-        let (sentences, notes) = (outcome.sentences, sides.edit?.notes ?? [])
+        let (sentences, notes) = (outcome.sentences, sides.notes)
         write(sentences[0], .text, .bold, rows: 3)
         write(sentences[1], .text, rows: 3)
         write(outcome.caveats.joined(separator: " "), .noticeWarning, rows: 3)
@@ -163,7 +163,7 @@ private struct ComparisonTable: Localizing {
         guard state.isUp else { return say("rows.crashed") }
         if world.node(state.id)?.isFrozen == true { return say("nodes.frozen") }
         return state.role == .leader
-            ? say("rows.leader") : state.role.map(ComparisonFormatter(l10n).longName) ?? "?"
+            ? say("rows.leader") : state.role.map(l10n.name) ?? "?"
     }
 
     /// An entry's term and its command. The term is in parentheses until the node commits it.

@@ -1,3 +1,5 @@
+import Localization
+import Narrators
 import RaftSim
 
 /// Two branches of one history at the same virtual time. Both run on to their outcomes, on copies.
@@ -7,6 +9,8 @@ package struct ComparisonViewModel: Hashable, Sendable {
     @Shared private(set) var claims: ComparisonClaims
     /// The one change that made the first branch from the second, if it was made that way.
     private(set) var edit: BranchEdit?
+    /// What became of the original's later actions.
+    package private(set) var notes: [String] = []
     /// When the actions first differ, and each run's action then.
     private(set) var change: (time: VirtualTime, actions: [PastAction?])?
     /// Whether closing it goes back to the tree of branches, where it was opened.
@@ -17,13 +21,12 @@ package struct ComparisonViewModel: Hashable, Sendable {
     package private(set) var time: VirtualTime
     /// From the last move that the branches share to the outcome.
     package private(set) var span: ClosedRange<VirtualTime>
-    private let fork: Int
 
     package var one: ComparedRun { runs[0] }
     package var other: ComparedRun { runs[1] }
 
     /// Starts at the outcome.
-    /// - Returns: nil where one of the branches is gone.
+    /// - Returns: nil where one of the branches is gone, or if the user cancels.
     package init?(
         _ history: History, _ first: BranchID, _ second: BranchID, _ commands: CommandRunner,
         madeBy edit: BranchEdit? = nil
@@ -32,19 +35,19 @@ package struct ComparisonViewModel: Hashable, Sendable {
             return nil
         }
         let fork = history.sharedMoves(of: left, right)
-        var runs = [first, second].map { ComparedRun($0, of: history, fork: fork, commands) }
+        let histories = [first, second].map(history.unlimited)
+        let past = RunSummary(of: histories[0], fork: fork, commands)
+        var runs = histories.map { ComparedRun($0, after: past, commands) }
         let end = max(runs[0].settle(), runs[1].settle())
         for side in runs.indices { runs[side].conclude(at: end) }
+        guard commands.proceeds else { return nil }
         var start = runs[0].history
         start.go(toMove: fork, clock: .start)
-        (self.runs, self.fork, time, span) = (runs, fork, end, min(start.world.now, end)...end)
+        (self.runs, time, span) = (runs, end, min(start.world.now, end)...end)
         claims = ComparisonClaims(runs)
-        claims.checkChance(runs, fork: fork)
+        claims.checkChance(runs)
         findChange(isChild: left.parent == second)
-        // After further actions, the edit is no longer all that differs.
-        if left.parent == second, edit?.actionCounts == runs.map(\.history.actionMoves.count) {
-            self.edit = edit
-        }
+        if left.parent == second, let edit { (self.edit, notes) = (edit, edit.notes) }
     }
 
     private mutating func findChange(isChild: Bool) {
@@ -57,6 +60,18 @@ package struct ComparisonViewModel: Hashable, Sendable {
         change = (time, own.map { $0.first?.time == time ? $0.first?.action : nil })
         if isChild, own.allSatisfy({ $0.count <= 1 && $0.first?.time ?? time == time }) {
             edit = BranchEdit(old: own[1].first?.action.resolved, new: own[0].first?.action.line)
+        } else if isChild, !one.commands.canRun(in: one.end) {
+            // Without the code, no replay can find the reasons again.
+            let l10n = one.commands.l10n
+            notes = own[1].filter { old in !all[0].contains { $0.action.line == old.action.line } }
+                .map {
+                    l10n.say(
+                        "whatIf.onlyOn",
+                        [
+                            "time": l10n.time($0.time), "line": l10n.quoted($0.action.line),
+                            "name": other.name,
+                        ])
+                }
         }
     }
 
@@ -102,7 +117,7 @@ package struct ComparisonViewModel: Hashable, Sendable {
         if claims.aspects == old.aspects {
             claims.chance = old.chance
         } else {
-            claims.checkChance(runs, fork: fork)
+            claims.checkChance(runs)
         }
         return true
     }
@@ -139,34 +154,63 @@ package struct BranchEdit: Sendable {
     var count = 1
     /// A sentence for each line that did not happen again as it was.
     var notes: [String] = []
-    /// How many actions the branch and its parent had then.
-    var actionCounts: [Int] = []
+
 }
 
-/// The branches that the arguments of `compare` refer to.
-enum ComparisonChoice {
-    case branches(BranchID, BranchID)
-    /// The name is unknown or gives the same branch twice; nil: no name was given and there is no
-    /// parent.
-    case noOther(than: String?)
+extension BranchEdit {
+    /// Finds the edit of a recorded branch again, as the one whose replay has the same actions.
+    package init?(of id: BranchID, in session: SessionRunner, _ commands: CommandRunner) {
+        guard let child = session.history?.unlimited(on: id), commands.canRun(in: child.world),
+            let parent = child.branch.parent.map(child.unlimited)
+        else { return nil }
+        var session = session
+        session.history = parent
+        let move = child.branch.forkMoves + 1
+        let (old, new) = (
+            parent.actionRows(splitAfter: []).first { $0.move == move }, child.action(atMove: move)
+        )
+        var edits: [(count: Int, line: String?)] = old.map { [($0.moves.count, nil)] } ?? []
+        if let new { edits += (old == nil ? [0] : [0, 1]).map { ($0, new.line) } }
+        func actions(_ run: History) -> [PastAction?] { run.actionMoves.map(run.action) }
+        for (count, line) in edits {
+            var replay = try? EditedReplay(
+                replacing: move..<move + count, with: line, at: new?.time, in: session,
+                commands.forTrial())
+            replay?.finish()
+            guard let replay, actions(replay.history) == actions(child) else { continue }
+            self = replay.intent.edit
+            return
+        }
+        return nil
+    }
 }
 
 extension History {
     /// The branches that `compare [[ONE] OTHER]` refers to: with one name, the current branch and
     /// that one; with none, the current branch and its parent.
-    /// - Returns: nil where there are more than two names.
-    func branchesToCompare(_ names: [String]) -> ComparisonChoice? {
-        guard names.count <= 2 else { return nil }
-        guard let last = names.last else {
-            return branch.parent.map { .branches(current, $0) } ?? .noOther(than: nil)
+    func branchesToCompare(_ names: [String], _ l10n: Localizer) throws(Notice) -> (
+        BranchID, BranchID
+    ) {
+        let known = branches.map(\.name)
+        if let name = names.last(where: { !known.contains($0) }) {
+            let advice = SpellingSuggester.nearest(to: name, among: known).map {
+                l10n.say("comparison.didYouMean", ["value": $0])
+            }
+            throw .error(
+                l10n.say("comparison.thereIsNoBranch", ["name": name])
+                    + (advice ?? l10n.say("comparison.listsThem", ["key": l10n.key(.branchTree)])))
         }
-        guard let other = branch(named: last)?.id else { return .noOther(than: last) }
-        guard names.count == 2 else {
-            return other == current ? .noOther(than: last) : .branches(current, other)
+        let ids = names.compactMap { branch(named: $0)?.id }
+        guard let other = ids.last ?? branch.parent else {
+            guard known.count > 1 else { throw .error(l10n.say("linear.thereIsOneBranch")) }
+            throw .error(
+                l10n.say("linear.chooseAnotherBranch", ["list": known.joined(separator: ", ")]))
         }
-        guard let one = branch(named: names[0])?.id, one != other else {
-            return .noOther(than: names[0])
-        }
-        return .branches(one, other)
+        let one = ids.count == 2 ? ids[0] : current
+        if one != other { return (one, other) }
+        throw .error(
+            l10n.say(
+                one == current ? "comparison.isThePresentBranch" : "comparison.namedTwice",
+                ["name": names[0]]))
     }
 }

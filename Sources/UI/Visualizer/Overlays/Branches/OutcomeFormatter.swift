@@ -61,7 +61,7 @@ package struct OutcomeFormatter: Localizing {
     package func marks(of side: Int) -> [(time: VirtualTime, text: String, isAction: Bool)] {
         var marks: [(time: VirtualTime, text: String, isAction: Bool)] = []
         if let (time, actions) = sides.change {
-            let lines = actions.map { $0.map { quoted($0.resolved) } }
+            let lines = actions.map { $0.map { name(l10n.quoted($0.resolved)) } }
             marks.append(
                 (time, lines[side] ?? say("whatIf.without", ["old": lines[1 - side] ?? ""]), true))
         }
@@ -97,12 +97,8 @@ package struct OutcomeFormatter: Localizing {
         case .crash(.node(let node), nil, false), .crash(.node(let node), 0, false):
             say("comparison.crash", ["node": node])
         case .partition where sides.edit?.new == nil: say("comparison.partition")
-        default: "\"\(quoted(line))\""
+        default: "\"\(name(l10n.quoted(line)))\""
         }
-    }
-
-    private func quoted(_ line: String) -> String {
-        name(l10n.withDisplayNames(line.withoutDefaults))
     }
 
     private func name(_ text: String) -> String { text.count > 40 ? text.prefix(37) + "..." : text }
@@ -154,23 +150,15 @@ package struct OutcomeFormatter: Localizing {
             let holders = Set(
                 run.summary.writes.filter { $0.name == all[0] }.flatMap(\.arrivals.keys))
             let (writes, nodes) = (l10n.series(names), run.end.nodes.count)
+            let committed = say("comparison.isCommitted", count: all.count, ["writes": writes])
             return switch fate {
-            case .committed(1): say("comparison.isCommitted", count: all.count, ["writes": writes])
+            case .committed(1): committed
             case .committed(let times):
+                say("comparison.times", ["clause": committed, "times": times])
+            case .lost, .uncommitted:
                 say(
-                    "comparison.times",
-                    [
-                        "clause": say(
-                            "comparison.isCommitted", count: all.count, ["writes": writes]),
-                        "times": times,
-                    ])
-            case .lost:
-                say(
-                    "comparison.isLost", count: all.count,
-                    ["writes": writes, "holders": holders.count, "nodes": nodes])
-            case .uncommitted:
-                say(
-                    "comparison.isUncommitted", count: all.count,
+                    fate == .lost ? "comparison.isLost" : "comparison.isUncommitted",
+                    count: all.count,
                     ["writes": writes, "holders": holders.count, "nodes": nodes])
             case .absent: say("comparison.isAbsent", count: all.count, ["writes": writes])
             }

@@ -41,11 +41,11 @@ struct RunSummary: Sendable {
     private(set) var actions: [(action: PastAction, time: VirtualTime)] = []
     /// The main story-level event of each move that has one.
     private(set) var story: [History.FoundEvent] = []
-    /// Each node's role and term, whenever one changes. These begin a little before the fork.
+    /// Each node's role and term, whenever one changes. These begin before the fork.
     private(set) var roles: [(time: VirtualTime, nodes: [TimelineLane.Slice])] = []
 
-    private let fork: Int
-    private let formatter: CommandFormatter
+    let fork: Int
+    private let commands: CommandRunner
     /// How many moves have been read.
     private var moves: Int
     /// The offset of each entry in `writes`, and of the writes that may still be committed.
@@ -56,25 +56,22 @@ struct RunSummary: Sendable {
     private var floor: LogIndex = 0
     /// What the user told clients to send. A workload's requests are not the user's.
     private var requests: Set<[KeyValueCommand.Operation]> = []
-    /// The stamps of the writes that the logs hold as committed at the fork, by name.
-    private var earlier: [String: Set<RequestStamp?>] = [:]
 
-    init(of history: History, fork: Int, _ l10n: Localizer) {
-        (self.fork, moves, formatter) = (fork, max(0, fork - 200), CommandFormatter(l10n))
-        for case .request(_, let command) in history.journal.map(\.input) {
-            requests.insert(command.operations)
+    /// Reads the past that the branches share. That begins at the user's first write, because the
+    /// logs at the fork may have been compacted.
+    init(of history: History, fork: Int, _ commands: CommandRunner) {
+        let first = history.actionMoves.first {
+            ["propose", "client", "change"].contains(history.action(atMove: $0)?.name)
         }
+        (self.fork, self.commands) = (fork, commands)
+        moves = max(0, min(fork - 200, (first ?? fork) - 1))
         var history = history
         history.go(toMove: moves, clock: .start)
         noteRoles(in: history.world, at: history.world.now)
-        history.go(toMove: fork, clock: .start)
         floor = history.world.lastCommitted.index
-        let committed: [Entry] = history.world.states.compactMap(\.log)
-            .flatMap { $0.entries(from: $0.firstIndex) }
-            .filter { history.world.fate(of: $0.position).isCommitted }
-        for old in committed.compactMap(write) { earlier[old.name, default: []].insert(old.stamp) }
         for state in history.world.states { noteLog(of: state, at: history.world.now) }
-        _ = decideWrites(at: .none, in: history.world)
+        history.go(toMove: fork, clock: .start)
+        read(history)
     }
 
     /// The fate of each write, by its name.
@@ -89,9 +86,12 @@ struct RunSummary: Sendable {
 
     /// Reads on up to the cursor of the branch.
     mutating func read(_ branch: History) {
+        for case .request(_, let command) in branch.journal.map(\.input) {
+            requests.insert(command.operations)
+        }
         var history = branch
         history.go(toMove: moves)
-        while moves < branch.moves {
+        while moves < branch.moves, moves % 1_024 != 0 || commands.proceeds {
             let steps = history.stepCount
             guard history.stepForward() else { break }
             moves = history.moves
@@ -107,9 +107,9 @@ struct RunSummary: Sendable {
                 let action = events.first { $0.isHighlight && history.stepCount == steps }
                 story.append(History.FoundEvent(event: action ?? event, moves: moves))
             }
-            for event in events where moves > fork {
+            for event in events {
                 let found = History.FoundEvent(event: event, moves: moves)
-                for decision in take(event, history) {
+                for decision in take(event, history) where moves > fork {
                     // Attached code reports a change, and then the fact that explains it.
                     if decisions.last?.decision == decision { decisions.removeLast() }
                     decisions.append((decision, found))
@@ -172,6 +172,7 @@ struct RunSummary: Sendable {
 
     private func write(in entry: Entry) -> Write? {
         let command = entry.change == nil ? KeyValueCommand(payload: entry.payload) : nil
+        let formatter = CommandFormatter(commands.l10n)
         var name = formatter.full(entry.displayPayload)
         if let command {
             guard command.stamp == nil || requests.contains(command.operations) else { return nil }
@@ -184,11 +185,6 @@ struct RunSummary: Sendable {
         // Attached code has only labels: `?x` is a read, and `gc` a compaction.
         guard !entry.isNoOp, entry.change?.isLeave != true, name != "gc", name.first != "?" else {
             return nil
-        }
-        if let stamps = earlier[name] {
-            // A client's retry is the same write, and both branches have committed it.
-            if let stamp = command?.stamp, stamps.contains(stamp) { return nil }
-            name = formatter.l10n.say("comparison.repeated", ["write": name])
         }
         return Write(name: name, position: entry.position, stamp: command?.stamp)
     }

@@ -9,10 +9,10 @@ struct CauseCheck: Sendable {
     enum Verdict: Sendable {
         /// Nothing can be replayed, or the replays were too long or ended early.
         case unchecked
-        case confirmed(replays: Int)
+        case confirmed
         /// Other random numbers prevent the effect too, or bring it about without the action.
         case chance
-        case otherFault(History.FoundEvent, replays: Int)
+        case otherFault(History.FoundEvent)
         /// It takes the removal of both the action and this fault to prevent the effect.
         case either(History.FoundEvent)
         case noSingleCause
@@ -48,11 +48,14 @@ struct CauseCheck: Sendable {
     /// - Parameter end: the last link of the effect's chain.
     init(of effect: WhyEffect, endingAt end: WhyLink, in history: History) {
         (self.effect, action) = (effect, end.action.map(Array.init) ?? [])
-        window = effect.window(after: action.isEmpty ? .start : end.subject.time)
-        let before = Place(
-            branch: history.current,
-            moves: history.branch.moves(atStep: end.subject.step, inputs: 0) - 1)
-        origin = (end.subject.time, history.world(at: before)?.leader)
+        let move =
+            end.action?.lowerBound ?? history.branch.moves(atStep: end.subject.step, inputs: 0)
+        let before = history.world(at: Place(branch: history.current, moves: move - 1))
+        // A replay gives attached code its action right after the step before.
+        origin = (
+            history.action(atMove: move)?.time ?? before?.lastStepAt ?? .start, before?.leader
+        )
+        window = effect.window(after: action.isEmpty ? .start : origin.time)
         let actions = history.actionMoves
         func line(_ move: Int) -> String { history.action(atMove: move)?.resolved ?? "" }
         // Without its election, `elect` would wait for seconds. Time passes in a replay anyway.
@@ -83,21 +86,24 @@ struct CauseCheck: Sendable {
                 trialOf: history, from: suspect.min() ?? 1,
                 without: isRemoved ? omitted.union(suspect) : omitted, shift: shift,
                 until: window.upperBound, commands)
+        // Under other random numbers, another node may win the election that the action causes.
+        let isLoose =
+            !suspect.contains(where: action.contains) || !isRemoved && effect.followsTimeout
         var isSeen = false
         trial.advance { event, world in
             if event.time < origin.time { replayedLeader = world.leader }
             guard !isSeen, window.contains(event.time) else { return }
-            isSeen = effect.matches(
-                event, in: world, loosely: !suspect.contains(where: action.contains))
+            isSeen = effect.matches(event, in: world, loosely: isLoose)
         }
         guard isSeen || trial.isDone else { return replay = trial }
         // A replay that ends early does not show that the effect stays away.
         guard isSeen || !trial.isCutShort else { return dismiss(as: .unchecked) }
         // A fault that only decided who leads has changed what the later actions mean.
-        guard suspect == action || origin.leader == nil || replayedLeader == origin.leader else {
-            return dismiss(as: .chance)
-        }
-        results.append(isSeen != effect.isAbsence)
+        let isComparable =
+            suspect == action || origin.leader == nil || replayedLeader == origin.leader
+        guard isComparable || shift != 0 else { return dismiss(as: .chance) }
+        // If the random numbers have done that, a missing effect says nothing against the fault.
+        results.append(isSeen != effect.isAbsence || !isRemoved && !isComparable)
         judge(suspect, in: history)
     }
 
@@ -109,16 +115,16 @@ struct CauseCheck: Sendable {
         if !isRemoved, shift == 0, results.last == false { return dismiss(as: .unchecked) }
         // Removing any action prevents a rare event. No chain speaks for a fault that is only a
         // suspect, so with that fault, the effect must happen every time.
-        let replays = plan.count { $0.isRemoved }
-        let misses = results.dropFirst(replays).count { !$0 }
-        guard misses <= (suspect == action ? 2 : 0) else { return dismiss(as: .chance) }
+        let misses = results.dropFirst(plan.count { $0.isRemoved }).count { !$0 }
+        // If the chain's action is needed, another fault can only have decided the details.
+        if suspect == action, misses > 2 { return verdict = .chance }
+        guard suspect == action || misses == 0 else { return dismiss(as: .chance) }
         guard results.count == plan.count else { return }
-        guard suspect != action else { return verdict = .confirmed(replays: replays) }
+        guard suspect != action else { return verdict = .confirmed }
         history.forEachMove(of: history.current, from: suspect[0] - 1) { events in
             let fault = events.first.map { History.FoundEvent(event: $0, moves: suspect[0]) }
             verdict =
-                fault.map { suspect.count > 1 ? .either($0) : .otherFault($0, replays: replays) }
-                ?? .unchecked
+                fault.map(suspect.count > 1 ? Verdict.either : Verdict.otherFault) ?? .unchecked
             return false
         }
     }
@@ -128,7 +134,10 @@ struct CauseCheck: Sendable {
         guard suspects.removeFirst() == action else { return }
         fallback = reason
         if case .unchecked = reason { verdict = reason }
-        if case .chance = reason { suspects.removeAll { $0.count > 1 } }
+        // This run needed the action, so only an earlier fault can be a better answer.
+        if case .chance = reason {
+            suspects = suspects.filter { $0.count == 1 && $0[0] < action[0] }
+        }
     }
 
     /// The result so far; nil if the chain ends without an action, and no fault explains it.
@@ -136,17 +145,17 @@ struct CauseCheck: Sendable {
     func sentence(author: String, in history: History, _ l10n: Localizer) -> String? {
         let name = effect.name(l10n)
         switch verdict {
-        case .confirmed(let replays):
-            let line = history.action(atMove: suspects[0][0])?.resolved.withoutDefaults ?? ""
-            let action = l10n.say(
-                "why.check.action", count: suspects[0].count,
-                ["line": l10n.withDisplayNames(String(line.prefix(60)))])
+        case .confirmed:
+            let (action, replays) = (history.quote(suspects[0], l10n), plan.count { $0.isRemoved })
             // An action only exposes a bug.
             return (effect.isViolation ? l10n.say("why.check.exposed") : author) + " "
                 + l10n.say(
                     "why.check.confirmed", count: replays, ["effect": name, "action": action])
-        case .otherFault(let fault, _), .either(let fault):
-            let sentence = EventNarrator(l10n).sentence(fault.event.kind, at: fault.event.node)
+        case .otherFault(let fault), .either(let fault):
+            let sentence =
+                fault.event.kind.changesSettings
+                ? history.quote([fault.moves], l10n)
+                : EventNarrator(l10n).sentence(fault.event.kind, at: fault.event.node)
             return l10n.say(
                 action.isEmpty
                     ? "why.check.fault"

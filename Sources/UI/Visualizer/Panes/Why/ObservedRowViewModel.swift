@@ -13,25 +13,28 @@ struct ObservedRowViewModel: Sendable {
 
     /// - Returns: nil for a simulated cluster, whose rows have a `WhyViewModel`.
     init?(_ index: Int, in model: Model) {
+        guard model.world.isObserved else { return nil }
         let around = model.why.context(ofRow: index, in: model.player)
-        let viewModel = EventRowViewModel(around.row, of: around.events, model.l10n)
+        let link = model.world.source.isAttached ? WhyLink(index, in: model) : nil
+        let viewModel = EventRowViewModel(link?.row ?? around.row, of: around.events, model.l10n)
         (sentence, rule) = (viewModel.sentence, viewModel.rule)
-        switch model.world.source {
-        case .simulated: return nil
-        case .attached: explainStep(index, around, in: model)
-        case .log: quoteLog(around, in: model)
+        if let link {
+            explain(link, around.events, model.player.world(ofRow: index), model.l10n)
+        } else {
+            quoteLog(around, in: model)
         }
     }
 
     /// For attached code: the message that arrived, the decisions, the output, and the reply.
-    private mutating func explainStep(_ index: Int, _ around: EventRowContext, in model: Model) {
-        let (link, world) = (WhyLink(index, in: model), model.player.world(ofRow: index))
-        let (row, events, l10n) = (around.row, around.events, model.l10n)
+    private mutating func explain(
+        _ link: WhyLink, _ events: Window<Event>, _ world: Simulation, _ l10n: Localizer
+    ) {
+        let row = link.row
         hasCause = link.cause.event != nil
         if let text = link.explanation ?? link.action.map({ _ in link.author }) {
             explanations.append(text)
         } else if link.cause.event != nil {
-            explanations.append(WhyExplainer(l10n).cause(link.cause))
+            explanations.append(WhyExplainer(l10n).cause(link.cause, of: link.subject))
         }
         if case .observed(.paused) = events[row.headline].kind {
             explanations.append(l10n.say("live.aboutPauses"))
@@ -49,11 +52,13 @@ struct ObservedRowViewModel: Sendable {
                     : l10n.say("live.carries", ["number": number, "fields": fields]))
         }
         // The state is reported before the decisions behind it are inferred.
-        let (state, decisions) = (
-            row.events.filter { events[$0].kind.isStateOrOutput },
-            row.events.filter { !events[$0].kind.isStateOrOutput }
-        )
-        for index in decisions + state {
+        let state = row.events.filter {
+            switch events[$0].kind {
+            case .observed, .network(.sent): true
+            default: false
+            }
+        }
+        for index in row.events.filter({ !state.contains($0) }) + state {
             let event = events[index]
             switch event.kind {
             case .network(.delivered(let number, _, _)): describe(number, isReply: false)
@@ -62,9 +67,8 @@ struct ObservedRowViewModel: Sendable {
                 let step = DecisionExplainer(l10n, node: event.node, quorum: world.quorum).step(
                     fact)
                 guard !step.operands.isEmpty || step.outcome != sentence else { continue }
-                explanations.append(
-                    step.operands.isEmpty ? step.outcome : "\(step.operands): \(step.outcome)")
-            case .timer, .observed(.logGrew(_, count: 0)): break
+                explanations.append(step.text)
+            case .timer, .network(.linkChanged), .observed(.logGrew(_, count: 0)): break
             case _ where index == row.headline: break
             case _ where row.events.contains { events[$0].kind.restates(event.kind) }: break
             default: explanations.append(EventNarrator(l10n).sentence(event.kind, at: event.node))
@@ -103,15 +107,6 @@ struct ObservedRowViewModel: Sendable {
     }
 }
 
-extension Event.Kind {
-    fileprivate var isStateOrOutput: Bool {
-        switch self {
-        case .observed, .network(.sent): true
-        default: false
-        }
-    }
-}
-
 extension WhyView {
     /// The paragraphs about a row of an observed cluster.
     func observedParagraphs(_ viewModel: ObservedRowViewModel, at index: Int) -> [WhyParagraph] {
@@ -129,8 +124,6 @@ extension WhyView {
                 startsGroup: offset == 0 && (headline.finding == nil || rules.isEmpty))
         }
         paragraphs += headline.finding == nil ? explanations + rules : rules + explanations
-        guard let offer = nextInChain(hasCause: viewModel.hasCause) else { return paragraphs }
-        let hint = WhyExplainer(l10n).keyHint([offer])
-        return paragraphs + [WhyParagraph(hint, .hint, rank: 8, startsGroup: true)]
+        return paragraphs + hint(nextInChain(hasCause: viewModel.hasCause))
     }
 }

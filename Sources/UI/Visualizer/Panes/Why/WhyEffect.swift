@@ -14,6 +14,8 @@ struct WhyEffect: Sendable {
     private var signature: Signature
     private var command: [UInt8]?
     private let electionTimeout: Duration
+    /// The nodes from which the event's node was cut off in both directions.
+    private let otherSide: [NodeID]
 
     /// An event without the numbers that differ between runs.
     private struct Signature {
@@ -31,6 +33,10 @@ struct WhyEffect: Sendable {
         (self.event, self.moves, signature) = (event, moves, Self.signature(of: event))
         command = signature.entries.flatMap { world.command(at: $0.upperBound, on: event.node) }
         electionTimeout = world.options.tick * world.options.election
+        otherSide = world.nodes.map(\.id).filter {
+            event.node != .none && world.network[$0, event.node].isCut
+                && world.network[event.node, $0].isCut
+        }
     }
 
     /// The effect that a node's entry is not committed at the cursor.
@@ -69,12 +75,15 @@ struct WhyEffect: Sendable {
 
     /// - Parameter loosely: whether the nodes may have other roles, as after an earlier change.
     func matches(_ other: Event, in world: Simulation, loosely: Bool) -> Bool {
+        // A lone candidate can fail just as well, but no event reports that.
+        if loosely, case .termLost = event.kind, other.kind.isElectionTimeout { return true }
         let new = Self.signature(of: other)
         guard new.kind == signature.kind else { return false }
         if new.isElection, followsTimeout {
             // An election on the other side of a partition is another election.
             guard world.node(event.node) != nil else { return true }
             return !world.network[other.node, event.node].isCut
+                && !new.others.contains { otherSide.contains($0) && !signature.others.contains($0) }
         }
         guard new.subject == signature.subject, loosely || new.others == signature.others
         else { return false }
@@ -87,6 +96,9 @@ struct WhyEffect: Sendable {
 
     private static func signature(of event: Event) -> Signature {
         let node = event.node
+        if let peer = event.kind.snapshotReceiver {
+            return Signature(kind: "snapshot", subject: peer)
+        }
         switch event.kind {
         case .fact(.election(.roleChanged(let change))):
             return Signature(
@@ -101,24 +113,18 @@ struct WhyEffect: Sendable {
             return Signature(kind: "commit", entries: from + 1...to.index)
         case .fact(.follower(.commitLearned(let from, let to, _, _, _, _))) where from < to:
             return Signature(kind: "learn", others: [node], entries: from + 1...to)
-        case .fact(.follower(.appendAccepted(_, let last, let count, _, _))) where count > 0:
+        case .fact(.follower(.appendAccepted(_, let last, let count, _, _))) where count > 0,
+            .observed(.logGrew(let last, let count)) where count > 0:
             return Signature(
                 kind: "append", others: [node], entries: last.index - count + 1...last.index)
         case .observed(.committed(let last)) where last > 0,
             .observed(.applied(let last, _)) where last > 0:
             return Signature(kind: "committed", others: [node], entries: 1...last)
-        case .observed(.logGrew(let last, let count)) where count > 0:
-            return Signature(
-                kind: "append", others: [node], entries: last.index - count + 1...last.index)
         case .loop(.applied(let first, let last)) where first <= last:
             return Signature(kind: "apply", others: [node], entries: first...last)
         case .fact(.follower(.appendRejected)): return Signature(kind: "reject", subject: node)
         case .fact(.follower(.conflictTruncated)): return Signature(kind: "delete", subject: node)
         case .fact(.snapshot(.snapshotRestored)): return Signature(kind: "install", subject: node)
-        case .fact(.snapshot(.snapshotChosen(let peer, _, _, _))),
-            .fact(.snapshot(.snapshotUnavailable(let peer, _, _))),
-            .transfer(.transferStarted(_, let peer, _, _)), .network(.sent(_, .snapshot, let peer)):
-            return Signature(kind: "snapshot", subject: peer)
         case .network(.lost(_, let kind, let from, let to, _)):
             return Signature(kind: "lost \(kind.word)", others: [from, to])
         case .violated(let violation): return Signature(kind: violation.rule.name)

@@ -5,6 +5,7 @@ import RaftSim
 struct WhyLink {
     /// The event that the row is about.
     let subject: Event
+    let row: EventRow
     /// Its trigger, except that `event` is the next one in the chain.
     private(set) var cause: WhyCause
     private(set) var reason: ReasonExplainer.Reason?
@@ -25,10 +26,27 @@ struct WhyLink {
         let around = model.why.context(ofRow: index, in: model.player)
         let step = index == model.selectedRow ? model.chainStep : nil
         // A step of attached code is explained as a whole, whichever event led to it.
-        let row =
-            model.world.source.isAttached ? around.row : model.why.explainedRow(index, in: around)
+        var row = around.row
+        if !model.world.source.isAttached {
+            row = model.why.explainedRow(index, in: around)
+        } else if let previous = step?.previous,
+            around.events[row.headline].isIncidental(to: previous)
+        {
+            let append = row.events.first {
+                if case .fact(.follower(.appendAccepted)) = around.events[$0].kind {
+                    true
+                } else {
+                    false
+                }
+            }
+            row.headline = append ?? row.events.lowerBound
+        }
+        self.row = row
+        let finder = CauseFinder {
+            around.events.event(numbered: $0) ?? history.event(numbered: $0)?.event
+        }
         subject = around.events[row.headline]
-        cause = history.causeFinder(around: around).cause(of: row, in: around.events)
+        cause = finder.cause(of: row, in: around.events)
         // Finding a reason replays the past, and while playing there is no time for that.
         if !model.playback.isPlaying || model.selectedRow != nil {
             reason =
@@ -38,20 +56,23 @@ struct WhyLink {
         if let reason { cause.event = reason.event }
         if step?.check != nil { cause.event = nil }
         if cause.event == nil { action = Self.action(in: model.moves(ofRow: index), history) }
-        let isScripted = action.map {
-            model.lessonState.scriptExtent?.contains(move: $0.lowerBound, in: history) == true
-        }
-        author = WhyExplainer(l10n).author(
-            of: around.events[row.events.lowerBound].kind,
-            isScripted.map { $0 ? .script : .person } ?? .nobody)
-        if case .otherFault(let fault, _)? = step?.check?.verdict { cause.event = fault.event }
-        let parts = [reason?.text(l10n), step?.check?.sentence(author: author, in: history, l10n)]
-            .compactMap(
-                \.self)
+        let script = model.lessonState.scriptExtent
+        author =
+            switch (around.events[row.events.lowerBound].kind, action?.lowerBound) {
+            case (.termLost, _): l10n.say("why.theVotesWereSplit")
+            case (.client, nil): l10n.say("why.aClientDidThis")
+            case (.network(.duplicated), nil): l10n.say("why.theNetworkDidThis")
+            case (_, let move?) where script?.contains(move: move, in: history) == true:
+                l10n.say("why.theScriptDidThis")
+            default: l10n.say("why.youDidThis")
+            }
+        if case .otherFault(let fault)? = step?.check?.verdict { cause.event = fault.event }
+        let verdict = step?.check?.sentence(author: author, in: history, l10n)
+        let parts = [reason?.text(l10n), verdict].compactMap(\.self)
         if !parts.isEmpty { explanation = parts.joined(separator: " ") }
     }
 
-    /// Whether the chain ends at a random loss or a late message, which may be due to a fault.
+    /// Whether the chain ends at a late message or the like, which may be due to a fault.
     /// With attached code it may be due to a bug, which no fault should be blamed for.
     func needsFault(in world: Simulation) -> Bool {
         reason != nil && cause.event == nil && action == nil && world.access != nil
@@ -64,5 +85,15 @@ struct WhyLink {
         let first = history.branch.moves(atStep: command.step, inputs: 0)
         let isWait = waits.contains(command.text.prefix { $0 != " " })
         return isWait || history.action(atMove: first) == nil ? nil : first...first
+    }
+}
+
+extension Event {
+    /// Whether it only shares a step with the cause of an event on another node. A follower replies
+    /// whether or not it learns of a commit, and a snapshot concerns only its receiver.
+    fileprivate func isIncidental(to effect: Event) -> Bool {
+        guard effect.node != node else { return false }
+        if case .fact(.follower(.commitLearned)) = kind { return true }
+        return kind.snapshotReceiver ?? effect.node != effect.node
     }
 }

@@ -39,7 +39,8 @@ struct WhyState: Sendable {
 
     /// The row to explain. If the user followed a cause to it, it is about that cause.
     func explainedRow(_ number: Int, in around: EventRowContext) -> EventRow {
-        around.row.focused(onEventNumbered: path.causeEvent(at: number), in: around.events)
+        let cause = path.last?.to == number ? path.last?.causeEvent : nil
+        return around.row.focused(onEventNumbered: cause, in: around.events)
     }
 
     /// The surroundings of an earlier row: cached, or else rebuilt by replaying the moves.
@@ -120,30 +121,12 @@ struct WhyPath: Sendable {
         steps.append(step)
     }
 
-    /// The number of the event that the last step led to; nil if that step did not lead to `row`.
-    func causeEvent(at row: Int) -> Int? {
-        steps.last.flatMap { $0.to == row ? $0.causeEvent : nil }
-    }
-
     /// Removes and returns the last step; nil if it was a jump, or another row is selected.
     mutating func goBack(from row: Int?) -> Step? {
-        guard let last = steps.popLast() else { return nil }
-        guard last.to == row, last.picture != nil else {
-            steps = []
-            return nil
-        }
-        return last
+        if !leads(to: row) { steps = [] }
+        return steps.popLast()
     }
 
     /// Whether the last step led to `row` without a jump.
     func leads(to row: Int?) -> Bool { last?.picture != nil && last?.to == row }
-}
-
-extension History {
-    /// A finder that can follow a row's causes, however far back they are.
-    func causeFinder(around: EventRowContext) -> CauseFinder {
-        CauseFinder { number in
-            around.events.event(numbered: number) ?? self.event(numbered: number)?.event
-        }
-    }
 }

@@ -87,12 +87,13 @@ struct WhyView: View, ModelLocalizing {
         result += viewModel.effects.map {
             WhyParagraph($0, rank: 2, startsGroup: $0 == viewModel.effects.first)
         }
-        let offers = self.offers(viewModel)
-        if !offers.isEmpty {
-            let hint = WhyExplainer(l10n).keyHint(offers)
-            result.append(WhyParagraph(hint, .hint, rank: 8, startsGroup: true))
-        }
-        return result
+        return result + hint(offers(viewModel))
+    }
+
+    func hint(_ offers: [(key: String, act: String)]) -> [WhyParagraph] {
+        let text =
+            say("why.try") + " " + offers.map { "\($0.key) \($0.act)" }.joined(separator: ", ")
+        return offers.isEmpty ? [] : [WhyParagraph(text, .hint, rank: 8, startsGroup: true)]
     }
 
     /// The last comparison that led to the row's own decision. Later steps are its consequences.
@@ -112,16 +113,16 @@ struct WhyView: View, ModelLocalizing {
     }
 
     /// The key that goes to the cause or, at an action, the key that replays without it.
-    func nextInChain(hasCause: Bool) -> (key: String, act: String)? {
-        if hasCause { return (l10n.key(.why), say("why.itsCause")) }
+    func nextInChain(hasCause: Bool) -> [(key: String, act: String)] {
+        if hasCause { return [(l10n.key(.why), say("why.itsCause"))] }
         let canRemove =
             model.selection.focus == .why && Action.remove.disabledReason(in: model) == nil
-        return canRemove ? (l10n.key(.remove), say("whatIf.replayWithout")) : nil
+        return canRemove ? [(l10n.key(.remove), say("whatIf.replayWithout"))] : []
     }
 
     /// The keys and commands offered below an explanation.
     private func offers(_ viewModel: WhyViewModel) -> [(key: String, act: String)] {
-        var offers = [nextInChain(hasCause: viewModel.cause.event != nil)].compactMap(\.self)
+        var offers = nextInChain(hasCause: viewModel.cause.event != nil)
         if model.why.path.leads(to: model.selectedRow) {
             offers.append((l10n.key(.back), say("why.back")))
         } else if let step = model.stepBeforeAnswer {
@@ -218,23 +219,15 @@ struct WhyPage {
         func cell(_ text: String, _ width: Int, row: Int) -> String {
             TextMetrics.pad(row == 0 ? text : "", columns: width, glyphs: glyphs)
         }
-        if columns >= columnsForTable, !paragraph.operands.isEmpty,
-            TextMetrics.width(paragraph.operands, glyphs: glyphs) < operandsWidth
-        {
-            let first = indent + operandsWidth
-            let parts = TextMetrics.wrap(paragraph.text, columns: columns - first, glyphs: glyphs)
-            return parts.enumerated().map { row, part in
-                var line = StyledLine(cell(label, indent, row: row), .textDim)
-                line.append(cell(paragraph.operands, operandsWidth, row: row), .text, .bold)
-                line.append(part, paragraph.style)
-                return line
-            }
-        }
-        let operands = paragraph.operands.isEmpty ? "" : "\(paragraph.operands): "
-        let parts = TextMetrics.wrap(
-            operands + paragraph.text, columns: max(1, columns - indent), glyphs: glyphs)
-        return parts.enumerated().map { row, part in
+        let width = TextMetrics.width(paragraph.operands, glyphs: glyphs)
+        let isTable = columns >= columnsForTable && (1..<operandsWidth).contains(width)
+        let text = isTable ? paragraph.text : WhyStep(paragraph.operands, paragraph.text).text
+        let room = max(1, columns - indent - (isTable ? operandsWidth : 0))
+        return TextMetrics.wrap(text, columns: room, glyphs: glyphs).enumerated().map { row, part in
             var line = StyledLine(cell(label, indent, row: row), .textDim)
+            if isTable {
+                line.append(cell(paragraph.operands, operandsWidth, row: row), .text, .bold)
+            }
             line.append(part, paragraph.style, modifiers)
             return line
         }

@@ -31,7 +31,8 @@ struct WhyViewModel: Sendable {
     init(_ index: Int, in model: Model) {
         let around = model.why.context(ofRow: index, in: model.player)
         let events = around.events
-        let row = model.why.explainedRow(index, in: around).narrowedToLoss(in: events)
+        let link = WhyLink(index, in: model)
+        let row = link.row.narrowedToLoss(in: events)
         let l10n = model.l10n
         let viewModel = EventRowViewModel(row.withoutViolation(in: events), of: events, l10n)
         let world =
@@ -39,17 +40,20 @@ struct WhyViewModel: Sendable {
             ?? model.player.world(ofRow: index)
         let race = ElectionRace(row, of: events, in: world)
         subject = events[row.withoutViolation(in: events).headline]
-        sentence =
-            row.headline != around.row.headline
-            ? WhyViewModel.sentence(ofCause: subject, l10n)
-            : WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
-        style = viewModel.style
-        let link = WhyLink(index, in: model)
+        if subject.kind.changesSettings, let moves = link.action {
+            sentence = "\(viewModel.sentence): \(model.history.quote(Array(moves), l10n))"
+        } else if row.headline != around.row.headline {
+            sentence = WhyViewModel.sentence(ofCause: subject, l10n)
+        } else {
+            sentence =
+                WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
+        }
+        (style, cause, hasReason) = (viewModel.style, link.cause, link.explanation != nil)
         let split: String? = race?.lostTerm.map { l10n.say("why.becauseTermWasLost", ["term": $0]) }
-        (cause, hasReason) = (link.cause, link.explanation != nil && split == nil)
-        causeSentence =
-            split ?? link.explanation
-            ?? (cause.kind == .outside ? link.author : WhyExplainer(l10n).cause(cause))
+        let reasons = [split, link.explanation].compactMap(\.self)
+        let trigger =
+            cause.kind == .outside ? link.author : WhyExplainer(l10n).cause(cause, of: subject)
+        causeSentence = reasons.isEmpty ? trigger : reasons.joined(separator: " ")
         let facts = WhyViewModel.facts(of: row.withoutViolation(in: events), events)
         let decisions = facts.map {
             DecisionExplainer(
@@ -60,7 +64,7 @@ struct WhyViewModel: Sendable {
         // Leave out a decision that only repeats the row's own sentence.
         let headline = sentence
         steps =
-            (race.map(ElectionExplainer(l10n).steps) ?? [])
+            (race.flatMap(ElectionExplainer(l10n).order).map { [WhyStep("", $0)] } ?? [])
             + decisions.filter { !$0.operands.isEmpty || $0.outcome != headline }
             + (DepartureExplainer(l10n, in: world)?.notes(
                 on: events.related(in: row).map { events[$0] }) ?? [])
@@ -72,11 +76,12 @@ struct WhyViewModel: Sendable {
         let retry: [Rule] = [.campaignAgain, .electionTimeoutRandomised]
         let others = decided.filter { $0 != .campaignAfterSilence && !retry.contains($0) }
         rules = race?.lostTerm == nil ? decided : retry + others
-        effects = EventEffects(of: row, around, in: model).sentences.map {
-            WhyExplainer(l10n).effect($0)
-        }
+        effects = Self.effects(of: row, around, in: model).map(WhyExplainer(l10n).effect)
         bugs = WhyViewModel.bugs(behind: row, events, world)
-        message = WhyViewModel.messageInFlight(from: row, events, model.world)
+        let sent = events[row.events].compactMap { event -> Int? in
+            if case .network(.sent(let number, _, _)) = event.kind { number } else { nil }
+        }
+        message = sent.first { model.world.network.flight($0) != nil }
     }
 
     /// Describes an event inside a row. It names no local message: a no-op is not proposed.
@@ -107,7 +112,9 @@ struct WhyViewModel: Sendable {
             guard case .fact(let fact) = events[index].kind else { return nil }
             return (fact, events[index].node)
         }
-        let deciding = facts.filter { !$0.fact.isTimerReset }
+        let deciding = facts.filter {
+            if case .election(.timerReset) = $0.fact { false } else { true }
+        }
         return deciding.isEmpty ? facts : deciding
     }
 
@@ -129,15 +136,6 @@ struct WhyViewModel: Sendable {
         return Bug.allCases.filter(bugs.contains)
     }
 
-    private static func messageInFlight(
-        from row: EventRow, _ events: Window<Event>, _ world: Simulation
-    ) -> Int? {
-        let sent = events[row.events].compactMap { event -> Int? in
-            if case .network(.sent(let number, _, _)) = event.kind { number } else { nil }
-        }
-        return sent.first { world.network.flight($0) != nil }
-    }
-
     /// For a commit: when each holder acknowledged the entry, if that event is still available.
     private static func holders(
         of row: EventRow, _ events: Window<Event>, _ l10n: Localizer
@@ -154,12 +152,13 @@ struct WhyViewModel: Sendable {
                 case .fact(.leader(.acknowledged(holder, let from, let known))):
                     from < to.index && known >= to.index
                 // A leader that counts its own copy at once does not acknowledge it later.
-                case .fact(.leader(.proposalAppended(let first, let count))):
-                    holder == leader && (first.index..<first.index + count).contains(to.index)
-                default: false
+                default: holder == leader && event.creates(to)
                 }
             }
-            return found.map { WhyExplainer(l10n).held(by: holder, since: $0) }
+            return found.map {
+                l10n.say(
+                    "why.sinceStep", ["node": holder, "step": $0.step, "time": l10n.time($0.time)])
+            }
         }
     }
 }
@@ -178,44 +177,26 @@ extension EventRow {
     fileprivate func withoutViolation(in events: Window<Event>) -> EventRow {
         guard case .violated = events[headline].kind else { return self }
         var row = self
-        row.headline = events.actionHeadline(in: self.events)
+        // Take the most important event, and the last one in a tie.
+        let others = self.events.reversed().filter { !events[$0].kind.isViolation }
+        let ranked = others.compactMap { index in events.level(of: index).map { (index, $0) } }
+        row.headline = ranked.min { $0.1 < $1.1 }?.0 ?? self.events.lowerBound
         return row
     }
 }
 
-extension Window<Event> {
-    /// The best headline other than the violation: the most important event, the last one in a tie.
-    fileprivate func actionHeadline(in row: Range<Int>) -> Int {
-        var best = row.lowerBound
-        for index in row {
-            if case .violated = self[index].kind { continue }
-            guard let level = level(of: index) else { continue }
-            if level <= self.level(of: best) ?? .phases { best = index }
-        }
-        return best
-    }
-}
-
-extension Fact {
-    fileprivate var isTimerReset: Bool {
-        if case .election(.timerReset) = self { return true }
-        return false
-    }
-}
-
-/// The consequences of a history row, both those that have happened and those in the forecast.
-private struct EventEffects {
-    /// Sentences for the first consequence, and for the first one at the story level.
-    let sentences: [String]
-
-    /// The maximum number of later rows to search.
+extension WhyViewModel {
+    /// The maximum number of later rows to search for consequences.
     private static let limit = 120
 
-    init(of row: EventRow, _ around: EventRowContext, in model: Model) {
+    /// A row's first consequence, and its first at the story level, in the past or the forecast.
+    private static func effects(of row: EventRow, _ around: EventRowContext, in model: Model)
+        -> [String]
+    {
         let (index, rows, events) = (around.rowIndex, around.rows, around.events)
         var all = Window<Event>()
         all.restart(at: rows[index].events.lowerBound)
-        var later = Array(rows[(index + 1)...].prefix(EventEffects.limit))
+        var later = Array(rows[(index + 1)...].prefix(limit))
         let end = later.last?.events.upperBound ?? events.endIndex
         for event in events[rows[index].events.lowerBound..<end] { all.append(event) }
         if end == events.endIndex, around.reachesPresent, !model.playback.isPlaying,
@@ -231,7 +212,7 @@ private struct EventEffects {
                 return row
             }
         }
-        sentences = EventEffects.sentences(of: row, among: later, all, model.l10n)
+        return sentences(of: row, among: later, all, model.l10n)
     }
 
     private static func sentences(
@@ -242,7 +223,8 @@ private struct EventEffects {
         var found: [EventRow] = []
         for next in later {
             let cause = finder.cause(of: next, in: events)
-            guard cause.isContained(in: chain) else { continue }
+            guard [cause.event, cause.sent].contains(where: { chain.contains($0?.number ?? -1) })
+            else { continue }
             // A message that reset a timer did not make it expire: the silence after it did.
             if cause.kind == .timer, case .network(.delivered) = cause.event?.kind { continue }
             let related = events.related(in: next)

@@ -1,0 +1,51 @@
+import RaftSim
+
+extension Rule {
+    /// The invariants that check the rule in a simulated cluster.
+    var checks: [Invariant] {
+        switch self {
+        case .termGrows: [.monotonic]
+        case .voteOncePerTerm: [.voteOnce]
+        case .majority: [.electedByMajority]
+        case .oneLeader: [.electionSafety]
+        case .onlyVotersCampaign: [.onlyVotersLead]
+        case .preVoteChangesNothing: [.preVoteChangesNothing]
+        case .checkQuorum: [.leaderIsHeard, .leavingHasReason]
+        case .leaderAppendOnly: [.appendOnly]
+        case .logMatching: [.logMatching]
+        case .termsGrowAlongLog: [.logTerms]
+        case .committedNeverTruncated: [.appendOnly]
+        case .countedIsOnDisk: [.matchIsDurable]
+        case .matchGrows: [.monotonic]
+        case .commitByMajority: [.committedByMajority]
+        case .commitUpToLastNew: [.ordered]
+        case .commitGrows: [.monotonic]
+        case .leaderIsComplete: [.leaderCompleteness, .electableIsComplete]
+        case .sameCommands: [.stateMachineSafety]
+        case .answersBringFurther: [.sendingHasEffect]
+        case .inflightWindow: [.windowIsKept]
+        case .changeWhenApplied: [.membersFollowLog]
+        case .oneChangeAtATime: [.oneChange]
+        case .majoritiesOverlap: [.membersFollowLog]
+        case .bothHalvesDecide: [.electedByMajority, .committedByMajority]
+        case .removedPeersEnd: [.leavingHasReason]
+        case .transferWhenCaughtUp: [.transferIsCaughtUp]
+        case .transferEnds: [.workGoesOn]
+        case .newestSnapshot: [.snapshotIsChosen]
+        case .snapshotReplacesLog: [.membersFollowLog]
+        case .snapshotCovers: [.appliedWithData]
+        case .persistBeforeSend: [.electedByMajority, .committedByMajority]
+        case .startsFromDisk: [.recoverable]
+        case .diskHoldsLog: [.logIsWhole]
+        case .sameData: [.appliedWithData]
+        case .applyCommitted: [.ordered]
+        case .appliedGrows: [.monotonic]
+        case .failureIsTold: [.workGoesOn]
+        case .answerAfterApply: [.acknowledgedIsCommitted]
+        case .answeredOnce: [.answeredOnce]
+        case .readsAreFresh: [.readIsFresh, .clientHistory, .readIndexIsFresh]
+        case .oneOrderOfCommands: [.linearizable]
+        default: []
+        }
+    }
+}
