@@ -206,7 +206,7 @@ let package = Package(
                 "RaftTrials", "RaftSim", "Narrators", "Visualizer", "TerminalUI", "ContentLibrary",
                 "RaftWorld", "TestSupport",
             ]),
-        testTarget("TerminalUITests", uses: ["TerminalUI", "TestSupport"]),
+        testTarget("TerminalUITests", uses: ["TerminalUI", "Localization", "TestSupport"]),
         testTarget(
             "VisualizerTests",
             uses: [

@@ -1,3 +1,4 @@
+import Localization
 import TerminalUI
 import Testing
 
@@ -6,19 +7,12 @@ import Testing
 @Suite("Encoding screens for a terminal")
 struct TerminalEncoderTests {
     static let theme = Theme.resolve(
-        ThemeSource([
-            .init(
-                "ui",
-                .table([
-                    .init("text", .text("#d8dee6")),
-                    .init(
-                        "title",
-                        .table([
-                            .init("fg", .text("#ffd75f")), .init("bg", .text("blue")),
-                            .init("modifiers", .list([.text("bold"), .text("underlined")])),
-                        ])),
-                ]))
-        ])
+        TOMLTable.readSkippingErrors(
+            """
+            ui.text = "#d8dee6"
+            ui.title = { fg = "#ffd75f", bg = "blue", modifiers = ["bold", "underlined"] }
+            """
+        ).table
     ).theme
 
     static func encoder(_ depth: ColorDepth = .trueColor) -> TerminalEncoder {

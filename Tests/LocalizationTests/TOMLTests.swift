@@ -160,3 +160,12 @@ struct TOMLTests {
         #expect(errors.map(\.kind) == [.invisible("00A0"), .curlyQuote("“"), .invisible("200B")])
     }
 }
+
+extension TOMLTable {
+    /// Throws the first error, where the program skips the line.
+    fileprivate static func read(_ text: String) throws(TOMLError) -> TOMLTable {
+        let (table, errors) = readSkippingErrors(text)
+        if let first = errors.first { throw first }
+        return table
+    }
+}

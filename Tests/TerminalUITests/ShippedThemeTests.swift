@@ -1,15 +1,16 @@
+import Localization
 import Testing
 
 @testable import TerminalUI
 
 struct ShippedThemeTests {
     private func resolved(_ name: String) throws -> (theme: Theme, problems: [ThemeProblem]) {
-        var sources: [ThemeSource] = []
+        var sources: [TOMLTable] = []
         var next: String? = name
         while let current = next, let found = BuiltInThemes.all.first(where: { $0.name == current })
         {
-            sources.append(try ThemeSource(toml: found.toml))
-            next = sources.last?.baseName
+            sources.append(TOMLTable.valid(found.toml))
+            next = sources.last?["inherits"]?.text
         }
         return Theme.resolve(sources[0], inheriting: Array(sources.dropFirst()))
     }
@@ -178,8 +179,8 @@ struct ShippedThemeTests {
 
     @Test("a theme with the older role and palette names still loads and colors terms")
     func olderTheme() throws {
-        let base = try BuiltInThemes.all.filter { ["default-dark", "mono"].contains($0.name) }
-            .sorted { $0.name < $1.name }.map { try ThemeSource(toml: $0.toml) }
+        let base = BuiltInThemes.all.filter { ["default-dark", "mono"].contains($0.name) }
+            .sorted { $0.name < $1.name }.map { TOMLTable.valid($0.toml) }
         let toml = """
             [raft]
             "log.ground" = { bg = "done" }
@@ -190,7 +191,7 @@ struct ShippedThemeTests {
             [palette]
             t1 = "#123456"
             """
-        let (theme, problems) = Theme.resolve(try ThemeSource(toml: toml), inheriting: base)
+        let (theme, problems) = Theme.resolve(TOMLTable.valid(toml), inheriting: base)
         #expect(problems == [])
         #expect(theme.style(for: .term(1), depth: .trueColor).foreground == .rgb(0x12, 0x34, 0x56))
     }

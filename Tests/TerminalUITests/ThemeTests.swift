@@ -1,3 +1,4 @@
+import Localization
 import Testing
 
 @testable import TerminalUI
@@ -36,15 +37,10 @@ struct StyleRoleTests {
 }
 
 struct ThemeTests {
-    private func source(
-        ui: [ThemeSource.Entry] = [], raft: [ThemeSource.Entry] = [],
-        palette: [ThemeSource.Entry] = [], mono: [ThemeSource.Entry] = []
-    ) -> ThemeSource {
-        ThemeSource([
-            .init("name", .text("test")), .init("ui", .table(ui)), .init("raft", .table(raft)),
-            .init("palette", .table(palette)),
-            .init("modifiers", .table([.init("mono", .table(mono))])),
-        ])
+    private func resolve(_ toml: String, inheriting bases: [String] = []) -> (
+        theme: Theme, problems: [ThemeProblem]
+    ) {
+        Theme.resolve(.valid(toml), inheriting: bases.map(TOMLTable.valid))
     }
 
     private func cell(_ role: StyleRole, overlay: StyleRole? = nil) -> Cell {
@@ -55,10 +51,11 @@ struct ThemeTests {
 
     @Test("a role that a theme omits falls back to its parent, then to text")
     func fallback() {
-        let (theme, problems) = Theme.resolve(
-            source(
-                ui: [.init("text", .text("white")), .init("background", .text("#101418"))],
-                raft: [.init("msg.reply", .text("green"))]))
+        let (theme, problems) = resolve(
+            """
+            ui = { text = "white", background = "#101418" }
+            raft."msg.reply" = "green"
+            """)
         #expect(problems.isEmpty)
         // A plain string sets the foreground, except for the background role.
         #expect(
@@ -70,17 +67,12 @@ struct ThemeTests {
 
     @Test("a role without a background uses the theme's")
     func background() {
-        let (theme, _) = Theme.resolve(
-            source(
-                ui: [
-                    .init("background", .table([.init("bg", .text("#101418"))])),
-                    .init("selection", .table([.init("bg", .text("#333333"))])),
-                ],
-                raft: [
-                    .init(
-                        "log.snapshot",
-                        .table([.init("fg", .text("#101418")), .init("bg", .text("#aaaaaa"))]))
-                ]))
+        let (theme, _) = resolve(
+            """
+            ui.background.bg = "#101418"
+            ui.selection.bg = "#333333"
+            raft."log.snapshot" = { fg = "#101418", bg = "#aaaaaa" }
+            """)
         let plain = theme.style(of: cell(.roleLeader), depth: .trueColor)
         #expect(plain == Style(foreground: .default, background: .rgb(0x10, 0x14, 0x18)))
         let selected = theme.style(of: cell(.roleLeader, overlay: .selection), depth: .trueColor)
@@ -92,21 +84,12 @@ struct ThemeTests {
 
     @Test("each color depth gets a color that it can show")
     func depths() {
-        let (theme, problems) = Theme.resolve(
-            source(
-                raft: [
-                    .init(
-                        "role.leader",
-                        .table([
-                            .init("fg", .text("leader")),
-                            .init("modifiers", .list([.text("underlined")])),
-                        ])),
-                    .init("role.down", .table([.init("bg", .text("leader"))])),
-                ],
-                palette: [
-                    .init("leader", .text("#ffd75f")),
-                    .init("16", .table([.init("leader", .text("light-yellow"))])),
-                ]))
+        let (theme, problems) = resolve(
+            """
+            raft."role.leader" = { fg = "leader", modifiers = ["underlined"] }
+            raft."role.down".bg = "leader"
+            palette = { leader = "#ffd75f", 16.leader = "light-yellow" }
+            """)
         #expect(problems.isEmpty)
         let style = { theme.style(for: .roleLeader, depth: $0) }
         #expect(style(.trueColor).foreground == .rgb(0xFF, 0xD7, 0x5F))
@@ -140,20 +123,20 @@ struct ThemeTests {
 
     @Test("an unknown key is reported with the closest name, and the rest still works")
     func problems() {
-        let (theme, problems) = Theme.resolve(
-            source(
-                ui: [.init("titel", .text("red")), .init("hint", .text("rde"))],
-                raft: [
-                    .init("role", .table([.init("leeder", .text("red"))])),
-                    .init("link", .other),
-                    .init("why.rule", .table([.init("modifiers", .list([.text("bald")]))])),
-                    .init("role.down", .text("red")),
-                ]))
+        let (theme, problems) = resolve(
+            """
+            ui = { titel = "red", hint = "rde" }
+            [raft]
+            link = 1
+            role.leeder = "red"
+            "role.down" = "red"
+            "why.rule".modifiers = ["bald"]
+            """)
         #expect(
             problems == [
                 ThemeProblem(path: "ui.titel", kind: .unknownKey(nearest: "title")),
-                ThemeProblem(path: "raft.role.leeder", kind: .unknownKey(nearest: "role.leader")),
                 ThemeProblem(path: "raft.link", kind: .wrongKind(expected: .colorOrTable)),
+                ThemeProblem(path: "raft.role.leeder", kind: .unknownKey(nearest: "role.leader")),
                 ThemeProblem(
                     path: "raft.why.rule.modifiers",
                     kind: .unknownModifier("bald", nearest: "bold")),
@@ -164,14 +147,16 @@ struct ThemeTests {
 
     @Test("a theme inherits both the palette and the styles of its base")
     func inheritance() {
-        let base = source(
-            raft: [.init("role.leader", .text("gold")), .init("role.down", .text("gold"))],
-            palette: [.init("gold", .text("#ffd700"))])
-        let (theme, problems) = Theme.resolve(
-            source(
-                raft: [.init("role.down", .text("red"))],
-                palette: [.init("gold", .text("#aa8800"))]),
-            inheriting: [base])
+        let base = """
+            raft."role.leader" = "gold"
+            raft."role.down" = "gold"
+            palette.gold = "#ffd700"
+            """
+        let (theme, problems) = resolve(
+            """
+            raft."role.down" = "red"
+            palette.gold = "#aa8800"
+            """, inheriting: [base])
         #expect(problems.isEmpty)
         #expect(
             theme.style(for: .roleLeader, depth: .trueColor).foreground == .rgb(0xAA, 0x88, 0x00))
@@ -180,8 +165,10 @@ struct ThemeTests {
 
     @Test("term colors cycle through the theme's list")
     func termList() {
-        let (theme, _) = Theme.resolve(
-            source(raft: [.init("log.term", .list([.text("red"), .text("blue")]))]))
+        let (theme, _) = resolve(
+            """
+            raft."log.term" = ["red", "blue"]
+            """)
         #expect(
             StyleRole.logTerms.map { theme.style(for: $0, depth: .colors16).foreground }
                 == [1, 4, 1, 4, 1, 4, 1, 4].map { Color.indexed($0) })
@@ -189,10 +176,11 @@ struct ThemeTests {
 
     @Test("mono uses the modifiers that the theme names for it")
     func mono() {
-        let (theme, _) = Theme.resolve(
-            source(
-                raft: [.init("log.conflict", .text("red"))],
-                mono: [.init("log.conflict", .list([.text("reversed"), .text("bold")]))]))
+        let (theme, _) = resolve(
+            """
+            raft."log.conflict" = "red"
+            modifiers.mono."log.conflict" = ["reversed", "bold"]
+            """)
         #expect(
             theme.style(of: cell(.logConflict), depth: .mono)
                 == Style(
@@ -205,5 +193,14 @@ struct ThemeTests {
         #expect(abs(try #require(white.contrast(with: .rgb(0, 0, 0))) - 21) < 0.001)
         #expect(abs(try #require(white.contrast(with: .rgb(119, 119, 119))) - 4.478) < 0.001)
         #expect(white.contrast(with: .default) == nil)
+    }
+}
+
+extension TOMLTable {
+    /// Parses a text, which must have no syntax errors.
+    static func valid(_ toml: String) -> TOMLTable {
+        let (table, errors) = readSkippingErrors(toml)
+        #expect(errors == [])
+        return table
     }
 }

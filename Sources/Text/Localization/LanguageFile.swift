@@ -1,16 +1,8 @@
 /// The parsed contents of a language file, before validation.
 struct LanguageFile {
-    enum Value {
-        /// One wording, or several from long to short.
-        case texts([String])
-        case plural([PluralForm: [String]])
-        /// A value that is neither a string, a list of strings nor a plural table.
-        case other
-    }
-
     struct Entry {
         let key: String
-        let value: Value
+        let value: TOMLValue
         /// For a plural, the line of the `other` form, which every language has.
         let line: Int
     }
@@ -32,30 +24,12 @@ struct LanguageFile {
 
     private mutating func add(_ value: TOMLValue, at key: String) {
         guard let table = value.table else {
-            let texts = LanguageFile.texts(value).map(Value.texts)
-            return entries.append(Entry(key: key, value: texts ?? .other, line: value.line))
+            return entries.append(Entry(key: key, value: value, line: value.line))
         }
         if let other = table[PluralForm.other.rawValue] {
-            return entries.append(Entry(key: key, value: plural(table), line: other.line))
+            return entries.append(Entry(key: key, value: value, line: other.line))
         }
         for (name, value) in table.values { add(value, at: "\(key).\(name)") }
-    }
-
-    private func plural(_ table: TOMLTable) -> Value {
-        var forms: [PluralForm: [String]] = [:]
-        for (name, value) in table.values {
-            guard let form = PluralForm(rawValue: name), let texts = LanguageFile.texts(value)
-            else { return .other }
-            forms[form] = texts
-        }
-        return .plural(forms)
-    }
-
-    private static func texts(_ value: TOMLValue) -> [String]? {
-        if let text = value.text { return [text] }
-        guard let list = value.list else { return nil }
-        let texts = list.compactMap(\.text)
-        return texts.count == list.count && !texts.isEmpty ? texts : nil
     }
 }
 
@@ -81,7 +55,8 @@ extension MessageCatalog {
             throw LanguageProblem(key: "", line: error.line, kind: .noTOML(error))
         }
         let code = source.header["code"] ?? base?.code ?? ""
-        var reader = MessageCatalogReader(base: base, rule: PluralRule(of: code))
+        var reader = MessageCatalogReader(
+            base: base, rule: PluralRule(of: code), texts: base?.all() ?? [:])
         for entry in source.entries { reader.add(entry) }
         let skipped = source.errors.map {
             LanguageProblem(key: "", line: $0.line, kind: .unreadableLine($0))
@@ -99,10 +74,7 @@ extension LanguageFile {
     }
 
     func addTexts(to texts: inout [MessageKey: MessageCatalog.Text], rule: PluralRule) {
-        for entry in entries {
-            texts[MessageKey(stringLiteral: entry.key)] = MessageCatalog.Text(
-                entry.value, rule: rule)
-        }
+        for entry in entries { texts[MessageKey(entry.key)] = entry.value.message(rule: rule) }
     }
 }
 
@@ -113,12 +85,6 @@ private struct MessageCatalogReader {
     var texts: [MessageKey: MessageCatalog.Text]
     var problems: [LanguageProblem] = []
 
-    init(base: MessageCatalog?, rule: PluralRule) {
-        self.base = base
-        self.rule = rule
-        texts = base?.all() ?? [:]
-    }
-
     mutating func add(_ entry: LanguageFile.Entry) {
         let key = MessageKey(entry.key)
         if let base, base.find(key) == nil {
@@ -126,18 +92,14 @@ private struct MessageCatalogReader {
             let nearest = SpellingSuggester.nearest(to: entry.key, among: base.keys.map(\.key))
             return report(.unknownKey(nearest: nearest), entry)
         }
-        guard let text = MessageCatalog.Text(entry.value, rule: rule) else {
-            return report(.noText, entry)
+        guard let text = entry.value.message(rule: rule) else { return report(.noText, entry) }
+        if let brace = text.templates.compactMap(\.badBrace).first {
+            return report(.badBrace(brace), entry)
         }
-        do throws(MessageTemplate.BadBrace) {
-            for template in text.templates { try template.check() }
-            if let base, let known = base.placeholders(of: key) {
-                guard checkPlaceholders(of: text, known: known, entry) else { return }
-            }
-            texts[key] = text
-        } catch {
-            report(.badBrace(error.text), entry)
+        if let known = base?.placeholders(of: key) {
+            guard checkPlaceholders(of: text, known: known, entry) else { return }
         }
+        texts[key] = text
     }
 
     /// Whether the message uses only known placeholders. Omitting one is only a warning.
@@ -163,14 +125,21 @@ private struct MessageCatalogReader {
     }
 }
 
-extension MessageCatalog.Text {
-    /// Returns nil if the value is not a valid message.
-    fileprivate init?(_ value: LanguageFile.Value, rule: PluralRule) {
-        switch value {
-        case .texts(let texts): self = .forms(texts.map(MessageTemplate.init))
-        case .plural(let forms):
-            self = .plural(forms.mapValues { $0.map(MessageTemplate.init) }, rule)
-        case .other: return nil
+extension TOMLValue {
+    /// Nil if the value is neither a string, a list of strings nor a plural table.
+    fileprivate func message(rule: PluralRule) -> MessageCatalog.Text? {
+        guard let table else { return templates.map { .forms($0) } }
+        var forms: [PluralForm: [MessageTemplate]] = [:]
+        for (name, value) in table.values {
+            guard let form = PluralForm(rawValue: name), let templates = value.templates
+            else { return nil }
+            forms[form] = templates
         }
+        return .plural(forms, rule)
+    }
+
+    /// One wording, or several from long to short.
+    private var templates: [MessageTemplate]? {
+        texts.flatMap { $0.isEmpty ? nil : $0.map(MessageTemplate.init) }
     }
 }

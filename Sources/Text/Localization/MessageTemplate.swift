@@ -11,19 +11,14 @@ package struct MessageTemplate: Hashable, Sendable {
         case placeholder(Bytes)
     }
 
-    /// The text after a brace that is not closed, or that holds no valid name.
-    struct BadBrace: Error, Equatable {
-        let text: String
-    }
-
     let text: String
 
-    /// - Throws: `BadBrace` if a brace is not closed, or holds no valid name.
-    func check() throws(BadBrace) { if let error = parse({ _ in }) { throw error } }
+    /// The text after the first `{` that is neither doubled nor the start of a placeholder.
+    var badBrace: String? { parse { _ in } }
 
     /// Visits the pieces up to the first bad brace, if there is one.
     @discardableResult
-    private func parse(_ visit: (Piece) -> Void) -> BadBrace? {
+    private func parse(_ visit: (Piece) -> Void) -> String? {
         var text = text
         return text.withUTF8 { bytes in
             var rest = bytes[...]
@@ -35,7 +30,7 @@ package struct MessageTemplate: Hashable, Sendable {
                 let name = rest.prefix(while: MessageTemplate.isNameByte)
                 guard !name.isEmpty, rest[name.endIndex...].first == UInt8(ascii: "}") else {
                     let tail = String(decoding: rest, as: UTF8.self)
-                    return BadBrace(text: String(tail.prefix { $0 != "}" && $0 != " " }))
+                    return String(tail.prefix { $0 != "}" && $0 != " " })
                 }
                 visit(.placeholder(name))
                 rest = rest[(name.endIndex + 1)...]

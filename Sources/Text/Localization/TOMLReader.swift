@@ -1,11 +1,4 @@
 extension TOMLTable {
-    /// Reads TOML 1.0.
-    package static func read(_ text: String) throws(TOMLError) -> TOMLTable {
-        let (table, errors) = readSkippingErrors(text)
-        if let first = errors.first { throw first }
-        return table
-    }
-
     /// Reads TOML 1.0, skipping each setting that has a syntax error.
     /// - Returns: everything else, and the first twenty errors.
     package static func readSkippingErrors(
@@ -384,7 +377,7 @@ private struct TOMLReader {
         skipWord()
         let date = String(decoding: bytes[start..<offset], as: UTF8.self)
         // A date may be followed by a space and a time.
-        if next == " ", TOMLBareValue(date).isDateOrTime, (48...57).contains(bytes[offset + 1]) {
+        if next == " ", (48...57).contains(bytes[offset + 1]), TOMLBareValue(date).isDateOrTime {
             offset += 1
             skipWord()
         }

@@ -19,10 +19,19 @@ package struct TOMLValue {
     package var truth: Bool? { if case .truth(let truth) = content { truth } else { nil } }
     package var list: [TOMLValue]? { if case .list(let list) = content { list } else { nil } }
     package var table: TOMLTable? { if case .table(let table) = content { table } else { nil } }
+
+    /// A string, or a list of nothing but strings.
+    package var texts: [String]? {
+        if let text { return [text] }
+        let texts = list?.compactMap(\.text)
+        return texts?.count == list?.count ? texts : nil
+    }
 }
 
 /// A table of a TOML file, or the file as a whole.
 package final class TOMLTable {
+    package typealias Entry = (key: String, value: TOMLValue)
+
     /// How a table was defined, which decides what may be added to it later.
     enum Origin {
         /// It is named by its own header, or it is the whole file.
@@ -43,7 +52,7 @@ package final class TOMLTable {
 
     package subscript(key: String) -> TOMLValue? { values[key] }
     /// The values sorted by key, so that the order is deterministic.
-    package var sorted: [(key: String, value: TOMLValue)] { values.sorted { $0.key < $1.key } }
+    package var sorted: [Entry] { values.sorted { $0.key < $1.key } }
 
     /// The line of a dotted path, or of its nearest existing parent; nil if there is neither.
     package func line(of path: String) -> Int? {

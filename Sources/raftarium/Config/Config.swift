@@ -100,8 +100,7 @@ private struct ConfigReader {
     /// One name, a list of names, or `disabled`.
     private mutating func keys(_ value: TOMLValue, of action: String) -> [KeyBinding]? {
         if value.text == "disabled" { return [] }
-        let names = value.text.map { [$0] } ?? value.list?.compactMap(\.text)
-        guard let names, value.list.map({ $0.count == names.count }) ?? true else {
+        guard let names = value.texts else {
             report("keys.\(action)", say("cli.config.takesKeys", ["action": action]))
             return nil
         }

@@ -21,15 +21,12 @@ struct ThemeLibrary {
         let path: String
         let isOwn: Bool
         let table: TOMLTable
-        /// The parsed file. It is parsed once and reused by the themes that inherit from it.
-        let source: ThemeSource
         /// The lines that could not be read.
         let errors: [TOMLError]
 
         init(name: String, path: String, toml: String, isOwn: Bool) {
             (self.name, self.path, self.isOwn) = (name, path, isOwn)
             (table, errors) = TOMLTable.readSkippingErrors(toml)
-            source = ThemeSource(table: table)
         }
 
         func location(of key: String) -> String { table.place(of: key, in: path) }
@@ -73,12 +70,11 @@ struct ThemeLibrary {
         let syntaxErrors = file.errors.map {
             "\(file.path):\($0.line): \(l10n.catalog.sentence($0))"
         }
-        if let first = syntaxErrors.first, file.source.entries.isEmpty {
+        if let first = syntaxErrors.first, file.table.values.isEmpty {
             return broken.append((file.name, first))
         }
         problems += syntaxErrors
-        let bases = bases(of: file.source, in: file)
-        let (theme, found) = Theme.resolve(file.source, inheriting: bases)
+        let (theme, found) = Theme.resolve(file.table, inheriting: bases(of: file))
         let formatter = ThemeFormatter(l10n)
         problems += found.map { "\(file.location(of: $0.path)): \(formatter.message($0))" }
         entries.append(.init(name: file.name, theme: theme, isOwn: file.isOwn))
@@ -86,12 +82,12 @@ struct ThemeLibrary {
 
     /// The themes that a theme inherits from, nearest first. A user's theme that names no base
     /// inherits from the default theme of its kind.
-    private mutating func bases(of theme: ThemeSource, in file: File) -> [ThemeSource] {
-        var bases: [ThemeSource] = []
+    private mutating func bases(of file: File) -> [TOMLTable] {
+        var bases: [TOMLTable] = []
         // Each file is used at most once, so that inheritance cycles end.
         var used = [file.path]
-        let defaultBase = theme.kind == .dark ? "default-dark" : "default-light"
-        var next = theme.baseName ?? (file.isOwn ? defaultBase : nil)
+        let defaultBase = file.table["kind"]?.text == "light" ? "default-light" : "default-dark"
+        var next = file.table["inherits"]?.text ?? (file.isOwn ? defaultBase : nil)
         while let base = next {
             guard let found = files.first(where: { $0.name == base && !used.contains($0.path) })
             else {
@@ -103,8 +99,8 @@ struct ThemeLibrary {
                 break
             }
             used.append(found.path)
-            bases.append(found.source)
-            next = bases.last?.baseName ?? (found.isOwn ? defaultBase : nil)
+            bases.append(found.table)
+            next = found.table["inherits"]?.text ?? (found.isOwn ? defaultBase : nil)
         }
         return bases
     }

@@ -1,3 +1,4 @@
+import Localization
 import RaftSim
 import TerminalUI
 import TestSupport
@@ -88,7 +89,8 @@ struct PreferencesTests {
             ["one", "two", "three"].map { name in
                 .init(
                     name: name,
-                    theme: Theme.resolve(ThemeSource([.init("name", .text(name))])).theme)
+                    theme: Theme.resolve(TOMLTable.readSkippingErrors("name = '\(name)'").table)
+                        .theme)
             }, broken: [("bad", "bad.toml:2: nonsense")], chosen: "two")
     }
 

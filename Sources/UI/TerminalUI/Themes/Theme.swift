@@ -1,3 +1,5 @@
+import Localization
+
 /// Maps each style role to a style, for every color depth.
 ///
 /// Every role has a style. One that the file omits is inherited from the parent role, and a color
@@ -91,7 +93,8 @@ package struct Theme: Equatable, Sendable {
     }
 
     /// A theme without colors, used when no theme could be read.
-    package static let plain = Theme.resolve(ThemeSource([.init("name", .text("plain"))])).theme
+    package static let plain = Theme.resolve(TOMLTable.readSkippingErrors("name = 'plain'").table)
+        .theme
 }
 
 extension Theme {

@@ -8,13 +8,13 @@ struct ThemePalette {
     /// Every name that a color may have, for suggestions.
     var names: [String] { colors.map(\.name) + Self.standard.map(\.name) + ["default"] }
 
-    mutating func read(_ value: ThemeSource.Value, problems: inout [ThemeProblem]) {
-        guard case .table(let entries) = value else {
+    mutating func read(_ value: TOMLValue, problems: inout [ThemeProblem]) {
+        guard let entries = value.table?.sorted else {
             return problems.report(.wrongKind(expected: .table), at: "palette")
         }
         for entry in entries {
             let path = "palette." + entry.key
-            if entry.key == "16", case .table(let named) = entry.value {
+            if entry.key == "16", let named = entry.value.table?.sorted {
                 for entry in named {
                     Self.read(entry, path: path + "." + entry.key, into: &colorsOf16, &problems)
                 }
@@ -36,10 +36,10 @@ struct ThemePalette {
     }
 
     private static func read(
-        _ entry: ThemeSource.Entry, path: String,
+        _ entry: TOMLTable.Entry, path: String,
         into table: inout [(name: String, color: Color)], _ problems: inout [ThemeProblem]
     ) {
-        guard case .text(let text) = entry.value else {
+        guard let text = entry.value.text else {
             return problems.report(.wrongKind(expected: .color), at: path)
         }
         guard let color = parse(text) else {
@@ -58,24 +58,21 @@ struct ThemePalette {
     static func parse(_ text: String) -> Color? {
         if text == "default" { return .default }
         if let color = find(text, in: standard) { return color }
-        let digits = text.dropFirst().compactMap(\.hexDigitValue)
+        let digits = text.dropFirst().compactMap(\.hexDigitValue).map { UInt8($0) }
         guard text.first == "#", digits.count == text.count - 1 else { return nil }
         switch digits.count {
-        case 3: return .rgb(byte(digits[0] * 17), byte(digits[1] * 17), byte(digits[2] * 17))
+        case 3: return .rgb(digits[0] * 17, digits[1] * 17, digits[2] * 17)
         case 6:
             return .rgb(
-                byte(digits[0] * 16 + digits[1]), byte(digits[2] * 16 + digits[3]),
-                byte(digits[4] * 16 + digits[5]))
+                digits[0] * 16 + digits[1], digits[2] * 16 + digits[3], digits[4] * 16 + digits[5])
         default: return nil
         }
     }
 
-    private static func byte(_ value: Int) -> UInt8 { UInt8(truncatingIfNeeded: value) }
-
     private static let standard: [(name: String, color: Color)] = {
         let hues = ["black", "red", "green", "yellow", "blue", "magenta", "cyan", "white"]
-        let dark = hues.enumerated().map { ($1, Color.indexed(byte($0))) }
-        let light = hues.enumerated().map { ("light-" + $1, Color.indexed(byte($0 + 8))) }
+        let dark = hues.enumerated().map { ($1, Color.indexed(UInt8($0))) }
+        let light = hues.enumerated().map { ("light-" + $1, Color.indexed(UInt8($0 + 8))) }
         return dark + light + [("gray", .indexed(8)), ("grey", .indexed(8))]
     }()
 }

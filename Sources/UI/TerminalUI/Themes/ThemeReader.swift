@@ -6,7 +6,7 @@ extension Theme {
     /// - Parameter bases: the themes that it inherits from, nearest first. Their problems are
     ///   reported only when they are resolved themselves.
     package static func resolve(
-        _ source: ThemeSource, inheriting bases: [ThemeSource] = []
+        _ source: TOMLTable, inheriting bases: [TOMLTable] = []
     ) -> (theme: Theme, problems: [ThemeProblem]) {
         var reader = ThemeReader()
         for base in bases.reversed() { reader.read(base) }
@@ -14,7 +14,8 @@ extension Theme {
         reader.problems = []
         reader.read(source)
         let theme = Theme(
-            name: source.name ?? "unnamed", kind: reader.kind, accessibility: reader.accessibility,
+            name: source["name"]?.text ?? "unnamed", kind: reader.kind,
+            accessibility: reader.accessibility,
             paper: reader.paper, styles: ColorDepth.allCases.map(reader.styles))
         return (theme, reader.problems.filter { !inherited.contains($0) })
     }
@@ -39,24 +40,26 @@ struct ThemeReader {
         var path: String
     }
 
+    private enum Contrast: String, CaseIterable { case normal, high }
+
     private static let topKeys = [
         "name", "kind", "inherits", "contrast", "cvd", "ui", "raft", "palette", "modifiers",
     ]
 
-    mutating func read(_ source: ThemeSource) {
+    mutating func read(_ source: TOMLTable) {
         accessibility = Theme.Accessibility()
-        for entry in source.entries {
+        for entry in source.sorted {
             switch entry.key {
-            case "kind":
-                kind =
-                    word(entry, among: Theme.Kind.allCases.map(\.rawValue))
-                    .flatMap { Theme.Kind(rawValue: $0) } ?? kind
+            case "kind": kind = choice(text(entry.value, at: "kind"), at: "kind") ?? kind
             case "contrast":
-                accessibility.isHighContrast = word(entry, among: ["normal", "high"]) == "high"
+                let contrast: Contrast? = choice(text(entry.value, at: "contrast"), at: "contrast")
+                accessibility.isHighContrast = contrast == .high
             case "name", "inherits":
                 _ = text(entry.value, at: entry.key)
             case "cvd":
-                accessibility.colorVisions = visions(entry.value)
+
+                let names = texts(entry.value, at: "cvd")
+                accessibility.colorVisions = names.compactMap { choice($0, at: "cvd") }
             case "palette":
                 palette.read(entry.value, problems: &problems)
             case "modifiers", "ui", "raft":
@@ -65,9 +68,9 @@ struct ThemeReader {
                 report(entry.key, unknown: entry.key, among: Self.topKeys)
             }
         }
-        if let value = source.value("ui") { readScopes(value, path: "ui", prefix: "") }
-        if let value = source.value("raft") { readScopes(value, path: "raft", prefix: "") }
-        if let value = source.value("modifiers") { readModifiers(value) }
+        if let value = source["ui"] { readScopes(value, path: "ui", prefix: "") }
+        if let value = source["raft"] { readScopes(value, path: "raft", prefix: "") }
+        if let value = source["modifiers"] { readModifiers(value) }
         for case let spec? in specs { check(spec) }
     }
 
@@ -121,8 +124,8 @@ struct ThemeReader {
 }
 
 extension ThemeReader {
-    private mutating func readScopes(_ value: ThemeSource.Value, path: String, prefix: String) {
-        guard case .table(let entries) = value else {
+    private mutating func readScopes(_ value: TOMLValue, path: String, prefix: String) {
+        guard let entries = value.table?.sorted else {
             return problems.report(.wrongKind(expected: .table), at: path)
         }
         for entry in entries {
@@ -130,10 +133,10 @@ extension ThemeReader {
         }
     }
 
-    private mutating func readScope(_ entry: ThemeSource.Entry, name: String, path: String) {
+    private mutating func readScope(_ entry: TOMLTable.Entry, name: String, path: String) {
         if name == "log.term" { return readTerms(entry.value, path: path) }
         // Unquoted dotted keys make nested tables: `[raft.role]` or `role.down = …`.
-        if case .table(let parts) = entry.value,
+        if let parts = entry.value.table?.sorted,
             !parts.contains(where: { Self.styleKeys.contains($0.key) })
         {
             return readScopes(entry.value, path: path, prefix: name + ".")
@@ -142,15 +145,15 @@ extension ThemeReader {
             return report(path, unknown: name, among: StyleRole.allCases.map(\.name))
         }
         var spec = spec(entry.value, path: path)
-        if role == .background, case .text(let color) = entry.value {
+        if role == .background, let color = entry.value.text {
             spec = StyleSpec(background: color, path: path)
         }
         specs[Int(role.rawValue)] = spec
     }
 
     /// A list of styles for the terms, repeated until every term role has one.
-    private mutating func readTerms(_ value: ThemeSource.Value, path: String) {
-        guard case .list(let values) = value, !values.isEmpty else {
+    private mutating func readTerms(_ value: TOMLValue, path: String) {
+        guard let values = value.list, !values.isEmpty else {
             return problems.report(.wrongKind(expected: .list), at: path)
         }
         let styles = values.enumerated().map { spec($1, path: "\(path).\($0)") }
@@ -161,13 +164,13 @@ extension ThemeReader {
 
     private static let styleKeys = ["fg", "bg", "modifiers"]
 
-    private mutating func spec(_ value: ThemeSource.Value, path: String) -> StyleSpec? {
-        switch value {
+    private mutating func spec(_ value: TOMLValue, path: String) -> StyleSpec? {
+        switch value.content {
         case .text(let color):
             return StyleSpec(foreground: color, path: path)
-        case .table(let entries):
+        case .table(let table):
             var spec = StyleSpec(path: path)
-            for entry in entries {
+            for entry in table.sorted {
                 let path = path + "." + entry.key
                 switch entry.key {
                 case "fg": spec.foreground = text(entry.value, at: path)
@@ -177,18 +180,18 @@ extension ThemeReader {
                 }
             }
             return spec
-        case .list, .other:
+        case .list, .number, .truth, .other:
             problems.report(.wrongKind(expected: .colorOrTable), at: path)
             return nil
         }
     }
 
-    private mutating func readModifiers(_ value: ThemeSource.Value) {
-        guard case .table(let depths) = value else {
+    private mutating func readModifiers(_ value: TOMLValue) {
+        guard let depths = value.table?.sorted else {
             return problems.report(.wrongKind(expected: .table), at: "modifiers")
         }
         for depth in depths {
-            guard depth.key == "mono", case .table(let entries) = depth.value else {
+            guard depth.key == "mono", let entries = depth.value.table?.sorted else {
                 report("modifiers.\(depth.key)", unknown: depth.key, among: ["mono"])
                 continue
             }
@@ -206,7 +209,7 @@ extension ThemeReader {
         }
     }
 
-    private mutating func modifiers(_ value: ThemeSource.Value, path: String) -> Modifiers {
+    private mutating func modifiers(_ value: TOMLValue, path: String) -> Modifiers {
         var result: Modifiers = []
         for name in texts(value, at: path) {
             if let found = Modifiers.named.first(where: { $0.name == name }) {
@@ -231,30 +234,26 @@ extension ThemeReader {
         }
     }
 
-    private mutating func visions(_ value: ThemeSource.Value) -> [ColorVision] {
-        texts(value, at: "cvd").compactMap { name in
-            word(.init("cvd", .text(name)), among: ColorVision.allCases.map(\.rawValue))
-                .flatMap { ColorVision(rawValue: $0) }
-        }
-    }
-
     /// Reads a value that must be one of `words`; otherwise reports a problem and returns nil.
-    private mutating func word(_ entry: ThemeSource.Entry, among words: [String]) -> String? {
-        guard let text = text(entry.value, at: entry.key) else { return nil }
-        if words.contains(text) { return text }
+    private mutating func choice<Choice: CaseIterable & RawRepresentable<String>>(
+        _ text: String?, at path: String
+    ) -> Choice? {
+        guard let text else { return nil }
+        if let choice = Choice(rawValue: text) { return choice }
+        let words = Choice.allCases.map(\.rawValue)
         let nearest = SpellingSuggester.nearest(to: text, among: words)
-        problems.report(.unknownWord(text, among: words, nearest: nearest), at: entry.key)
+        problems.report(.unknownWord(text, among: words, nearest: nearest), at: path)
         return nil
     }
 
-    private mutating func text(_ value: ThemeSource.Value, at path: String) -> String? {
-        if case .text(let text) = value { return text }
+    private mutating func text(_ value: TOMLValue, at path: String) -> String? {
+        if let text = value.text { return text }
         problems.report(.wrongKind(expected: .text), at: path)
         return nil
     }
 
-    private mutating func texts(_ value: ThemeSource.Value, at path: String) -> [String] {
-        if case .list(let values) = value {
+    private mutating func texts(_ value: TOMLValue, at path: String) -> [String] {
+        if let values = value.list {
             return values.compactMap { text($0, at: path) }
         }
         problems.report(.wrongKind(expected: .listOfTexts), at: path)
