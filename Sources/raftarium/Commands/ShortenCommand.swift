@@ -1,5 +1,4 @@
 import ArgumentParser
-import Narrators
 import RaftSim
 import RaftTrials
 import Visualizer

@@ -77,7 +77,7 @@ public struct ConditionRow: Sendable {
     }
 
     private static func leader(_ reader: inout TokenReader) throws(ParseError) -> Condition {
-        guard reader.isAtSymbol else { return .leader }
+        guard reader.isAtComparison else { return .leader }
         let equality = try reader.equality()
         let word = try reader.word(.a(.plainNode))
         guard let node = TokenReader.nodeID(word.text) else {

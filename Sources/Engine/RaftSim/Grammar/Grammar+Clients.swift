@@ -1,6 +1,3 @@
-import RaftCore
-import RaftStore
-
 /// Commands for clients and disks.
 extension Grammar {
     static let clientRows: [CommandRow] = [

@@ -58,14 +58,10 @@ extension Grammar {
                 }
                 plan.seed = seed
             case "pace":
-                guard let pace = Pace(rawValue: String(value.text)) else {
-                    let paces = Pace.allCases.map({ $0.rawValue })
-                    throw value.fail(.isNo(.pace), expected: .either(paces), among: paces)
-                }
-                plan.pace = pace
-                if pace == .auto { plan.namedDefaults.insert(ClusterPlan.paceName) }
+                plan.pace = try value.choice(.pace)
+                if plan.pace == .auto { plan.namedDefaults.insert(ClusterPlan.paceName) }
             case "rules":
-                plan.options = Options(rules: try ruleSet(value))
+                plan.options = Options(rules: try value.choice(.optionValue))
                 plan.namedDefaults.insert(ClusterPlan.rulesName)
             case "names":
                 plan.names = value.text.split(separator: ",").map(String.init)
@@ -90,12 +86,6 @@ extension Grammar {
         let named = settings.list.filter { $0.row.isDefault(in: options) }
         plan.namedDefaults.formUnion(named.map({ $0.name }))
         return .cluster(plan)
-    }
-
-    private static func ruleSet(_ word: SourceWord) throws(ParseError) -> RuleSet {
-        if let rules = RuleSet(rawValue: String(word.text)) { return rules }
-        let names = RuleSet.allCases.map({ $0.rawValue })
-        throw word.fail(.isNo(.optionValue), expected: .either(names), among: names)
     }
 
     /// Checks that all voters and learners exist, and that no node is both.

@@ -1,4 +1,3 @@
-import RaftStore
 import RaftCore
 
 /// Commands for membership changes, leadership transfer and ReadIndex.

@@ -4,24 +4,9 @@ package enum CharacterClasses {
     static func scalar(in bytes: [UInt8], at: Int, end: Int) -> (Unicode.Scalar, Int)? {
         let first = bytes[at]
         if first < 0x80 { return (Unicode.Scalar(first), 1) }
-        let length: Int
-        var value: UInt32
-        // The smallest value for each length: an overlong encoding is not valid UTF-8.
-        let minimum: UInt32
-        switch first {
-        case 0xC2...0xDF: (length, value, minimum) = (2, UInt32(first & 0x1F), 0x80)
-        case 0xE0...0xEF: (length, value, minimum) = (3, UInt32(first & 0x0F), 0x800)
-        case 0xF0...0xF4: (length, value, minimum) = (4, UInt32(first & 0x07), 0x1_0000)
-        default: return nil
-        }
-        guard end - at >= length else { return nil }
-        for offset in 1..<length {
-            let byte = bytes[at + offset]
-            guard byte & 0xC0 == 0x80 else { return nil }
-            value = value << 6 | UInt32(byte & 0x3F)
-        }
-        guard value >= minimum, let scalar = Unicode.Scalar(value) else { return nil }
-        return (scalar, length)
+        var (parser, rest) = (UTF8.ForwardParser(), bytes[at..<end].makeIterator())
+        guard case .valid(let encoded) = parser.parseScalar(from: &rest) else { return nil }
+        return (UTF8.decode(encoded), encoded.count)
     }
 
     /// Whether `scalar` is a control character, which a script may contain only as an escape.
@@ -41,11 +26,10 @@ package enum CharacterClasses {
     }
 
     static func hexValue(_ byte: UInt8) -> UInt32? {
-        switch byte {
-        case UInt8(ascii: "0")...UInt8(ascii: "9"): UInt32(byte - UInt8(ascii: "0"))
-        case UInt8(ascii: "a")...UInt8(ascii: "f"): UInt32(byte - UInt8(ascii: "a")) + 10
-        case UInt8(ascii: "A")...UInt8(ascii: "F"): UInt32(byte - UInt8(ascii: "A")) + 10
-        default: nil
-        }
+        Character(Unicode.Scalar(byte)).hexDigitValue.map { UInt32($0) }
+    }
+
+    static func isHidden(_ scalar: Unicode.Scalar) -> Bool {
+        isControl(scalar) || isDeceptive(scalar)
     }
 }

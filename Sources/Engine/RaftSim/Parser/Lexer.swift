@@ -90,7 +90,7 @@ struct Lexer {
                     column: column, word: "\"", .quoteInWord, expected: .a(.spaceBeforeQuote))
             }
             let scalar = try nextScalar()
-            if CharacterClasses.isControl(scalar) || CharacterClasses.isDeceptive(scalar) {
+            if CharacterClasses.isHidden(scalar) {
                 throw ParseError(
                     column: column - 1, word: String(Character(scalar)),
                     .hidden(scalar), expected: .a(.plainSpaces))
@@ -238,7 +238,7 @@ extension Lexer {
     /// - Returns: nil if no such quote begins here.
     mutating func typographicData() throws(ParseError) -> [UInt8]? {
         guard bytes[at] >= 0x80,
-            let (quote, length) = CharacterClasses.scalar(in: bytes, at: at, end: end)
+            let (quote, _) = CharacterClasses.scalar(in: bytes, at: at, end: end)
         else { return nil }
         let error = ParseError(
             column: column, word: String(quote), .lookalike(plain: "\""), expected: nil)
@@ -247,8 +247,7 @@ extension Lexer {
             throw error
         }
         let start = self
-        at += length
-        column += 1
+        _ = try nextScalar()
         var data: [UInt8] = []
         while at < end {
             let first = at
@@ -259,16 +258,13 @@ extension Lexer {
             let scalar = try nextScalar()
             if closing.contains(scalar), isAtWordEnd {
                 guard isRecorded, !data.contains(UInt8(ascii: " ")) else { return data }
-                self = start
-                return nil
+                break
             }
             data += bytes[first..<at]
         }
-        guard !isRecorded else {
-            self = start
-            return nil
-        }
-        throw error
+        guard isRecorded else { throw error }
+        self = start
+        return nil
     }
 
     /// - Throws: If a straight quote was closed by a typographic one.

@@ -28,7 +28,7 @@ public enum Quoting {
             case "\\": text += "\\\\"
             case "\n": text += "\\n"
             case "\t": text += "\\t"
-            case _ where CharacterClasses.isControl(scalar) || CharacterClasses.isDeceptive(scalar):
+            case _ where CharacterClasses.isHidden(scalar):
                 text += "\\u{" + String(scalar.value, radix: 16, uppercase: true) + "}"
             default: text.unicodeScalars.append(scalar)
             }
@@ -38,30 +38,17 @@ public enum Quoting {
     }
 
     private static func isBare(_ bytes: [UInt8]) -> Bool {
-        guard !bytes.isEmpty else { return false }
-        var at = 0
-        while at < bytes.count {
-            guard
-                let (scalar, length) = CharacterClasses.scalar(in: bytes, at: at, end: bytes.count),
-                at > 0 || !Lexer.isQuote(scalar),
-                scalar.isASCII
-                    ? isPlainASCII(bytes[at])
-                    : !CharacterClasses.isControl(scalar) && !CharacterClasses.isDeceptive(scalar)
-            else { return false }
-            at += length
-        }
-        return bytes.count > 6 || !keywords.contains(String(decoding: bytes, as: UTF8.self))
+        guard let text = String(validating: bytes, as: UTF8.self),
+            let first = text.unicodeScalars.first, !Lexer.isQuote(first)
+        else { return false }
+        return !keywords.contains(text) && text.unicodeScalars.allSatisfy(isPlain)
     }
 
     /// Letters, digits and the symbols that never begin an operator, a comment or a size.
-    private static func isPlainASCII(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "_"), UInt8(ascii: "."),
-            UInt8(ascii: "-"), UInt8(ascii: "/"), UInt8(ascii: ":"), UInt8(ascii: "+"),
-            UInt8(ascii: ","), UInt8(ascii: "*"), UInt8(ascii: "?"), UInt8(ascii: "%"):
-            true
-        default: false
+    private static func isPlain(_ scalar: Unicode.Scalar) -> Bool {
+        switch scalar {
+        case "a"..."z", "A"..."Z", "0"..."9", "_", ".", "-", "/", ":", "+", ",", "*", "?", "%": true
+        default: !scalar.isASCII && !CharacterClasses.isHidden(scalar)
         }
     }
 }

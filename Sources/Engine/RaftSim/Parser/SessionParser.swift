@@ -222,19 +222,16 @@ extension SessionParser {
     public func formatted(_ text: [UInt8]) -> String {
         let parser = configured(for: text)
         var result = ""
-        var blanks = 0
+        var followsBlank = false
         for line in text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false) {
             let bytes = Array(line)
             let code = (try? parser.parseLine(bytes))?.written
             let comment = SessionParser.comment(of: bytes)
             let parts = [code, comment].compactMap({ $0 })
-            guard !parts.isEmpty else {
-                blanks += 1
-                continue
-            }
+            defer { followsBlank = parts.isEmpty }
+            if parts.isEmpty { continue }
             // Keep at most one blank line between two lines, and none at the start or the end.
-            if blanks > 0, !result.isEmpty { result += "\n" }
-            blanks = 0
+            if followsBlank, !result.isEmpty { result += "\n" }
             result += parts.joined(separator: "  ") + "\n"
         }
         return result

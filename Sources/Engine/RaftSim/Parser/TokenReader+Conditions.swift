@@ -81,23 +81,20 @@ extension TokenReader {
         return try parseWord(.node, expected: .nodeOrNone, among: ["none"], TokenReader.nodeID)
     }
 
-    var isAtSymbol: Bool {
-        guard case .symbol(let symbol) = token?.kind else { return false }
-        return Comparison(rawValue: symbol.rawValue) != nil
-    }
+    var isAtComparison: Bool { Comparison(rawValue: token?.text ?? "") != nil }
 
     mutating func equality() throws(ParseError) -> Equality {
-        guard case .symbol(let symbol) = token?.kind,
-            let equality = Equality(rawValue: symbol.rawValue)
-        else { throw fail(.doesNotFit, expected: .either(Equality.allCases.map({ $0.rawValue }))) }
+        guard let token, let equality = Equality(rawValue: token.text) else {
+            throw fail(.doesNotFit, expected: .either(Equality.allCases.map({ $0.rawValue })))
+        }
         skip()
         return equality
     }
 
     mutating func comparison() throws(ParseError) -> Comparison {
-        guard case .symbol(let symbol) = token?.kind,
-            let comparison = Comparison(rawValue: symbol.rawValue)
-        else { throw fail(.doesNotFit, expected: .a(.comparison)) }
+        guard let token, let comparison = Comparison(rawValue: token.text) else {
+            throw fail(.doesNotFit, expected: .a(.comparison))
+        }
         skip()
         return comparison
     }

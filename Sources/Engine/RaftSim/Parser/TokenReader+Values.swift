@@ -1,4 +1,3 @@
-import RaftCore
 import RaftStore
 
 /// Numbers, durations and data.

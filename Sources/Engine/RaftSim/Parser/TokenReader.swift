@@ -18,6 +18,15 @@ struct SourceWord: Hashable, Sendable {
         seen.append(text)
     }
 
+    /// The case that this word names.
+    func choice<Choice: CaseIterable & RawRepresentable<String>>(_ noun: ParseError.Noun)
+        throws(ParseError) -> Choice
+    {
+        if let choice = Choice(rawValue: String(text)) { return choice }
+        let names = Choice.allCases.map({ $0.rawValue })
+        throw fail(.isNo(noun), expected: .either(names), among: names)
+    }
+
     /// The pieces before and after the first `separator`; nil when there is none.
     func split(at separator: Character) -> (SourceWord, SourceWord)? {
         guard let index = text.firstIndex(of: separator) else { return nil }
@@ -125,14 +134,11 @@ struct TokenReader {
     }
 
     /// An error at the next token, or at the end of the line.
-    func fail(
-        _ problem: ParseError.Problem, expected: ParseError.Expectation? = nil,
-        among words: [String] = []
-    ) -> ParseError {
+    func fail(_ problem: ParseError.Problem, expected: ParseError.Expectation? = nil) -> ParseError
+    {
         guard let token else {
             return ParseError(column: endColumn, .lineEnds, expected: expected)
         }
-        return SourceWord(text: token.text[...], column: token.column)
-            .fail(problem, expected: expected, among: words)
+        return ParseError(column: token.column, word: token.text, problem, expected: expected)
     }
 }

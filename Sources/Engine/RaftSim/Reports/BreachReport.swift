@@ -1,5 +1,3 @@
-import RaftCore
-
 extension Breach {
     /// Its name and operands in reports.
     var operands: [EventOperand] {

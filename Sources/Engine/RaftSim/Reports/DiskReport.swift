@@ -19,7 +19,7 @@ enum DiskReport {
                 json.field("last", records.local.last)
                 json.field("firstOnDisk", records.entries.firstIndex)
                 write(records.stored, to: &json)
-                write(changes(disk.raft, RaftRecords.Batch.changes), to: &json)
+                write(disk.raft.unsyncedChanges(RaftRecords.Batch.changes), to: &json)
                 json.field("torn", disk.raft.hasTornBatch)
             }
             json.object("kv") { json in
@@ -33,7 +33,7 @@ enum DiskReport {
                     json.field("done", session.position)
                 }
                 write(records.stored, to: &json)
-                write(changes(disk.keyValue, KeyValueRecords.Batch.changes), to: &json)
+                write(disk.keyValue.unsyncedChanges(KeyValueRecords.Batch.changes), to: &json)
                 json.field("torn", disk.keyValue.hasTornBatch)
             }
             json.objects("files", of: disk.files) { json, file in write(file, to: &json) }
@@ -62,30 +62,19 @@ enum DiskReport {
         }
     }
 
-    /// What each unsynced batch would change, if they were applied in order.
-    private static func changes<Records: DiskRecords>(
-        _ store: StoreOnDisk<Records>, _ changes: (Records.Batch) -> (Records) -> [RecordChange]
-    ) -> [[RecordChange]] {
-        var records = store.durable
-        return store.unsynced.map { batch in
-            defer { records.take(batch) }
-            return changes(batch)(records)
-        }
-    }
-
     private static func write(_ batches: [[RecordChange]], to json: inout JSONText) {
         json.objects("unsynced", of: batches) { json, batch in
             let frame = RecordLog.frame(batch)
             json.field("changes", batch.count)
             json.field("bytes", frame.count)
-            json.field("frame", hexadecimal(frame))
+            json.field("frame", frame.hexadecimal)
         }
     }
 
     private static func write(_ records: [StoredRecord], to json: inout JSONText) {
         json.objects("records", of: records) { json, record in
-            json.field("key", hexadecimal(record.key.bytes))
-            json.field("value", hexadecimal(record.value))
+            json.field("key", record.key.bytes.hexadecimal)
+            json.field("value", record.value.hexadecimal)
             json.field("crc", record.checksum.zeroPadded(to: 8, radix: 16))
         }
     }
@@ -97,8 +86,21 @@ enum DiskReport {
         json.field("crc", file.checksum.zeroPadded(to: 8, radix: 16))
         json.field("applied", file.isApplied)
     }
+}
 
-    private static func hexadecimal(_ bytes: [UInt8]) -> String {
-        bytes.map { String($0 >> 4, radix: 16) + String($0 & 0xF, radix: 16) }.joined()
+extension StoreOnDisk {
+    /// What each unsynced batch changes, once the batches before it are written.
+    package func unsyncedChanges(_ changes: (Records.Batch) -> (Records) -> [RecordChange])
+        -> [[RecordChange]]
+    {
+        var records = durable
+        return unsynced.map { batch in
+            defer { records.take(batch) }
+            return changes(batch)(records)
+        }
     }
+}
+
+extension Sequence<UInt8> {
+    package var hexadecimal: String { map { $0.zeroPadded(to: 2, radix: 16) }.joined() }
 }

@@ -7,6 +7,13 @@ public struct JSONText: Sendable {
 
     public init() {}
 
+    /// The text of one object, whose fields `body` writes.
+    package static func object(_ body: (inout JSONText) -> Void) -> String {
+        var json = JSONText()
+        json.object(body)
+        return json.text
+    }
+
     public mutating func object(_ body: (inout JSONText) -> Void) { nest("{", "}", body) }
     public mutating func array(_ body: (inout JSONText) -> Void) { nest("[", "]", body) }
 
@@ -30,7 +37,7 @@ public struct JSONText: Sendable {
     }
 
     /// Writes an array with one object for each element; `body` writes its fields.
-    mutating func objects<Element>(
+    package mutating func objects<Element>(
         _ key: String, of elements: some Sequence<Element>,
         _ body: (inout JSONText, Element) -> Void
     ) {
@@ -42,6 +49,11 @@ public struct JSONText: Sendable {
     /// Writes null if the value is not known.
     public mutating func field(_ key: String, ifKnown value: Int?) {
         field(key, raw: value.map(String.init) ?? "null")
+    }
+
+    /// Writes a string, or null.
+    package mutating func text(_ key: String, _ value: String?) {
+        if let value { field(key, value) } else { field(key, raw: "null") }
     }
 
     public mutating func field(_ key: String, _ value: String) {
@@ -76,11 +88,9 @@ public struct JSONText: Sendable {
             (0x20..<0x7F).contains($0) && $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "\\")
         }
         if isPlain {
-            if needsComma { text += "," }
-            text += "\""
+            raw("\"")
             text += string
             text += "\""
-            needsComma = true
             return
         }
         var quoted: [UInt8] = [UInt8(ascii: "\"")]
@@ -94,7 +104,7 @@ public struct JSONText: Sendable {
             case "\t": quoted += "\\t".utf8
             // Terminal recordings are full of these.
             case "\u{1B}": quoted += "\\u001b".utf8
-            case _ where CharacterClasses.isControl(scalar) || CharacterClasses.isDeceptive(scalar):
+            case _ where CharacterClasses.isHidden(scalar):
                 for unit in UTF16.encode(scalar) ?? UTF16.encodedReplacementCharacter {
                     quoted += ("\\u" + unit.zeroPadded(to: 4, radix: 16)).utf8
                 }
@@ -115,8 +125,7 @@ public struct JSONText: Sendable {
     }
 
     private mutating func name(_ key: String) {
-        if needsComma { text += "," }
-        text += "\""
+        raw("\"")
         text += key
         text += "\":"
         needsComma = false
@@ -125,8 +134,7 @@ public struct JSONText: Sendable {
     private mutating func nest(
         _ opening: String, _ closing: String, _ body: (inout JSONText) -> Void
     ) {
-        if needsComma { text += "," }
-        text += opening
+        raw(opening)
         needsComma = false
         body(&self)
         text += closing

@@ -13,8 +13,7 @@ public enum WorldReport {
         command: String, error: String?, world: Simulation?,
         events: Slice<Window<Event>> = Window()[...], hasDisks: Bool = false
     ) -> String {
-        var json = JSONText()
-        json.object { json in
+        JSONText.object { json in
             json.field("step", world?.steps ?? 0)
             json.field("time_ms", raw: milliseconds(world?.now ?? .start))
             json.field("command", command)
@@ -33,7 +32,6 @@ public enum WorldReport {
             json.objects("messages", of: world.network.flights) { write($1, to: &$0) }
             json.array("events", of: events) { json, event in event.write(to: &json) }
         }
-        return json.text
     }
 
     /// Formats a time in milliseconds with three decimal places.
@@ -60,11 +58,7 @@ public enum WorldReport {
         let (state, raft) = (NodeState(node), node.simulatedPeer?.raft)
         json.field("id", state.id)
         json.field("alive", state.isUp)
-        if let word = state.isUp ? state.role?.word : RoleWord.down.rawValue {
-            json.field("role", word)
-        } else {
-            json.field("role", raw: "null")
-        }
+        json.text("role", state.isUp ? state.role?.word : RoleWord.down.rawValue)
         json.field("term", ifKnown: state.term)
         json.field("vote", ifKnown: state.vote.map { Int($0.rawValue) })
         json.field("lead", ifKnown: state.leader.map { Int($0.rawValue) })

@@ -1,5 +1,3 @@
-import RaftCore
-
 /// A narration line together with its place in the history.
 public struct Narrated: Hashable, Sendable {
     /// The line number in the script, or 0 if the line was typed at the prompt.

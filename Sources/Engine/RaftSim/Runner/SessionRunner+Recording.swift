@@ -1,5 +1,3 @@
-import RaftCore
-
 /// The lines of a recording that have not been written out yet.
 ///
 /// Lines are only appended, so the file can be written incrementally.

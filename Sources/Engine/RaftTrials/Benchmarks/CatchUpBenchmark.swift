@@ -21,8 +21,6 @@ package struct CatchUpBenchmark {
     private var proposals = 0
     /// The last index in the third node's log when it was isolated.
     private let lastBefore: LogIndex
-    /// Steps that were taken.
-    package private(set) var steps = 0
     /// The most entries that a running node's log held at any step.
     package private(set) var longestLog = 0
     /// The most entries that any disk held, including compacted and unsynced ones.
@@ -91,7 +89,6 @@ package struct CatchUpBenchmark {
     /// - Returns: false if the world has no step to take.
     private mutating func step() -> Bool {
         guard world.step(into: &trace) else { return false }
-        steps += 1
         for index in world.nodes.indices {
             longestLog = max(longestLog, world.nodes[index].peer.raft.log.entries.count)
             var unsynced = 0

@@ -34,7 +34,7 @@ extension TraceChecker {
         if log.lastIndex < before.lastIndex, difference == nil {
             checkShorter(log, than: before, at: server, from: old, to: next)
         }
-        checkMatching(log, of: server, in: next.term ?? 0)
+        checkMatching(log, of: server)
     }
 
     /// Checks a log that became shorter without any of its entries being replaced.
@@ -64,7 +64,7 @@ extension TraceChecker {
     }
 
     /// Checks Log Matching: two logs that share an entry are identical up to that entry.
-    private mutating func checkMatching(_ log: TermLog, of server: ServerID, in term: Int) {
+    private mutating func checkMatching(_ log: TermLog, of server: ServerID) {
         for other in servers.indices where other != server {
             guard let theirs = servers[other].state.log, theirs.runs != log.runs else { continue }
             guard let difference = log.firstDifference(from: theirs) else { continue }

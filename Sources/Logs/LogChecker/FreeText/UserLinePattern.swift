@@ -23,7 +23,7 @@ package struct UserLinePattern: Sendable {
         case adjacent
     }
 
-    private enum Piece: Sendable {
+    private enum Piece: Equatable {
         case text([UInt8])
         case part(String)
     }
@@ -52,9 +52,8 @@ package struct UserLinePattern: Sendable {
             rest = rest[rest.index(after: close)...]
         }
         if !rest.isEmpty { pieces.append(.text(Array(rest.utf8))) }
-        for part in kind.placeholders {
-            let isThere = pieces.contains { if case .part(part) = $0 { true } else { false } }
-            guard isThere else { throw .part(part, of: kind) }
+        for part in kind.placeholders where !pieces.contains(.part(part)) {
+            throw .part(part, of: kind)
         }
         self.kind = kind
         self.pieces = pieces

@@ -138,16 +138,10 @@ struct TraceReader {
     private func transfer(
         _ fields: LineFields, _ rest: Range<Int>, _ names: inout ServerNames
     ) -> LoggedStoreEvent? {
-        var receiver: LoggedVote?
-        var term: Int?
-        for field in rest {
-            guard let value = fields.value(field) else { continue }
-            switch fields.key(field) {
-            case TraceKeyword.receiver: receiver = vote(value, &names)
-            case TraceKeyword.term: term = value.number
-            default: break
-            }
+        let receiver = fields.value(named: TraceKeyword.receiver, in: rest).flatMap {
+            vote($0, &names)
         }
+        let term = fields.value(named: TraceKeyword.term, in: rest)?.number
         let isRefusal = TraceReader.hasFailure(fields, rest)
         return receiver.map { .leadershipTransfer(to: $0.server, term: term, isRefusal: isRefusal) }
     }

@@ -139,12 +139,10 @@ package struct ForecastReport: Localizing {
     }
 
     package var json: String {
-        var json = JSONText()
-        json.object { json in
+        JSONText.object { json in
             table?.write(to: &json)
             json.array("assumed", of: assumed) { $0.value($1.rawValue) }
             json.array("withoutTable", of: omissions) { $0.value($1) }
         }
-        return json.text
     }
 }

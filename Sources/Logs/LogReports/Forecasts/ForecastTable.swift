@@ -245,14 +245,10 @@ package struct ForecastTable: Localizing {
         }
         json.field("runs", forecast.runs)
         json.array("episodes", of: titles) { $0.value($1) }
-        json.array("rows", of: forecast.rows) { json, row in
-            json.object { json in
-                json.field("setting", label(of: row))
-                json.array("outcomes", of: row.outcomes) { json, outcome in
-                    json.object { add(outcome, to: &$0) }
-                }
-                json.object("price") { add(row.crashOutcome, to: &$0) }
-            }
+        json.objects("rows", of: forecast.rows) { json, row in
+            json.field("setting", label(of: row))
+            json.objects("outcomes", of: row.outcomes) { add($1, to: &$0) }
+            json.object("price") { add(row.crashOutcome, to: &$0) }
         }
     }
 }

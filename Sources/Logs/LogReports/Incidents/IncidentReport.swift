@@ -201,9 +201,7 @@ package struct IncidentReport: Localizing {
         var summary: String?
         if report.cause == nil, case .answer(let text) = verdict { summary = text }
         return formatter(of: report).json(summary: summary) { json in
-            json.array("incidents", of: reportedIncidents) { json, incident in
-                json.object { narrator(of: incident).write(to: &$0) }
-            }
+            json.objects("incidents", of: reportedIncidents) { narrator(of: $1).write(to: &$0) }
             if let forecast { json.field("forecast", raw: forecast.json) }
         }
     }
@@ -223,17 +221,13 @@ extension IncidentNarrator {
         json.field("system", system)
         if let group = incident.group { json.field("group", group) }
         json.field("answer", answer(worst))
-        json.array("gaps", of: incident.gaps) { json, gap in
-            json.object { json in
-                json.field("lastWrite", raw: gap.lastWrite.fixed(3))
-                json.field("start", raw: gap.start.fixed(3))
-                json.field("end", raw: gap.end?.fixed(3) ?? "null")
-                if gap.isLowerBound { json.field("atLeast", true) }
-                json.object("cause") { add(gap.cause, reason(gap.cause), to: &$0) }
-            }
+        json.objects("gaps", of: incident.gaps) { json, gap in
+            json.field("lastWrite", raw: gap.lastWrite.fixed(3))
+            json.field("start", raw: gap.start.fixed(3))
+            json.field("end", raw: gap.end?.fixed(3) ?? "null")
+            if gap.isLowerBound { json.field("atLeast", true) }
+            json.object("cause") { add(gap.cause, reason(gap.cause), to: &$0) }
         }
-        json.array("story", of: incident.events) { json, event in
-            json.object { add(event, sentence(event), to: &$0) }
-        }
+        json.objects("story", of: incident.events) { add($1, sentence($1), to: &$0) }
     }
 }

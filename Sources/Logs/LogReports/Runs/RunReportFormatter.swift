@@ -165,8 +165,7 @@ package struct RunReportFormatter: Localizing {
     package var json: String { json(adding: { _ in }) }
 
     func json(summary: String? = nil, adding more: (inout JSONText) -> Void) -> String {
-        var json = JSONText()
-        json.object { json in
+        JSONText.object { json in
             json.field("verdict", report.verdict.rawValue)
             let cause = report.cause
             json.text("rule", cause.map(rule(of:)))
@@ -183,30 +182,20 @@ package struct RunReportFormatter: Localizing {
             if report.isMisread { json.field("understood", false) }
             more(&json)
         }
-        return json.text
     }
 
     /// One consequence of the first violation, as a JSON object.
     package func json(_ finding: LogFinding) -> String {
-        var json = JSONText()
-        json.object { json in
+        JSONText.object { json in
             json.field("rule", rule(of: finding))
             json.field("server", server(of: finding))
             json.field("line", report.origins[finding.line]?.line ?? finding.line)
             json.field("says", narrator.sentence(finding))
             if let file = report.origins[finding.line]?.file { json.field("file", file) }
         }
-        return json.text
     }
 
     private func server(of finding: LogFinding) -> String {
         finding.server.map(report.name(of:)) ?? "all"
-    }
-}
-
-extension JSONText {
-    /// Writes null if there is no value.
-    package mutating func text(_ key: String, _ value: String?) {
-        if let value { field(key, value) } else { field(key, raw: "null") }
     }
 }

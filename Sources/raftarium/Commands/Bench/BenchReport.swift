@@ -1,4 +1,3 @@
-import ArgumentParser
 import Localization
 import Platform
 

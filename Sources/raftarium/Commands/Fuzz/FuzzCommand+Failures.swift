@@ -1,5 +1,4 @@
 import Narrators
-import RaftSim
 import RaftTrials
 import Visualizer
 

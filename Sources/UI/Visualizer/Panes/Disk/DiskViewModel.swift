@@ -113,8 +113,8 @@ struct DiskViewModel: Localizing {
         let truncated = keyValue.durable.apply.truncated.index
         let last = raft.durable.local.last.index
         var rows: [Record] = []
-        rows += unsyncedRows(raft, RaftRecords.Batch.changes)
-        rows += unsyncedRows(keyValue, KeyValueRecords.Batch.changes)
+        rows += raft.unsyncedChanges(RaftRecords.Batch.changes).joined().map(row)
+        rows += keyValue.unsyncedChanges(KeyValueRecords.Batch.changes).joined().map(row)
         for record in raft.durable.stored(newest: Self.limit).reversed() {
             var row = self.row(record)
             if case .entry(_, let index) = record.key {
@@ -136,16 +136,6 @@ struct DiskViewModel: Localizing {
                 contents: format.contents(file), style: .logSnapshot)
         }
         return rows
-    }
-
-    private func unsyncedRows<Records: DiskRecords>(
-        _ store: StoreOnDisk<Records>, _ changes: (Records.Batch) -> (Records) -> [RecordChange]
-    ) -> [Record] {
-        var records = store.durable
-        return store.unsynced.flatMap { batch in
-            defer { records.take(batch) }
-            return changes(batch)(records).map(row)
-        }
     }
 
     private func row(_ change: RecordChange) -> Record {
@@ -173,13 +163,9 @@ struct DiskViewModel: Localizing {
     /// A key's bytes in groups: prefix, region, kind, index.
     private static func grouped(_ key: RecordKey) -> String {
         let bytes = key.bytes
-        if case .data = key { return hexadecimal(bytes[...]) }
+        if case .data = key { return bytes.hexadecimal }
         return [0..<2, 2..<10, 10..<11, 11..<19].filter { $0.lowerBound < bytes.count }
-            .map { hexadecimal(bytes[$0.clamped(to: bytes.indices)]) }.joined(separator: " ")
-    }
-
-    private static func hexadecimal(_ bytes: ArraySlice<UInt8>) -> String {
-        bytes.map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()
+            .map { bytes[$0.clamped(to: bytes.indices)].hexadecimal }.joined(separator: " ")
     }
 
     private static func hexadecimal(_ number: UInt32) -> String {
