@@ -92,7 +92,12 @@ struct MessageKeyTests {
         let table = try Repository.text("Sources/Text/Narrators/Formatting/SourcePhrases.swift")
         let bySource = Set(table.matches(of: /"(.+)"/).map { String($0.1) })
         #expect(bySource.subtracting(MessageCatalog.english.keys.map(\.key)) == [])
-        let keys = Set(calls.flatMap(\.keys)).union(told.phrases).union(bySource)
+        let subcommands = try SourceTree.shared.sources
+            .flatMap { $0.lines(containing: "CommandConfiguration(named: ") }
+            .map { "cli." + $0.line.split(separator: "\"")[1] }
+        let help = Set(subcommands.flatMap { [$0 + ".abstract", $0 + ".discussion"] })
+        #expect(help.subtracting(MessageCatalog.english.keys.map(\.key)) == [])
+        let keys = Set(calls.flatMap(\.keys)).union(told.phrases).union(bySource).union(help)
         let families = (Set(calls.compactMap(\.family)).union(told.families)).map { $0 + "." }
         // The headings of the docs' tables, and two keys that stay for existing translations.
         let unused = ["help.table.", "caption.besideStep", "caption.besideStop"]

@@ -3,10 +3,7 @@ import TerminalUI
 
 /// `raftarium completions SHELL`: prints the script that gives a shell tab completion.
 struct CompletionsCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "completions",
-        abstract: say("cli.completions.abstract"),
-        discussion: say("cli.completions.discussion"))
+    static let configuration = CommandConfiguration(named: "completions")
 
     @OptionGroup var language: LanguageOptions
 

@@ -7,9 +7,7 @@ import Visualizer
 
 /// `raftarium explore`: searches for a state that meets a condition, from the end of a script.
 struct ExploreCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "explore", abstract: say("cli.explore.abstract"),
-        discussion: say("cli.explore.discussion"))
+    static let configuration = CommandConfiguration(named: "explore")
 
     @Argument(help: .say("cli.trim.file"), completion: ArgumentCompletions.sources)
     var file: String
@@ -55,10 +53,8 @@ struct ExploreCommand: ParsableCommand, ValidatedCommand {
         for name in SearchBounds.Name.allCases where !name.range.contains(bounds[name]) {
             throw ValidationError(SearchFormatter(l10n).range(of: name, as: "--\(name)"))
         }
-        let limits = [("--seconds", seconds, 1_000_000), ("--threads", threads, 256)]
-        for (name, value, limit) in limits where !(1...limit).contains(value ?? 1) {
-            throw ValidationError(say("explore.range", ["name": name, "low": 1, "high": limit]))
-        }
+        try check("--seconds", seconds, in: 1...1_000_000)
+        try check("--threads", threads, in: 1...256)
     }
 
     func run() throws {

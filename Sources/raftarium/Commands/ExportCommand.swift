@@ -8,9 +8,7 @@ import TerminalUI
 
 /// `raftarium export FILE`: exports a script as a recording, figure, transcript or web page.
 struct ExportCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "export", abstract: say("cli.export.abstract"),
-        discussion: say("cli.export.discussion"))
+    static let configuration = CommandConfiguration(named: "export")
 
     @OptionGroup var language: LanguageOptions
 
@@ -96,14 +94,12 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     // MARK: Validation
 
     func validateOptions() throws {
-        guard file != nil || outputs.map(\.kind) == [.live] else {
-            throw ValidationError(say("cli.export.noText"))
-        }
+        try reject(say("cli.export.noText"), if: file == nil && outputs.map(\.kind) != [.live])
         // In `export --live lesson.raft` the file is the input: never overwrite it with a page.
         if file == nil, let live, live != "-", !live.hasSuffix(".html"), !live.hasSuffix(".htm") {
             throw ValidationError(say("cli.export.noPage", ["file": live]))
         }
-        guard !outputs.isEmpty else { throw ValidationError(say("cli.export.nothing")) }
+        try reject(say("cli.export.nothing"), if: outputs.isEmpty)
         for (index, output) in outputs.enumerated()
         where outputs[..<index].contains(where: { Self.isSameTarget($0.target, output.target) }) {
             let target = output.target == "-" ? say("cli.file.standardOutput") : output.target
@@ -114,14 +110,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
-        if ladder && svg == nil { throw ValidationError(say("cli.export.ladderAlone")) }
-        if compare != nil, html == nil, live == nil {
-            throw ValidationError(say("cli.export.compareAlone"))
-        }
-        guard (1...60).contains(fps ?? 1) else { throw ValidationError(say("cli.export.badFPS")) }
-        guard ColorDepth(name: color) != nil else {
-            throw ValidationError(say("cli.export.badColor"))
-        }
+        try reject(say("cli.export.ladderAlone"), if: ladder && svg == nil)
+        try reject(say("cli.export.compareAlone"), if: compare != nil && html == nil && live == nil)
+        try reject(say("cli.export.badFPS"), if: !(1...60).contains(fps ?? 1))
+        try reject(say("cli.export.badColor"), if: ColorDepth(name: color) == nil)
     }
 
     /// Whether two outputs both go to standard output, or to one file that need not exist yet.

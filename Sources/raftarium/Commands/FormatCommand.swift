@@ -3,9 +3,7 @@ import RaftSim
 
 /// `raftarium fmt`: formats a script in its canonical form.
 struct FormatCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "fmt",
-        abstract: say("cli.fmt.abstract"), discussion: say("cli.fmt.discussion"))
+    static let configuration = CommandConfiguration(named: "fmt")
 
     @Flag(name: [.short, .long], help: .say("cli.fmt.write"))
     var write = false
@@ -19,11 +17,9 @@ struct FormatCommand: ParsableCommand, ValidatedCommand {
     var files: [String]
 
     func validateOptions() throws {
-        guard !files.isEmpty else { throw ValidationError(say("cli.fmt.noFile")) }
-        guard !(write && check) else { throw ValidationError(say("cli.fmt.both")) }
-        guard !(write && files.contains("-")) else {
-            throw ValidationError(say("cli.fmt.standardInput"))
-        }
+        try reject(say("cli.fmt.noFile"), if: files.isEmpty)
+        try reject(say("cli.fmt.both"), if: write && check)
+        try reject(say("cli.fmt.standardInput"), if: write && files.contains("-"))
     }
 
     func run() throws {

@@ -5,9 +5,7 @@ import TerminalUI
 
 /// `raftarium info`: shows where its files are, what it detected about the terminal, and why.
 struct InfoCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "info", abstract: say("cli.info.abstract"),
-        discussion: say("cli.info.discussion"))
+    static let configuration = CommandConfiguration(named: "info")
 
     @OptionGroup var appearance: AppearanceOptions
 

@@ -3,9 +3,7 @@ import Platform
 
 /// `raftarium man`: prints the man page, generated from the commands so that it stays current.
 struct ManCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "man",
-        abstract: say("cli.man.abstract"), discussion: say("cli.man.discussion"))
+    static let configuration = CommandConfiguration(named: "man")
 
     @OptionGroup var language: LanguageOptions
 

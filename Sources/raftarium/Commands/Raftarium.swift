@@ -1,4 +1,5 @@
 import ArgumentParser
+import Localization
 import Platform
 
 @main
@@ -85,6 +86,16 @@ struct Raftarium: ParsableCommand {
     }
 }
 
+extension CommandConfiguration {
+    /// A subcommand whose help is the messages `abstract` and `discussion` under `[cli.NAME]`.
+    init(named name: String, aliases: [String] = []) {
+        let table = MessageKey.member(name, of: "cli")
+        self.init(
+            commandName: name, abstract: say(.member("abstract", of: table)),
+            discussion: say(.member("discussion", of: table)), aliases: aliases)
+    }
+}
+
 /// A command that checks its options against each other.
 ///
 /// The parser validates options before it complains about unknown ones, so
@@ -97,6 +108,17 @@ protocol ValidatedCommand: ParsableArguments {
 extension ValidatedCommand {
     func validate() throws {
         if !UncheckedParse.isActive { try validateOptions() }
+    }
+
+    func reject(_ message: @autoclosure () -> String, if isInvalid: Bool) throws {
+        if isInvalid { throw ValidationError(message()) }
+    }
+
+    /// Rejects an option that is given but out of range.
+    func check(_ name: String, _ value: Int?, in range: ClosedRange<Int>) throws {
+        guard let value, !range.contains(value) else { return }
+        throw ValidationError(
+            say("explore.range", ["name": name, "low": range.lowerBound, "high": range.upperBound]))
     }
 }
 

@@ -5,9 +5,7 @@ import Visualizer
 
 /// `raftarium resume`: continues a recording where it ended, in the same file.
 struct ResumeCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "resume", abstract: say("cli.resume.abstract"),
-        discussion: say("cli.resume.discussion"))
+    static let configuration = CommandConfiguration(named: "resume")
 
     @OptionGroup var appearance: AppearanceOptions
 

@@ -6,9 +6,7 @@ import Visualizer
 
 /// `raftarium run FILE`: runs a script without a screen.
 struct RunCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "run", abstract: say("cli.run.abstract"),
-        discussion: say("cli.run.discussion"))
+    static let configuration = CommandConfiguration(named: "run")
 
     @Flag(help: .say("cli.run.json"))
     var json = false
@@ -31,9 +29,9 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
     var file: String
 
     func validateOptions() throws {
-        if disk && !json { throw ValidationError(say("cli.run.diskAlone")) }
-        if rules != nil && json && file == "-" { throw ValidationError(say("cli.run.rulesAlone")) }
-        if trace && (json || events) { throw ValidationError(say("cli.run.traceAlone")) }
+        try reject(say("cli.run.diskAlone"), if: disk && !json)
+        try reject(say("cli.run.rulesAlone"), if: rules != nil && json && file == "-")
+        try reject(say("cli.run.traceAlone"), if: trace && (json || events))
     }
 
     /// Output for other programs is always in English, whatever the user's language.

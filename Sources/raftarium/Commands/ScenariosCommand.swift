@@ -4,10 +4,7 @@ import TerminalUI
 
 /// `raftarium scenarios`: the library of lessons.
 struct ScenariosCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "scenarios",
-        abstract: say("cli.scenarios.abstract"), discussion: say("cli.scenarios.discussion"),
-        aliases: ["lessons"])
+    static let configuration = CommandConfiguration(named: "scenarios", aliases: ["lessons"])
 
     @Flag(help: .say("cli.scenarios.text"))
     var text = false
@@ -18,7 +15,7 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
     var name: String?
 
     func validateOptions() throws {
-        guard !text || name != nil else { throw ValidationError(say("cli.scenarios.noName")) }
+        try reject(say("cli.scenarios.noName"), if: text && name == nil)
     }
 
     func run() throws {

@@ -5,9 +5,7 @@ import Visualizer
 
 /// `raftarium shorten`: reduces a failing run to a minimal counterexample to the same invariant.
 struct ShortenCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "shorten", abstract: say("cli.shorten.abstract"),
-        discussion: say("cli.shorten.discussion"))
+    static let configuration = CommandConfiguration(named: "shorten")
 
     @Argument(help: .say("cli.trim.file"), completion: ArgumentCompletions.sources)
     var file: String
@@ -24,11 +22,8 @@ struct ShortenCommand: ParsableCommand, ValidatedCommand {
     @OptionGroup var language: LanguageOptions
 
     func validateOptions() throws {
-        for (name, value, low) in [("--seconds", seconds, 1), ("--rounds", rounds, 0)]
-        where !(low...1_000_000).contains(value ?? 1) {
-            throw ValidationError(
-                say("explore.range", ["name": name, "low": low, "high": 1_000_000]))
-        }
+        try check("--seconds", seconds, in: 1...1_000_000)
+        try check("--rounds", rounds, in: 0...1_000_000)
     }
 
     func run() throws {

@@ -5,9 +5,7 @@ import Visualizer
 
 /// `raftarium themes`: lists the themes that `--theme` accepts.
 struct ThemesCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "themes",
-        abstract: say("cli.themes.abstract"), discussion: say("cli.themes.discussion"))
+    static let configuration = CommandConfiguration(named: "themes")
 
     @OptionGroup var language: LanguageOptions
 

@@ -3,9 +3,7 @@ import RaftSim
 
 /// `raftarium tidy`: rewrites a recording as its author would have written it by hand.
 struct TidyCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "tidy", abstract: say("cli.tidy.abstract"),
-        discussion: say("cli.tidy.discussion"))
+    static let configuration = CommandConfiguration(named: "tidy")
 
     @OptionGroup var language: LanguageOptions
 

@@ -4,9 +4,7 @@ import RaftSim
 
 /// `raftarium trim`: the part of a walkthrough between two marks.
 struct TrimCommand: ParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "trim", abstract: say("cli.trim.abstract"),
-        discussion: say("cli.trim.discussion"))
+    static let configuration = CommandConfiguration(named: "trim")
 
     @OptionGroup var language: LanguageOptions
 

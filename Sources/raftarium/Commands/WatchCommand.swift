@@ -7,11 +7,7 @@ import Visualizer
 
 /// `raftarium`: opens the screen with a running cluster, or with a script.
 struct WatchCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "watch",
-        abstract: say("cli.watch.abstract"),
-        discussion: say("cli.watch.discussion"),
-        aliases: ["replay"])
+    static let configuration = CommandConfiguration(named: "watch", aliases: ["replay"])
 
     @Option(help: .say("cli.watch.nodes"))
     var nodes = 5
@@ -51,10 +47,8 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
     }
 
     func validateOptions() throws {
-        guard (1...63).contains(nodes) else { throw ValidationError(say("cli.watch.badNodes")) }
-        if isTour, rules ?? .default != .default {
-            throw ValidationError(say("cli.watch.tourRules"))
-        }
+        try reject(say("cli.watch.badNodes"), if: !(1...63).contains(nodes))
+        try reject(say("cli.watch.tourRules"), if: isTour && rules ?? .default != .default)
         guard let source, sources.count > 1, source == sources[0] else { return }
         // If the first argument does not exist, that is reported later, when it is opened.
         guard FileManager.default.fileExists(atPath: source) || ScenarioLibrary.named(source) != nil

@@ -50,9 +50,7 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
             let file = try ConfigFolder(flag: config).writeDefaults()
             throw CleanExit.message(say("cli.look.configWritten", ["file": file.path]))
         }
-        guard color == "auto" || ColorDepth(name: color) != nil else {
-            throw ValidationError(say("cli.look.badColor"))
-        }
+        try reject(say("cli.look.badColor"), if: color != "auto" && ColorDepth(name: color) == nil)
     }
 
     /// The rule set that the configuration chooses for new sessions.

@@ -14,48 +14,20 @@ struct AppearanceDecision<Value> {
 
 /// Everything about the screen that flags, configuration, environment and terminal decide together.
 struct AppearancePlan {
-    let theme: AppearanceDecision<String>
-    /// Whether the theme follows the terminal's background, because the user named none.
-    let followsBackground: Bool
-    let color: AppearanceDecision<ColorChoice>
-    let glyphs: AppearanceDecision<Glyphs>
-    let background: AppearanceDecision<Theme.Kind>
-    let isSynchronized: AppearanceDecision<Bool>
-    let framesPerSecond: AppearanceDecision<Int>
-    let usesMouse: AppearanceDecision<Bool>
-    /// The layout from the flags or the configuration; rows by default.
-    let layout: AppearanceDecision<Arrangement>
+    var flags = AppearanceFlags()
+    var config = Config()
+    var environment: [String: String] = [:]
+    var replies = TerminalReplies()
+    var isUTF8 = true
 
-    /// The inputs to the decisions.
-    struct Sources {
-        var flags = AppearanceFlags()
-        var config = Config()
-        var environment: [String: String] = [:]
-        var replies = TerminalReplies()
-        var isUTF8 = true
+    /// Whether the theme changes with the terminal's background, because the user chose none.
+    var followsBackground: Bool { flags.theme == nil && config.theme == nil }
 
-        /// Whether any of these environment variables has a value.
-        func hasAny(of names: String...) -> Bool {
-            names.contains { environment[$0]?.isEmpty == false }
-        }
+    var usesMouse: AppearanceDecision<Bool> {
+        config.usesMouse.map { .configured($0) } ?? .init(true, say("cli.why.usual"))
     }
 
-    init(_ sources: Sources) {
-        background = sources.background
-        theme = sources.theme
-        followsBackground = sources.flags.theme == nil && sources.config.theme == nil
-        color = sources.color
-        glyphs = sources.glyphs
-        isSynchronized = sources.synchronization
-        framesPerSecond = sources.frameRate
-        usesMouse =
-            sources.config.usesMouse.map { .configured($0) } ?? .init(true, say("cli.why.usual"))
-        layout = sources.layout
-    }
-}
-
-extension AppearancePlan.Sources {
-    fileprivate var background: AppearanceDecision<Theme.Kind> {
+    var background: AppearanceDecision<Theme.Kind> {
         if let color = replies.background, let kind = Theme.Kind(background: color),
             let (red, green, blue) = color.components
         {
@@ -69,7 +41,7 @@ extension AppearancePlan.Sources {
         return .init(.dark, say("cli.why.nothingTells"))
     }
 
-    fileprivate var theme: AppearanceDecision<String> {
+    var theme: AppearanceDecision<String> {
         if let name = flags.theme { return .init(name, "--theme") }
         if let name = config.theme { return .configured(name) }
         return background.value == .dark
@@ -77,7 +49,7 @@ extension AppearancePlan.Sources {
             : .init("default-light", say("cli.why.light", ["why": background.reason]))
     }
 
-    fileprivate var color: AppearanceDecision<ColorChoice> {
+    var color: AppearanceDecision<ColorChoice> {
         let choice = ColorChoice(flag: flags.color, config: config.color, environment: environment)
         switch choice.source {
         case .flag: return .init(choice, "--color")
@@ -90,7 +62,7 @@ extension AppearancePlan.Sources {
         }
     }
 
-    fileprivate var glyphs: AppearanceDecision<Glyphs> {
+    var glyphs: AppearanceDecision<Glyphs> {
         if flags.isASCII { return .init(.ascii, "--ascii") }
         if !isUTF8 { return .init(.ascii, say("cli.why.notUTF8")) }
         if let glyphs = config.glyphs { return .configured(glyphs) }
@@ -105,7 +77,7 @@ extension AppearancePlan.Sources {
         return .init(.unicode, hasLocale ? say("cli.why.isUTF8") : say("cli.why.noLocale"))
     }
 
-    fileprivate var synchronization: AppearanceDecision<Bool> {
+    var isSynchronized: AppearanceDecision<Bool> {
         if let isOn = config.isSynchronized { return .configured(isOn) }
         switch replies.isSynchronized {
         case true?: return .init(true, say("cli.why.can"))
@@ -114,17 +86,22 @@ extension AppearancePlan.Sources {
         }
     }
 
-    fileprivate var frameRate: AppearanceDecision<Int> {
+    var framesPerSecond: AppearanceDecision<Int> {
         if let frameRate = config.framesPerSecond { return .configured(frameRate) }
         return hasAny(of: "SSH_TTY", "SSH_CONNECTION")
             ? .init(10, say("cli.why.remote")) : .init(30, say("cli.why.here"))
     }
 
-    fileprivate var layout: AppearanceDecision<Arrangement> {
+    var layout: AppearanceDecision<Arrangement> {
         if flags.isHall { return .init(.hall, "--hall") }
         if let layout = flags.layout { return .init(layout, "--layout") }
         if let layout = config.layout { return .configured(layout) }
         return .init(.rows, say("cli.why.usual"))
+    }
+
+    /// Whether any of these environment variables has a value.
+    private func hasAny(of names: String...) -> Bool {
+        names.contains { environment[$0]?.isEmpty == false }
     }
 }
 

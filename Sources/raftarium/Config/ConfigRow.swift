@@ -19,43 +19,21 @@ struct ConfigRow {
     static let table: [ConfigRow] = appearanceRows + behaviorRows
 
     private static let appearanceRows = [
-        ConfigRow(
-            name: "theme", acceptedValues: say("cli.config.take.theme"),
-            help: say("cli.config.help.theme"),
-            read: { config, value in
-                guard let name = value.text else { return false }
-                config.theme = name == "auto" ? nil : name
-                return true
-            }),
-        ConfigRow(
-            name: "color", acceptedValues: autoOr(ColorDepth.names),
-            help: say("cli.config.help.color"),
-            read: { config, value in
-                let name = value.text ?? value.number.map(String.init)
-                guard name != "auto" else { return true }
-                config.color = name.flatMap(ColorDepth.init(name:))
-                return config.color != nil
-            }),
-        ConfigRow(
-            name: "glyphs", acceptedValues: autoOr(["unicode", "ascii"]),
+        automatic(
+            "theme", \.theme, takes: say("cli.config.take.theme"),
+            help: say("cli.config.help.theme"), parse: { $0.text }),
+        automatic(
+            "color", \.color, takes: autoOr(ColorDepth.names), help: say("cli.config.help.color"),
+            parse: { ($0.text ?? $0.number.map(String.init)).flatMap(ColorDepth.init(name:)) }),
+        automatic(
+            "glyphs", \.glyphs, takes: autoOr(["unicode", "ascii"]),
             help: say("cli.config.help.glyphs"),
-            read: { config, value in
-                guard value.text != "auto" else { return true }
-                config.glyphs = ["unicode": .unicode, "ascii": .ascii][value.text]
-                return config.glyphs != nil
-            }),
-        ConfigRow(
-            name: "layout", acceptedValues: autoOr(Arrangement.spellings),
-            help: say("cli.config.help.layout", ["layouts": list(Arrangement.spellings)]),
-            read: { config, value in parse(value, into: &config.layout) }),
-        ConfigRow(
-            name: "words", acceptedValues: autoOr(Wording.spellings),
-            help: say("cli.config.help.words"),
-            read: { config, value in parse(value, into: &config.words) }),
-        ConfigRow(
-            name: "detail", acceptedValues: autoOr(Detail.spellings),
-            help: say("cli.config.help.detail"),
-            read: { config, value in parse(value, into: &config.detail) }),
+            parse: { ["unicode": .unicode, "ascii": .ascii][$0.text] }),
+        word(
+            "layout", \.layout,
+            help: say("cli.config.help.layout", ["layouts": list(Arrangement.spellings)])),
+        word("words", \.words, help: say("cli.config.help.words")),
+        word("detail", \.detail, help: say("cli.config.help.detail")),
     ]
 
     private static let behaviorRows = [
@@ -63,8 +41,9 @@ struct ConfigRow {
             name: "rules", defaultValue: "\"default\"", acceptedValues: list(RuleSet.spellings),
             help: say("cli.config.help.rules", ["names": list(RuleSet.spellings)]),
             read: { config, value in
-                guard value.text != RuleSet.default.rawValue else { return true }
-                return parse(value, into: &config.rules)
+                if ["auto", RuleSet.default.rawValue].contains(value.text) { return true }
+                config.rules = value.text.flatMap(RuleSet.init(rawValue:))
+                return config.rules != nil
             }),
         ConfigRow(
             name: "speed", acceptedValues: say("cli.config.take.speed"),
@@ -76,23 +55,13 @@ struct ConfigRow {
         boolean("mouse", help: say("cli.config.help.mouse")) { $0.usesMouse = $1 },
         boolean("hints", help: say("cli.config.help.hints")) { $0.showsHints = $1 },
         boolean("motion", help: say("cli.config.help.motion")) { $0.hasMotion = $1 },
-        ConfigRow(
-            name: "frames-per-second", acceptedValues: say("cli.config.take.rate"),
+        automatic(
+            "frames-per-second", \.framesPerSecond, takes: say("cli.config.take.rate"),
             help: say("cli.config.help.framesPerSecond"),
-            read: { config, value in
-                if value.text == "auto" { return true }
-                guard let rate = value.number, (1...60).contains(rate) else { return false }
-                config.framesPerSecond = rate
-                return true
-            }),
-        ConfigRow(
-            name: "synchronized-output", acceptedValues: say("cli.config.take.autoOrTruth"),
-            help: say("cli.config.help.synchronizedOutput"),
-            read: { config, value in
-                if value.text == "auto" { return true }
-                config.isSynchronized = value.truth
-                return value.truth != nil
-            }),
+            parse: { $0.number.flatMap { (1...60).contains($0) ? $0 : nil } }),
+        automatic(
+            "synchronized-output", \.isSynchronized, takes: say("cli.config.take.autoOrTruth"),
+            help: say("cli.config.help.synchronizedOutput"), parse: { $0.truth }),
         boolean("ask-terminal", help: say("cli.config.help.askTerminal")) { $0.asksTerminal = $1 },
     ]
 
@@ -110,12 +79,26 @@ struct ConfigRow {
             })
     }
 
-    private static func parse<Word: RawRepresentable<String>>(
-        _ value: TOMLValue, into word: inout Word?
-    ) -> Bool {
-        guard value.text != "auto" else { return true }
-        word = value.text.flatMap(Word.init)
-        return word != nil
+    private typealias Setting<Value> = WritableKeyPath<Config, Value?> & Sendable
+
+    /// A setting that stays nil if it is "auto".
+    private static func automatic<Value: Sendable>(
+        _ name: String, _ setting: any Setting<Value>, takes values: String, help: String,
+        parse: @escaping @Sendable (TOMLValue) -> Value?
+    ) -> ConfigRow {
+        ConfigRow(name: name, acceptedValues: values, help: help) { config, value in
+            if value.text == "auto" { return true }
+            config[keyPath: setting] = parse(value)
+            return config[keyPath: setting] != nil
+        }
+    }
+
+    private static func word<Word: CaseIterable & RawRepresentable<String> & Sendable>(
+        _ name: String, _ setting: any Setting<Word>, help: String
+    ) -> ConfigRow {
+        automatic(name, setting, takes: autoOr(Word.spellings), help: help) {
+            $0.text.flatMap(Word.init)
+        }
     }
 
     private static func autoOr(_ words: [String]) -> String { list(["auto"] + words) }

@@ -18,8 +18,6 @@ struct ProgramLanguage {
     static let current = ProgramLanguage(
         arguments: CommandLine.arguments, environment: ProcessInfo.processInfo.environment)
 
-    var l10n: Localizer { Localizer(catalog: catalog) }
-
     init(arguments: [String], environment: [String: String]) {
         let folder = ConfigFolder(environment: environment).languages
         let named = ProgramLanguage.named(in: arguments)
@@ -93,7 +91,7 @@ struct ProgramLanguage {
 }
 
 /// The localizer for the program's language.
-let l10n = ProgramLanguage.current.l10n
+let l10n = Localizer(catalog: ProgramLanguage.current.catalog)
 
 /// Returns the text of a message in the program's language.
 func say(_ phrase: MessageKey, count: Int? = nil, _ values: MessageArguments = [:]) -> String {

@@ -41,9 +41,8 @@ struct ResolvedAppearance {
             problems.insert("\(folder.file.path): theme: \(reason)", at: 0)
         }
         plan = AppearancePlan(
-            .init(
-                flags: flags, config: config, environment: environment, replies: replies,
-                isUTF8: CursesTerminal.isUTF8))
+            flags: flags, config: config, environment: environment, replies: replies,
+            isUTF8: CursesTerminal.isUTF8)
         self.problems = problems
     }
 

@@ -93,3 +93,24 @@ func reportError(_ message: String, status: Int32 = 2) -> ExitCode {
     printError(message)
     return ExitCode(status)
 }
+
+/// Prints names and their values in two columns.
+func printTable(_ rows: [(name: String, value: any CustomStringConvertible)], minWidth: Int = 15) {
+    let width = max(minWidth, rows.map { TextMetrics.width($0.name) }.max() ?? 0)
+    for (name, value) in rows { printOut(TextMetrics.pad(name, columns: width + 2) + "\(value)") }
+}
+
+/// Prints rows of equal length, with each column as wide as its widest cell.
+func printColumns(_ rows: [[String]], rightAligned: Range<Int> = 0..<0) {
+    let widths = rows[0].indices.map { column in
+        rows.map { TextMetrics.width($0[column]) }.max() ?? 0
+    }
+    for row in rows {
+        var text = row.indices.map {
+            TextMetrics.pad(
+                row[$0], columns: widths[$0], alignment: rightAligned.contains($0) ? .right : .left)
+        }.joined(separator: "  ")
+        while text.last == " " { text.removeLast() }
+        printOut(text)
+    }
+}

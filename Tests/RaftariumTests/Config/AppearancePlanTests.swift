@@ -5,15 +5,15 @@ import Testing
 
 @Suite("Resolving the appearance settings")
 struct AppearancePlanTests {
-    private func plan(_ change: (inout AppearancePlan.Sources) -> Void) -> AppearancePlan {
-        var sources = AppearancePlan.Sources()
-        change(&sources)
-        return AppearancePlan(sources)
+    private func plan(_ change: (inout AppearancePlan) -> Void) -> AppearancePlan {
+        var plan = AppearancePlan()
+        change(&plan)
+        return plan
     }
 
     @Test("color precedence: flag, configuration, NO_COLOR, COLORTERM, terminfo")
     func colors() {
-        let all: (inout AppearancePlan.Sources) -> Void = {
+        let all: (inout AppearancePlan) -> Void = {
             $0.environment = ["NO_COLOR": "1", "COLORTERM": "truecolor"]
             $0.config.color = .colors16
             $0.flags.color = .colors8

@@ -4,9 +4,7 @@ import Platform
 
 /// `raftarium attach`: runs the user's own Raft code as the nodes, on the screen or under a fuzzer.
 struct AttachCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "attach", abstract: say("cli.attach.abstract"),
-        discussion: say("cli.attach.discussion"))
+    static let configuration = CommandConfiguration(named: "attach")
 
     enum Faults: String, CaseIterable, ExpressibleByArgument { case lab, all }
     enum Layer: String, CaseIterable, ExpressibleByArgument { case raft, raftstore }
@@ -85,21 +83,13 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     }
 
     func validateOptions() throws {
-        guard (folder == nil) != (command == nil) else {
-            throw ValidationError(say("cli.attach.oneTarget"))
-        }
+        try reject(say("cli.attach.oneTarget"), if: (folder == nil) == (command == nil))
         try validateModes()
-        let ranges: [(name: String, value: Int?, range: ClosedRange<Int>)] = [
-            ("--nodes", nodes, AttachSetup.nodeCounts), ("--seed", seed, 0...1_000_000_000),
-            ("--seconds", seconds, 1...1_000_000), ("--runs", runs, 1...1_000_000_000),
-            ("--jobs", jobs, 1...256),
-        ]
-        for (name, value, range) in ranges where !range.contains(value ?? 1) {
-            throw ValidationError(
-                say(
-                    "explore.range",
-                    ["name": name, "low": range.lowerBound, "high": range.upperBound]))
-        }
+        try check("--nodes", nodes, in: AttachSetup.nodeCounts)
+        try check("--seed", seed, in: 0...1_000_000_000)
+        try check("--seconds", seconds, in: 1...1_000_000)
+        try check("--runs", runs, in: 1...1_000_000_000)
+        try check("--jobs", jobs, in: 1...256)
         if let rule = ignoredRules.subtracting(AttachFinding.ruleNames).min() {
             let question = NameSuggestion.question(for: rule, among: AttachFinding.ruleNames)
             throw ValidationError(
@@ -108,12 +98,12 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         if let wrong = field.first(where: { $0.split(separator: "=").count != 2 }) {
             throw ValidationError(say("cli.attach.badField", ["text": wrong]))
         }
-        if test?.hasSuffix("_test.go") == false { throw ValidationError(say("cli.attach.badTest")) }
+        try reject(say("cli.attach.badTest"), if: test?.hasSuffix("_test.go") == false)
     }
 
     /// Rejects options that would have no effect.
     private func validateModes() throws {
-        if fuzz, replay != nil { throw ValidationError(say("cli.attach.fuzzOrReplay")) }
+        try reject(say("cli.attach.fuzzOrReplay"), if: fuzz && replay != nil)
         let forFuzzing = [
             ("--seconds", seconds != nil), ("--runs", runs != nil), ("--faults", faults != nil),
             ("--keep-going", keepGoing), ("--jobs", jobs != nil), ("--stage", stage != nil),
@@ -123,15 +113,24 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         if let (name, _) = unused.first(where: \.1) {
             throw ValidationError(say("cli.attach.needsFuzz", ["option": name]))
         }
-        if nodes != nil, fuzz || replay != nil { throw ValidationError(say("cli.attach.ownNodes")) }
-        if seed != nil, replay != nil { throw ValidationError(say("cli.attach.ownSeed")) }
-        if command != nil, !field.isEmpty { throw ValidationError(say("cli.attach.noFields")) }
-        if command != nil, layer != nil { throw ValidationError(say("cli.attach.store.noLayers")) }
-        if source, save == nil { throw ValidationError(say("cli.attach.needsSave")) }
-        if test != nil, test == save { throw ValidationError(say("cli.attach.sameFile")) }
+        try reject(say("cli.attach.ownNodes"), if: nodes != nil && (fuzz || replay != nil))
+        try reject(say("cli.attach.ownSeed"), if: seed != nil && replay != nil)
+        try reject(say("cli.attach.noFields"), if: command != nil && !field.isEmpty)
+        try reject(say("cli.attach.store.noLayers"), if: command != nil && layer != nil)
+        try reject(say("cli.attach.needsSave"), if: source && save == nil)
+        try reject(say("cli.attach.sameFile"), if: test != nil && test == save)
     }
 
     func run() throws {
+        do {
+            try attach()
+        } catch let error as AttachTargetError {
+            showProgress(nil)
+            throw reportError(error.message.replacing("\t", with: "    "))
+        }
+    }
+
+    private func attach() throws {
         let start = realMicroseconds()
         try checkOutputFiles()
         let script = try replay.map(AttachScript.init)
@@ -140,7 +139,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
         let target = try target(
             wantsStore: layer.map { $0 == .raftstore } ?? script?.hasStore ?? false)
         if test != nil, target.testWriter == nil { throw reportError(say("cli.attach.noTest")) }
-        let attachment = try reportingFailure { () throws(AttachTargetError) in try launch(target) }
+        let attachment = try launch(target)
         let greeting = attachment.adapter.greeting
         if script?.hasStore == true, !greeting.hasStore {
             throw reportError(say("cli.attach.store.needed", ["file": replay ?? ""]))
@@ -157,9 +156,7 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
     }
 
     private func target(wantsStore: Bool) throws -> AttachTarget {
-        var target = try reportingFailure { () throws(AttachTargetError) in
-            try AttachTarget(folder: folder, command: command, fields: fields)
-        }
+        var target = try AttachTarget(folder: folder, command: command, fields: fields)
         target.stage = stage
         guard wantsStore, folder != nil else { return target }
         guard let store = target.store else {
@@ -189,15 +186,6 @@ struct AttachCommand: ParsableCommand, ValidatedCommand {
                 let reason = SystemError(code: errno)
                 throw reportError(say("cli.file.unwritable", ["file": file, "reason": reason]))
             }
-        }
-    }
-
-    func reportingFailure<Value>(_ body: () throws(AttachTargetError) -> Value) throws
-        -> Value
-    {
-        do { return try body() } catch {
-            showProgress(nil)
-            throw reportError(error.message.replacing("\t", with: "    "))
         }
     }
 }

@@ -36,23 +36,19 @@ struct AttachReporter {
     /// - Parameter start: when the command began, in real microseconds.
     func run(since start: Int) throws {
         var layers = [first]
-        do {
-            if let script {
-                try layers[0].run.replay(script)
+        if let script {
+            try layers[0].run.replay(script)
+            finish(&layers, since: start)
+        } else {
+            try Interruption.catching {
+                try layers[0].run.fuzz(search)
+                if let store = try goOn(after: &layers[0].run) { layers.append(store) }
                 finish(&layers, since: start)
-            } else {
-                try Interruption.catching {
-                    try layers[0].run.fuzz(search)
-                    if let store = try goOn(after: &layers[0].run) { layers.append(store) }
-                    finish(&layers, since: start)
-                    // A search that was cut short must not look like one that found nothing.
-                    if layers[0].run.report.overallVerdict != .broken {
-                        Interruption.exitIfRequested()
-                    }
+                // A search that was cut short must not look like one that found nothing.
+                if layers[0].run.report.overallVerdict != .broken {
+                    Interruption.exitIfRequested()
                 }
             }
-        } catch let error as AttachTargetError {
-            try options.reportingFailure { () throws(AttachTargetError) in throw error }
         }
         let broken = layers.firstIndex { $0.run.report.verdict == .broken }
         try writeTest(for: layers[0], isStoreBroken: broken == 1)

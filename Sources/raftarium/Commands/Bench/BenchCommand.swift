@@ -7,9 +7,7 @@ import RaftTrials
 /// `raftarium bench`: measures the cost of commits, elections, simulation steps and time travel on
 /// this machine.
 struct BenchCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "bench", abstract: say("cli.bench.abstract"),
-        discussion: say("cli.bench.discussion"))
+    static let configuration = CommandConfiguration(named: "bench")
 
     @Flag(help: .say("cli.bench.json"))
     var json = false

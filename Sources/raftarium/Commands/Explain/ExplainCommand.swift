@@ -55,17 +55,11 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
         if let html, TextFile.isSame(html, asAnyOf: files) {
             throw ValidationError(say("explain.ownLog", ["file": html]))
         }
-        guard !files.isEmpty || snippet != nil || score != nil else {
-            throw ValidationError(say("explain.noFile"))
-        }
-        guard !(json && summary) else { throw ValidationError(say("explain.oneOfTwo")) }
-        guard !(text && (json || summary || open)) else {
-            throw ValidationError(say("explain.textAlone"))
-        }
-        guard !(anonymous && summary) else {
-            throw ValidationError(say("explain.anonymousSummary"))
-        }
-        guard !(open && (json || summary)) else { throw ValidationError(say("explain.openAlone")) }
+        try reject(say("explain.noFile"), if: files.isEmpty && snippet == nil && score == nil)
+        try reject(say("explain.oneOfTwo"), if: json && summary)
+        try reject(say("explain.textAlone"), if: text && (json || summary || open))
+        try reject(say("explain.anonymousSummary"), if: anonymous && summary)
+        try reject(say("explain.openAlone"), if: open && (json || summary))
     }
 
     func run() throws {

@@ -3,7 +3,6 @@ import Dispatch
 import RaftSim
 import RaftTrials
 import Synchronization
-import TerminalUI
 
 extension FuzzCommand {
     /// Injects each bug on its own and prints which invariant detects it first. The same run must
@@ -61,16 +60,5 @@ extension FuzzCommand {
             outcome.violation.map { l10n.name($0.invariant) }
             ?? say("cli.fuzz.neverAtRest")
         return [bug.name, check, "\(outcome.seed)", "\(outcome.steps)"]
-    }
-}
-
-/// Prints a table, with each column as wide as its widest cell.
-private func printColumns(_ rows: [[String]]) {
-    let widths = (rows.first ?? []).indices.map { column in
-        rows.map { TextMetrics.width($0[column]) }.max() ?? 0
-    }
-    for row in rows {
-        let cells = zip(row, widths).map { TextMetrics.pad($0, columns: $1) }
-        printOut(String(cells.joined(separator: "  ").reversed().drop { $0 == " " }.reversed()))
     }
 }

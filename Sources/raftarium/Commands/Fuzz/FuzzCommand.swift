@@ -2,13 +2,10 @@ import ArgumentParser
 import Platform
 import RaftSim
 import RaftTrials
-import TerminalUI
 
 /// `raftarium fuzz`: many clusters under random faults, each checked after every step.
 struct FuzzCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "fuzz", abstract: say("cli.fuzz.abstract"),
-        discussion: say("cli.fuzz.discussion"))
+    static let configuration = CommandConfiguration(named: "fuzz")
 
     @Option(help: .say("cli.fuzz.seeds"))
     var seeds = SeedRange(first: 1, last: 200, isDefault: true)
@@ -62,16 +59,15 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
     @OptionGroup var language: LanguageOptions
 
     func validateOptions() throws {
-        guard (1...256).contains(threads) else { throw ValidationError(say("cli.fuzz.badThreads")) }
-        guard nodes == "any" || nodeCount.map({ (1...9).contains($0) }) == true else {
-            throw ValidationError(say("cli.fuzz.badNodes"))
-        }
+        try reject(say("cli.fuzz.badThreads"), if: !(1...256).contains(threads))
+        try reject(
+            say("cli.fuzz.badNodes"), if: nodes != "any" && !(1...9).contains(nodeCount ?? 0))
         if let absent = bug.first(where: { !Options(rules: rules).allows($0) }) {
             throw ValidationError(say("failure.noMechanism", ["bug": absent.name]))
         }
-        guard rules == .default || !texts && crashSweep == nil && clusterTest == nil else {
-            throw ValidationError(say("cli.fuzz.badRules"))
-        }
+        try reject(
+            say("cli.fuzz.badRules"),
+            if: rules != .default && (texts || crashSweep != nil || clusterTest != nil))
     }
 
     func run() throws {
@@ -154,14 +150,11 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
 
     /// Runs several seeds in parallel and returns the outcomes in seed order.
     private func outcomes(from start: UInt64, count: Int) -> [FuzzOutcome] {
-        let (bugs, nodes, members, events) = (bug, nodeCount, members ? true : nil, events)
-        let rules = rules
-        return ParallelExecutor.threads(threads).mapUntilInterrupted(jobs: count) { index in
+        ParallelExecutor.threads(threads).mapUntilInterrupted(jobs: count) { index in
             FuzzCase(
-                seed: start + UInt64(index), bugs: bugs, nodes: nodes, members: members,
-                rules: rules
-            )
-            .run(lastEvents: events)
+                seed: start + UInt64(index), bugs: bug, nodes: nodeCount,
+                members: members ? true : nil, rules: rules
+            ).run(lastEvents: events)
         }
     }
 
@@ -186,12 +179,6 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
             printOut("    raftarium fuzz --seeds \(failure.seed)\(bugs)\(size)\(preset) --print")
         }
     }
-}
-
-/// Prints a table of names and values, with the values aligned in one column.
-func printTable(_ rows: [(name: String, value: any CustomStringConvertible)], minWidth: Int = 15) {
-    let width = max(minWidth, rows.map { TextMetrics.width($0.name) }.max() ?? 0)
-    for (name, value) in rows { printOut(TextMetrics.pad(name, columns: width + 2) + "\(value)") }
 }
 
 /// The totals of many runs.

@@ -1,4 +1,5 @@
 import Localization
+import TerminalUI
 
 /// Translates the argument parser's messages, which are English only, into the user's language.
 ///
@@ -25,7 +26,7 @@ struct ParserMessageTranslator {
             let english = sentence(message, .english, ParserPattern.marks)
             let isSame = english == sentence(message, catalog, ParserPattern.marks)
             guard !isSame || message == .unknownOptionBut else { return translated }
-            return ParserPattern(english).replaced(in: translated) { found in
+            return ParserPattern(sentence: english).replaced(in: translated) { found in
                 let isFar = message == .unknownOptionBut && !isNear(found[2], to: found[1])
                 return sentence(isFar ? .unknownOption : message, catalog, found)
             }
@@ -49,98 +50,30 @@ struct ParserMessageTranslator {
 
 /// An English sentence with placeholders, to be searched for in the parser's output.
 private struct ParserPattern {
-    /// The characters that mark the placeholders in the sentence.
+    /// Stand-ins for `text`, `name` and `value`.
     static let marks = ["\u{1}", "\u{2}", "\u{3}"]
 
-    private enum Part {
-        case text(Substring)
-        /// A placeholder. It matches up to the next part, but not past the line's end or a `)`.
-        case placeholder(Int)
-    }
+    let sentence: String
 
-    private let parts: [Part]
-    /// The sentence's first word, which the search looks for.
-    private let head: Substring
-
-    init(_ sentence: String) {
-        var parts: [Part] = []
-        var rest = sentence[...]
-        while let mark = rest.firstIndex(where: { ParserPattern.marks.contains(String($0)) }) {
-            if mark > rest.startIndex { parts.append(.text(rest[..<mark])) }
-            parts.append(.placeholder(ParserPattern.marks.firstIndex(of: String(rest[mark])) ?? 0))
-            rest = rest[rest.index(after: mark)...]
-        }
-        if !rest.isEmpty { parts.append(.text(rest)) }
-        self.parts = parts
-        head = sentence.prefix { $0 != " " }
-    }
-
-    /// The text with every match of the sentence replaced by the result of `say`.
+    /// Replaces each occurrence with what `say` makes of the placeholders' values.
     func replaced(in text: String, with say: ([String]) -> String) -> String {
-        var result = ""
-        var rest = text[...]
-        while let found = rest.firstRange(of: head) {
-            result += rest[..<found.lowerBound]
-            var end = rest[found.lowerBound...]
-            if let values = match(&end) {
-                result += say(values)
-                rest = end
-            } else {
-                result += head
-                rest = rest[found.upperBound...]
-            }
+        guard text.containsSubstring(sentence.prefix { $0 != " " }), let regex = try? Regex(pattern)
+        else { return text }
+        return text.replacing(regex) { match in
+            say(Self.marks.indices.map { String(match["mark\($0)"]?.substring ?? "") })
         }
-        return result + rest
     }
 
-    /// If `text` begins with the sentence, removes it and returns the placeholders' values.
-    private func match(_ text: inout Substring) -> [String]? {
-        var values = ParserPattern.marks.map { _ in "" }
-        for (number, part) in parts.enumerated() {
-            switch part {
-            case .text(let literal):
-                guard let rest = ParserPattern.rest(of: text, after: literal) else { return nil }
-                text = rest
-            case .placeholder(let index):
-                var value = longestMatch(in: text)
-                if number + 1 < parts.count, case .text(let next) = parts[number + 1] {
-                    let end = value.indices.first {
-                        ParserPattern.rest(of: text[$0...], after: next) != nil
-                    }
-                    guard let end else { return nil }
-                    value = value[..<end]
-                }
-                values[index] = String(value)
-                text = text[value.endIndex...]
-            }
+    /// The parser wraps its help, so a space matches any whitespace. A placeholder stays within
+    /// its line, or within the parentheses that the sentence is in.
+    private var pattern: String {
+        let any = sentence.hasPrefix("(") ? "[^)]" : "."
+        let words = sentence.split(separator: " ").map { #"\Q\#($0)\E"# }
+        var pattern = words.joined(separator: #"\s++"#)
+        for (index, mark) in Self.marks.enumerated() {
+            let repetition = sentence.hasSuffix(mark) ? "*" : "*?"
+            pattern.replace(mark, with: #"\E(?<mark\#(index)>\#(any)\#(repetition))\Q"#)
         }
-        return values
-    }
-
-    /// The longest match for a placeholder: up to the end of the line, or through the closing
-    /// parenthesis if the sentence begins with an opening one.
-    private func longestMatch(in text: Substring) -> Substring {
-        guard head.hasPrefix("("), let end = text.firstIndex(of: ")") else {
-            return text.prefix { $0 != "\n" }
-        }
-        return text[...end]
-    }
-
-    /// The text after `words`; nil if it does not begin with them. A space may be a line break.
-    private static func rest(of text: Substring, after words: Substring) -> Substring? {
-        var rest = text
-        var last: Character?
-        for character in words {
-            defer { last = character }
-            if character == " " {
-                guard last != " " else { continue }
-                guard rest.first?.isWhitespace == true else { return nil }
-                rest = rest.drop(while: \.isWhitespace)
-            } else {
-                guard rest.first == character else { return nil }
-                rest = rest.dropFirst()
-            }
-        }
-        return rest
+        return pattern
     }
 }

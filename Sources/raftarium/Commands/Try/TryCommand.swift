@@ -4,9 +4,7 @@ import LogReports
 
 /// `raftarium try`: compares settings under hypothetical failures.
 struct TryCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "try", abstract: say("cli.try.abstract"),
-        discussion: say("cli.try.discussion"))
+    static let configuration = CommandConfiguration(named: "try")
 
     @Option(help: ArgumentHelp(say("cli.try.crash"), valueName: "who"))
     var crash: [String] = []
@@ -30,7 +28,7 @@ struct TryCommand: ParsableCommand, ValidatedCommand {
     var settings: [[TuningChange]] = []
 
     func validateOptions() throws {
-        guard (1...1_000).contains(runs) else { throw ValidationError(say("cli.try.badRuns")) }
+        try reject(say("cli.try.badRuns"), if: !(1...1_000).contains(runs))
         for episode in try episodes() {
             for row in settings.isEmpty ? [[]] : settings {
                 do { _ = try episode.with(row) } catch {

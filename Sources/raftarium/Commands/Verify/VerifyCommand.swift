@@ -6,9 +6,7 @@ import RaftSim
 
 /// `raftarium verify`: checks that the expectations in scripts still hold.
 struct VerifyCommand: ParsableCommand, ValidatedCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "verify", abstract: say("cli.verify.abstract"),
-        discussion: say("cli.verify.discussion"))
+    static let configuration = CommandConfiguration(named: "verify")
 
     @Flag(help: .say("cli.verify.all"))
     var all = false
@@ -25,13 +23,9 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
     var files: [String] = []
 
     func validateOptions() throws {
-        guard all || !files.isEmpty else { throw ValidationError(say("cli.verify.noFile")) }
-        guard !(all && (grade || !files.isEmpty)) else {
-            throw ValidationError(say("cli.verify.allAlone"))
-        }
-        guard grade || exercise == nil else {
-            throw ValidationError(say("cli.verify.exerciseAlone"))
-        }
+        try reject(say("cli.verify.noFile"), if: !all && files.isEmpty)
+        try reject(say("cli.verify.allAlone"), if: all && (grade || !files.isEmpty))
+        try reject(say("cli.verify.exerciseAlone"), if: !grade && exercise != nil)
     }
 
     func run() throws {
