@@ -50,10 +50,8 @@ struct IncidentView: View, Localizing {
         guard rect.height > 1 else { return }
         let hidden = lines.count - rect.height + 1
         let note = note + (hidden > 0 ? " \(buffer.glyphs.moreBelow)\(hidden)" : "")
-        _ = PaneFrame(title, note: note, isBoxed: false).render(in: rect, on: &buffer)
-        for (row, line) in lines.prefix(rect.height - 1).enumerated() {
-            line.render(in: rect.row(row + 1), on: &buffer)
-        }
+        let inside = PaneFrame(title, note: note, isBoxed: false).render(in: rect, on: &buffer)
+        buffer.write(lines, in: inside)
     }
 
     private func renderHead(in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -116,10 +114,8 @@ struct IncidentView: View, Localizing {
         let bands = IncidentBands(
             start: screen.window.start, end: screen.window.end,
             width: max(0, rect.width - margin - 1))
-        StyledLine(
-            " " + TextMetrics.pad(narrator.date(screen.time), columns: margin - 7)
-                + say("incident.screen.term"), .textDim
-        ).render(in: rect.row(0), on: &buffer)
+        let date = TextMetrics.pad(narrator.date(screen.time), columns: margin - 7)
+        buffer.write(" " + date + say("incident.screen.term"), .textDim, in: rect.row(0))
         renderRuler(bands, in: rect.row(0).dropFirst(columns: margin), on: &buffer)
         for (row, member) in members.enumerated() {
             // Members that go down together do not do so in the same microsecond.
@@ -163,7 +159,7 @@ struct IncidentView: View, Localizing {
     private func renderRuler(_ bands: IncidentBands, in row: Rect, on buffer: inout ScreenBuffer) {
         guard bands.width > 12 else { return }
         let (now, label) = (bands.column(of: screen.time), narrator.timeOfDay(screen.time))
-        let arrow = buffer.glyphs == .ascii ? "v" : "▼"
+        let arrow = buffer.glyphs.nowMarker
         let fits = now + label.count + 2 <= row.width
         let first = fits ? now : now - label.count - 1
         let minimum = (bands.end - bands.start) * 11 / Double(bands.width)
@@ -198,8 +194,7 @@ struct IncidentView: View, Localizing {
                 columns.count > label.count + 3
                 ? columns.lowerBound + (columns.count - label.count) / 2 : columns.upperBound + 1
             if column + label.count <= next {
-                StyledLine(label, .linkCut, .bold).render(
-                    in: row.dropFirst(columns: column), on: &buffer)
+                buffer.write(label, .linkCut, .bold, in: row.dropFirst(columns: column))
             }
             next = columns.lowerBound
         }

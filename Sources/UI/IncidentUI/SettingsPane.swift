@@ -131,19 +131,16 @@ package struct SettingsPane: View, Localizing {
         let lines = (report?.lines(width: rect.width) ?? []).dropFirst(scroll)
         let hidden = lines.count - body.height + 1
         let note = hidden > 0 ? "\(buffer.glyphs.moreBelow)\(hidden)" : ""
-        _ = PaneFrame(say("forecast.title"), note: note, isBoxed: false).render(
-            in: body, on: &buffer)
-        for (row, line) in lines.prefix(max(0, body.height - 1)).enumerated() {
-            line.render(in: body.row(row + 1), on: &buffer)
-        }
+        let frame = PaneFrame(say("forecast.title"), note: note, isBoxed: false)
+        let inside = frame.render(in: body, on: &buffer)
+        buffer.write(lines, in: inside)
         let hint = TextMetrics.wrap(
             errorText ?? say("forecast.screen.hint"), columns: rect.width - 2
         )
         .prefix(2)
-        for (row, text) in hint.enumerated() {
-            StyledLine(" " + text, errorText == nil ? .hint : .noticeError)
-                .render(in: rect.suffix(rows: hint.count + 1).row(row), on: &buffer)
-        }
+        let style: StyleRole = errorText == nil ? .hint : .noticeError
+        buffer.write(
+            hint.map { StyledLine(" " + $0, style) }, in: rect.suffix(rows: hint.count + 1))
         prompt?.render(in: rect.suffix(rows: 1), on: &buffer)
     }
 }

@@ -368,10 +368,10 @@ struct LinearModeTests {
     @Test("commands are recorded, and the recording replays")
     func record() throws {
         var app = LinearApp(model: ActionFixture.model("", nodes: 5))
-        var text: [String] = app.takeRecord()
+        var text: [String] = app.model.takeRecord()
         for line in ["run until leader", "2", "x", "step back", "isolate n4", "play 50ms", "quit"] {
             _ = app.answer(line)
-            text += app.takeRecord()
+            text += app.model.takeRecord()
         }
         let session = try Session(script: text.joined(separator: "\n"))
         var again = SessionRunner(keepsEvents: false)

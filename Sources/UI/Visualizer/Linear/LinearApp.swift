@@ -103,9 +103,6 @@ package struct LinearApp: Sendable {
         return speakable(report(since: before, isUnderWay: true))
     }
 
-    /// Returns the script lines recorded since the last call.
-    package mutating func takeRecord() -> [String] { model.takeRecord() }
-
     /// Like `takeRecord`, but with one part for each recording that has new lines.
     package mutating func takeRecordingChunks() -> [RecordingChunk] { model.takeRecordingChunks() }
 

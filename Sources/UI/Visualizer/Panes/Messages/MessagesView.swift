@@ -16,8 +16,7 @@ struct MessagesView: View, ModelLocalizing {
             let text = "  " + say("network.nothingIsInFlight")
             buffer.put(text, at: body.origin, style: .textDim, maxWidth: rect.width)
         }
-        let ranges = MessagesView.visibleRanges(
-            of: list, in: body.height, selected: list.rowIndex(of: model.selection.message))
+        let ranges = visibleRanges(of: list, in: body.height)
         let fates = model.playback.predictedLosses
         for (row, index) in ranges.flying.enumerated() {
             guard let flight = model.world.network.flight(list.numbers[index]) else { continue }
@@ -38,9 +37,10 @@ struct MessagesView: View, ModelLocalizing {
 
     /// The rows that fit. Messages in flight can squeeze the lost ones down to a third of the pane,
     /// and both parts scroll to keep the selection visible.
-    static func visibleRanges(
-        of list: MessageList, in height: Int, selected: Int?
-    ) -> (flying: Range<Int>, lost: Range<Int>) {
+    private func visibleRanges(of list: MessageList, in height: Int) -> (
+        flying: Range<Int>, lost: Range<Int>
+    ) {
+        let selected = list.rowIndex(of: model.selection.message)
         let flights = list.numbers.count
         let lost = list.losses.count
         let below = min(lost, max(height - max(flights, 1), height / 3))
@@ -51,7 +51,7 @@ struct MessagesView: View, ModelLocalizing {
         )
     }
 
-    private static func window(of count: Int, rows: Int, around selected: Int?) -> Range<Int> {
+    private func window(of count: Int, rows: Int, around selected: Int?) -> Range<Int> {
         guard count > rows else { return 0..<count }
         let middle = selected.map { (0..<count).contains($0) ? $0 : 0 } ?? 0
         let first = min(max(0, middle - rows / 2), count - rows)
@@ -70,8 +70,7 @@ struct MessagesView: View, ModelLocalizing {
     private func shown(in rect: Rect) -> [(index: Int, y: Int)] {
         let list = MessageList(model.history)
         let body = MessagesView.parts(of: rect).body
-        let ranges = MessagesView.visibleRanges(
-            of: list, in: body.height, selected: list.rowIndex(of: model.selection.message))
+        let ranges = visibleRanges(of: list, in: body.height)
         let floor = body.height - ranges.lost.count
         return ranges.flying.enumerated().map { ($1, body.y + $0) }
             + ranges.lost.enumerated().map { (list.numbers.count + $1, body.y + floor + $0) }
@@ -202,12 +201,8 @@ struct MessageColumns {
 
     private func renderPayload(_ row: MessageRow, in rect: Rect, on buffer: inout ScreenBuffer) {
         guard isWide, !row.remark.isEmpty else {
-            let text =
-                isWide
-                ? row.payload
-                : TextMetrics.fitting(
-                    row.shortPayloads, columns: rect.width - 1, glyphs: buffer.glyphs)
-            return buffer.write(text, row.style, in: rect.dropLast(columns: 1))
+            let forms = isWide ? [row.payload] : row.shortPayloads
+            return buffer.write(fitting: forms, row.style, in: rect.dropLast(columns: 1))
         }
         let remark = ", \(row.remark)"
         let room = max(0, rect.width - 1 - TextMetrics.width(remark, glyphs: buffer.glyphs))

@@ -8,22 +8,27 @@ struct NetworkView: View {
     @Shared var model: Model
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
+        let (matrix, lines, areas) = layout(in: rect, buffer.glyphs)
+        matrix.render(in: areas.matrix, on: &buffer)
+        render(lines, in: areas.words, on: &buffer)
+    }
+
+    private func layout(in rect: Rect, _ glyphs: Glyphs) -> (
+        ReachabilityMatrix, [StyledLine], (matrix: Rect, words: Rect)
+    ) {
         let viewModel = NetworkViewModel(model.world)
         let matrix = ReachabilityMatrix(
             viewModel: viewModel, l10n: model.l10n, selected: model.selectedNode,
-            offset: model.selection.sideOffset)
-        let cell = ReachabilityMatrix.cellWidth(viewModel.nodes.count, in: rect.width)
-        let lines = NetworkSummary(viewModel: viewModel, world: model.world, l10n: model.l10n)
-        let parts = parts(of: matrix, cell, in: rect)
-        matrix.render(cell, in: parts.matrix, on: &buffer)
-        render(lines, in: parts.words, on: &buffer)
+            offset: model.selection.sideOffset, paneWidth: rect.width)
+        let summary = NetworkSummary(viewModel: viewModel, world: model.world, l10n: model.l10n)
+        let areas = parts(of: matrix, in: rect)
+        return (matrix, summary.lines(columns: areas.words.width, glyphs), areas)
     }
 
     /// Matrix and words side by side; where both do not fit, the words follow below.
-    private func parts(
-        of matrix: ReachabilityMatrix, _ cell: Int, in rect: Rect
-    ) -> (matrix: Rect, words: Rect) {
-        let width = matrix.width(cell)
+    private func parts(of matrix: ReachabilityMatrix, in rect: Rect) -> (matrix: Rect, words: Rect)
+    {
+        let width = matrix.width
         let room = rect.width - width - (rect.width >= 60 ? 3 : 1)
         if room >= 16 { return (rect.prefix(columns: width), rect.suffix(columns: room)) }
         let rows = min(matrix.height, max(3, rect.height * 2 / 3))
@@ -32,20 +37,13 @@ struct NetworkView: View {
 
     /// How far the pane can be scrolled; the matrix and the text scroll together.
     func lastOffset(in rect: Rect) -> Int {
-        let viewModel = NetworkViewModel(model.world)
-        let matrix = ReachabilityMatrix(
-            viewModel: viewModel, l10n: model.l10n, selected: nil, offset: 0)
-        let cell = ReachabilityMatrix.cellWidth(viewModel.nodes.count, in: rect.width)
-        let parts = parts(of: matrix, cell, in: rect)
-        let lines = NetworkSummary(viewModel: viewModel, world: model.world, l10n: model.l10n)
-            .lines(columns: parts.words.width, model.glyphs)
+        let (matrix, lines, areas) = layout(in: rect, model.glyphs)
         return max(
-            0, lines.count - parts.words.height, matrix.height - parts.matrix.height,
-            (matrix.width(cell) - parts.matrix.width + cell - 1) / cell)
+            0, lines.count - areas.words.height, matrix.height - areas.matrix.height,
+            (matrix.width - areas.matrix.width + matrix.cell - 1) / matrix.cell)
     }
 
-    private func render(_ summary: NetworkSummary, in rect: Rect, on buffer: inout ScreenBuffer) {
-        let lines = summary.lines(columns: rect.width, buffer.glyphs)
+    private func render(_ lines: [StyledLine], in rect: Rect, on buffer: inout ScreenBuffer) {
         let first = min(model.selection.sideOffset, max(0, lines.count - rect.height))
         buffer.write(lines.dropFirst(first), in: rect)
         let hidden = lines.count - first - rect.height
@@ -63,8 +61,9 @@ struct ReachabilityMatrix {
     let selected: NodeID?
     /// The scroll offset, applied to both rows and columns if the matrix does not fit.
     let offset: Int
+    let paneWidth: Int
 
-    private static func labelWidth(_ count: Int) -> Int { count > 9 ? 5 : 4 }
+    private var label: Int { viewModel.nodes.count > 9 ? 5 : 4 }
 
     /// Two-digit node numbers are written vertically above their columns.
     private var titleRows: Int { viewModel.nodes.count > 9 ? 2 : 1 }
@@ -72,16 +71,14 @@ struct ReachabilityMatrix {
     var height: Int { viewModel.nodes.count + titleRows }
 
     /// The width of a cell: as wide as fits, so that a small cluster is not tiny in a wide pane.
-    static func cellWidth(_ count: Int, in width: Int) -> Int {
-        if count <= 9 { return width >= 60 ? 4 : 2 }
-        return labelWidth(count) + 2 * count <= width ? 2 : 1
+    var cell: Int {
+        if viewModel.nodes.count <= 9 { return paneWidth >= 60 ? 4 : 2 }
+        return label + 2 * viewModel.nodes.count <= paneWidth ? 2 : 1
     }
 
-    private var label: Int { ReachabilityMatrix.labelWidth(viewModel.nodes.count) }
+    var width: Int { label + cell * viewModel.nodes.count }
 
-    func width(_ cell: Int) -> Int { label + cell * viewModel.nodes.count }
-
-    func render(_ cell: Int, in rect: Rect, on buffer: inout ScreenBuffer) {
+    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let columns = window(max(0, (rect.width - label) / cell))
         let rows = window(max(0, rect.height - titleRows))
         for (index, node) in columns.enumerated() {

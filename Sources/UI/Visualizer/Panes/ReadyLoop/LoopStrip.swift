@@ -43,9 +43,7 @@ struct LoopStrip: View {
         // The arrow is drawn on the border, so leave the column next to it blank.
         let room = inside.dropFirst(columns: 1)
         let style = self.style(of: part, state)
-        let text = TextMetrics.fitting(
-            loop.contents(of: part), columns: room.width, glyphs: buffer.glyphs)
-        buffer.write(text, style, in: room.row(0))
+        buffer.write(fitting: loop.contents(of: part), style, in: room.row(0))
         if let elapsed = loop.elapsed(of: part), !loop.node.lacksRoom {
             let words = room.width >= 12 ? loop.l10n : nil
             TaskGauge(elapsed, words).render(in: room.row(1), on: &buffer)

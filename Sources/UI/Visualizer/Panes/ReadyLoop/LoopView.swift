@@ -70,17 +70,10 @@ struct LoopRows {
             case .doing: renderDoing(in: line, on: &buffer)
             case .waiting: renderWaiting(in: line, on: &buffer)
             case .workers: renderWorkers(in: line, on: &buffer)
-            case .sizes: put(loop.sizes, .textDim, in: line, on: &buffer)
-            case .calls: put(loop.l10n.forms("loop.labCalls"), .textDim, in: line, on: &buffer)
+            case .sizes: buffer.write(fitting: loop.sizes, .textDim, in: line)
+            case .calls: buffer.write(fitting: loop.l10n.forms("loop.labCalls"), .textDim, in: line)
             }
         }
-    }
-
-    private func put(
-        _ forms: [String], _ style: StyleRole, in rect: Rect, on buffer: inout ScreenBuffer
-    ) {
-        let text = TextMetrics.fitting(forms, columns: rect.width, glyphs: buffer.glyphs)
-        buffer.write(text, style, in: rect)
     }
 
     private func renderQueue(in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -119,7 +112,7 @@ struct LoopRows {
         let elapsed = loop.isIdle ? nil : loop.elapsed(of: part)
         let gauge = rect.width < 60 ? 13 : 25
         let room = rect.dropLast(columns: elapsed == nil ? 0 : gauge + 1)
-        put(loop.doing, loop.isIdle ? .textDim : .text, in: room, on: &buffer)
+        buffer.write(fitting: loop.doing, loop.isIdle ? .textDim : .text, in: room)
         if let elapsed {
             TaskGauge(elapsed, loop.node.lacksRoom ? nil : loop.l10n).render(
                 in: rect.suffix(columns: gauge), on: &buffer)
@@ -128,13 +121,13 @@ struct LoopRows {
 
     private func renderWaiting(in rect: Rect, on buffer: inout ScreenBuffer) {
         if let obstacle = loop.blocker {
-            return put(obstacle, .noticeError, in: rect, on: &buffer)
+            return buffer.write(fitting: obstacle, .noticeError, in: rect)
         }
         let isUrgent = loop.state(of: .send) == .waiting && !loop.ready.messages.isEmpty
         let isBroken =
             loop.hasSentBeforeDisk || loop.phase == .send && loop.peer.raft.isWriting
         let style: StyleRole = isBroken ? .invariantBroken : isUrgent ? .messageDelayed : .text
-        put(loop.waiting, loop.isIdle ? .textDim : style, in: rect, on: &buffer)
+        buffer.write(fitting: loop.waiting, loop.isIdle ? .textDim : style, in: rect)
     }
 
     /// Both workers side by side; in a narrow pane, a worker that is busy alone gets the whole row.

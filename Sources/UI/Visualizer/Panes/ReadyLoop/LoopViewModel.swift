@@ -301,11 +301,3 @@ extension LoopViewModel {
             ["stepped": batches.stepped, "written": written, "sent": sent, "applied": applied])
     }
 }
-
-extension TextMetrics {
-    /// The first form that fits, else the last one cut.
-    static func fitting(_ forms: [String], columns: Int, glyphs: Glyphs) -> String {
-        for form in forms where width(form, glyphs: glyphs) <= columns { return form }
-        return truncated(forms.last ?? "", columns: columns, glyphs: glyphs)
-    }
-}

@@ -44,9 +44,7 @@ struct ClientsView: View, ModelLocalizing {
         var pen = TableRowWriter(rect)
         pen.put(" \(client.id)", 5, .text, .bold, on: &buffer)
         let room = pen.take(rect.width - (isWide ? 38 : 20))
-        let text = TextMetrics.fitting(
-            viewModel.forms, columns: room.width - 1, glyphs: buffer.glyphs)
-        buffer.write(text, viewModel.style, in: room)
+        buffer.write(fitting: viewModel.forms, viewModel.style, in: room.dropLast(columns: 1))
         pen.right("\(client.answeredCount)", 7, .text, on: &buffer)
         if isWide {
             pen.right("\(client.retriedCount)", 8, .text, on: &buffer)

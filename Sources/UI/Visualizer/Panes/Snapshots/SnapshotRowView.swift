@@ -3,7 +3,7 @@ import Narrators
 import TerminalUI
 
 /// One row of the Snapshots pane: the nodes, the snapshot and its progress.
-struct SnapshotRowView {
+struct SnapshotRowView: Localizing {
     let row: SnapshotRow
     let l10n: Localizer
 
@@ -64,7 +64,7 @@ struct SnapshotRowView {
         var lines: [StyledLine] = []
         if let outcome = row.outcome, let peer = row.peer {
             let sentence = TransferFormatter(l10n).effect(outcome, at: peer)
-            let forms = [l10n.say("snapshots.after", ["outcome": sentence]), sentence]
+            let forms = [say("snapshots.after", ["outcome": sentence]), sentence]
             let text = TextMetrics.fitting(forms, columns: columns, glyphs: glyphs)
             lines.append(StyledLine(text, .logSnapshot))
         }
@@ -96,20 +96,19 @@ struct SnapshotRowView {
         switch row.state {
         case .generating(let attempt, _):
             return attempt == 1
-                ? l10n.say("snapshots.isBeingMade")
-                : l10n.say("snapshots.isBeingMadeTry", ["attempt": attempt])
+                ? say("snapshots.isBeingMade")
+                : say("snapshots.isBeingMadeTry", ["attempt": attempt])
         case .wanted(let failed):
             return failed == 0
-                ? l10n.say("snapshots.willMakeOne")
-                : l10n.say("snapshots.triesAgainFailed", ["failed": failed])
+                ? say("snapshots.willMakeOne")
+                : say("snapshots.triesAgainFailed", ["failed": failed])
         case .applying(let elapsed):
-            return elapsed == nil
-                ? l10n.say("snapshots.isTakenOverNext") : l10n.say("snapshots.isBeingTakenOver")
+            return say(elapsed == nil ? "snapshots.isTakenOverNext" : "snapshots.isBeingTakenOver")
         case .sending(let viewModel):
             let transfer = viewModel.transfer
             let name = "s\(transfer.number)"
             if transfer.silentWaits > 0 {
-                return l10n.say(
+                return say(
                     "snapshots.silenceOf",
                     [
                         "name": name, "silentWaits": transfer.silentWaits,
@@ -117,11 +116,10 @@ struct SnapshotRowView {
                     ])
             }
             if transfer.resent > 0 {
-                return l10n.say("snapshots.sentAgain2", ["name": name, "resent": transfer.resent])
+                return say("snapshots.sentAgain2", ["name": name, "resent": transfer.resent])
             }
-            return viewModel.received == 0
-                ? l10n.say("snapshots.begins", ["name": name])
-                : l10n.say("snapshots.underWay", ["name": name])
+            return say(
+                viewModel.received == 0 ? "snapshots.begins" : "snapshots.underWay", ["name": name])
         }
     }
 
