@@ -49,6 +49,17 @@ def test_a_crash_at_any_write_is_safe(program):
     assert program.run("fuzz", "--crash-sweep", script).code == 0
 
 
+def test_the_crash_sweep_accepts_a_script_that_adds_a_node(program):
+    script = "raftarium 1\ncluster nodes=1\ncampaign n1\nrun 10ms\nadd n2\nrun 10ms\n"
+    assert program.run("fuzz", "--crash-sweep", "-", input=script).code == 0
+
+
+def test_a_negative_number_of_events_is_a_usage_error(program):
+    result = program.run("fuzz", "--seeds", 1, "--events=-1")
+    assert result.code == 2
+    assert "--events" in result.stderr
+
+
 @pytest.mark.parametrize("seeds", sample(["1..40", "41..500"], "1..40"))
 def test_random_runs_violate_no_invariant(program, seeds):
     assert program.run("fuzz", "--seeds", seeds).code == 0

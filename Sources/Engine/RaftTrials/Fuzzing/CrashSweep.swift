@@ -44,7 +44,8 @@ package struct CrashSweep: Sendable {
         self.journal = journal
         var run = SweepRun(world: Simulation(setup, recordsEvents: false))
         for bug in bugs { run.apply(.breakRule(bug, NodeSet(first: setup.nodeCount))) }
-        var seen = Array(repeating: (raft: 0, keyValue: 0), count: setup.nodeCount)
+        // The scenario may add nodes.
+        var seen = Array(repeating: (raft: 0, keyValue: 0), count: Int(NodeID.max.rawValue))
         var points: [Point] = []
         var next = 0
         while run.world.violation == nil {

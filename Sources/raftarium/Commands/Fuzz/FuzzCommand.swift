@@ -62,6 +62,7 @@ struct FuzzCommand: ParsableCommand, ValidatedCommand {
         try reject(say("cli.fuzz.badThreads"), if: !(1...256).contains(threads))
         try reject(
             say("cli.fuzz.badNodes"), if: nodes != "any" && !(1...9).contains(nodeCount ?? 0))
+        try check("--events", events, in: 0...Int.max)
         if let absent = bug.first(where: { !Options(rules: rules).allows($0) }) {
             throw ValidationError(say("failure.noMechanism", ["bug": absent.name]))
         }
