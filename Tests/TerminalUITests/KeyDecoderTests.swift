@@ -62,6 +62,12 @@ struct KeyDecoderTests {
         #expect(keys(text + "x") == [.character("x")])
     }
 
+    @Test("a sequence with a negative number is ignored")
+    func negativeNumber() {
+        #expect(keys("\u{1B}[-1ux") == [.character("x")])
+        #expect(keys("\u{1B}[<0;\(Int.min);1Mx") == [.character("x")])
+    }
+
     @Test("an arrow key is recognized even if its escape byte was already flushed")
     func lateRest() {
         var decoder = KeyDecoder()

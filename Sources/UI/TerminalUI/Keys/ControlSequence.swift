@@ -39,7 +39,9 @@ struct ControlSequence {
         marker = prefix
         numbers = inner.drop { $0 == prefix }.split(
             separator: ";", omittingEmptySubsequences: false
-        ).map { $0.split(separator: ":", omittingEmptySubsequences: false).map { Int($0) ?? 0 } }
+        ).map {
+            $0.split(separator: ":", omittingEmptySubsequences: false).map { max(0, Int($0) ?? 0) }
+        }
         // A byte that cannot end a sequence is left for the next key.
         let isEnd = bytes[index] == UInt8(ascii: "$") || (0x40...0x7E).contains(bytes[index])
         last = isEnd ? Character(Unicode.Scalar(bytes[index])) : "?"
