@@ -186,3 +186,11 @@ def test_rotated_logs_are_read_oldest_first(program, folder):
         write(folder / "parts.log.2.gz", gzip.compress(LOG_LINES[0].encode())),
     ]
     assert FINDING_IN_LINE_4 in program.run("explain", *parts).output
+
+
+def test_the_grading_table_aligns_file_names_with_wide_characters(program, folder):
+    files = [folder / "王伟.raft", folder / "anna.raft"]
+    for file in files:
+        file.write_text("raftarium 1\ncluster nodes=3\n")
+    _, wide, narrow = program.run("verify", "--grade", *files).stdout.splitlines()
+    assert wide.replace("王伟", "anna") == narrow

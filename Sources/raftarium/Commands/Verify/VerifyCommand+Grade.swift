@@ -42,18 +42,7 @@ extension VerifyCommand {
             say("cli.grade.file"), say("cli.grade.reached"), say("cli.grade.steps"),
             say("cli.grade.actions"), say("cli.grade.time"), say("cli.grade.goal"),
         ]
-        let table = [headers] + rows.map(\.cells)
-        let widths = headers.indices.map { column in table.map { $0[column].count }.max() ?? 0 }
-        for line in table {
-            let cells = zip(line, widths).enumerated().map { column, cell in
-                let pad = String(repeating: " ", count: cell.1 - cell.0.count)
-                // Numbers are right-aligned.
-                return (2...4).contains(column) ? pad + cell.0 : cell.0 + pad
-            }
-            var text = cells.joined(separator: "  ")
-            while text.last == " " { text.removeLast() }
-            printOut(text)
-        }
+        printColumns([headers] + rows.map(\.cells), rightAligned: 2..<5)
         if hasUnreadable { throw ExitCode(2) }
         if rows.contains(where: { !$0.isReached }) { throw ExitCode(1) }
     }
