@@ -342,6 +342,16 @@ struct LinearModeTests {
         }
     }
 
+    @Test("the smallest integer is rejected like any other number that was not offered")
+    func smallestNumber() {
+        var app = LinearApp(model: ActionFixture.model("mark here", nodes: 5))
+        _ = app.answer("menu")
+        #expect(app.answer("\(Int.min)").joined().contains("\(Int.min)"))
+        #expect(app.answer("event 1 \(Int.min)") == app.answer("event 1 999"))
+        app.model.input.prompt = Prompt(.goToMark, text: "")
+        #expect(app.answer("\(Int.min)").joined().contains("\(Int.min)"))
+    }
+
     // MARK: Time
 
     @Test("in live mode, playback advances time and reports events, and enter pauses")

@@ -37,7 +37,7 @@ extension LinearApp {
         guard numbers.count == rest.count, let step = numbers.first else { return nil }
         model.scanWholeBranch()
         let rows = model.visibleRows.filter { model.story.rows[$0].step == step }
-        let index = (numbers.count > 1 ? numbers[1] : 1) - 1
+        let index = (numbers.count > 1 ? max(0, numbers[1]) : 1) - 1
         guard rows.indices.contains(index) else {
             return [format.line(.error, l10n.say("linear.noEventOfStep", ["step": step]))]
         }

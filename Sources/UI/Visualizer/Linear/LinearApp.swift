@@ -129,7 +129,7 @@ package struct LinearApp: Sendable {
             return isPlaying ? perform(.playOrPause, text: "pause") : execute(repeatedLine)
         }
         if let number = Int(text), !offered.isEmpty {
-            guard offered.indices.contains(number - 1) else {
+            guard (1...offered.count).contains(number) else {
                 choices = offered
                 return [format.noSuchChoice(number, of: offered.count)]
             }
@@ -247,7 +247,7 @@ package struct LinearApp: Sendable {
             if !text.isEmpty { model.input.prompt = Prompt(open.kind, text: text) }
         case .goToMark:
             let marks = model.runner.marks
-            let number = Int(text).map { $0 - 1 } ?? -1
+            let number = max(0, Int(text) ?? 0) - 1
             let isNumber = marks.indices.contains(number) && !marks.contains { $0.name == text }
             model.input.prompt = Prompt(open.kind, text: isNumber ? marks[number].name : text)
         case .command:
