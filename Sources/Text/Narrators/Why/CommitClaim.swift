@@ -148,7 +148,7 @@ extension CommitClaim {
         func known(_ index: LogIndex) -> NodeSet {
             // Without matchIndex, only the copies themselves can be counted.
             leader.simulatedPeer?.raft.voters(matching: index)
-                ?? holders(log[index].position).intersection(
+                ?? holders(Position(index: index, term: log.term(at: index) ?? term)).intersection(
                     world.acknowledgers(of: index, at: id) ?? quorum.voters)
         }
         let hasIndexes = world.acknowledgers(of: entry.index, at: id) != nil
