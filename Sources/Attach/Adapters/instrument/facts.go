@@ -14,6 +14,7 @@ type facts struct {
 	Assigns  bool   `json:",omitempty"` // to something other than a plain variable
 	Calls    bool   `json:",omitempty"`
 	Until    int    `json:",omitempty"`
+	Loop     int    `json:",omitempty"` // the site of the loop around it that may range over a channel
 	// What a condition skips if it is false, and if it is true.
 	Skips [2][]string
 }
@@ -163,11 +164,10 @@ func (f *function) forEachExit(statement ast.Stmt, visit func(exit, left ast.Nod
 		left := f.node
 		if jump, ok := exit.(*ast.BranchStmt); ok {
 			ast.Inspect(f.node, func(outer ast.Node) bool {
-				encloses := outer != nil && outer.Pos() <= jump.Pos() && jump.End() <= outer.End()
-				if encloses && jump.Label == nil && (isLoop(outer) || jump.Tok != token.CONTINUE && isBreakable(outer)) {
+				if encloses(outer, jump.Pos()) && jump.Label == nil && (isLoop(outer) || jump.Tok != token.CONTINUE && isBreakable(outer)) {
 					left = outer
 				}
-				return encloses
+				return encloses(outer, jump.Pos())
 			})
 			visit(exit, left)
 		} else if _, ok := exit.(*ast.ReturnStmt); ok {
@@ -197,6 +197,9 @@ type effects map[string]bool
 // How many calls deep effects are looked for. A helper often reaches labrpc through two others.
 const effectDepth = 4
 
+// By the function's name and the call's depth. Without this, the search takes exponential time.
+var callEffects = map[[2]interface{}]effects{}
+
 func (e effects) add(code ast.Node, from token.Pos, depth int) {
 	ast.Inspect(code, func(node ast.Node) bool {
 		if node == nil || node.Pos() < from {
@@ -214,7 +217,19 @@ func (e effects) add(code ast.Node, from token.Pos, depth int) {
 			}
 		}
 		if call, ok := node.(*ast.CallExpr); ok && depth < effectDepth && len(bodies[nameOf(call)]) == 1 {
-			e.add(bodies[nameOf(call)][0], token.NoPos, depth+1)
+			key := [2]interface{}{nameOf(call), depth}
+			if callEffects[key] == nil {
+				callEffects[key] = effects{}
+				callEffects[key].add(bodies[nameOf(call)][0], token.NoPos, depth+1)
+			}
+			for name := range callEffects[key] {
+				e[name] = true
+			}
+		}
+		if call, ok := node.(*ast.CallExpr); ok && depth == 0 {
+			if name, ok := call.Fun.(*ast.Ident); ok && name.Obj != nil && name.Obj.Kind == ast.Var {
+				e["!call"] = true // A function in a variable may do anything.
+			}
 		}
 		return operation != "print"
 	})

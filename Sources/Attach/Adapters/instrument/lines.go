@@ -27,6 +27,9 @@ type function struct {
 	node  ast.Node
 	outer *function
 	level int
+	// The latest loop that may range over a channel and is not within another, and its site.
+	loop     ast.Node
+	loopSite int
 }
 
 var sites []site
@@ -63,7 +66,8 @@ func (f *function) instrument(signature *ast.FuncType, body *ast.BlockStmt) {
 func (f *function) visit(node ast.Node) bool {
 	switch n := node.(type) {
 	case *ast.FuncLit:
-		(&function{f.declaration, strings.TrimSuffix(f.name, ".func") + ".func", n, f, f.level + 1}).instrument(n.Type, n.Body)
+		name := strings.TrimSuffix(f.name, ".func") + ".func"
+		(&function{declaration: f.declaration, name: name, node: n, outer: f, level: f.level + 1}).instrument(n.Type, n.Body)
 		return false
 	case *ast.BlockStmt:
 		f.statements(n.List)
@@ -86,6 +90,9 @@ func (f *function) visit(node ast.Node) bool {
 			f.condition(n.Cond, n.Pos(), n.Body.Lbrace, f.choice(n, n.Cond, n.Body.List, nil), n.Init, n.Post)
 		}
 	case *ast.RangeStmt:
+		if n.Value == nil && !encloses(f.loop, n.Pos()) {
+			f.loop, f.loopSite = n, len(sites)
+		}
 		var variables operands
 		variables.add(f, n.Key, "set")
 		variables.add(f, n.Value, "set")
@@ -209,6 +216,9 @@ func (f *function) site(kind string, start, end token.Pos, list operands, known 
 	text := f.file.between(start, end)
 	if characters := []rune(text); len(characters) > 400 {
 		text = string(characters[:400]) + "..."
+	}
+	if encloses(f.loop, start) {
+		known.Loop = f.loopSite
 	}
 	sites = append(sites, site{f.path, f.name, text, kind, lineOf(start), lineOf(end), f.isUnused, list, known})
 	return len(sites) - 1

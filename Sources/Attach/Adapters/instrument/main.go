@@ -104,6 +104,10 @@ func (s *source) insert(at token.Pos, text string) *insertion {
 // lineOf ignores //line directives.
 func lineOf(at token.Pos) int { return positions.PositionFor(at, false).Line }
 
+func encloses(node ast.Node, at token.Pos) bool {
+	return node != nil && node.Pos() <= at && at < node.End()
+}
+
 func (s *source) textOf(node ast.Node) string {
 	return s.between(node.Pos(), node.End())
 }

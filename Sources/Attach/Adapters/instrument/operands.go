@@ -146,8 +146,8 @@ func (list *operands) add(f *function, e ast.Expr, role string) bool {
 				return false
 			}
 			owner, name := "0", f.file.textOf(e)
-			for g := f; g != nil && g.node != nil && owner == "0"; g = g.outer {
-				if g.node.Pos() <= n.Obj.Pos() && n.Obj.Pos() < g.node.End() {
+			for g := f; g != nil && owner == "0"; g = g.outer {
+				if encloses(g.node, n.Obj.Pos()) {
 					owner = fmt.Sprint("zz", g.level)
 				}
 			}

@@ -24,7 +24,7 @@ func addPausePoints(files []*source) string {
 			before := ""
 			if sends(statement) {
 				before = "send"
-			} else if lockers[calledName(statement)] && !lockers[name] {
+			} else if call, ok := statement.(*ast.ExprStmt); ok && lockers[nameOf(call.X)] && !lockers[name] {
 				before = "lock"
 			} else {
 				continue
@@ -78,12 +78,8 @@ func isLabs(function *ast.FuncDecl) bool {
 	if function.Recv == nil || len(function.Recv.List) == 0 {
 		return false
 	}
-	pointer, ok := function.Recv.List[0].Type.(*ast.StarExpr)
-	if !ok {
-		return false
-	}
-	owner, ok := pointer.X.(*ast.Ident)
-	return ok && (owner.Name == "config" || owner.Name == "Persister")
+	owner := nameOf(function.Recv.List[0].Type)
+	return owner == "config" || owner == "Persister"
 }
 
 // statementsOf returns, in source order, the statements before which another one can be inserted.
@@ -121,14 +117,4 @@ func sends(statement ast.Stmt) bool {
 	}
 	_, isSend := statement.(*ast.SendStmt)
 	return isSend
-}
-
-// calledName returns the name of the function or method that a statement calls, if it is a call.
-func calledName(statement ast.Stmt) string {
-	if expression, ok := statement.(*ast.ExprStmt); ok {
-		if call, ok := expression.X.(*ast.CallExpr); ok {
-			return nameOf(call)
-		}
-	}
-	return ""
 }

@@ -88,6 +88,9 @@ func (c *Call) evaluate(o operand, index int, read Reader, isAfter bool) (v valu
 	}
 	path := fmt.Sprintf(o.Path, parts[3:]...)
 	v = value{Name: o.Name, Value: text(operand, o.Path, 0), Into: o.Into, Field: current.fieldAt(variable, path)}
+	if operand.Kind() == reflect.Chan && operand.IsNil() {
+		v.Value = "nil"
+	}
 	if call, _ := parts[2].(*Call); call != nil && v.Field == "" {
 		v.Local = fmt.Sprint(call.number, "@", o.Declared, path)
 	}
@@ -96,7 +99,7 @@ func (c *Call) evaluate(o operand, index int, read Reader, isAfter bool) (v valu
 
 // classify refines what a line does by the type of an operand.
 func (c *Call) classify(operand reflect.Value) {
-	if operand.Kind() != reflect.Chan && operand.Kind() != reflect.Ptr || operand.IsNil() {
+	if operand.Kind() != reflect.Chan && (operand.Kind() != reflect.Ptr || operand.IsNil()) {
 		return
 	}
 	switch l, name := c.line, operand.Type().Elem().Name(); {

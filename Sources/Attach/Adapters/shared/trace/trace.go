@@ -45,6 +45,7 @@ type source struct {
 type site struct {
 	source
 	Assigns, Calls bool
+	Loop           int
 	Skips          [2][]string
 	Operands       []operand
 }
@@ -78,6 +79,7 @@ type Call struct {
 	passes              map[int]int       // how often each site has run in that request
 	isProbe             bool              // whether the adapter has made it only to read the state
 	isMuted             bool              // whether a line that is left out has made it
+	isDone              bool              // whether its current line has finished
 	isEarly, hasEnded   bool
 }
 
@@ -136,6 +138,15 @@ func result(answer *protocol.Answer) interface{} {
 	}
 	for _, l := range latest {
 		l.Waits = !l.call.hasEnded
+	}
+	for _, l := range lines {
+		// Between two statements, only a loop that ranges over a channel can wait.
+		c, s := l.call, program.Sites[l.call.site]
+		if l.Waits && s.Loop > 0 && (c.isDone || s.Does == "spawn" || s.Kind == "branch" || s.Does == "" && !s.Calls) {
+			l.Waits = false
+			lines = append(lines, &line{source: program.Sites[s.Loop].source,
+				Thread: l.Thread, Depth: l.Depth, Call: l.Call, Waits: true, call: c})
+		}
 	}
 	kept, sent := []*line{}, [][]value{}
 	for _, l := range lines {
@@ -198,7 +209,7 @@ func (c *Call) Reach(site int) {
 // At is called before a statement or a condition.
 func (c *Call) At(site int, read Reader) bool {
 	previous, wasEarly := c.site, c.isEarly
-	c.site, c.isEarly = site, false
+	c.site, c.isEarly, c.isDone = site, false, false
 	if !request.Trace {
 		return true
 	}
@@ -238,7 +249,7 @@ func (c *Call) Is(outcome bool, site int, read Reader) bool {
 
 // Done is called after a statement.
 func (c *Call) Done(site int, read Reader) {
-	c.site = site
+	c.site, c.isDone = site, true
 	if !request.Trace {
 		return
 	}
