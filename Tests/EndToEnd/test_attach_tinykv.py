@@ -216,6 +216,8 @@ def test_an_injected_bug_is_found(findings, bug):
 )
 def test_a_failure_ends_with_the_faulty_line(findings, bug):
     omissions = {"snapshot-not-in-ready": "Ready", "overwrite-not-saved": "deleteFrom"}
+    # The report has the condition that uses the wrong value, but no room for its assignment.
+    omissions["lost-acknowledgment-stalls"] = "handleFollower"
     assert_shows_bug(findings[bug]["failure"], MINIKV / "raft", bug, omissions.get(bug))
 
 

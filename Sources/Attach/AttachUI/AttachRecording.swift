@@ -52,9 +52,7 @@ package struct AttachRecording {
     ) -> String? {
         let driver = ClusterDriver(AttachedCode(adapter), schedule.setup, ignoring: rules, l10n)
         driver.sourceRecorder = source
-        guard var runner = try? driver.newSession(),
-            (try? driver.run(schedule.commands.map(SessionCommand.run), in: &runner)) != nil
-        else { return nil }
+        guard var runner = try? driver.newSession(after: schedule.commands) else { return nil }
         if let history = runner.history, let finding = history.world.missteps.last,
             let move = history.moment(where: { $0.missteps.last == finding })
         {
@@ -68,11 +66,5 @@ package struct AttachRecording {
         }
         runner.noteProgress(now: true)
         return runner.takeRecord().map { $0 + "\n" }.joined()
-    }
-}
-
-extension SessionCommand {
-    var clusterCommand: ClusterCommand? {
-        if case .run(let command) = self { command } else { nil }
     }
 }

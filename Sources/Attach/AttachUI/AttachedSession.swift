@@ -41,8 +41,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
     ) throws(AttachedCode.BuildFailure) -> Model {
         let driver = ClusterDriver(code, schedule.setup, ignoring: rules, l10n)
         do {
-            var runner = try driver.newSession()
-            try driver.run(schedule.commands.map(SessionCommand.run), in: &runner)
+            let runner = try driver.newSession(after: schedule.commands)
             var model = Model(runner: runner, otherwise: ClusterSetup())
             model.backend = AttachedSession(
                 driver, name: name, isCommand: isCommand, showsNotes: showsNotes
@@ -165,7 +164,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
         let new = ClusterDriver(code, driver.setup, ignoring: driver.ignoredRules, l10n)
         new.longTask = driver.longTask
         do {
-            let result = try replay.run(on: new)
+            let result = try replay.run(on: new, arguments: arguments, l10n)
             let notes = code.notes == driver.code.notes ? [] : [""] + code.notes
             // The first build outlives the screen, so it would keep its process until the end.
             driver.code.adapter.stop()
@@ -175,8 +174,8 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
             show(result.runner, of: new, in: &model)
             unfinished = result.isCutShort ? (replay, new.stepCount) : nil
             let warning = new.departures > 0 ? [l10n.say("live.notRepeatable")] : []
-            let verdict = result.verdict(arguments: arguments, l10n)
-            model.open(page(l10n.say("live.rebuilt"), verdict + warning + (moved ?? []) + notes))
+            let verdict = result.verdict + warning + (moved ?? []) + notes
+            model.open(page(l10n.say("live.rebuilt"), verdict))
         } catch .canceled {
             model.showNotice(l10n.say("live.buildCanceled"))
         } catch {

@@ -58,8 +58,6 @@ enum Breakpoint: Hashable {
 
 /// Turns what the user has typed into breakpoints.
 struct BreakpointParser: Localizing {
-    struct Refusal: Error { let reason: String }
-
     let sites: [SourceMap.Site]
     /// False if lines may run that are not among the sites.
     let isComplete: Bool

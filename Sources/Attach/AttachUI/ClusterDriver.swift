@@ -63,8 +63,8 @@ final class ClusterDriver {
     /// How often a node has answered differently when its requests were repeated.
     var departures: Int { tree.departures }
 
-    /// A recorded session whose nodes have just started.
-    func newSession() throws(Failure) -> SessionRunner {
+    /// A recorded session whose nodes have started, and have then run some commands.
+    func newSession(after commands: [ClusterCommand] = []) throws(Failure) -> SessionRunner {
         var plan = ClusterPlan(nodes: setup.nodeCount, seed: 1, pace: .observed)
         plan.names = NodeSet(first: setup.nodeCount).map(\.description)
         plan.options.tick = .milliseconds(min(greeting.tick, 1_000))
@@ -73,6 +73,7 @@ final class ClusterDriver {
         var runner = SessionRunner(history: History(setup: plan.setup(defaultSeed: 1)))
         runner.beginRecord()
         try start(in: &runner)
+        try run(commands.map(SessionCommand.run), in: &runner)
         return runner
     }
 
@@ -127,6 +128,14 @@ final class ClusterDriver {
         }
     }
 
+    /// Runs commands until a finding stops the cluster and the next command does not continue.
+    func run(_ commands: [SessionCommand], in runner: inout SessionRunner) throws(Failure) {
+        for command in commands {
+            guard try cluster(in: &runner).failure == nil || command == .resume else { return }
+            try run(command, in: &runner)
+        }
+    }
+
     /// Lets the cluster do what it does next by itself: deliver a message, or let time pass.
     /// - Parameter end: if nil, time passes until something happens.
     /// - Returns: false if a finding has stopped the cluster, or nothing is due by `end`.
@@ -161,8 +170,7 @@ final class ClusterDriver {
         if let problem = code.problem() { throw .adapter(problem) }
         let name = PrintedOutput.line(greeting.name, limit: 40)
         let header = ["ATTACH \(name)"] + SessionCommand.start(setup, ignoring: ignoredRules).lines
-        try add(
-            header, steps, at: 0, .afterCommand(cluster, burst: 0), to: &runner)
+        try add(header, steps, at: 0, .afterCommand(cluster, burst: 0), to: &runner)
     }
 
     private func point(in runner: inout SessionRunner) throws(Failure) -> Point {
@@ -179,7 +187,7 @@ final class ClusterDriver {
         guard let history = runner.history, !history.isAtTip else { return }
         let fork = BranchCommand.branch(
             history.freeName(), from: history.branch.name, at: history.stepCount, inputs: nil)
-        if let failure = runner.run(SessionLine(.branch(fork))).failure { throw .session(failure) }
+        try runner.require(.branch(fork))
     }
 
     private func add(
@@ -203,6 +211,12 @@ final class ClusterDriver {
         }.joined(separator: "\n")
         points.append(point)
         let step = Command.observe(line: points.count, "\(WorldReport.milliseconds(time)) \(text)")
-        if let failure = runner.run(SessionLine(step)).failure { throw .session(failure) }
+        try runner.require(step)
+    }
+}
+
+extension SessionRunner {
+    mutating func require(_ command: Command) throws(ClusterDriver.Failure) {
+        if let failure = run(SessionLine(command)).failure { throw .session(failure) }
     }
 }

@@ -3,12 +3,11 @@ import AttachReports
 import Narrators
 import RaftSim
 
+/// Why something that the user has typed does not apply.
+struct Refusal: Error { let reason: String }
+
 /// Turns script commands into commands for an attached cluster, or says why they don't apply.
 struct CommandTranslator: Localizing {
-    struct Refusal: Error {
-        let reason: String
-    }
-
     let cluster: AttachedCluster
     /// What the screen shows of the cluster.
     let world: Simulation
@@ -19,8 +18,7 @@ struct CommandTranslator: Localizing {
     {
         let stages: [String: Stage] = [
             "propose": .replication, "burst": .replication, "restart": .persistence,
-            "compact": .snapshots,
-            "snapshot": .snapshots,
+            "compact": .snapshots, "snapshot": .snapshots,
         ]
         if greeting.hasStore, stages[name] == .snapshots { return l10n.say("live.storeCompacts") }
         if let stage = stages[name] {
@@ -57,15 +55,12 @@ struct CommandTranslator: Localizing {
         case .run(let span): return run(for: Int(span.microseconds / 1_000))
         case .propose(let reference, let proposed, _):
             let entry = Entry(index: 1, term: 1, payload: proposed.payload)
-            guard !cluster.setup.hasStore else {
-                let words = CommandFormatter(l10n).full(entry.payload).split(separator: " ")
-                return [.propose(try node(reference), text: words.joined(separator: " "))]
-            }
-            return [
-                .propose(
-                    try node(reference),
-                    text: PrintedOutput.word(CommandFormatter(l10n).cell(entry)))
-            ]
+            let text =
+                cluster.setup.hasStore
+                ? CommandFormatter(l10n).full(entry.payload).split(separator: " ").joined(
+                    separator: " ")
+                : PrintedOutput.word(CommandFormatter(l10n).cell(entry))
+            return [.propose(try node(reference), text: text)]
         case .campaign(let reference), .beat(let reference): return [.timeout(try node(reference))]
         case .tick(let reference, let count):
             return [.tick(try node(reference), count: min(count, 60_000))]
@@ -74,10 +69,10 @@ struct CommandTranslator: Localizing {
         case .snapshot(let reference, nil): return [.compact(try node(reference))]
         case .compact(let reference, let index):
             let node = try node(reference)
-            guard index == cluster.applied(at: node) else {
+            let applied = cluster.applied(at: node)
+            guard index == applied else {
                 throw Refusal(
-                    reason: say(
-                        "live.compactsApplied", ["node": node, "index": cluster.applied(at: node)]))
+                    reason: say("live.compactsApplied", ["node": node, "index": applied]))
             }
             return [.compact(node)]
         case .partition(let sides):

@@ -7,6 +7,11 @@ struct RecordedStep {
     let number: Int
     let lines: [Substring]
 
+    init(_ text: String, number: Int = 0) {
+        self.number = number
+        lines = text.utf8.split(separator: UInt8(ascii: "\n")).map(Substring.init)
+    }
+
     /// The rest of each line that begins with this keyword.
     func values(of keyword: String) -> [Substring] {
         lines.filter { $0.hasPrefix(keyword + " ") }.map { $0.dropFirst(keyword.count + 1) }
@@ -53,9 +58,7 @@ struct RecordedBranch {
         stoppingFinding = world?.stoppingFinding
         for number in stride(from: 1, through: branch.tip.steps, by: 1) {
             let text = world?.logLine(ofStep: number)?.text ?? ""
-            add(
-                RecordedStep(number: number, lines: text.split(separator: "\n")),
-                world?.nodes.count ?? 0)
+            add(RecordedStep(text, number: number), world?.nodes.count ?? 0)
         }
     }
 

@@ -39,7 +39,7 @@ package final class SourceRecorder {
                 parts.append(head + RecordedSource.gap)
                 continue
             }
-            if Trace.isCut(json: json) { shortened.insert(step) }
+            if Trace(json: json, skipsLines: true).isCut { shortened.insert(step) }
             for template in templates { packing.define(template) }
             parts +=
                 templates.map { "TEXT " + String(decoding: $0, as: UTF8.self) } + [head + packed]
@@ -54,17 +54,12 @@ package final class SourceRecorder {
 
     /// Says which steps lack source.
     package func notes(_ l10n: Localizer) -> [String] {
-        func list(_ steps: Set<Int>) -> String {
-            let starts = steps.filter { !steps.contains($0 - 1) }.sorted()
-            let ends = steps.filter { !steps.contains($0 + 1) }.sorted()
-            return l10n.series(zip(starts, ends).map { $0 == $1 ? "\($0)" : "\($0)-\($1)" })
-        }
+        let starts = missing.filter { !missing.contains($0 - 1) }.sorted()
+        let ends = missing.filter { !missing.contains($0 + 1) }.sorted()
+        let steps = l10n.series(zip(starts, ends).map { $0 == $1 ? "\($0)" : "\($0)-\($1)" })
         let notes: [(Bool, String)] = [
             (run.trace(0) == nil, l10n.say("source.notSaved")),
-            (
-                !missing.isEmpty,
-                l10n.say("source.missing", count: missing.count, ["steps": list(missing)])
-            ),
+            (!missing.isEmpty, l10n.say("source.missing", count: missing.count, ["steps": steps])),
             (!shortened.isEmpty, l10n.say("source.shortened", count: shortened.count)),
         ]
         return notes.filter(\.0).map(\.1)
@@ -81,15 +76,8 @@ package struct RecordedSource: Sendable {
         guard let history else { return }
         for step in stride(from: 1, through: history.tipStepCount, by: 1) {
             guard let text = history.world.logLine(ofStep: step)?.text else { break }
-            for template in RecordedSource.parts("TEXT", in: text) { packing.define(template.utf8) }
+            for template in RecordedStep(text).values(of: "TEXT") { packing.define(template.utf8) }
         }
-    }
-
-    private static func parts(_ keyword: String, in text: String) -> [Substring] {
-        text.utf8.split(separator: UInt8(ascii: "\n")).filter {
-            $0.starts(with: (keyword + " ").utf8)
-        }
-        .map { Substring($0.dropFirst(keyword.count + 1)) }
     }
 
     private static func numbers(in part: Substring) -> [Int] {
@@ -97,10 +85,9 @@ package struct RecordedSource: Sendable {
     }
 
     func requests(in text: String, step: Int) -> [TracedRun.Request] {
-        ["SOURCE", "TRACE"].flatMap { RecordedSource.parts($0, in: text) }.compactMap { part in
-            let (numbers, rest) = (
-                RecordedSource.numbers(in: part), part.drop { $0 != " " }.dropFirst()
-            )
+        ["SOURCE", "TRACE"].flatMap(RecordedStep(text).values).compactMap { part in
+            let numbers = RecordedSource.numbers(in: part)
+            let rest = part.drop { $0 != " " }.dropFirst()
             guard numbers.count >= 2, (1...AttachSetup.nodeCounts.upperBound).contains(numbers[0])
             else { return nil }
             var request = TracedRun.Request(node: NodeID(numbers[0])) {
@@ -117,7 +104,7 @@ package struct RecordedSource: Sendable {
     }
 
     static func focus(in text: String) -> TracedRun.Place? {
-        parts("FOCUS", in: text).map(numbers).first { $0.count >= 2 }.map {
+        RecordedStep(text).values(of: "FOCUS").map(numbers).first { $0.count >= 2 }.map {
             TracedRun.Place(max(0, $0[0]), max(0, $0[1]))
         }
     }

@@ -7,6 +7,10 @@ enum SessionCommand: Hashable {
     /// Continues after a finding.
     case resume
 
+    var clusterCommand: ClusterCommand? {
+        if case .run(let command) = self { command } else { nil }
+    }
+
     /// The lines with which a recording begins this command's first step.
     var lines: [String] {
         switch self {

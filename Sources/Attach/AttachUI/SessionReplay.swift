@@ -4,26 +4,14 @@ import RaftSim
 
 /// A whole session, kept so that it can be run again on another build of the code.
 struct SessionReplay {
-    /// The session as the new code ran it.
-    struct Result {
-        let runner: SessionRunner
-        /// The branch that is judged, before and now.
-        let old: RecordedBranch
-        let new: RecordedBranch
-        /// Whether the cursor was on another one.
-        let hasSwitched: Bool
-        /// Whether a finding has ended some branch before its last command.
-        let isCutShort: Bool
-        /// That finding.
-        let interruption: ObservedMisstep?
-        /// The names of the old session's findings, on all branches.
-        let earlierFindings: Set<String>
-    }
+    /// The session as the new code ran it, and whether a finding has ended some branch early.
+    typealias Result = (runner: SessionRunner, verdict: [String], isCutShort: Bool)
 
     private let branches: [RecordedBranch]
+    /// The branch that is judged, and whether the cursor was on another one.
     private let current: Int
-    private let cursorStep: Int
     private let hasSwitched: Bool
+    private let cursorStep: Int
     private let narration: [Narrated]
 
     /// - Parameter opened: the branch on which the user has last been at a failure.
@@ -46,7 +34,10 @@ struct SessionReplay {
     }
 
     /// Runs every branch, and moves the cursor to the failure, or else to where it was.
-    func run(on driver: ClusterDriver) throws(ClusterDriver.Failure) -> Result {
+    /// - Parameter arguments: what names the code on the command line of `attach`.
+    func run(on driver: ClusterDriver, arguments: String, _ l10n: Localizer) throws(ClusterDriver
+        .Failure) -> Result
+    {
         var runner = try driver.newSession()
         var replayed: [RecordedBranch] = []
         for old in branches {
@@ -58,11 +49,10 @@ struct SessionReplay {
                         $0.command == $1.command && $0.lastStep <= old.forkStep
                     }.count
                 let step = shared > 0 ? parent.entries[shared - 1].lastStep : 0
-                try perform(
-                    .branch(.branch(old.name, from: parent.name, at: step, inputs: nil)),
-                    in: &runner)
+                try runner.require(
+                    .branch(.branch(old.name, from: parent.name, at: step, inputs: nil)))
             } else if old.name != History.firstName {
-                try perform(.branch(.renameBranch(History.firstName, to: old.name)), in: &runner)
+                try runner.require(.branch(.renameBranch(History.firstName, to: old.name)))
             }
             try driver.run(old.entries.dropFirst(shared).map(\.command), in: &runner)
             guard let history = runner.history else { throw .session(.noCluster) }
@@ -75,67 +65,50 @@ struct SessionReplay {
             replayed.append(new)
         }
         let (old, new) = (branches[current], replayed[current])
-        try perform(.branch(.switchBranch(new.name)), in: &runner)
+        try runner.require(.branch(.switchBranch(new.name)))
         let failure = old.failingStep == nil ? nil : new.failingStep
         runner.history?.go(toStep: failure ?? new.step(like: cursorStep, of: old))
         let short = zip(branches, replayed).first { $1.entries.count < $0.entries.count }?.1
-        return Result(
-            runner: runner, old: old, new: new, hasSwitched: hasSwitched, isCutShort: short != nil,
-            interruption: short?.stoppingFinding,
-            earlierFindings: Set(branches.flatMap(\.findings).map(\.name)))
+        var (lines, isGone) = verdict(on: new, cutShort: short, l10n)
+        if hasSwitched { lines.append(l10n.say("live.onBranch", ["branch": new.name])) }
+        lines.append(departure(of: new, in: runner.history, l10n))
+        if short != nil { lines.append(l10n.say("live.cutShort", ["key": l10n.key(.rebuild)])) }
+        if isGone { lines.append(l10n.say("live.fuzzAgain", ["arguments": arguments])) }
+        return (runner, lines, short != nil)
     }
 
-    private func perform(_ command: Command, in runner: inout SessionRunner) throws(ClusterDriver
-        .Failure)
+    /// Says what became of the finding.
+    private func verdict(on new: RecordedBranch, cutShort short: RecordedBranch?, _ l10n: Localizer)
+        -> (lines: [String], isGone: Bool)
     {
-        if let failure = runner.run(SessionLine(command)).failure { throw .session(failure) }
-    }
-}
-
-extension ClusterDriver {
-    /// Runs commands until a finding stops the cluster and the next command does not continue.
-    func run(_ commands: [SessionCommand], in runner: inout SessionRunner) throws(Failure) {
-        for command in commands {
-            guard try cluster(in: &runner).failure == nil || command == .resume else { return }
-            try run(command, in: &runner)
-        }
-    }
-}
-
-extension SessionReplay.Result {
-    /// Says what became of the finding, and where the new run differs from the old one.
-    /// - Parameter arguments: what names the code on the command line of `attach`.
-    func verdict(arguments: String, _ l10n: Localizer) -> [String] {
+        let old = branches[current]
         let wanted = old.findings.last { !$0.isDoubtful } ?? old.findings.last
         let known = Set(old.findings.map(\.name))
         let same = new.findings.last { $0.name == wanted?.name }
         let other = new.findings.last { !known.contains($0.name) && !$0.isDoubtful }
         // Nothing is known about what would have followed a finding that stopped the replay.
-        let candidates: [ObservedMisstep?] = [same, other, new.stoppingFinding, interruption]
+        let candidates: [ObservedMisstep?] = [
+            same, other, new.stoppingFinding, short?.stoppingFinding,
+        ]
         var named: Set<String> = []
         let found = candidates.compactMap(\.self).filter { named.insert($0.name).inserted }
-        var lines = found.map { finding in
-            earlierFindings.contains(finding.name)
+        if found.isEmpty, short == nil {
+            let gone = wanted.map { l10n.say("live.gone", ["finding": $0.says]) }
+            return ([gone ?? l10n.say("live.noFinding")], gone != nil)
+        }
+        let lines = found.map { finding in
+            branches.flatMap(\.findings).contains { $0.name == finding.name }
                 ? l10n.say("live.stillThere", ["finding": finding.says])
                 : l10n.say("live.newFinding", ["finding": finding.says])
         }
-        if found.isEmpty, !isCutShort {
-            lines.append(
-                wanted.map { l10n.say("live.gone", ["finding": $0.says]) }
-                    ?? l10n.say("live.noFinding"))
-        }
-        if hasSwitched { lines.append(l10n.say("live.onBranch", ["branch": new.name])) }
-        lines.append(departure(l10n))
-        if isCutShort {
-            lines.append(l10n.say("live.cutShort", ["key": l10n.key(.rebuild)]))
-        } else if wanted != nil, found.isEmpty {
-            lines.append(l10n.say("live.fuzzAgain", ["arguments": arguments]))
-        }
-        return lines
+        return (lines, false)
     }
 
-    private func departure(_ l10n: Localizer) -> String {
-        guard let found = new.departure(from: old), var history = runner.history else {
+    /// Says where the new run differs from the old one.
+    private func departure(of new: RecordedBranch, in history: History?, _ l10n: Localizer)
+        -> String
+    {
+        guard let found = new.departure(from: branches[current]), var history else {
             return l10n.say("live.sameRun")
         }
         history.go(toStep: found.step)

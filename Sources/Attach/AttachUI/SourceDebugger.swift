@@ -220,7 +220,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
 
     private func followValue(in model: inout Model) {
         let (l10n, from, provenance) = (model.l10n, cursor, Provenance(run))
-        guard var value = values.dropFirst(operand).first else {
+        guard let value = values.dropFirst(operand).first?.replaced else {
             guard from.request >= 0, run.requests[from.request].isTask,
                 let place = provenance.scheduler(of: from.request)
             else { return model.showError(l10n.say("source.noValue")) }
@@ -228,7 +228,6 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             go(to: place, in: &model)
             return model.showNotice(l10n.say("source.scheduled", ["step": shownStep]))
         }
-        value.text = value.old ?? value.text
         // A parameter comes from the caller, and not from an earlier line.
         let start = showsFields ? .max : from.line + (run[from]?.kind == .call ? 1 : 0)
         let loss = provenance.loss(of: value, in: from.request)

@@ -54,7 +54,7 @@ struct StepWriter {
         store = StoreLines(after: before, narrator.l10n)
         for node in after.allNodes {
             shown[node] = before.map { ($0[node].state?.withoutProgress, $0.applied(at: node)) }
-            if before?[node].isUp == true { _ = noteIndexes(of: node, before?[node].state) }
+            if before?[node].isUp == true { _ = indexLines(of: node, before?[node].state) }
         }
         steps = [Step(time: events.first?.time ?? 0)]
         for event in events { add(event) }
@@ -79,8 +79,9 @@ struct StepWriter {
             }
             isCurrent = !lines.isEmpty || !step.sent.isEmpty || !pauses.isEmpty
             if isCurrent { beginStep(at: event.time) } else if isEmpty { last.time = event.time }
+            let state = step.request.action == .crash ? nil : step.answer.state
             last.requests.append(step)
-            last.changes += lines + indexLines(for: step) + staleLines(for: step)
+            last.changes += lines + indexLines(of: step.node, state) + staleLines(for: step)
             last.pauses += pauses
             last.messages += step.sent.map(StepWriter.line)
         case .lost(let flight):
@@ -91,9 +92,8 @@ struct StepWriter {
         case .finding(let finding):
             if !isCurrent { beginStep(at: event.time) }
             last.finding = finding
-            let (keyword, node) = (
-                finding.isWarning ? "WARNING" : "FINDING", finding.node?.traceName
-            )
+            let keyword = finding.isWarning ? "WARNING" : "FINDING"
+            let node = finding.node?.traceName
             let sentence = PrintedOutput.line(narrator.sentence(finding), limit: 1_000)
             last.changes.append(
                 "\(keyword) \(node ?? "-") \(finding.rule?.name ?? finding.ruleName) \(sentence)")
@@ -203,24 +203,15 @@ struct StepWriter {
 
     /// A leader's matchIndex and nextIndex, if they have changed. They never begin a step, so the
     /// steps are the same as in recordings that lack them.
-    private mutating func indexLines(for step: NodeStep) -> [String] {
-        guard let state = step.answer.state, step.request.action != .crash else { return [] }
-        let old = shownIndexes[step.node]
-        guard let new = noteIndexes(of: step.node, state), old.map({ $0 != new }) ?? true
-        else { return [] }
-        return [new.line]
-    }
-
-    private mutating func noteIndexes(of node: NodeID, _ state: ReportedState?)
-        -> (term: Int, line: String)?
-    {
-        shownIndexes[node] = state.flatMap { state in
-            let lists = [state.matchIndexes, state.nextIndexes]
-            guard state.role == .leader, !lists.contains([]) else { return nil }
-            let texts = lists.map { $0.map(String.init).joined(separator: ",") }
-            return (state.term, "PEERS \(node.traceName) match=\(texts[0]) next=\(texts[1])")
-        }
-        return shownIndexes[node]
+    private mutating func indexLines(of node: NodeID, _ state: ReportedState?) -> [String] {
+        guard let state else { return [] }
+        let old = shownIndexes.removeValue(forKey: node)
+        let lists = [state.matchIndexes, state.nextIndexes]
+        guard state.role == .leader, !lists.contains([]) else { return [] }
+        let texts = lists.map { $0.map(String.init).joined(separator: ",") }
+        let line = "PEERS \(node.traceName) match=\(texts[0]) next=\(texts[1])"
+        shownIndexes[node] = (state.term, line)
+        return old?.term == state.term && old?.line == line ? [] : [line]
     }
 
     /// The line that says what the node reacted to.

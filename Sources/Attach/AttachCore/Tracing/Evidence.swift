@@ -1,7 +1,6 @@
 /// The few lines that have most to do with a finding. It does not say which of them is wrong.
 ///
-/// The search starts at the symptoms, and follows what each line depends on, nearest first. Every
-/// path to a statement adds to its score, and half as much for each `Link.halving` of its length.
+/// The search starts at the symptoms, and follows what each line depends on, nearest first.
 package struct Evidence {
     package typealias Place = TracedRun.Place
     typealias Origin = Provenance.Origin
@@ -22,7 +21,7 @@ package struct Evidence {
     /// A check's suspect is named only if one of this many best lines is in it.
     private static let supportLimit = 4
     /// How many lines' causes are followed.
-    private static let searchLimit = 350
+    private static let searchLimit = 300
     /// How many requests are searched. A livelock can have a hundred thousand.
     package static let reach = 6_000
 
@@ -32,7 +31,7 @@ package struct Evidence {
         run.horizon = max(0, end - Evidence.reach)
         defer { run.horizon = 0 }
         // Before any search, so that each node is replayed only once.
-        let traits = LineTraits(run, through: end)
+        let traits = LineTraits(run, through: end, isStall: finding.stall != nil)
         let symptoms = Symptoms(of: finding, in: run, through: end)
         goroutines = symptoms.goroutines
         let starts = symptoms.lines.filter { isEligible($0.place) }
@@ -47,7 +46,9 @@ package struct Evidence {
             focus = starts.first { $0.link.isDirect }?.place ?? ranked.first
         }
         // A store's many conditions must not crowd out the wrong write or answer itself.
-        let deeds = starts.filter { isAboutStore && $0.link == .operation }.map(\.place)
+        let save = run.uses(of: .save, before: Place(end, .max), since: end).prefix(1)
+        let deeds = (starts.filter { $0.link == .operation }.map(\.place) + save)
+            .filter { isAboutStore && isEligible($0) }
         var statements: Set<String?> = []
         places = ([focus].compactMap(\.self) + deeds + ranked)
             .filter { statements.insert(run[$0]?.statement).inserted }
@@ -74,26 +75,27 @@ package struct Evidence {
         var queue: [Int: [Origin]] = Dictionary(grouping: starts, by: \.link.length)
             .mapValues { $0.map { Origin(place: $0.place) } }
         var visited: Set<Origin> = []
-        var scores: [String: (place: Place, best: Double, sum: Double, count: Double)] = [:]
+        var best: [String: (place: Place, distance: Int, order: Int)] = [:]
         while visited.count < Evidence.searchLimit, let distance = queue.keys.min() {
             for next in queue.removeValue(forKey: distance) ?? [] where isEligible(next.place) {
-                guard let line = run[next.place] else { continue }
-                if let cost = traits.of(next.place)?.map(\.cost).reduce(0, +) {
-                    let weight = Link.weight(atDistance: distance + cost)
-                    var score = scores[line.statement] ?? (next.place, 0, 0, 0)
-                    if weight > score.best { (score.place, score.best) = (next.place, weight) }
-                    // A loop must not win by the number of its passes.
-                    score.count += 1
-                    score.sum += weight / score.count
-                    scores[line.statement] = score
+                guard let line = run[next.place], visited.insert(next).inserted else { continue }
+                if let cost = traits.cost(of: next.place),
+                    distance + cost < best[line.statement]?.distance ?? .max
+                {
+                    best[line.statement] = (next.place, distance + cost, visited.count)
                 }
-                guard visited.insert(next).inserted else { continue }
                 for (cause, link) in causes(of: next) {
                     queue[distance + link.length, default: []].append(cause)
                 }
             }
         }
-        return scores.values.sorted { ($0.sum, $0.place) > ($1.sum, $1.place) }.map(\.place)
+        // One function must not fill the report, so each of its lines makes the next a bit worse.
+        var counts: [String?: Int] = [:]
+        return best.values.sorted { ($0.distance, $0.order) < ($1.distance, $1.order) }.map {
+            let function = run[$0.place]?.function
+            counts[function, default: 0] += 1
+            return (score: 3 * $0.distance + counts[function, default: 0], place: $0.place)
+        }.sorted { $0.score < $1.score }.map(\.place)
     }
 
     /// What made a line run, and what made its operands or could have changed them.
@@ -112,41 +114,37 @@ package struct Evidence {
             other.isCondition && (isResumed ? other.call == line.call : other.start == line.start)
         }
         let control = conditions.first {
-            run[$0].map { $0.number <= line.number && line.number <= $0.until ?? .max } == true
+            guard let other = run[$0], !other.isPassedGuard else { return false }
+            return other.number <= line.number && line.number <= other.until ?? .max
         }
         add([control], .control)
-        if conditions.first != control { add([conditions.first], .precedent) }
-        add([provenance.caller(of: place)], .caller)
-        if line.thread == 1, line.caller == nil {
-            add([provenance.sender(to: place.request)], .trigger)
-        }
+        add([conditions.first], .precedent)
+        add([provenance.caller(of: place)], control == nil ? .soleControl : .control)
         if let member = origin.member {
             add(run.skips(of: "." + member, before: place, since: place.request), .skippedLocal)
         }
-        var operands = line.reads.filter { $0.into == nil || origin.member ?? $0.into == $0.into }
-        for var write in line.writes.prefix(4) {
-            guard let old = write.old else { continue }
-            write.text = old
-            operands.append(write)
-        }
+        let operands =
+            line.reads.filter { $0.into == nil || origin.member ?? $0.into == $0.into }
+            + line.writes.prefix(4).filter { $0.old != nil }.map(\.replaced)
         for value in operands where !line.isChore {
-            guard let source = provenance.origin(of: value, at: place) else { continue }
-            let (from, to) = (run.requests[source.place.request], run.requests[place.request])
-            let link: Link =
-                switch value {
-                case _ where from.isStart: .initial
-                case _ where from.node != to.node: .message
-                case _ where value.returnedAt != nil: .result
-                case _ where value.field == nil: .local
-                case _ where value.old != nil: .overwritten
-                default: source.place.request == place.request ? .freshField : .field
-                }
-            causes.append((source, link))
-            guard value.returnedAt == nil, from.node == to.node else { continue }
-            let skips = run.skips(of: value.lastName, before: place, since: source.place.request)
+            let source = provenance.origin(of: value, at: place)
+            let link = source.map { self.link(for: value, from: $0.place, to: place) }
+            if let source, let link { causes.append((source, link)) }
+            guard link != .message, value.returnedAt == nil, source != nil || value.field != nil
+            else { continue }
+            let skips = run.skips(
+                of: value.lastName, before: place, since: source?.place.request ?? 0)
             let own = skips.filter { value.field != nil || run[$0]?.call == line.call }
             add(own, value.field == nil ? .skippedLocal : .skippedField)
         }
         return causes
+    }
+
+    private func link(for value: Trace.Value, from source: Place, to place: Place) -> Link {
+        if run.requests[source.request].isStart { return .initial }
+        if run.requests[source.request].node != run.requests[place.request].node { return .message }
+        if value.field == nil { return value.returnedAt == nil ? .local : .result }
+        let results = run[place].map { $0.writes.map(\.text) + [$0.result] } ?? []
+        return value.old == nil && results.contains(value.text) ? .copied : .field
     }
 }

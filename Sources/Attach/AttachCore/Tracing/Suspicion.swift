@@ -11,8 +11,9 @@ struct Suspicion {
     var operations: [Trace.Operation] = []
     /// The records of a store that disagree, by their keys in the protocol.
     var records: [String] = []
-    /// A function of the lab's interface that has returned something wrong.
-    var function: String?
+    var isDeleted = false
+    /// The functions of the lab's interface that may have returned something wrong.
+    var functions: [String] = []
     /// Whether the two nodes keep exchanging messages that get them nowhere.
     var repeats = false
 
@@ -21,9 +22,10 @@ struct Suspicion {
         switch finding.kind {
         case .violation(.vote(.withoutMajority)), .violation(.vote(.countedStaleVote)),
             .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
-            .observed(.appendWithoutLeading), .observed(.yieldedToOldTerm):
+            .observed(.yieldedToOldTerm):
             variables = [.role, .vote]
-        case .violation(.vote): variables = [.vote]
+        case .observed(.appendWithoutLeading): (variables, operations) = ([.role], [.send])
+        case .violation(.vote): variables = [.vote, .term]
         case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved):
             variables = [.term, .role]
         case .violation(.log), .observed(.acceptedWithoutStoring), .observed(.acceptedOtherEntry),
@@ -34,9 +36,9 @@ struct Suspicion {
             (variables, operations) = ([.log, .snapshot], [.apply])
         case .violation(.service), .observed(.appliedAfterSnapshot):
             (variables, operations) = ([.applied, .snapshot], [.apply])
-        case .observed(.matchIndexTooHigh): variables = [.match]
+        case .observed(.matchIndexTooHigh): variables = [.match, .role]
         case .observed(.timerNeverExpired): (variables, operations) = ([.timer], [.timer])
-        case .endlessMessages: (variables, repeats) = ([.next, .match], true)
+        case .endlessMessages: (variables, operations, repeats) = ([.next], [.send], true)
         case .problem(let problem): suspect(problem)
         case .stall(let stall):
             // The first cause that names a node decides.
@@ -49,7 +51,8 @@ struct Suspicion {
     }
 
     private mutating func suspect(_ problem: NodeProblem) {
-        function = problem.function
+        // Start's answer is compared with GetState's.
+        functions = problem.function.map { $0 == "Start" ? [$0, "GetState"] : [$0] } ?? []
         if problem.kind == .invalid { variables = [.stable, .snapshot, .log, .applied] }
         if problem.kind == .tester { variables = [.snapshot, .log] }
         if problem.kind == .invalid || problem.kind == .tester { operations = [.apply, .save] }
@@ -64,8 +67,7 @@ struct Suspicion {
             (node, variables, operations) = (id, [.applied, .commit], [.wake, .apply])
         case .commitNotLearned(let id, _, _, _): (node, variables) = (id, [.commit])
         case .compacted(let id, _, _): (node, variables, repeats) = (id, [.log, .next], true)
-        case .behind(let id, _, _, _):
-            (node, variables) = (id, [.log, .next])
+        case .behind(let id, _, _, _): (node, variables) = (id, [.log, .next])
         case .neverCampaigned(let ids):
             (node, variables, operations) = (ids.first { _ in true }, [.term], [.send, .timer])
         case .votesIgnored(let id, _, let voters):
@@ -92,7 +94,7 @@ struct Suspicion {
     private mutating func suspect(_ violation: StoreViolation) {
         records = violation.records
         switch violation {
-        case .recordMissing: break
+        case .recordMissing: isDeleted = true
         case .wrongLastTerm, .staleTail, .entryNotWritten: variables = [.savedLast]
         case .entryMissing, .appliedBeyondLast: variables = [.savedLast, .truncated]
         case .truncatedBeyondApplied, .truncatedWentBack, .wrongTruncatedTerm:

@@ -13,61 +13,40 @@ struct Symptoms {
     private let run: TracedRun
     private let end: Int
     private let suspicion: Suspicion
+    /// Whether the finding is about what has not happened.
+    private let isStall: Bool
 
     /// - Parameter end: the last request before the finding.
     init(of finding: AttachFinding, in run: TracedRun, through end: Int) {
         (self.run, self.end, suspicion) = (run, end, Suspicion(finding))
+        isStall = finding.stall != nil
         let requests = run.requests[...end]
         let own = requests.lastIndex { $0.node == suspicion.node ?? $0.node && !$0.isQuiet } ?? end
         let node = requests[own].node
-        let after = last(of: node)
+        let after = Place(requests.lastIndex { $0.node == node } ?? end, .max)
         addMisplacedRecords(in: own)
         addProblem(finding, before: after)
-        if finding.stall != nil || finding.problem?.kind == .deadlock { addWaits(finding, after) }
+        if isStall || finding.problem?.kind == .deadlock { addWaits(finding, after) }
         addRecords(before: after)
-        let isStall = finding.stall != nil
-        for operation in suspicion.operations {
-            let done = run.distinctLines(before: after) { line, _ in line.operation == operation }
-            add(
-                done.filter { $0.request == own },
-                isStall || operation == .send ? .related : .operation)
-            add(done.filter { $0.request != own }, .related)
-            // Only a line that runs shows which channel it sends on.
-            let name = "!\(operation == .apply ? .put : operation)"
-            add(run.skips(of: name, before: after), isStall ? .omitted : .skippedOperation)
-        }
-        for (rank, variable) in suspicion.variables.enumerated() {
-            let links: (Link, Link) =
-                isStall ? (.stalledChange, .stalledSkip) : (.change, .skippedChange)
-            addChanges(of: variable, at: node, rank == 0 ? links : (.related, .relatedSkip))
-            for other in NodeSet(requests.map(\.node)) where other != node {
-                addChanges(of: variable, at: other, (.elsewhere, .elsewhere))
-            }
-        }
+        for operation in suspicion.operations { addUses(of: operation, before: after, own) }
+        for variable in suspicion.variables { addChanges(of: variable, before: after) }
+        addPauses(of: node)
         if isStall || suspicion.repeats {
-            addExchange(of: node)
+            addExchange(of: node, before: after)
         } else {
             // What ran after the failure cannot have caused it.
             let direct = lines.first { $0.link.isDirect && $0.place.request == own }
             addStep(own, .step, through: direct?.place.line)
-            if let sender = Provenance(run).sender(to: own) { addStep(sender.request, .senderStep) }
+            if let sender = Provenance(run).sender(to: own) { addStep(sender.request, .related) }
         }
         for restart in requests.indices.filter({ requests[$0].isRestart }).suffix(3)
         where restart >= run.horizon {
             addLosses(in: restart, isOwn: requests[restart].node == node && !isStall)
         }
-        guard finding.function != nil, !requests[own].isTask, !requests[own].isRestart else {
-            return
+        if finding.function != nil, !requests[own].isTask, !requests[own].isRestart {
+            // The store was still right after its previous Ready.
+            lines = lines.map { ($0.place, $0.place.request == own ? $0.link : .related) }
         }
-        // The store was still right after its previous Ready.
-        lines = lines.map { place, link in
-            guard place.request == own else { return (place, link == .elsewhere ? link : .related) }
-            return (place, link == .skippedChange ? .omitted : link)
-        }
-    }
-
-    private func last(of node: NodeID) -> Place {
-        Place(run.requests[...end].lastIndex { $0.node == node } ?? end, .max)
     }
 
     private mutating func add(_ places: [Place?], _ link: Link) {
@@ -75,14 +54,13 @@ struct Symptoms {
     }
 
     private mutating func addProblem(_ finding: AttachFinding, before after: Place) {
-        if let name = suspicion.function {
+        for name in suspicion.functions {
             add([run.last(before: after) { line, _ in line.function == name }], .failure)
         }
         for location in finding.locations where finding.problem?.kind != .deadlock {
             // A stack may name a later line of a statement.
-            let (file, number) = (
-                location.prefix { $0 != ":" }, Int(location.drop { $0 != ":" }.dropFirst()) ?? 0
-            )
+            let file = location.prefix { $0 != ":" }
+            let number = Int(location.dropFirst(file.count + 1)) ?? 0
             let place = run.lines(before: after, since: after.request, limit: .max) { line, _ in
                 line.file == file && line.number <= number
             }.min { run[$0]?.number ?? 0 > run[$1]?.number ?? 0 }
@@ -90,9 +68,8 @@ struct Symptoms {
         }
         let request = run.requests[after.request]
         if request.isTask || request.store != nil && finding.problem?.kind == .deadlock {
-            add(
-                [Provenance(run).scheduler(of: after.request)],
-                finding.problem == nil ? .record : .failure)
+            let scheduler = Provenance(run).scheduler(of: after.request)
+            add([scheduler], finding.problem == nil ? .suspect : .failure)
         }
         // A stack may have only the lab's own code.
         if lines.isEmpty, finding.problem?.kind == .panic {
@@ -109,14 +86,45 @@ struct Symptoms {
         guard isContended || !suspicion.repeats else { return }
         if isContended {
             add(all.locks.flatMap { [$0.holder, $0.taken] }, .failure)
-            add(run.skips(of: "!unlock", before: after), .omitted)
+            add(run.skips(of: "!unlock", before: after), .suspect)
         }
         for location in finding.locations.reversed() {
             add([run.last(before: after) { line, _ in line.location == location }], .operation)
         }
-        var locations: Set<String?> = []
-        add(all.waits.filter { locations.insert(run[$0]?.location).inserted }, .wait)
+        // A goroutine that cannot send is blocked. The others may just be idle.
+        add([all.waits.last { [.put, .apply].contains(run[$0]?.operation) }], .suspect)
+        add([all.waits.first { run[$0]?.operation == .wait }], .related)
         goroutines = all
+    }
+
+    /// Adds the lines at which goroutines were paused. A pause point is named after its function.
+    private mutating func addPauses(of node: NodeID) {
+        for index in run.horizon...end {
+            for point in run.requests[index].exchange?.answer.paused ?? [] {
+                let place = run.last(before: Place(index, .max), since: index) { line, _ in
+                    line.waits && point.hasPrefix(line.function.prefix { $0 != "." } + "/")
+                }
+                add([place], run.requests[index].node == node ? .suspect : .related)
+            }
+        }
+    }
+
+    /// Adds the lines that have done something, and the conditions that have skipped it.
+    private mutating func addUses(of operation: Trace.Operation, before after: Place, _ own: Int) {
+        var done = run.uses(of: operation, before: after)
+        if operation == .apply, done.isEmpty,
+            let exit = run.last(before: after, where: { line, _ in line.function == "Ready" })
+        {
+            // TinyKV's and etcd's raft apply entries by returning them.
+            let entries = Trace.Value(returnedAt: exit.line).selecting("CommittedEntries")
+            done = [Provenance(run).origin(of: entries, at: exit)?.place ?? exit]
+        }
+        let link: Link = isStall ? .related : operation == .send ? .skipped : .operation
+        for place in done { add([place], place.request == own ? link : .related) }
+        // Only a line that runs shows which channel it sends on.
+        for place in run.skips(of: "!\(operation == .apply ? .put : operation)", before: after) {
+            add([place], place.request >= done.first?.request ?? 0 ? .skipped : .related)
+        }
     }
 
     /// Adds the save of a batch that belongs in the other engine, or else the record that does.
@@ -142,18 +150,16 @@ struct Symptoms {
             let places = run.distinctLines(before: after) { line, _ in
                 line.records.contains(record)
             }
-            add(places.filter { $0.request == places[0].request }, .record)
+            add(places.filter { $0.request == places[0].request }, .suspect)
+            add([places.first { suspicion.isDeleted && run[$0]?.operation == .stage }], .failure)
         }
         for name in ["!stage", "!save"] where !suspicion.records.isEmpty {
-            add(run.skips(of: name, before: after), .skippedOperation)
+            add(run.skips(of: name, before: after), .skipped)
         }
     }
 
     /// Adds the latest changes of a variable, and the conditions that have kept it from changing.
-    private mutating func addChanges(
-        of variable: RaftVariable, at node: NodeID, _ links: (change: Link, skip: Link)
-    ) {
-        let after = last(of: node)
+    private mutating func addChanges(of variable: RaftVariable, before after: Place) {
         let latest = run.last(before: after) { _, _ in true } ?? after
         let fields = run.trace(latest.request)?.fields(holding: variable) ?? []
         guard !fields.isEmpty else { return }
@@ -161,15 +167,31 @@ struct Symptoms {
             !run.requests[place.request].isStart
                 && line.writes.contains { $0.isChange && fields.contains(where: $0.overlaps) }
         }
-        add([changes.first], links.change)
-        add(Array(changes.dropFirst()), links.change == .elsewhere ? .elsewhere : .related)
+        let isWrong = variable == suspicion.variables.first
+        if isWrong || changes.first?.request == end {
+            add([changes.first], isWrong && !isStall ? .change : .suspect)
+        }
+        add(changes, .related)
+        let isStuck = isWrong && (isStall || !suspicion.records.isEmpty)
+        if isWrong {
+            // It may have been assigned the value that it had, or never be assigned at all.
+            let use = run.last(before: after) { line, _ in
+                (line.writes + (changes.isEmpty ? line.reads : [])).contains {
+                    fields.contains(where: $0.overlaps)
+                }
+            }
+            add([use], .suspect)
+        }
         for name in Set(fields.map(\.lastName)).sorted() {
-            add(run.skips(of: name, before: after), links.skip)
+            for skip in run.skips(of: name, before: after) {
+                let isRecent = skip.request >= changes.first?.request ?? 0
+                add([skip], isRecent && isStuck ? .suspect : .related)
+            }
         }
     }
 
     /// Adds the last messages in both directions, and the node's last tick in which a line ran.
-    private mutating func addExchange(of node: NodeID) {
+    private mutating func addExchange(of node: NodeID, before after: Place) {
         let recent = (run.horizon...end).reversed()
         func sender(_ index: Int) -> NodeID? { run.requests[index].exchange?.delivered?.from }
         let heard = recent.first { run.requests[$0].node == node && sender($0) != nil }
@@ -178,28 +200,29 @@ struct Symptoms {
             // Two requests can take turns, such as a snapshot and a rejected AppendEntries.
             let deliveries = recent.filter { run.requests[$0].node == to && sender($0) == from }
             for request in deliveries.prefix(2) {
-                addStep(request, suspicion.repeats ? .repeating : .exchange)
+                addStep(request, suspicion.repeats ? .repeating : .step)
             }
         }
-        let append = recent.first { run.requests[$0].exchange?.delivered?.message.kind == .append }
-        if let append, !suspicion.repeats { addStep(append, .heartbeat) }
-        let tick = run.last(before: last(of: node)) { [run] _, at in run.requests[at.request].isTick
-        }
-        if let tick { addStep(tick.request, .idle) }
+        let tick = run.last(before: after) { [run] _, at in run.requests[at.request].isTick }
+        if let tick { addStep(tick.request, .step) }
     }
 
-    /// Adds what a node decided, changed and sent in one request.
+    /// Adds what a node decided and changed in one request.
     private mutating func addStep(_ request: Int, _ link: Link, through last: Int? = nil) {
-        let all = (run.trace(request)?.lines ?? []).prefix(last ?? .max)
+        guard let trace = run.trace(request) else { return }
+        let helpers = trace.minorCalls(isTick: false)
         var seen: Set<[String?]> = []
-        for (index, line) in all.enumerated().reversed()
-        where seen.insert([line.location, line.result]).inserted {
-            if !line.receivers.isEmpty {
-                add([Place(request, index)], link == .step ? .sent : link)
+        for (index, line) in trace.lines.prefix(last ?? .max).enumerated().reversed()
+        where line.isCondition || line.writes.contains(where: { $0.old != nil }) {
+            // What helpers and the ready loop do matters only if another line depends on it.
+            let isRoutine = ([index] + trace.callers(of: index)).map { trace.lines[$0] }.contains {
+                $0.caller != nil && helpers.contains($0.start)
+                    || ["HasReady", "Ready", "Advance"].contains($0.function)
             }
-            if line.isCondition || line.writes.contains(where: { $0.old != nil }) {
-                add([Place(request, index)], link)
-            }
+            guard !isRoutine, seen.insert([line.location, line.result]).inserted else { continue }
+            // In a stall, a handler's last decision is where it has stopped short.
+            let isLast = isStall && seen.count == 1 && !run.requests[request].isTick
+            add([Place(request, index)], isLast && line.isCondition ? .suspect : link)
         }
     }
 
@@ -210,11 +233,9 @@ struct Symptoms {
             for field in trace.fields(holding: variable) {
                 guard let loss = Provenance(run).loss(of: field, in: restart) else { continue }
                 let link: Link =
-                    isOwn && suspicion.variables.contains(variable) ? .loss : .otherLoss
+                    isOwn && suspicion.variables.contains(variable) ? .suspect : .related
                 let ready = Place(restart, .max)
-                let restore = run.last(before: ready, since: restart) { line, _ in
-                    line.operation == .restore
-                }
+                let restore = run.uses(of: .restore, before: ready, since: restart).first
                 let write = run.last(before: ready, since: restart) { line, _ in
                     line.writes.contains(where: field.overlaps)
                 }
@@ -225,11 +246,8 @@ struct Symptoms {
                 // Either the last save came too early, or it was incomplete.
                 let save = loss.save.flatMap { $0 > loss.change ? $0 : nil }
                 let request = (save ?? loss.change).request
-                if let save, link == .loss {
-                    add(
-                        run.distinctLines(before: save, since: request) { line, _ in
-                            line.operation == .stage
-                        }, .staged)
+                if let save, link == .suspect {
+                    add(run.uses(of: .stage, before: save, since: request), link)
                 }
                 let (name, stop) = (save == nil ? "!save" : "!stage", Place(request, .max))
                 add(run.skips(of: name, before: save ?? stop, since: request), link)

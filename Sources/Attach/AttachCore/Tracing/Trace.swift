@@ -30,6 +30,8 @@ package struct Trace {
         /// Tells apart the statements that share a line.
         var statement: String { location + " " + text }
         package var isCondition: Bool { kind == .condition || kind == .branch }
+        /// Whether it is a condition whose other outcome would have left the block.
+        var isPassedGuard: Bool { skips.contains("!leave") }
         /// Whether it only prints, locks or unlocks.
         var isChore: Bool { operation == .print || operation == .lock || operation == .unlock }
     }
@@ -56,12 +58,12 @@ package struct Trace {
     package private(set) var isCut = false
 
     /// Reads as much as is valid.
-    package init(json: [UInt8]) {
+    package init(json: [UInt8], skipsLines: Bool = false) {
         json.withUnsafeBufferPointer { bytes in
             var reader = JSONReader(bytes)
             try? reader.object { reader, key throws(ProtocolError) in
                 switch key {
-                case "lines": lines = try reader.array(Line.init)
+                case "lines" where !skipsLines: lines = try reader.array(Line.init)
                 case "fields": fields = try reader.array(Value.init)
                 case "sent":
                     sent = try reader.array { r throws(ProtocolError) in try r.array(Value.init) }
@@ -86,17 +88,6 @@ package struct Trace {
                 lines[caller].reads.append(
                     Value(name: line.function + "()", text: result, returnedAt: index))
             }
-        }
-    }
-
-    /// Reads only `isCut`.
-    package static func isCut(json: [UInt8]) -> Bool {
-        json.withUnsafeBufferPointer { bytes in
-            var (reader, isCut) = (JSONReader(bytes), false)
-            try? reader.object { reader, key throws(ProtocolError) in
-                if case "cut" = key { isCut = try reader.boolean() } else { try reader.skipValue() }
-            }
-            return isCut
         }
     }
 

@@ -14,6 +14,10 @@ extension Trace {
         var variable: RaftVariable?
 
         package var isChange: Bool { field != nil && old != text }
+        /// What a write has replaced, as a value to follow. A read stays as it is.
+        package var replaced: Value {
+            old.map { Value(name: name, text: $0, old: $0, field: field, local: local) } ?? self
+        }
         var path: String { field ?? local ?? "" }
 
         /// The variable, or the node's outermost field, that it is a part of.

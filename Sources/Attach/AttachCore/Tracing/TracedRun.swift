@@ -166,15 +166,22 @@ package final class TracedRun {
         lines(before: place, since: first, with: key, limit: 1, where: matches).first
     }
 
-    /// The latest run of each of the last few locations that meet a condition.
+    /// The latest run of each of the last few lines that meet a condition. A setter's line counts
+    /// once for each caller.
     func distinctLines(
         before place: Place, since first: Int = 0, with key: Trace.Key? = nil,
         where matches: (Trace.Line, Place) -> Bool
     ) -> [Place] {
         var locations: Set<String> = []
-        return lines(before: place, since: first, with: key, limit: 6) {
-            matches($0, $1) && locations.insert($0.location).inserted
+        return lines(before: place, since: first, with: key, limit: 12) { line, at in
+            guard matches(line, at) else { return false }
+            let caller = line.caller.flatMap { self[Place(at.request, $0)] }
+            return locations.insert(line.location + (caller?.location ?? "")).inserted
         }
+    }
+
+    func uses(of operation: Trace.Operation, before place: Place, since first: Int = 0) -> [Place] {
+        distinctLines(before: place, since: first) { line, _ in line.operation == operation }
     }
 
     /// The conditions whose other branch would have had an effect, as `Trace.Line.skips` names it.
