@@ -551,6 +551,11 @@ def test_an_old_go_is_named_before_anything_is_built(program, folder):
             "crash n2; propose leader; settle; why not",
             "Your code has not advanced commitIndex yet",
         ),
+        (
+            "commit-needs-everyone",
+            "propose leader; run until n3.commit == 1; why",
+            "your code did not advance commitIndex until now",
+        ),
         ("quorum-is-everyone", "crash n2; timeout n1; settle; why not", "not made it leader yet"),
         (
             "quorum-is-everyone",

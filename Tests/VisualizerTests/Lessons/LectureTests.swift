@@ -24,7 +24,7 @@ struct LectureTests {
         lecture.point("an election by itself", most: 3) { lecture in
             lecture.wait(for: "candidate")
             lecture.wait(for: "leads term 1")
-            lecture.expect("voted for it")
+            lecture.expect("won with the votes of")
             lecture.type(" s")
             let step = lecture.model.world.steps
             lecture.type("S")
@@ -103,7 +103,7 @@ struct LectureTests {
             lecture.type(" p\n")
             lecture.expect("to set x to 1")
             for stage in [
-                "it has 1 of 3", "it is in flight to 4 nodes", "of 3 required acknowledgments",
+                "it has 1 of 3", "is in flight to 4 nodes", "of 3 required acknowledgments",
                 "commits entry \(rules == .paper ? 1 : 2)", "put x 1: OK",
             ] {
                 lecture.type("s")

@@ -31,7 +31,7 @@ struct NodeKnowledgeTests {
         var model = modelAfter(Self.led + Self.unaware + "propose n2 put y 2")
         #expect(
             headline(model) == "Entries 3 and 4 are not committed yet / "
-                + "n2 has yet to learn that the earlier entry 2 is committed")
+                + "the earlier entry 2 is committed, but n2 does not know even that")
         model.perform("run until n2.commit == 4")
         #expect(!headline(model).contains("entries 2"))
         let quiet = modelAfter(

@@ -77,6 +77,12 @@ struct CauseCheckTests {
         #expect(model.history.branches.count == 1)
     }
 
+    @Test("a cut is not the cause of a loss if the receiver was down before it")
+    func cutAfterCrash() throws {
+        let model = try chain("crash n3; run 60ms; isolate n3; run 60ms", from: "the link is cut")
+        #expect(page(model).contains("n3 crashes") && !page(model).contains("isolated"))
+    }
+
     @Test("of two faults that are each enough, neither is the cause")
     func twoFaults() throws {
         var model = try chain("isolate n1; run 60ms; crash n1; run 400ms", from: "wins a")

@@ -77,7 +77,7 @@ package struct HeadlineFormatter: Localizing {
             return headline(news, [("lag", lag.map(clause) ?? say("headline.lag.nobodyLeads"))])
         case .held(let from, let to): return headline(.held, [("from", from), ("to", to)])
         case .victory(let news, let voters):
-            return headline(news, [("grants", l10n.names(voters))])
+            return headline(news, count: voters.count, [("grants", l10n.names(voters))])
         case .campaign(let campaign): return headline(campaign)
         case .contest(let rivals): return headline(among: rivals)
         case .commit(let leader, let range, let holders):
@@ -172,12 +172,14 @@ package struct HeadlineFormatter: Localizing {
     }
 
     /// If two values share a name, the first wins, so `values` can override an event's operands.
-    private func headline(_ news: HeadlineEvent, _ values: [MessageArguments.Element] = [])
+    private func headline(
+        _ news: HeadlineEvent, count: Int? = nil, _ values: [MessageArguments.Element] = []
+    )
         -> Headline
     {
         let descriptor = news.event.kind.descriptor
         return headline(
-            news.topic, count: descriptor.count,
+            news.topic, count: count ?? descriptor.count,
             values + overrides(news.event) + [("node", news.event.node)]
                 + EventNarrator(l10n).values(of: descriptor.operands, count: descriptor.count))
     }

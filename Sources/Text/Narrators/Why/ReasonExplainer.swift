@@ -117,6 +117,10 @@ package struct ReasonExplainer: Localizing {
                 return true
             }
             let isUp = world(after: end).state(of: to).isUp
+            // If the receiver was down before the link was cut, the cut has changed nothing.
+            if !isUp, let crash = stop(of: to, upTo: end), crash.number < cut.number {
+                return Reason(sentence: say("why.reason.downBefore", ["node": to]), event: crash)
+            }
             guard partition != nil || !isUp else { return nil }
             let sentence =
                 isUp
@@ -138,6 +142,9 @@ package struct ReasonExplainer: Localizing {
             return next <= compacted ? reason(why: peer, needs: compacted, at: event) : nil
         case .network(.sent(_, .snapshot, let peer)) where history.world.source.isAttached:
             return log(at: event).flatMap { reason(why: peer, needs: $0.base.index, at: event) }
+        case .fact(.leader(.commitAdvanced(_, let entry, let term, _)))
+        where entry.term == term && history.world.source.isAttached:
+            return delay(ofCommitting: entry.index, at: event)
         case .fact(.follower(.conflictTruncated(let leader, let entry, _, _))):
             return reason(why: leader, lacks: entry, at: event)
         case .fact(.follower(.appendAccepted(_, let last, 1..., _, _))):
@@ -153,6 +160,22 @@ package struct ReasonExplainer: Localizing {
             }
         default: return nil
         }
+    }
+
+    /// Points out that the user's code commits an entry later than a majority has acknowledged it.
+    private func delay(ofCommitting index: LogIndex, at commit: Event) -> Reason? {
+        let isAcknowledged = { (world: Simulation) -> Bool in
+            world.acknowledgers(of: index, at: commit.node).map { world.quorum.isReached(by: $0) }
+                == true
+        }
+        let end = move(of: commit)
+        guard isAcknowledged(world(after: end - 1)),
+            let first = history.lastMove(
+                of: history.current, before: end, where: { world, _ in isAcknowledged(world) }),
+            let reply = history.lastEvent(upTo: first, where: { $0.kind.isFact })?.event
+        else { return nil }
+        let sentence = say("why.reason.lateCommit", ["index": index, "step": reply.step])
+        return Reason(sentence: sentence, event: reply)
     }
 
     /// What keeps a node's entry from a majority; nil if only time is missing.
