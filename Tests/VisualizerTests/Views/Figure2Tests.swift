@@ -35,7 +35,7 @@ struct Figure2Tests {
         for (key, expected) in [
             ("1", ["nextIndex[] 2 (all); matchIndex[] 1 (all)"]),
             ("2", ["currentTerm 1, votedFor n1", "n1 has nextIndex[n2] 2", "saved to disk"]),
-            ("3", ["kept, because"]),
+            ("3", ["but also on its disk"]),
         ] {
             press(key, on: &model)
             #expect(missing(Self.variables + expected, in: model) == [])
