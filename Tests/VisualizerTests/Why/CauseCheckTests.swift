@@ -12,8 +12,10 @@ struct CauseCheckTests {
     private static let writes = (1...6).map { "propose n1 put a \($0); " }.joined()
 
     /// Selects the last row with this text, and follows its chain until the check begins.
-    private func chain(_ script: String, from text: String) throws -> Model {
-        var model = modelAfter(WhyAnswerTests.lines(Self.start + script))
+    private func chain(_ script: String, from text: String, start: String = Self.start) throws
+        -> Model
+    {
+        var model = modelAfter(WhyAnswerTests.lines(start + script))
         model.scanWholeBranch()
         let row = model.story.rows.lastIndex { model.headline(of: $0).contains(text) }
         model.followChain(from: try #require(row))
@@ -81,6 +83,26 @@ struct CauseCheckTests {
     func cutAfterCrash() throws {
         let model = try chain("crash n3; run 60ms; isolate n3; run 60ms", from: "the link is cut")
         #expect(page(model).contains("n3 crashes") && !page(model).contains("isolated"))
+    }
+
+    @Test("an earlier leader's no-op is not the same entry")
+    func otherNoOp() throws {
+        var model = try chain(
+            "propose leader put x 1; propose leader put x 2; run 400ms; isolate leader; run 100ms; "
+                + "propose leader put x 3; run 100ms; campaign n1; run 35ms", from: "n1 commits",
+            start: "cluster nodes=3 seed=658 rules=tinykv gc-limit=4; run until leader; run 60ms; ")
+        model.finishCheck()
+        #expect(!page(model).contains("still happens"))
+    }
+
+    @Test("a fault outside the chain is no cause if any node times out without it")
+    func otherTimeout() throws {
+        var model = try chain(
+            "cut n2 -> n3; run 40ms; crash n1; run 5ms; crash leader; run 400ms; heal; run 40ms; "
+                + "partition n1 n3 | n2; run 210ms", from: "n2 times out",
+            start: "cluster nodes=3 seed=168 rules=paper; run until leader; run 60ms; ")
+        model.finishCheck()
+        #expect(page(model).contains("No single action"))
     }
 
     @Test("of two faults that are each enough, neither is the cause")

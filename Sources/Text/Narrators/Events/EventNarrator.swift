@@ -26,6 +26,10 @@ package struct EventNarrator: Localizing {
         case .violated(let violation):
             return ViolationNarrator(l10n, violation: violation).summary()
         case .observed(let news): return ObservedNarrator(l10n).sentence(news, at: node)
+        case .order(.restarted(let term, node)):
+            return say(
+                "event.restartedWithVote",
+                ["node": node, "term": term, "vote": l10n.name(node, by: node)])
         case .termLost(let term, let tally): return splitVote(tally, in: term)
         case .loop(.persisted(let entries, let last, let term, let vote)):
             return persisted(node, entries, last, term, vote)

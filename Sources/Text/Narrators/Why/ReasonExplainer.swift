@@ -390,10 +390,15 @@ package struct ReasonExplainer: Localizing {
 
     /// The start of the election whose term a node has adopted since a step, if nobody won it.
     private func disruption(of node: NodeID, since step: Int, upTo end: Int) -> Event? {
-        let raise = history.lastEvent(upTo: end) {
-            $0.step < step || $0.node == node && $0.raisesTerm
-        }?.event
-        guard let raise, raise.step >= step, let term = raise.roleChange?.term else { return nil }
+        // The first higher term has deposed the leader. Later ones changed nothing.
+        var raise: Event?
+        _ = history.lastEvent(upTo: end) {
+            if $0.step >= step, $0.node == node, $0.raisesTerm, $0.number < raise?.number ?? .max {
+                raise = $0
+            }
+            return $0.step < step
+        }
+        guard let term = raise?.roleChange?.term else { return nil }
         let last = history.lastEvent(upTo: end) {
             $0.roleChange.map { $0.term == term && [.candidate, .leader].contains($0.to) } == true
         }

@@ -81,7 +81,7 @@ struct WhyEffect: Sendable {
         guard new.kind == signature.kind else { return false }
         if new.isElection, followsTimeout {
             // An election on the other side of a partition is another election.
-            guard world.node(event.node) != nil else { return true }
+            guard !loosely, world.node(event.node) != nil else { return true }
             return !world.network[other.node, event.node].isCut
                 && !new.others.contains { otherSide.contains($0) && !signature.others.contains($0) }
         }
@@ -91,7 +91,9 @@ struct WhyEffect: Sendable {
         guard let command, world.command(at: entries.upperBound, on: other.node) != nil else {
             return entries.upperBound >= wanted.upperBound
         }
-        return entries.contains { world.command(at: $0, on: other.node) == command }
+        // All no-ops look alike, and that of an earlier leader is another entry.
+        let first = command.isEmpty && !loosely ? wanted.upperBound : 0
+        return entries.contains { $0 >= first && world.command(at: $0, on: other.node) == command }
     }
 
     private static func signature(of event: Event) -> Signature {
