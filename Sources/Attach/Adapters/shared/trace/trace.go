@@ -100,7 +100,7 @@ var (
 	latest   map[string]*line // by goroutine
 	running  *Call
 	cutLines int
-	probe    = regexp.MustCompile(`zzRawNode\.(status|progress|termInMemory|lastIndex)\(`)
+	probe    = regexp.MustCompile(`(zzRawNode\.(status|progress|termInMemory|lastIndex)|ZZStatus)\(`)
 	stack    = make([]byte, 16<<10)
 )
 
