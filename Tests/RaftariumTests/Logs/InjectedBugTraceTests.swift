@@ -104,6 +104,12 @@ struct InjectedBugTraceTests {
         }
     }
 
+    @Test("a node that is added later is in the trace")
+    func addedNode() throws {
+        let report = try TracedRun.report(on: Self.text(of: "new-server", with: nil))
+        #expect(report.verdict == RunReport.Verdict.none)
+    }
+
     private static func text(of run: String, with bug: RaftCore.Bug?) throws -> String {
         if run.hasPrefix("seed"), let seed = UInt64(run.dropFirst(4)) {
             return FuzzCase(seed: seed, bugs: bug.map { [$0] } ?? []).run().script

@@ -14,10 +14,10 @@ package struct TraceWriter {
     private var current: [Simulation]
     var world: Simulation { _read { yield current[0] } }
     /// The last state that was logged for each node.
-    private var states: [String]
+    private var states: [String] = []
     /// The states that each node is writing to its disk, oldest first; nil if the state had already
     /// moved on beyond that write.
-    private var unwritten: [[String?]]
+    private var unwritten: [[String?]] = []
     /// The trace text of each message in flight, by message number.
     private var messages: [Int: String] = [:]
     /// The duplicate messages that the network made in the current step.
@@ -34,7 +34,7 @@ package struct TraceWriter {
         let to: NodeID
     }
     /// The number of the latest peer seen at each node.
-    private var peers: [Int]
+    private var peers: [Int] = []
     private var voters: NodeSet
     /// The number of the newest configuration that any node has adopted.
     private var newest = 0
@@ -65,9 +65,16 @@ package struct TraceWriter {
         let configuration = history.world.setup.configuration
         voters = configuration.voters
         members = configuration.voters.union(configuration.learners)
-        states = Array(repeating: "", count: history.world.nodes.count)
-        unwritten = Array(repeating: [], count: states.count)
-        peers = Array(repeating: RegionLocalState.firstPeer, count: states.count)
+        addNewNodes()
+    }
+
+    /// Makes room for the nodes that have been added to the cluster.
+    private mutating func addNewNodes() {
+        while states.count < world.nodes.count {
+            states.append("")
+            unwritten.append([])
+            peers.append(RegionLocalState.firstPeer)
+        }
     }
 
     private mutating func write(_ line: (String) -> Void) {
@@ -86,6 +93,7 @@ package struct TraceWriter {
     }
 
     private mutating func writeStep(_ line: (String) -> Void) {
+        addNewNodes()
         var events: [Event] = []
         var nodes: NodeSet = []
         for index in history.lastMove {
