@@ -57,6 +57,12 @@ struct ComparisonClaimTests {
             }
     }
 
+    @Test("tidy takes a partition with an empty side", arguments: ["leader | n1", "leader"])
+    func emptySide(sides: String) throws {
+        let script = "raftarium 1\ncluster nodes=3\npartition \(sides)\nrun 300ms"
+        #expect(try Walkthrough(script: script).tidied() != nil)
+    }
+
     @Test(
         "each claim holds in an independent replay, and tidy takes the recording",
         arguments: RuleSet.allCases,

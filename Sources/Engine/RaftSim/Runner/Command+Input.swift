@@ -163,7 +163,10 @@ extension Command {
     private init(_ input: LinkInput) {
         self =
             switch input {
-            case .partition(let sides): .partition(sides.map { NodeSetReference($0) })
+            // A side such as `leader` may have been empty, and no words name an empty set.
+            case .partition(let sides) where sides.allSatisfy({ $0.isEmpty }): .heal(nil)
+            case .partition(let sides):
+                .partition(sides.filter { !$0.isEmpty }.map { NodeSetReference($0) })
             case .cut(let link): .cut(LinkReference(link))
             case .heal(let link): .heal(LinkReference(link))
             case .healAll: .heal(nil)
