@@ -35,7 +35,7 @@ struct DepartureTests {
     func paper() throws {
         #expect(try notes("paper", Self.denied) == [])
         let notes = try notes("paper", "campaign n1;run 50ms;change n1 r3;run 100ms")
-        #expect(!notes.isEmpty && notes.allSatisfy { $0.hasPrefix("rules=paper stops short") })
+        #expect(!notes.isEmpty && notes.allSatisfy { $0.hasPrefix("rules=paper differs") })
     }
 
     @Test(

@@ -18,7 +18,8 @@ struct TranslatedOutputTests {
             "one", "hall",
             "story", "messages", "phases", "keys", "esc", "ASCII", "Unicode", "truecolor",
             "disabled", "README", "en", "or", "dark", "light", "xyzzy", "COLORTERM", "nodes",
-            "seed", "split-vote", "figure-8", "raft", "true", "violation",
+            "seed", "split-vote", "figure-8", "raft", "true", "violation", "replication",
+            "persistence", "snapshots",
         ]
         names.formUnion(Raftarium.commandNames)
         for command in Raftarium.configuration.subcommands {

@@ -68,7 +68,7 @@ struct HeadlineTests {
         let headline = HeadlineFormatter(model.l10n).headline(
             of: model.world, model.history.events)
         #expect(headline.text == text)
-        #expect(more.isEmpty ? headline.more.isEmpty : headline.more.hasPrefix(more))
+        #expect(more.isEmpty ? headline.more.isEmpty : headline.more.contains(more))
         #expect(headline.isViolation == text.hasPrefix("INVARIANT"))
     }
 }

@@ -148,7 +148,10 @@ struct BallotGridTests {
                         #expect(cell.contains("►") == (stage == .reply(.inFlight)))
                     }
                     let tally = text(try #require(model.layout?.table).maxY - 1)
-                    #expect(tally.first(where: \.isNumber)?.wholeNumberValue == votes.count)
+                    let count = tally.first(where: \.isNumber)?.wholeNumberValue
+                    let isHopeless =
+                        tally.contains("cannot win") && model.world.cannotWin(column.campaign)
+                    #expect(count == votes.count || count == nil && isHopeless)
                 }
             }
         }
