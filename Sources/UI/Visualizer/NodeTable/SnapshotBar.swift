@@ -28,7 +28,7 @@ struct SnapshotBar {
         guard index > log.compacted else { return nil }
     }
 
-    /// - Returns: the label, if the bar is too short to hold all of it.
+    /// - Returns: the part of the label that the bar is too short to hold.
     func draw(
         on axis: LogAxis, _ y: Int, height: Int, _ l10n: Localizer, on canvas: inout Canvas
     ) -> [String] {
@@ -48,6 +48,7 @@ struct SnapshotBar {
             let text = label.isEmpty ? "" : canvas.fitting([" \(label) ", label], end - x)
             canvas.center(text, x, end, y + line, .messageSnapshot, .bold)
         }
-        return labels[0].hasPrefix(name) && !labels.contains("") ? [] : whole + [name]
+        if labels[0].hasPrefix(name), !labels.contains("") { return [] }
+        return labels.contains(where: counts.contains) ? [name] : whole + [name]
     }
 }
