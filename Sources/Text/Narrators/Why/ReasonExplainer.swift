@@ -30,7 +30,8 @@ package struct ReasonExplainer: Localizing {
         if case .fact(.leader(.commitAdvanced(_, let entry, _, _)))? = effect?.kind {
             return creation(of: entry, before: event)
         }
-        return refusal(event) ?? loss(event) ?? replication(event) ?? silence(before: event)
+        return forgottenVote(event) ?? refusal(event) ?? loss(event) ?? replication(event)
+            ?? silence(before: event)
     }
 
     private var finder: CauseFinder { CauseFinder { history.event(numbered: $0)?.event } }
@@ -86,6 +87,30 @@ package struct ReasonExplainer: Localizing {
             return timeout.flatMap { silence(before: $0.event) }
         default: return nil
         }
+    }
+
+    /// The crash or wipe between two votes of one term, if the second is a violation.
+    private func forgottenVote(_ event: Event) -> Reason? {
+        guard event.kind.isViolation || event.kind.finding != nil,
+            let node = history.lastEvent(upTo: move(of: event), where: { $0.kind.isFact })?.event
+                .node, node != .none
+        else { return nil }
+        let end = move(of: event)
+        let (before, after) = (
+            world(after: end - 1).state(of: node), world(after: end).state(of: node)
+        )
+        guard let term = after.term, let vote = after.vote, vote != .none,
+            before.vote == NodeID.none,
+            let first = history.lastEvent(
+                upTo: end - 1, where: { $0.castsVote(at: node, in: term) }),
+            world(after: first.moves).state(of: node).vote != vote
+        else { return nil }
+        let loss = last(after: first.event, end) { later in
+            guard later.node == node, later.mayLoseState else { return false }
+            return world(after: move(of: later) - 1).state(of: node).vote != NodeID.none
+        }
+        let sentence = say("why.reason.forgotVote", ["node": node, "step": first.event.step])
+        return loss.map { Reason(sentence: sentence, event: $0) }
     }
 
     private func loss(_ event: Event) -> Reason? {
@@ -311,15 +336,13 @@ package struct ReasonExplainer: Localizing {
     }
 
     private func removes(_ entry: Position, _ event: Event) -> Bool {
-        switch event.kind {
-        case .cluster(.added): return true
-        case .cluster(.wiped), .order(.crashed), .observed(.started),
-            .fact(.follower(.conflictTruncated)):
-            let moves = move(of: event)
-            return world(after: moves - 1).has(entry, at: event.node)
-                && !world(after: moves).has(entry, at: event.node)
-        default: return false
-        }
+        if case .cluster(.added) = event.kind { return true }
+        let truncates =
+            if case .fact(.follower(.conflictTruncated)) = event.kind { true } else { false }
+        guard truncates || event.mayLoseState else { return false }
+        let moves = move(of: event)
+        return world(after: moves - 1).has(entry, at: event.node)
+            && !world(after: moves).has(entry, at: event.node)
     }
 
     /// Whether a leader that has the entry fails to get through to the node in this event.
@@ -385,7 +408,7 @@ package struct ReasonExplainer: Localizing {
         }
         return Reason(
             sentence: ([reason.sentence] + retry).joined(separator: " "), event: reason.event,
-            others: unanswered.map(\.event))
+            others: reason.others + unanswered.map(\.event))
     }
 
     /// The start of the election whose term a node has adopted since a step, if nobody won it.
@@ -432,8 +455,10 @@ package struct ReasonExplainer: Localizing {
             ?? last(after: reset, end) { event in flights.contains { $0.number == event.postpones }
             }
             ?? cut(from: leader, to: node, upTo: end)
+        // An action such as `timers align` resets the timer without a message from the leader.
+        let isByAction = if case .order = reset.kind { true } else { false }
         let sentence = say(
-            isKnown ? "why.reason.silence" : "why.reason.unheard",
+            isKnown && !isByAction ? "why.reason.silence" : "why.reason.unheard",
             ["node": node, "leader": leader, "step": reset.step])
         let hasLed =
             self.world(after: move(of: reset)).leader == leader
@@ -446,7 +471,7 @@ package struct ReasonExplainer: Localizing {
             return Reason(sentence: sentence + " " + more)
         }
         return found != nil || isKnown && reset.cause > 0
-            ? Reason(sentence: sentence, event: found) : nil
+            ? Reason(sentence: sentence, event: found, others: isByAction ? [reset] : []) : nil
     }
 
     /// The event that last reset a timer, or one numbered 0, and the leader that the node followed.
@@ -591,6 +616,13 @@ extension Event {
     }
 
     fileprivate var raisesTerm: Bool { roleChange.map { $0.term > $0.oldTerm } == true }
+
+    fileprivate var mayLoseState: Bool {
+        switch kind {
+        case .cluster(.wiped), .order(.crashed), .observed(.started): true
+        default: false
+        }
+    }
 
     /// Whether the node crashes, freezes or steps down.
     fileprivate var stops: Bool {

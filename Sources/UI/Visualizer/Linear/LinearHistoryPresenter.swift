@@ -89,7 +89,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
                 format.line(
                     .next,
                     model.backend.endOfForecast(in: model.world, model.l10n)
-                        ?? say("linear.nothingButTimersAnd"))
+                        ?? say("linear.nothingButTimersAnd", ["time": l10n.time(forecast.horizon)]))
             ]
         }
         return forecast.rows.map { row in

@@ -163,9 +163,8 @@ extension Model {
         {
             select(row: row)
             picture = player
-            picture?.travel(
-                to: Place(branch: history.current, moves: moves(ofRow: row).upperBound), clock: nil,
-                l10n)
+            picture?.goBack(toMove: moves(ofRow: row).upperBound, l10n)
+            picture?.updateRows(l10n)
         } else {
             // The story may no longer have a row for the cause.
             show(cause, subject ?? l10n.say("why.itsCause"))

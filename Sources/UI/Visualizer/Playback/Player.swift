@@ -417,6 +417,9 @@ struct Player: Sendable {
     /// Makes forward steps end at these places along a path that a search found.
     mutating func addSearchStops(_ stops: [Place]) { searchStops += stops }
 
+    /// Whether the cursor is after a step of a path that a search found, which has its own caption.
+    var isAtSearchStop: Bool { searchStops.contains(history.place) }
+
     /// Takes one step along a path that a search found, even if little changes on screen.
     /// - Returns: false if the current position is not on such a path.
     private mutating func stepAlongSearchPath(_ l10n: Localizer) -> Bool {
@@ -516,7 +519,7 @@ struct Player: Sendable {
 
     /// Goes back to a move. On the way it notes what the last row there changed, so that this takes
     /// no longer than just going back.
-    private mutating func goBack(toMove target: Int, _ l10n: Localizer) {
+    mutating func goBack(toMove target: Int, _ l10n: Localizer) {
         updateRows(l10n)
         let before = moveBeforeRow(at: target)
         playback.changes = nil

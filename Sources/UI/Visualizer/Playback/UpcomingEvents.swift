@@ -8,6 +8,8 @@ package struct UpcomingEvents: Sendable {
     let rows: [EventRow]
     /// The rows at every level of detail.
     let allRows: Window<EventRow>
+    /// The time of the last event that was looked at.
+    let horizon: VirtualTime
     /// The simulated future, which the next forecast can reuse.
     let outlook: Outlook
     private let detail: Detail
@@ -40,15 +42,16 @@ package struct UpcomingEvents: Sendable {
         var finished = first
         var shown = 0
         var outlook = Outlook(history, after: old)
+        let journal = history.journal
         outlook.look(limit: UpcomingEvents.moveLimit) { move in
             for event in move { events.append(event) }
-            story.follow(events, journal: history.journal, version: 1)
+            story.follow(events, journal: journal, version: 1)
             // A fact of a later move may still raise the last row to this level.
             while finished < story.rows.endIndex - 1 {
                 if story.rows[finished].level <= detail { shown += 1 }
                 finished += 1
             }
-            let isLastShown = story.rows[first...].last.map { $0.level <= detail } ?? false
+            let isLastShown = finished < story.rows.endIndex && story.rows[finished].level <= detail
             return shown + (isLastShown ? 1 : 0) <= count
         }
         self.outlook = outlook
@@ -56,7 +59,8 @@ package struct UpcomingEvents: Sendable {
         future.forget(before: first)
         events.forget(before: 0)
         (self.events, allRows) = (events, future)
-        rows = Array(future.filter { $0.level <= detail }.prefix(count))
+        horizon = events.last?.time ?? history.world.now
+        rows = future.indices.filter { future[$0].level <= detail }.prefix(count).map { future[$0] }
     }
 
     /// Whether the forecast is still valid for this moment, level of detail and row count.

@@ -179,8 +179,13 @@ struct HistoryView: View {
         l10n.brevity = 1
         if forecast.rows.isEmpty {
             let text =
-                model.backend.endOfForecast(in: model.world, model.l10n)
-                ?? model.l10n.say("screen.nothingButTimersAnd")
+                if case .violated = model.world.verdict {
+                    l10n.say("screen.stoppedByViolation", ["key": l10n.key(.overrule)])
+                } else {
+                    model.backend.endOfForecast(in: model.world, model.l10n)
+                        ?? l10n.say(
+                            "screen.nothingButTimersAnd", ["time": l10n.time(forecast.horizon)])
+                }
             buffer.put(
                 "  \(text)", at: body.origin,
                 style: .eventFuture, modifiers: .italic, maxWidth: body.width)
