@@ -82,7 +82,7 @@ struct ArticleTests {
         #expect(last.contains("n3</th>\n   <td class=\"solid term-1\">leader"))
         #expect(last.contains("network partition"))
         let written = "cluster nodes=3 seed=30\nrun 1s\npropose n3 put x 1\nrun 1s\nsay \"a\""
-        #expect(try self.article(written)?.contains("\"solid term-1\">t1 x=1</i>") == true)
+        #expect(try self.article(written)?.contains("\"solid term-1\">2: t1 x=1</i>") == true)
     }
 
     @Test("a cell has its term's color, is pale until committed, and is marked if it conflicts")
@@ -221,5 +221,17 @@ struct ArticleTests {
         let family = MessageCatalog.english.keys.map(\.key).filter { $0.hasPrefix("page.") }
             .map { String($0.dropFirst("page.".count)) }
         #expect(used.subtracting(parts).union(inTables).union(throughNames) == Set(family))
+    }
+
+    @Test("a table accounts for the entries that it leaves out")
+    func longLogs() throws {
+        let writes = String(repeating: "propose n3 put x 1\n", count: 11)
+        let html = try #require(
+            try article(
+                "cluster nodes=3 seed=30\nrun 1s\n\(writes)run 1s\ncompact n3 3\nrun 9ms\nsay \"a\""
+            ))
+        for text in ["compacted through 3", "1 more entry", "4 more entries", ">5: t1 x=1"] {
+            #expect(html.contains(text))
+        }
     }
 }

@@ -296,6 +296,40 @@ struct WhatIfTests {
         press("www", on: &model)
         #expect(model.selectedEntry.map(model.text)?.hasPrefix("partition") == true)
     }
+
+    @Test("equal entries are not listed as different after a changed one is compacted")
+    func compactedDifference() throws {
+        var model = recorded(
+            "campaign n1\nrun 50ms\npropose n1 put x 1\npropose n1 put y 1\nrun 99ms\ncompact n1 2")
+        try change("propose", to: "propose n1 put x 2", in: &model)
+        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.commands))
+        let lines = ComparisonFormatter(model.l10n).details(sides).joined()
+        #expect(lines.contains("n2, logs differ after 1") && !lines.contains("n1, logs differ"))
+    }
+
+    @Test(
+        "compaction is part of the outcome",
+        arguments: [
+            ("n1", "But n3 needs a snapshot only on main"),
+            ("n2", "n2's log starts at index 1 instead of 4"),
+        ])
+    func compaction(node: String, text: String) throws {
+        var model = recorded(
+            "campaign n1\nrun 50ms\ncrash n3\npropose n1 put x 1\npropose n1 put y 1\nrun 99ms\n"
+                + "compact \(node) 3\nrun 50ms\nrestart n3\nrun 200ms")
+        try change("compact", to: nil, in: &model)
+        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.commands))
+        #expect(OutcomeFormatter(sides, model.l10n).sentences.joined().contains(text))
+    }
+
+    @Test("an unfinished recording stays on its branch after an inherited caption is edited")
+    func inheritedCaption() throws {
+        var model = recorded("run 300ms\nsay Typo")
+        press("2xu1x", on: &model)
+        try change("Typo", to: "Fixed", in: &model)
+        let read = try Walkthrough(Session(script: model.takeRecord().joined(separator: "\n")))
+        #expect(read.runner.history?.branch.name == "take-2")
+    }
 }
 
 extension Model {

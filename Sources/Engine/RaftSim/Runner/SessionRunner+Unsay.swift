@@ -66,6 +66,8 @@ extension SessionRunner {
             narration.insert(line, at: index)
             recordNarration(new, at: item.place)
         }
+        // The line may belong to an ancestor, and a recording is read up to its last branch.
+        if item.place.branch != history?.current { recordCurrentBranch() }
         for case .mark(let name)? in [item.narration, new] { forgetMark(name) }
     }
 

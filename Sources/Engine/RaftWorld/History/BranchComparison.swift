@@ -47,7 +47,7 @@ public struct BranchComparison: Hashable, Sendable {
         case role, term, vote, commit, applied
         /// The last entry of the log.
         case last
-        /// The logs match up to this index and then conflict; neither is a prefix of the other.
+        /// The entries that neither log has compacted match up to this index, and then conflict.
         case logsPart(after: LogIndex)
         case value(key: String)
     }
@@ -132,6 +132,10 @@ public struct BranchComparison: Hashable, Sendable {
         let end = min(one.lastIndex, other.lastIndex)
         let base = max(one.base.index, other.base.index)
         guard end > base, one.digest(at: end) != other.digest(at: end) else { return nil }
+        guard one.digest(at: base) == other.digest(at: base) else {
+            // Compacted entries differ, and so do all later digests.
+            return (base..<end).first { entry($0 + 1, of: one) != entry($0 + 1, of: other) }
+        }
         // Binary search works because the digest at an index covers everything before it.
         return (base + 1..<end).partitioningIndex { one.digest(at: $0) != other.digest(at: $0) } - 1
     }

@@ -82,7 +82,7 @@ struct PageArticle {
             PageState.snapshotProgress(in: world, l10n)
         ) { $1 }
         let hasCommands = world.nodes.contains { node in
-            newest(of: node).contains { !$0.isNoOp }
+            newest(of: node).contains { !$0.isNoOp } || NodeState(node).log?.base.index ?? 0 > 0
         }
         // Compared tables keep their rows in the same order.
         let groups = comparison == nil ? cluster.groups : [NodeSet(first: world.nodes.count)]
@@ -140,12 +140,18 @@ struct PageArticle {
                 return table.element("td", words: facts.value(of: .vote).text(l10n))
             }
             table.element("td") { table in
+                for range in omissions(from: NodeState(node).log ?? EntryLog()) {
+                    table.element("i", words: range)
+                }
                 for entry in newest(of: node) {
                     let isCommitted = entry.index <= facts.status.commit ?? 0
                     let isInConflict = entry.index >= cluster.conflict(at: id) ?? .max
                     let cell = l10n.say(
                         "page.cell",
-                        ["term": entry.term, "command": CommandFormatter(l10n).cell(entry)])
+                        [
+                            "index": entry.index, "term": entry.term,
+                            "command": CommandFormatter(l10n).cell(entry),
+                        ])
                     let style =
                         "\(isCommitted ? "solid" : "pale") \(HTMLPage.termClass(entry.term))"
                     table.element("i", ["class": style], words: cell)
@@ -159,6 +165,15 @@ struct PageArticle {
         let log = NodeState(node).log ?? EntryLog()
         let first = max(log.firstIndex, log.lastIndex - PageArticle.maxEntries + 1)
         return log.entries(from: first)
+    }
+
+    /// Accounts for the entries before the newest ones.
+    private func omissions(from log: EntryLog) -> [String] {
+        let hidden = log.lastIndex - log.base.index - PageArticle.maxEntries
+        return
+            (log.base.index > 0
+            ? [l10n.say("page.compactedThrough", ["index": log.base.index])] : [])
+            + (hidden > 0 ? [l10n.say("page.moreEntries", count: hidden)] : [])
     }
 }
 
@@ -189,6 +204,7 @@ struct PageComparison {
     static func isSame(_ id: NodeID, on sides: [Side]) -> Bool {
         let nodes = sides.compactMap { $0.world.node(id) }
         return nodes.count == 2 && BranchComparison.differences(nodes[0], nodes[1]).isEmpty
+            && NodeState(nodes[0]).log?.base == NodeState(nodes[1]).log?.base
     }
 
     /// Writes both runs on one time axis, as a grid of 100 columns.

@@ -83,7 +83,8 @@ struct NodeLogNote {
         if !cut.isEmpty {
             return l10n.forms("rows.nothingTo", ["node": l10n.list(cut)])
         }
-        if peer.disk.raft.durable.entries.base.index < peer.raft.log.entries.base.index {
+        let (stored, compacted) = (peer.disk.raft.durable.entries, peer.raft.log.entries.base)
+        if stored.base.index < compacted.index, stored.matches(compacted) {
             return l10n.forms("grid.stillOnDisk")
         }
         if node.clockRate != Node.trueClock {

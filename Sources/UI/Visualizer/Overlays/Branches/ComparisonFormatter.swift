@@ -9,13 +9,21 @@ package struct ComparisonFormatter: Localizing {
 
     /// Each difference with both values.
     func details(_ sides: ComparisonViewModel) -> [String] {
-        let lines = sides.differences.map {
+        func line(_ node: NodeID, _ subject: String, _ first: String, _ second: String) -> String {
             say(
                 "comparison.detail",
                 [
-                    "node": $0.node, "subject": subject($0.subject), "one": sides.one.name,
-                    "first": value($0.one), "other": sides.other.name, "second": value($0.other),
+                    "node": node, "subject": subject, "one": sides.one.name, "first": first,
+                    "other": sides.other.name, "second": second,
                 ])
+        }
+        var lines = sides.differences.map {
+            line($0.node, subject($0.subject), value($0.one), value($0.other))
+        }
+        for (node, one, other) in ComparisonViewModel.compactions(
+            sides.one.world, sides.other.world)
+        {
+            lines.append(line(node, say("comparison.firstIndex"), "\(one + 1)", "\(other + 1)"))
         }
         return lines.isEmpty ? [say("comparison.everyNodeIsIn")] : lines
     }

@@ -90,6 +90,20 @@ package struct ComparisonViewModel: Hashable, Sendable {
         zip(one.nodes, other.nodes).flatMap { BranchComparison.differences($0, $1) }
     }
 
+    /// The nodes whose logs are compacted to different indexes, with the largest difference first.
+    package static func compactions(_ one: Simulation, _ other: Simulation) -> [(
+        node: NodeID, one: LogIndex, other: LogIndex
+    )] {
+        zip(one.states, other.states).compactMap {
+            left, right -> (node: NodeID, one: LogIndex, other: LogIndex)? in
+            guard let first = left.log?.base.index, let second = right.log?.base.index else {
+                return nil
+            }
+            return first == second ? nil : (left.id, first, second)
+        }
+        .sorted { abs($0.one - $0.other) > abs($1.one - $1.other) }
+    }
+
     // MARK: Stepping
 
     /// Goes to the next story-level event on either branch. At the outcome, this extends both.

@@ -206,11 +206,19 @@ package struct OutcomeFormatter: Localizing {
             return say(
                 "comparison.onlyHas", ["name": run.name, "node": NodeID(run.end.nodes.count)])
         }
+        let receivers: [NodeSet] = sides.runs.map(\.summary.snapshotReceivers)
+        for side in [0, 1] {
+            guard let node = receivers[side].first(where: { !receivers[1 - side].contains($0) })
+            else { continue }
+            return say("comparison.butSnapshot", ["node": node, "name": sides.runs[side].name])
+        }
         let all = ComparisonViewModel.differences(sides.one.end, sides.other.end)
         let value = all.first {
             if case .value = $0.subject { $0.node == claims.one.leader } else { false }
         }
-        guard let found = value ?? all.first(where: { $0.subject != .vote }) else { return nil }
+        guard let found = value ?? all.first(where: { $0.subject != .vote }) else {
+            return compaction
+        }
         let format = ComparisonFormatter(l10n)
         let (first, second) = (format.value(found.one), format.value(found.other))
         return switch found.subject {
@@ -224,6 +232,14 @@ package struct OutcomeFormatter: Localizing {
                     "node": found.node, "subject": format.subject(found.subject), "first": first,
                     "second": second,
                 ])
+        }
+    }
+
+    private var compaction: String? {
+        ComparisonViewModel.compactions(sides.one.end, sides.other.end).first.map {
+            say(
+                "comparison.butCompacted",
+                ["node": $0.node, "first": $0.one + 1, "second": $0.other + 1])
         }
     }
 

@@ -38,6 +38,8 @@ struct RunSummary: Sendable {
 
     private(set) var decisions: [Made] = []
     private(set) var writes: [Write] = []
+    /// The nodes that install a snapshot after the fork.
+    private(set) var snapshotReceivers = NodeSet()
     private(set) var actions: [(action: PastAction, time: VirtualTime)] = []
     /// The main story-level event of each move that has one.
     private(set) var story: [History.FoundEvent] = []
@@ -137,6 +139,9 @@ struct RunSummary: Sendable {
         case .fact(.leader(.proposalAppended)), .fact(.follower(.appendAccepted)),
             .fact(.membership), .observed(.logGrew), .observed(.logReplaced):
             noteLog(of: history.world.state(of: event.node), at: event.time)
+            return []
+        case .fact(.snapshot(.snapshotRestored)) where moves > fork:
+            snapshotReceivers.insert(event.node)
             return []
         case .violated: return [.violates]
         case .observed(.misstep(let finding)): return finding.isDoubtful ? [] : [.violates]
