@@ -115,4 +115,11 @@ struct ImprovisingTests {
             #expect(text.contains(words))
         }
     }
+
+    @Test("the title of W names the term if another entry is committed at that index")
+    func rivalEntry() {
+        var model = led("isolate n1\npropose n1 put x 1\nrun 600ms")
+        press("1W", on: &model)
+        #expect(screen(of: model).text.contains("Why entry 2 from term 1 is not committed"))
+    }
 }

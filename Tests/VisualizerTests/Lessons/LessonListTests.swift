@@ -154,4 +154,29 @@ struct LessonListTests {
         #expect(app.model.world.digest == before && !app.model.isInLesson)
         #expect(app.answer("lessons nothing").last?.hasPrefix("Error") == true)
     }
+
+    @Test("the next page key returns to the lesson from a path that a search found")
+    func searchInLesson() {
+        var model = cluster()
+        model.open(Self.lessons[0].lessons[0])
+        for _ in 0..<2 { model.trigger(.nextStop) }
+        let page = model.history.place
+        model.perform("can n2.term > 1")
+        while model.isSearching { model.advanceSearch() }
+        press("s", on: &model)
+        #expect(
+            model.history.branch.name == "can-1" && screen(of: model).text.contains("Step 1 of"))
+        model.handle(.pageDown)
+        #expect(model.history.place == page && model.isOnScript)
+    }
+
+    @Test("esc does not go back to the first lesson of a lecture")
+    func lecture() {
+        var model = cluster()
+        model.open(Self.lessons[0].lessons[0])
+        model.lessonState.suspended = []
+        for _ in 0..<40 where model.lessonState.lessonName == "a-crash" { model.trigger(.nextStop) }
+        press("⎋⎋", on: &model)
+        #expect(model.lessonState.lessonName == "a-vote")
+    }
 }

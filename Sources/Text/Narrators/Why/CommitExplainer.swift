@@ -12,7 +12,7 @@ package struct CommitExplainer: Localizing {
         _ index: LogIndex, on id: NodeID? = nil, in world: Simulation
     ) -> TextPage {
         let claims = CommitClaim.whyNot(index, on: id, in: world)
-        var page = TextPage(title: say("why.whyIsNotCommitted2", ["index": index]), lines: [])
+        var page = TextPage(title: title(index, on: id, in: world), lines: [])
         for claim in claims {
             switch claim {
             case .needsOwnEntry, .needsMajority, .voter:
@@ -25,6 +25,18 @@ package struct CommitExplainer: Localizing {
                 [""] + ElectionExplainer(l10n).whyNoLeader(in: world).lines
         }
         return page
+    }
+
+    /// Says that nobody has committed the index only if that is so.
+    private func title(_ index: LogIndex, on id: NodeID?, in world: Simulation) -> String {
+        if index > world.lastCommitted.index {
+            return say("why.whyIsNotCommitted2", ["index": index])
+        }
+        let term = (id ?? world.leader).flatMap { world.state(of: $0).log?.term(at: index) }
+        guard let term, !world.fate(of: Position(index: index, term: term)).isCommitted else {
+            return say("why.aboutEntry", ["index": index])
+        }
+        return say("why.whyRivalIsNotCommitted", ["index": index, "term": term])
     }
 
     package func line(_ claim: CommitClaim) -> String {

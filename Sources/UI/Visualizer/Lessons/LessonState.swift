@@ -28,6 +28,8 @@ package struct LessonState: Sendable {
     var suspended: [Model] = []
     /// How many lessons were opened over this cluster.
     var lessonsOpened = 0
+    /// Whether the user has paged here from the lesson that the program started with.
+    var continuesLecture = false
 
     /// Prepares a script that has just been run for presenting.
     mutating func load(_ walkthrough: Walkthrough, ranTo history: History) {

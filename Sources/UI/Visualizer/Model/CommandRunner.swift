@@ -69,6 +69,9 @@ package struct CommandRunner: Sendable {
         guard let line else { return nil }
         if case .cluster(let plan) = line.command { return .newCluster(plan) }
         let (outcome, errors) = (session.run(line), ErrorFormatter(l10n))
+        if case .invariantBroken(let violation)? = outcome.failure {
+            return .failed(message: ViolationNarrator(l10n, violation: violation).summary())
+        }
         if let failure = outcome.failure { return .failed(message: errors.message(failure)) }
         guard let refusal = outcome.refusal, let world = session.history?.world else {
             return .done(line)

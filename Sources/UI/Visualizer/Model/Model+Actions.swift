@@ -181,7 +181,7 @@ extension Model {
             selectedNode = nil
         } else {
             if lessonState.tour != nil { endTour() }
-            leaveLesson()
+            if canLeaveLesson { leaveLesson() }
         }
     }
 

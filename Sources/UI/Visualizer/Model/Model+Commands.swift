@@ -292,7 +292,7 @@ extension Model {
             input.overlay = .page(page, offset: 0)
         case .path(let session, let start, let stops, let answer):
             runner = session
-            lessonState.presentation = nil
+            lessonState.presentation?.pause()
             synchronize()
             travel(to: start)
             player.addSearchStops(stops)

@@ -154,7 +154,9 @@ extension Model {
             return showNotice(l10n.say("notice.endOfWalkthrough"))
         }
         if isAtLessonEnd {
-            if let next = lessonState.nextLesson { open(next) } else { trigger(.lessons) }
+            guard let next = lessonState.nextLesson else { return trigger(.lessons) }
+            open(next)
+            lessonState.continuesLecture = lessonState.suspended.first?.lessonState.lesson != nil
         } else if lessonState.goals.isEmpty {
             lessonState.presentation?.conclude()
         } else {

@@ -164,6 +164,8 @@ extension Model {
 
     /// Whether a lesson is open while the user's own cluster waits for it to end.
     var isInLesson: Bool { !lessonState.suspended.isEmpty }
+    /// Whether `esc` returns to what was open before the lesson.
+    var canLeaveLesson: Bool { isInLesson && !lessonState.continuesLecture }
 
     var isOnScript: Bool { lessonState.presentation?.isOnScript(history.place) ?? false }
     /// Whether the user has left a presented script to try something.
@@ -176,7 +178,7 @@ extension Model {
         if let tour = lessonState.tour {
             return tour.captions(hasTitle: arrangement != .hall, l10n)
         }
-        guard let presentation = lessonState.presentation else {
+        guard let presentation = lessonState.presentation, !player.isAtSearchStop else {
             return markingUnchecked(
                 CaptionView.pieces(of: runner.narration, in: history, arrow: glyphs.arrow))
         }

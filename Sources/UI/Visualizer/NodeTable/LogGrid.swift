@@ -119,7 +119,12 @@ struct LogGrid {
     ) {
         if indices.count > end - x { canvas.symbols.insert(.folded) }
         guard indices.count > end - x, end - x > 2, !asDigits else {
-            return cell.drawDigits(x, end, y, height: height, hasRail: lines > 1, on: &canvas)
+            cell.drawDigits(x, end, y, height: height, hasRail: lines > 1, on: &canvas)
+            // Digits alone would be counted as entries.
+            guard indices.count > end - x, end - x > 1, cell.term < 10 else { return }
+            let digit = canvas.buffer[x, y]
+            canvas.put(canvas.glyphs.ellipsis, at: x, y, digit.style, digit.modifiers)
+            return
         }
         var cell = cell
         let range = indices.text(canvas.glyphs)

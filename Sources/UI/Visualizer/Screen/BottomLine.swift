@@ -113,7 +113,7 @@ struct BottomLine: View, ModelLocalizing {
                 everyday.filter { $0 != .propose || !prefersWhatIf }
             }
         let first: [Action] =
-            edits + (model.stepBeforeAnswer == nil && !model.isInLesson ? [] : [.back])
+            edits + (model.stepBeforeAnswer == nil && !model.canLeaveLesson ? [] : [.back])
             + (model.world.stoppingFinding == nil ? [] : [.source, .rebuild])
             + (model.isAtLessonEnd ? [.nextStop, .lessons] : [])
         let canUndo = model.playback.jumps.undoes(on: model.history.current)

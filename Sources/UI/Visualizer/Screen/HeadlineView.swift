@@ -64,7 +64,8 @@ struct HeadlineView: View {
 
     /// Whether there are captions for this step; those left over from earlier do not count.
     private var hasCurrentCaptions: Bool {
-        guard model.lessonState.hasCaptions, !model.isExperimenting else { return false }
+        guard model.lessonState.hasCaptions, !model.isExperimenting || model.player.isAtSearchStop
+        else { return false }
         return model.lessonState.presentation != nil || model.lessonState.tour != nil
             || !model.lessonState.goals.isEmpty || model.captions.contains { $0.kind != .aside }
     }
