@@ -34,7 +34,7 @@ package struct CommitExplainer: Localizing {
         }
         let term = (id ?? world.leader).flatMap { world.state(of: $0).log?.term(at: index) }
         guard let term, !world.fate(of: Position(index: index, term: term)).isCommitted else {
-            return say("why.aboutEntry", ["index": index])
+            return say("why.entryTitle", ["index": index])
         }
         return say("why.whyRivalIsNotCommitted", ["index": index, "term": term])
     }
