@@ -216,7 +216,10 @@ struct ArticleTests {
             "language", "title", "colors", "articleStyle", "articleMedia", "playerStyle",
             "playerMedia", "article", "data", "script", "engineAllowed",
         ]
-        let inTables: Set = ["node", "log", "cell", "answer", "task", "taskWithin"]
+        let inTables: Set = [
+            "node", "log", "cell", "answer", "task", "taskWithin", "compactedThrough",
+            "moreEntries",
+        ]
         let throughNames: Set = ["above", "below"]
         let family = MessageCatalog.english.keys.map(\.key).filter { $0.hasPrefix("page.") }
             .map { String($0.dropFirst("page.".count)) }

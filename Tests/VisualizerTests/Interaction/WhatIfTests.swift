@@ -311,12 +311,12 @@ struct WhatIfTests {
         "compaction is part of the outcome",
         arguments: [
             ("n1", "But n3 needs a snapshot only on main"),
-            ("n2", "n2's log starts at index 1 instead of 4"),
+            ("n2", "n2's log starts at index 1 instead of 3"),
         ])
     func compaction(node: String, text: String) throws {
         var model = recorded(
             "campaign n1\nrun 50ms\ncrash n3\npropose n1 put x 1\npropose n1 put y 1\nrun 99ms\n"
-                + "compact \(node) 3\nrun 50ms\nrestart n3\nrun 200ms")
+                + "compact \(node) 2\nrun 50ms\nrestart n3\nrun 200ms")
         try change("compact", to: nil, in: &model)
         let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.commands))
         #expect(OutcomeFormatter(sides, model.l10n).sentences.joined().contains(text))

@@ -161,7 +161,7 @@ struct LessonListTests {
         model.open(Self.lessons[0].lessons[0])
         for _ in 0..<2 { model.trigger(.nextStop) }
         let page = model.history.place
-        model.perform("can n2.term > 1")
+        model.acceptCommand("can n2.term > 1")
         while model.isSearching { model.advanceSearch() }
         press("s", on: &model)
         #expect(

@@ -34,7 +34,7 @@ struct SplitVoteTests {
         #expect(model.world.nodes.count { $0.isUp && $0.peer.raft.role == .candidate } == 4)
         let term = model.world.nodes.map(\.peer.raft.term).max() ?? 0
         press("c", on: &model)
-        #expect(newest(model).hasPrefix("nobody can win term \(term): each candidate gets 1"))
+        #expect(newest(model).hasPrefix("nobody can win term \(term): each candidate has 1"))
         press("c", on: &model)
         #expect(newest(model).contains("times out and becomes a candidate in term \(term + 1)"))
         let text = why(model)

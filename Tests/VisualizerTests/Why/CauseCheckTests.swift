@@ -283,9 +283,10 @@ struct CauseCheckTests {
 
     @Test("aligning the timers is no contact with the leader")
     func alignedTimers() {
-        let model = modelAfter(
+        var model = modelAfter(
             WhyAnswerTests.lines(
                 Self.start + "crash n1; run 100ms; timers align; run until n2.role == candidate"))
+        model.pause()
         let text = page(model)
         #expect(text.contains("No message from leader n1") && text.contains("See also"), "\(text)")
     }
@@ -293,11 +294,12 @@ struct CauseCheckTests {
     @Test("a second vote leads to the loss of the first, and nothing is forecast after it")
     func wipedVote() throws {
         var model = try chain(
-            "cut n2 n3; campaign n2; run until leader; crash n1; wipe n1; restart n1; cut n1 n2; campaign n3; run 50ms",
-            from: "voted for n2 and", start: "cluster nodes=3 seed=5; ")
+            "cut n2 n3; campaign n2; run until leader; crash n1; wipe n1; restart n1; "
+                + "cut n1 n2; campaign n3; run 50ms",
+            from: "voted twice", start: "cluster nodes=3 seed=5; ")
         model.finishCheck()
         #expect(page(model).contains("without 'wipe n1'"), "\(page(model))")
-        press("⎋⎋⎋⎋", on: &model)
+        press("⎋⎋⎋⎋⎋⎋", on: &model)
         #expect(screen(of: model).text.contains("the run has stopped"))
     }
 }

@@ -34,7 +34,7 @@ struct WhySelectionTests {
         model.selection.logCursor = 2
         press("W", on: &model)
         let text = page(model)
-        #expect(text.hasPrefix("Why no leader has committed entry 2"))
+        #expect(text.hasPrefix("Why entry 2 from term 1 is not committed"))
         #expect(text.contains("Entry 2 from term 1 is on \(old), but"))
         #expect(text.contains("term 2 is committed, so entry 2 from term 1 never will be"))
     }

@@ -89,13 +89,13 @@ package struct ReasonExplainer: Localizing {
         }
     }
 
-    /// The crash or wipe between two votes of one term, if the second is a violation.
+    /// The crash or wipe between two votes of one term, if this event is the second.
     private func forgottenVote(_ event: Event) -> Reason? {
-        guard event.kind.isViolation || event.kind.finding != nil,
-            let node = history.lastEvent(upTo: move(of: event), where: { $0.kind.isFact })?.event
-                .node, node != .none
-        else { return nil }
-        let end = move(of: event)
+        if case .clear = history.world.verdict { return nil }
+        guard event.node != .none, event.kind.isFact || event.kind.finding != nil else {
+            return nil
+        }
+        let (end, node) = (move(of: event), event.node)
         let (before, after) = (
             world(after: end - 1).state(of: node), world(after: end).state(of: node)
         )

@@ -162,9 +162,12 @@ struct NodeTableView: ModelLocalizing {
             wiring?.draw(chosen: chosenMessage, on: &canvas)
             var commands: [Position: String] = [:]
             let rows = layout.moved(by: rect.y)
-            let labels = rows.nodes.map { id, y in
+            let room = (ballots?.shown.first?.x ?? .max) - columns.grid
+            let labels: [[String]?] = rows.nodes.map { id, y in
                 summary.draw(id, y, on: &canvas)
-                return grid?.draw(cluster.logs[id.arrayIndex], y, commands: &commands, on: &canvas)
+                let log = cluster.logs[id.arrayIndex]
+                let isCovered = log.status.lastIndex == nil && room <= canvas.width(l10n.unknown)
+                return isCovered ? nil : grid?.draw(log, y, commands: &commands, on: &canvas)
             }
             if let axis, axis.last > 0 || ballots?.shown.isEmpty != false {
                 AxisHeadings(
