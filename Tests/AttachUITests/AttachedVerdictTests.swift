@@ -89,4 +89,12 @@ struct AttachedVerdictTests {
         model.perform("expect no violation")
         #expect(model.input.notice?.isError == true)
     }
+
+    @Test("a long finding leaves room for the keys", arguments: ["It stalls. ", "and so on "])
+    func longNotice(filler: String) throws {
+        let screen = try AttachedScreen()
+        screen.model.showError(
+            "n1 fails " + String(repeating: filler, count: 80) + "here. Press w.")
+        #expect(screen.text.contains("n1 fails") && screen.text.contains(" w."))
+    }
 }

@@ -45,10 +45,27 @@ struct BottomLine: View, ModelLocalizing {
     /// The most rows that a notice may take.
     private static let noticeRows = 4
 
+    /// The rows of a notice. One that is too long keeps its first sentence and its last, which says
+    /// what to do.
+    private func rows(of text: String, columns: Int) -> [String] {
+        func wrap(_ words: ArraySlice<Substring>) -> [String] {
+            TextMetrics.wrap(words.joined(separator: " "), columns: columns, glyphs: model.glyphs)
+        }
+        let words = text.split(separator: " ", omittingEmptySubsequences: false)
+        let ends = words.indices.dropLast().filter { words[$0].hasSuffix(".") }
+        let all = wrap(words[...])
+        guard all.count > BottomLine.noticeRows, let first = ends.first, let last = ends.last else {
+            return all
+        }
+        let forms = (0...first).reversed().lazy.map {
+            wrap(words[...$0] + ($0 < first ? ["..."] : []) + words[(last + 1)...])
+        }
+        return forms.first { $0.count <= BottomLine.noticeRows } ?? all
+    }
+
     /// Draws a notice. A long one wraps and also covers rows above the last one.
     private func render(_ notice: Notice, in rect: Rect, on buffer: inout ScreenBuffer) {
-        let lines = TextMetrics.wrap(notice.text, columns: rect.width - 2, glyphs: buffer.glyphs)
-            .prefix(BottomLine.noticeRows)
+        let lines = rows(of: notice.text, columns: rect.width - 2).prefix(BottomLine.noticeRows)
         for (index, text) in lines.enumerated() {
             let row = Rect(
                 x: rect.x, y: rect.y - lines.count + 1 + index, width: rect.width, height: 1)
