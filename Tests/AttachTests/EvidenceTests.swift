@@ -43,4 +43,12 @@ struct EvidenceTests {
         let send = #"{"line": 3, "does": "apply"}"#
         #expect(focus(of: finding, after: [send + "," + condition]) == 3)
     }
+
+    @Test("the skeleton's filters are shown only where they apply", arguments: [true, false])
+    func skeleton(applies: Bool) {
+        let line =
+            #"{"file": "kv/a.go", "function": "checkMessage", "line": 9, "#
+            + #""kind": "condition", "result": "\#(applies)"}"#
+        #expect(focus(of: lostEntries, after: [line]) == (applies ? 9 : nil))
+    }
 }

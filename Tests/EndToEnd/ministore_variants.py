@@ -85,9 +85,26 @@ EDITS = {
             }
             @""",
     },
-    "raftstore.go": {"storeSender chan message.Msg": "@; work *struct{ queue chan int }"},
+    "raftstore.go": {
+        "storeSender chan message.Msg": "@; work *struct{ queue chan int }",
+        "return peers, nil": """if has("load-fails") { return nil, snap.ErrRefused }; @""",
+        "storeID uint64) error {": """@ if has("bootstrap-fails") { return snap.ErrRefused };""",
+    },
+    "snap/snap.go": {
+        "type SnapKey struct": """var ErrRefused = fmt.Errorf("refused"); @""",
+        "struct{ folder string }": "struct{ folder string; hasRefused bool }",
+        "var data rspb.RaftSnapshotData": """@; _ = snapshot.Data[0]  // The lab's panics too.""",
+        "&SnapManager{folder}": "&SnapManager{folder: folder}",
+        "_ []byte) (*Snapshot, error) {": """@
+            if os.Getenv("MINISTORE_BUG") == "first-snapshot-refused" && !m.hasRefused {
+                m.hasRefused = true
+                return nil, ErrRefused
+            }""",
+    },
     "peer.go": {
-        "_ = transport.Send(": "err := transport.Send(",
+        "_ = transport.Send(": """
+            if has("empty-snapshot") && m.Snapshot != nil { m.Snapshot.Data = nil }
+            err := transport.Send(""",
         "Message: m})": """@
             if has("send-error-panics") { must(err) }""",
     },
@@ -186,6 +203,11 @@ EDITS = {
 
 # More values of MINIKV_BUG.
 RAFT_EDITS = {
+    ("rawnode.go", "n := &RawNode{Raft: newRaft(config)}"): """@
+        if has("second-node-panics") {
+            if len(config.peers) > 0 { panic(n.Raft.Term) }
+            n.Raft.Prs = nil
+        }""",
     ("rawnode.go", "n.saved = n.hardState()"): """@
         if has("all-applied") { n.Raft.RaftLog.applied = n.Raft.RaftLog.LastIndex() }""",
     ("rawnode.go", "l.between(l.applied,"): "l.between(smaller(l.applied, l.committed),",
@@ -238,5 +260,7 @@ def copy_skeleton(folder):
     replace_body(package / "peer_storage.go", "Append", "return nil")
     replace_body(package / "peer_storage.go", "SaveReadyState", "return nil, nil")
     replace_body(package / "peer_msg_handler.go", "proposeRaftCommand", "")
-    replace_body(package / "peer_msg_handler.go", "HandleRaftReady", "if d.stopped {\n\t\treturn\n\t}")
+    replace_body(
+        package / "peer_msg_handler.go", "HandleRaftReady", "if d.stopped {\n\t\treturn\n\t}"
+    )
     return package

@@ -117,6 +117,15 @@ def test_no_correct_design_is_accused_on_its_own(program, variants, scaled, desi
     assert (result["failure"], result["warnings"]) == (None, [])
 
 
+def test_a_snapshot_that_the_receiver_refuses_is_only_lost(program, variants):
+    assert fuzz(program, variants, "--runs", 20, bug="first-snapshot-refused")["failure"] is None
+
+
+def test_a_panic_of_the_adapter_is_not_a_finding(program, variants):
+    result = attach(program, variants, "--fuzz", *STORE, code=2, MINISTORE_BUG="bootstrap-fails")
+    assert "failed outside your code" in " ".join(result.stderr.split())
+
+
 # Unfinished code
 
 
@@ -175,6 +184,21 @@ def test_the_raft_packages_result_stands_if_the_store_does_not_build(program, fo
 def test_a_nil_pointer_is_a_failure_despite_an_unused_worker(program, variants):
     failure = fuzz(program, variants, "--runs", 5, bug="nil-pointer", code=1)["failure"]
     assert failure["rule"] == "panic"
+
+
+@pytest.mark.parametrize(
+    "bug, says", [("load-fails", "loadPeers returned an error"), ("empty-snapshot", "without Data")]
+)
+def test_a_panic_of_the_labs_harness_names_its_cause(program, variants, bug, says):
+    failure = fuzz(program, variants, "--runs", 20, bug=bug, code=1)["failure"]
+    assert says in failure["says"] and failure["source"]
+
+
+def test_a_panic_at_startup_shows_nothing_of_a_discarded_node(program, variants):
+    arguments = [variants, "--fuzz", "--layer", "raft", "--runs", 1]
+    text = attach(program, *arguments, code=1, MINIKV_BUG="second-node-panics").stdout
+    assert "n := &RawNode" in text and "n.Raft.Term 5 →" not in text
+    assert "--ignore" not in text
 
 
 def test_an_ignored_column_family_names_the_labs_test(program, variants, folder):
@@ -283,7 +307,9 @@ def test_hasready_need_not_work_if_the_store_never_calls_it(program, folder):
 
 
 def test_entries_that_raft_skips_after_a_restart_are_not_the_stores(program, variants, folder):
-    commands = write(folder / "restart.txt", "cluster layer=raftstore strict=1; elect; restart leader")
+    commands = write(
+        folder / "restart.txt", "cluster layer=raftstore strict=1; elect; restart leader"
+    )
     result = report(program, variants, "--replay", commands, code=1, MINIKV_BUG="all-applied")
     assert "RaftLog.applied is 6" in result["failure"]["says"]
 

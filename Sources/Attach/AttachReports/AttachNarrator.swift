@@ -84,6 +84,7 @@ package struct AttachNarrator: Localizing {
         if case .observed(.matchIndexTooHigh) = finding.kind {
             return Rule.acknowledgeWhatMatched.row.lesson
         }
+        if case .store(.wrongColumnFamily, _) = finding.kind { return nil }
         if case .store(let violation, let function) = finding.kind {
             return StoreNarrator(l10n).lesson(for: violation, in: function)
                 ?? finding.rule?.row.lesson

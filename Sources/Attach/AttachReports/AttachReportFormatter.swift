@@ -248,7 +248,9 @@ package struct AttachReportFormatter: Localizing {
         if let lesson = narrator.lesson(for: finding) {
             advice.append(say("explain.lesson", ["name": lesson]))
         }
-        if report.effort?.keepsGoing == false {
+        // No run gets past a node that fails as it starts.
+        let endsEveryRun = finding.problem != nil && failing.schedule.commands.isEmpty
+        if report.effort?.keepsGoing == false, !endsEveryRun {
             advice.append(say("attach.ignore", ["rule": finding.ruleName]))
         }
         return advice

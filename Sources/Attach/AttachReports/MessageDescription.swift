@@ -14,9 +14,16 @@ struct MessageDescription: Localizing {
             case .snapshot: ("lastIncludedIndex", "lastIncludedTerm")
             default: ("index", "logTerm")
             }
+        // An RPC has signed numbers, as in MIT's lab. Elsewhere, a negative index has underflowed.
+        let index: String? = message.index.map {
+            guard $0 < 0, message.call == nil, message.reply == nil else { return "\($0)" }
+            return say(
+                "attach.message.underflow",
+                ["signed": "\($0)", "unsigned": "\(UInt(bitPattern: $0))"])
+        }
         let fields: [String?] = [
             result(of: message), message.term.map { "term \($0)" },
-            message.index.map { "\(names.index) \($0)" },
+            index.map { "\(names.index) \($0)" },
             message.logTerm.map { "\(names.term) \($0)" },
             message.count.map { say("attach.message.entries", count: $0) },
             message.commit.map { "leaderCommit \($0)" },

@@ -40,7 +40,12 @@ package struct Evidence {
             let likely = ranked.prefix(Evidence.supportLimit).first {
                 function(at: $0, suspect) == suspect
             }
-            focus = starts.first { $0.link == .failure }?.place ?? likely ?? ranked.first
+            var direct = starts.first { $0.link == .failure }
+            if case .store(.wrongLastTerm, _) = finding.kind {
+                // Solutions set LastTerm in Append or in its caller.
+                direct = direct ?? starts.first { $0.link == .change }
+            }
+            focus = direct?.place ?? likely ?? ranked.first
             function = focus.flatMap { function(at: $0, suspect) }
         } else {
             focus = starts.first { $0.link.isDirect }?.place ?? ranked.first

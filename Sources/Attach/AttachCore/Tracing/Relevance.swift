@@ -52,10 +52,28 @@ struct LineTraits {
         line.location + (line.isCondition ? line.result ?? "" : "")
     }
 
+    /// Helpers of TinyKV's skeleton that run for every message.
+    private static let helpers: Set<String> = [
+        "IsLocalMsg", "IsResponseMsg", "AnyNewPeerCatchUp", "CollectPendingPeers",
+        "HeartbeatScheduler", "insertPeerCache", "getPeerFromCache", "PeerId", "storeID",
+        "isInitialized",
+    ]
+    /// Its filters for messages, which matter only where a condition holds.
+    private static let filters: Set<String> = [
+        "onRaftMsg", "validateRaftMessage", "checkMessage", "sendRaftMessage",
+    ]
+
+    private static func isRoutine(_ line: Trace.Line) -> Bool {
+        helpers.contains(line.function)
+            || line.file.hasPrefix("kv/") && filters.contains(line.function)
+                && !(line.isCondition && line.result == "true")
+    }
+
     /// This counts like the length of a link, but not for the line's causes.
     /// - Returns: nil for a line that is never worth showing.
     func cost(of place: TracedRun.Place) -> Int? {
-        guard let line = run[place], line.kind != .call, let trace = run.trace(place.request),
+        guard let line = run[place], line.kind != .call, !LineTraits.isRoutine(line),
+            let trace = run.trace(place.request),
             !([place.line] + trace.callers(of: place.line)).contains(where: {
                 trace.lines[$0].operation == .print
             })

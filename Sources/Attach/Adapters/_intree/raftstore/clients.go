@@ -28,7 +28,7 @@ var zzOps = map[zzcmdpb.CmdType]string{
 }
 
 // request returns the message with which a client's request reaches the raft worker.
-func (n *zzNode) request(r *zzprotocol.Request) zzmessage.Msg {
+func (n *zzNode) request(r *zzprotocol.Request) *zzmessage.Msg {
 	request, cf, key := new(zzcmdpb.Request), zzengine.CfDefault, []byte(r.Key)
 	if family, rest, ok := strings.Cut(r.Key, ":"); ok {
 		cf, key = family, []byte(rest)
@@ -53,7 +53,7 @@ func (n *zzNode) request(r *zzprotocol.Request) zzmessage.Msg {
 		RegionId: zzRegion, RegionEpoch: zzEpoch(), Peer: &zzmetapb.Peer{Id: uint64(n.id), StoreId: uint64(n.id)},
 	}
 	command := &zzcmdpb.RaftCmdRequest{Header: header, Requests: []*zzcmdpb.Request{request}}
-	return zzmessage.Msg{
+	return &zzmessage.Msg{
 		Type: zzmessage.MsgTypeRaftCmd, Data: &zzmessage.MsgRaftCmd{Request: command, Callback: call.callback},
 	}
 }

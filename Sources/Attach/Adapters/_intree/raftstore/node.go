@@ -99,7 +99,10 @@ func (n *zzNode) boot(isNew bool) {
 		}
 		n.handed = n.disk.handed()
 		peers, err := n.store.loadPeers()
-		zzMust(err)
+		if err != nil { // The lab's cluster panics too.
+			n.fail("panic", "the store can't start, because loadPeers returned an error: "+err.Error(), nil)
+			return
+		}
 		if len(peers) != 1 {
 			n.fail("invalid", fmt.Sprint("loadPeers finds ", len(peers), " regions in the kv engine"), nil)
 			return
@@ -107,7 +110,7 @@ func (n *zzNode) boot(isNew bool) {
 		n.peer = peers[0]
 		routes.register(n.peer)
 	})
-	n.turn(zzmessage.Msg{Type: zzmessage.MsgTypeStart}, false)
+	n.turn(&zzmessage.Msg{Type: zzmessage.MsgTypeStart}, false)
 }
 
 func (n *zzNode) stop() {
@@ -119,14 +122,18 @@ func (n *zzNode) stop() {
 }
 
 // turn is one turn of the raft worker's loop. With hasMore, the next message joins this batch.
-func (n *zzNode) turn(message zzmessage.Msg, hasMore bool) {
+// The message is nil if the transport has dropped it.
+func (n *zzNode) turn(message *zzmessage.Msg, hasMore bool) {
 	if len(n.answer.Problems) > 0 {
 		return
 	}
 	life := n.zzLife
-	life.isInBatch, message.RegionID = true, zzRegion
+	life.isInBatch = true
 	n.call(func() {
-		newPeerMsgHandler(life.peer, life.store.ctx).HandleMsg(message)
+		if message != nil {
+			message.RegionID = zzRegion
+			newPeerMsgHandler(life.peer, life.store.ctx).HandleMsg(*message)
+		}
 		if hasMore {
 			return
 		}
@@ -160,12 +167,22 @@ func (n *zzNode) awaitRaftWorker() {
 func (n *zzNode) isWaiting() bool { return n.zzLife != nil && !n.isDown && n.raftWorker.isBusy() }
 
 func (n *zzNode) takeProblem(thread *zzThread) {
-	if problem := thread.problem; problem != nil && !n.isDown {
-		if strings.Contains(problem.Message, "nil pointer") || strings.Contains(problem.Message, "nil map") {
-			n.refuseIfUnset(problem.Where)
-		}
-		n.fail(problem.Kind, problem.Message, problem.Where)
+	if !n.isDown {
+		n.takePanic(thread.problem)
 	}
+}
+
+// takePanic makes a panic a finding, unless its stack has no line of the checkout.
+func (n *zzNode) takePanic(problem *zzprotocol.Problem) {
+	if problem == nil {
+		return
+	}
+	if len(problem.Where) == 0 && len(n.answer.Problems) == 0 {
+		n.refuse("the adapter failed outside your code (" + problem.Message + ")")
+	} else if strings.Contains(problem.Message, "nil pointer") || strings.Contains(problem.Message, "nil map") {
+		n.refuseIfUnset(problem.Where)
+	}
+	n.fail(problem.Kind, problem.Message, problem.Where)
 }
 
 func (n *zzNode) fail(kind, message string, where []string) {

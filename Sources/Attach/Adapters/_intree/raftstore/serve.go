@@ -42,7 +42,7 @@ func ZZServe() {
 		}
 		zzCurrent = nodes[request.Node]
 		if zzCurrent != nil {
-			zzCurrent.handle(request, answer)
+			zzCurrent.takePanic(zzprotocol.Try(func() { zzCurrent.handle(request, answer) }))
 		}
 	})
 }
@@ -81,7 +81,7 @@ func (n *zzNode) handle(request *zzprotocol.Request, answer *zzprotocol.Answer) 
 		return
 	case request.Do == "tick":
 		command = zzOwnCommand
-		n.turn(zzmessage.Msg{Type: zzmessage.MsgTypeTick}, request.More)
+		n.turn(&zzmessage.Msg{Type: zzmessage.MsgTypeTick}, request.More)
 	case request.Do == "deliver":
 		n.turn(n.receive(request.Data), request.More)
 	case request.Do == "propose":

@@ -7,7 +7,9 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io/ioutil"
+	"os"
 	"runtime"
+	"strings"
 
 	zzmessage "raftarium/lab/kv/raftstore/message"
 	zzsnap "raftarium/lab/kv/raftstore/snap"
@@ -44,7 +46,7 @@ func (t zzTransport) Send(message *zzserverpb.RaftMessage) (err error) {
 		envelope.entries = append(envelope.entries, zzPosition{entry.Index, entry.Term})
 	}
 	if m.MsgType == zzpb.MessageType_MsgSnapshot {
-		key, err := zzsnap.SnapKeyFromSnap(m.Snapshot)
+		key, err := zzSnapKey(m.Snapshot)
 		if err != nil {
 			return err
 		}
@@ -65,6 +67,19 @@ func (t zzTransport) Send(message *zzserverpb.RaftMessage) (err error) {
 	return nil
 }
 
+// zzSnapKey panics where the lab's transport does, and says why.
+func zzSnapKey(snapshot *zzSnapshot) (zzsnap.SnapKey, error) {
+	if snapshot == nil || len(snapshot.Data) == 0 {
+		defer func() {
+			if recover() != nil {
+				panic("the lab's transport can't send a MsgSnapshot without Data. Send the snapshot " +
+					"that Storage.Snapshot returns, and send nothing if it returns an error")
+			}
+		}()
+	}
+	return zzsnap.SnapKeyFromSnap(snapshot)
+}
+
 // seal lays out the length of the message, the message, a command for each entry, and the files.
 func (n *zzNode) seal(envelope zzEnvelope) zzprotocol.Message {
 	data := append(binary.AppendUvarint(nil, uint64(len(envelope.wire))), envelope.wire...)
@@ -75,8 +90,9 @@ func (n *zzNode) seal(envelope zzEnvelope) zzprotocol.Message {
 	return envelope.description
 }
 
-// receive saves the files of a snapshot first, as the lab's transport does.
-func (n *zzNode) receive(data []byte) zzmessage.Msg {
+// receive saves the files of a snapshot first. Like the lab's transport, it drops the message and
+// returns nil if the store refuses them, and it ignores an error in saving them.
+func (n *zzNode) receive(data []byte) *zzmessage.Msg {
 	length, size := binary.Uvarint(data)
 	message, rest := new(zzserverpb.RaftMessage), data[size+int(length):]
 	zzMust(message.Unmarshal(data[size : size+int(length)]))
@@ -85,15 +101,19 @@ func (n *zzNode) receive(data []byte) zzmessage.Msg {
 		n.commands[zzPosition{entry.Index, entry.Term}], rest = command, rest[size:]
 	}
 	if snapshot := message.Message.Snapshot; message.Message.MsgType == zzpb.MessageType_MsgSnapshot {
-		n.hasSnapshot = true
 		n.createFolder()
 		key, _ := zzsnap.SnapKeyFromSnap(snapshot)
 		target, err := n.store.ctx.snapMgr.GetSnapshotForReceiving(key, snapshot.Data)
-		zzMust(err)
+		if err != nil {
+			fmt.Fprintln(os.Stderr, "The transport drops the snapshot at index", key.Index, "because of this error:",
+				strings.ReplaceAll(err.Error(), n.folder+"/", ""))
+			return nil
+		}
+		n.hasSnapshot = true
 		if !target.Exists() {
 			target.Write(rest)
-			zzMust(target.Save())
+			target.Save()
 		}
 	}
-	return zzmessage.Msg{Type: zzmessage.MsgTypeRaftMessage, Data: message}
+	return &zzmessage.Msg{Type: zzmessage.MsgTypeRaftMessage, Data: message}
 }

@@ -11,7 +11,8 @@ func zzGreeting() zzprotocol.Greeting {
 	}[zzWritten]
 	if zzStage != "snapshots" {
 		greeting.Notes = []string{
-			"RawNode (part 2AC) is unfinished or its Ready has no Messages, so Raft runs without it.",
+			"Raft runs without RawNode (part 2AC), because NewRawNode, HasReady, Ready or Advance is " +
+				"still the skeleton's, or Ready sets no Messages. The lab's 2AC tests can pass anyway.",
 		}
 	}
 	greeting.Notes = append(greeting.Notes, "Membership changes and leadership transfer aren't tested.")

@@ -216,6 +216,10 @@ func (c *Call) At(site int, read Reader) bool {
 	guard.Lock()
 	defer guard.Unlock()
 	s := &program.Sites[site]
+	// TinyKV's adapter makes a second RawNode if the first has not found its peers.
+	if isStarting() && s.Kind == "call" && s.Function == "NewRawNode" {
+		current.forgetRaft()
+	}
 	// The parts of one header, as in `if x := f(); x > 0`, share a line.
 	isHeader := previous < site && program.Sites[previous].Line == s.Line && program.Sites[previous].Kind == "" &&
 		(s.Kind == "condition" || s.Kind == "branch")

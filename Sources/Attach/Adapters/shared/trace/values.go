@@ -45,6 +45,12 @@ func (n *node) adopt(v reflect.Value) bool {
 	return isRoot
 }
 
+// forgetRaft drops the Raft and its RawNode, so that their successors are not compared with them.
+func (n *node) forgetRaft() {
+	n.roots[0], n.roots[1], n.queued = reflect.Value{}, reflect.Value{}, 0
+	n.changes()
+}
+
 // namedFields returns the fields, each with the variable of Raft that it holds.
 func (n *node) namedFields() []value {
 	for i, field := range n.fields {
@@ -345,6 +351,8 @@ func list(v reflect.Value, depth int) string {
 	layout := layoutOf(element)
 	var parts []string
 	switch {
+	case count == 1 && element.Kind() == reflect.Uint8:
+		return "1 byte"
 	case count > 0 && element.Kind() == reflect.Uint8:
 		return fmt.Sprint(count, " bytes")
 	case layout.term != nil && v.Kind() != reflect.Map && depth <= 3:

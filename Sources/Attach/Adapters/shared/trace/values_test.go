@@ -39,6 +39,7 @@ func TestValuesAreDescribedBriefly(t *testing.T) {
 		{loop, ""},
 		{[]ApplyMsg{{1}}, "len 1"},
 		{[]struct{ *entry }{{}}, "[nil:tnil]"},
+		{[]byte("a"), "1 byte"},
 		{[]byte("abc"), "3 bytes"},
 		{[]struct{ Term int }{{1}, {2}}, "[t1 t2]"},
 		{[]*entry{{6, 2}, nil}, "[6:t2 nil]"},
