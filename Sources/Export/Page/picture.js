@@ -286,13 +286,15 @@ function labelOf({ word: whole, kind }, room) {
   return sizeOf(whole) >= 11 ? [whole, sizeOf(whole)] : [brief, sizeOf(brief)];
 }
 
-// When two messages overlap, the first to arrive keeps its label.
+// When two messages overlap, the next to arrive keeps its label, or else the last that has arrived.
 function drawFlights(place, flights, time) {
   const taken = [];
   const lines = [];
   const words = [];
   const room = place.x - place.ring - 4;
-  for (const flight of [...flights].sort((a, b) => a.end - b.end)) {
+  const byNews = (a, b) => (a.end <= time) - (b.end <= time)
+    || Math.abs(a.end - time) - Math.abs(b.end - time);
+  for (const flight of [...flights].sort(byNews)) {
     if (place.y[flight.from] === undefined || place.y[flight.to] === undefined) continue;
     const part = Math.min(1, (time - flight.sent) / Math.max(0.001, flight.end - flight.sent));
     const reach = flight.isLost ? part * endOfLost(place, flight) : part;

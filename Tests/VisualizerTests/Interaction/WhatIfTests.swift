@@ -330,6 +330,13 @@ struct WhatIfTests {
         let read = try Walkthrough(Session(script: model.takeRecord().joined(separator: "\n")))
         #expect(read.runner.history?.branch.name == "take-2")
     }
+
+    @Test("the list says that later actions are left out")
+    func laterActions() {
+        var model = recorded(Self.lostElection)
+        press("gg=", on: &model)
+        #expect(model.input.notice?.text.hasPrefix("later actions") == true)
+    }
 }
 
 extension Model {

@@ -122,4 +122,16 @@ struct ImprovisingTests {
         press("1W", on: &model)
         #expect(screen(of: model).text.contains("Why entry 2 from term 1 is not committed"))
     }
+
+    @Test("the headline is about the last of several crashes")
+    func crashes() {
+        #expect(screen(of: led("crash n2\ncrash n3")).text.hasPrefix(" n3 crashes"))
+    }
+
+    @Test("W is about the election if the leader is frozen")
+    func frozenLeader() {
+        var model = led("freeze n1\ncampaign n2")
+        press("W", on: &model)
+        #expect(screen(of: model).text.contains("What n2 needs"))
+    }
 }

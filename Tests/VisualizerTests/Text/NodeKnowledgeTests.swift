@@ -75,7 +75,9 @@ struct NodeKnowledgeTests {
     func expiry() {
         let session = Self.led + "cut n1 -> n2\nrun 50ms\ncrash n1\nrun until n2.term == 2"
         let why = answer("why", modelAfter(session))
-        #expect(why.contains("n2's timer expired first: n2 at 0.") && !why.contains("shortest"))
+        #expect(
+            why.contains("n2's timer expired first in this term: n2 at 0.")
+                && !why.contains("shortest"))
     }
 
     @Test("a rejection stays in the headline until the log is repaired")

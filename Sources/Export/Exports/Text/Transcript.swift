@@ -85,7 +85,7 @@ extension Transcript {
 
         mutating func item(_ command: Narration, _ history: History) {
             switch command {
-            case .title, .teaches, .wait, .look: break
+            case .title, .teaches, .wait, .look, .check: break
             case .say(let text): line("caption", text)
             case .mark(let name):
                 line("mark", name)

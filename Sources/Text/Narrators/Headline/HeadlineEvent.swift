@@ -173,6 +173,8 @@ extension HeadlineTopic {
             let news = HeadlineEvent(topic: topic, event: event)
             if !isReplaced, !topic.endsWithNews { later = news }
             // On a tie the earliest event wins, and the later ones are merged into it.
+            // Of several like actions at one time, the user expects to see the last.
+            if case .order = event.kind, best?.topic == topic { continue }
             if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true,
                 news.holds(in: world, access)
             {

@@ -14,6 +14,8 @@ package struct ElectionRace {
     package private(set) var timers: [Timer]
     /// The term that ended without a winner just before.
     package private(set) var lostTerm: Term?
+    /// The candidates of that term.
+    package private(set) var losers: [NodeID] = []
 
     /// How many events to search backward.
     private static let searchLimit = 8_192
@@ -34,7 +36,9 @@ package struct ElectionRace {
             if case .timer(.electionTimedOut(term...)) = event.kind, event.number > timeout.cause {
                 expired[event.node] = expired[event.node] ?? event
             }
-            if case .termLost(term, _) = event.kind { lostTerm = term }
+            if case .termLost(term, let tally) = event.kind {
+                (lostTerm, losers) = (term, tally.results.map(\.candidate))
+            }
         }
         let rivals = world.quorum.voters.intersection(world.reachable(from: timeout.node))
         for voter in rivals where voter != timeout.node {

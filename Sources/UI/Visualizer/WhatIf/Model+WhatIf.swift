@@ -8,8 +8,15 @@ extension Model {
         pause()
         selection.focus = .history
         selection.isZoomed = selection.isZoomed || inside(of: .history)?.height ?? 0 < 8
+        let hasLater =
+            history.actionMoves.contains { $0 > history.moves }
+            || runner.narrationHere.contains {
+                $0.narration.isCaption && $0.place.moves > history.moves
+            }
+        if hasLater { showNotice(l10n.say("whatIf.moreLater", ["key": l10n.key(.goTip)])) }
         guard let first = pastEntries().suffix(inside(of: .history)?.height ?? 1).first else {
-            return showError(l10n.say("whatIf.nothingYet"))
+            if !hasLater { showError(l10n.say("whatIf.nothingYet")) }
+            return
         }
         select(first)
         selection.listsEntries = true

@@ -19,6 +19,14 @@ extension WhyQuestion {
         }
         guard let leader = world.leader else { return .leader }
         if let pending = world.firstPending(on: leader) { return .entry(pending, leader) }
+        // The others have given up on this leader, so what is missing is its successor.
+        let term = world.state(of: leader).term ?? .max
+        let successor = world.states.first {
+            $0.isUp && $0.role == .candidate && $0.term ?? 0 > term
+        }
+        if let successor, !world.reachesMajority(leader) || world.node(leader)?.isFrozen == true {
+            return .win(successor.id)
+        }
         // If the end of its log is unknown, an entry may be waiting.
         return world.state(of: leader).lastIndex ?? .max > commit
             ? .entry(commit + 1, leader) : nil

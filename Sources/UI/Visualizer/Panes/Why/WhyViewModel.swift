@@ -73,7 +73,10 @@ struct WhyViewModel: Sendable {
         let decided = WhyViewModel.rules(facts.map(\.fact), first: viewModel.rule)
             .filter { $0 != .probeThenReplicate || !world.follows(.nextOnReply) }
         // After a split vote, a node that tries again was waiting for votes, not for a leader.
-        let retry: [Rule] = [.campaignAgain, .electionTimeoutRandomised]
+        let wasCandidate = race?.losers.contains(events[row.events.lowerBound].node) == true
+        let retry: [Rule] = [
+            wasCandidate ? .campaignAgain : .campaignAfterSilence, .electionTimeoutRandomised,
+        ]
         let others = decided.filter { $0 != .campaignAfterSilence && !retry.contains($0) }
         rules = race?.lostTerm == nil ? decided : retry + others
         effects = Self.effects(of: row, around, in: model).map(WhyExplainer(l10n).effect)
