@@ -98,4 +98,22 @@ struct AttachedPictureTests {
         screen.type("deliver n1 -> n3;inspect m2")
         #expect(screen.text.contains("candidateId") && screen.text.contains("n3 votes for n1"))
     }
+
+    @Test("a snapshot replaces the term of a conflicting entry at its last index")
+    func conflictingSnapshot() throws {
+        let model = try KnownCluster.model(
+            of: """
+                raftarium 1
+                cluster nodes=2 pace=observed names=S1,S2 strict=on
+                observe 1 "1.000 STAT S1 role=F term=2 log=1:1..4"
+                observe 2 "2.000 STAT S2 role=L term=2 log=..2 snap=2/2 commit=2"
+                observe 3 "3.000 STAT S1 role=F term=2 log=3:1..4 snap=2/2"
+                step 3
+
+                """)
+        let log = try #require(model.world.state(of: NodeID(1)).log)
+        #expect(log.base == Position(index: 2, term: 2) && log.lastIndex == 4)
+        // Existing recordings have this digest.
+        #expect("\(model.world.digest)" == "f62cdda9f4fe41cd")
+    }
 }

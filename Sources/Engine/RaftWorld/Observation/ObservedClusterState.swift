@@ -14,7 +14,10 @@ struct ObservedClusterState: Sendable {
     /// All lines written so far, including those after the current moment.
     var log = WatchedLog()
     /// The Raft log that each server last reported.
-    var logs: [TermLog?]
+    ///
+    /// `derived` follows from the log before it, so its base keeps the term of an entry that a
+    /// snapshot has replaced. The digests in recordings depend on that.
+    var logs: [(reported: TermLog, derived: EntryLog)?]
     var open: [Open] = []
     /// The text of each command, by the position of its entry.
     var commands: [Position: [UInt8]] = [:]

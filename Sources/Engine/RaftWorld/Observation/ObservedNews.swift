@@ -69,13 +69,13 @@ public struct ObservedMisstep: Hashable, Sendable {
 struct ObservedChange {
     private(set) var news: [ObservedNews] = []
 
-    init(from old: NodeStatus, to new: NodeStatus) {
+    init(from old: NodeStatus, to new: NodeStatus, logs: (old: EntryLog, new: EntryLog)) {
         // A field that was unknown does not count as changed.
         let both = old.known.intersection(new.known)
         if both.contains(.applied), new.applied > old.applied {
             news.append(.applied(new.applied, command: nil))
         }
-        if both.contains(.log) { compareLogs(old.log, new.log) }
+        if both.contains(.log) { compareLogs(logs.old, logs.new) }
         if both.contains(.commit), new.commit > old.commit {
             news.append(.committed(through: new.commit))
         }

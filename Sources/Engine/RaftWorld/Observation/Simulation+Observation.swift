@@ -98,22 +98,27 @@ extension Simulation {
 
     private mutating func show(_ state: ServerState, of server: Int, into trace: inout [Event]) {
         let id = nodes[server].id
-        let old = seen(server)
+        let (old, before) = (seen(server), observation?.logs[server])
         var log = EntryLog()
         let reported = state.log?.trimmed
         if let reported {
-            log = observation?.log(reported, after: old.log, observation?.logs[server]) ?? log
+            log = observation?.log(reported, after: before?.derived ?? log, before?.reported) ?? log
         } else if let end = state.lastEntry, let term = end.term {
             log = EntryLog(base: Position(index: end.index, term: term))
         }
-        observation?.logs[server] = reported
+        observation?.logs[server] = reported.map { ($0, log) }
+        let logs = (old: before?.derived ?? old.log, new: log)
+        // A snapshot from the leader may end in another entry than the log had at that index.
+        if let reported, let term = reported.baseTerm, term != log.base.term {
+            log = observation?.log(reported, after: log, nil) ?? log
+        }
         let new = NodeStatus(id, saying: state, log: log, in: setup.configuration)
         nodes[server].observedStatus = Shared(wrappedValue: new)
         if new.role != .leader || new.term != old.term { observation?.indexes[server] = [] }
         if new.commit > observation?.furthestCommit?.commit ?? 0 {
             observation?.furthestCommit = new
         }
-        for news in ObservedChange(from: old, to: new).news {
+        for news in ObservedChange(from: old, to: new, logs: logs).news {
             record(.observed(news), at: id, into: &trace)
         }
         guard source == .log else { return }

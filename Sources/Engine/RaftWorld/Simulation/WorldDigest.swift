@@ -69,7 +69,7 @@ extension Simulation {
         }
         digest.add(UInt64(seen.role?.rawValue ?? 0))
         digest.add(seen.vote)
-        digest.add(seen.log)
+        digest.add(observation?.logs[seen.id.arrayIndex]?.derived ?? seen.log)
     }
 }
 
