@@ -111,4 +111,23 @@ struct AttachVerdictTests {
         ]
         #expect(expected.filter { !plans.contains($0) } == [])
     }
+
+    @Test("a follower that has answered only the first heartbeat is not said to answer them all")
+    func unansweredRequests() throws {
+        var nodes = ScriptedCluster()
+        try nodes.elect(1, by: 2, term: 1)
+        nodes.cluster.traffic = []
+        let beat = NodeAnswer.state(.leader, term: 1, log: [1]).sending(.heartbeat, to: 2, term: 1)
+        try nodes.run(
+            "tick n1; deliver n1 -> n2", beat, NodeAnswer().sending(.heartbeatReply, to: 1, term: 1)
+        )
+        for _ in 0..<5 { try nodes.run("tick n1; deliver n1 -> n2", beat) }
+        let stall = Stall(goal: .newCommand, group: [], behind: [NodeID(2)], milliseconds: 4_000)
+        let causes = StallEvidence(nodes.cluster, group: nodes.cluster.allNodes, leader: NodeID(1))
+            .causes(of: stall, firstCommand: 1)
+        #expect(
+            causes.contains {
+                if case .repeated(_, 6, _?, unanswered: 5) = $0 { true } else { false }
+            })
+    }
 }

@@ -69,7 +69,7 @@ EDITS = {
             @""",
     },
     "replication.go": {
-        "\tif rf.isBeating {": "if rf.isBeating || rf.isPreparing {",
+        "\tif rf.isBeating {": 'if rf.isBeating || rf.isPreparing || bug == "never-beats" {',
         "\tvar round sync.WaitGroup": """if habit == "slow" {
                 rf.heartbeatAt = time.Now().Add(400 * time.Millisecond)
             }
@@ -79,6 +79,11 @@ EDITS = {
                 rf.matchIndex[peer] == 0:
             @""",
         "rf.sendSnapshot(peer, args)": 'if bug != "never-sends-a-snapshot" { @ }',
+        "\tentries := append(": """if bug == "even-entry-waits" && rf.lastIndex()%2 == 0 {
+                args := AppendEntriesArgs{Term: rf.currentTerm}
+                return func() { rf.sendEntries(peer, args) }
+            }
+            @""",
         "rf.committed.Signal()": 'if bug != "never-applies" { @ }',
         "\trf.postponeElection()\n": 'if bug != "timer-not-reset" { @ }\n',
         "func (rf *Raft) AppendEntries(": "var handlers sync.Mutex\n@",
@@ -89,6 +94,17 @@ EDITS = {
     },
     "snapshot.go": {
         "type InstallSnapshotArgs struct {": "@ NoOps int",
+        "snapshot, true)\n": """@
+            if habit == "shares-snapshots" && rf.role == leader {
+                args := InstallSnapshotArgs{0, rf.currentTerm, rf.baseIndex, rf.baseTerm, snapshot}
+                rf.forEachPeer(func(peer int) { go rf.sendSnapshot(peer, args) })
+            }
+        """,
+        "\treply.Term = rf.currentTerm\n": """@
+            if habit == "shares-snapshots" && rf.baseIndex < index && index <= rf.lastApplied {
+                rf.compact(index, term, args.Data, true)
+            }
+        """,
         "\tif compacts &&": """command := index
             for index = rf.baseIndex; rf.commandIndex(index) < command; { index++ }
             @""",

@@ -367,9 +367,12 @@ def test_a_busy_loop_is_reported_with_its_line(attach, folder):
 def test_a_deadlock_is_reported_with_the_lock_and_its_holder(find, bug, is_blocked):
     failure = find(bug)
     assert failure["rule"] == "deadlock"
-    assert failure["where"][0] in lines_marked(f"taken: {bug}")
+    assert re.search(r"the lock from (\S+)", failure["says"])[1] in lines_marked(f"taken: {bug}")
     if is_blocked:
         assert lines_marked(f"blocked: {bug}")[0] in failure["where"]
+        assert not set(lines_marked(f"taken: {bug}")) & set(failure["where"])
+    if bug == "apply-with-lock":
+        assert sum("rf.applyCh <-" in goroutine for goroutine in failure["goroutines"]) == 1
 
 
 @pytest.mark.parametrize(

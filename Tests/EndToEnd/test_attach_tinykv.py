@@ -246,7 +246,7 @@ def test_a_lack_of_progress_is_explained_and_gets_only_a_lesson_that_fits(findin
     repeats, silent = (
         findings[bug]["failure"] for bug in ("rejection-ignored", "full-window-blocks-snapshot")
     )
-    assert re.search(r"within 4\S* s.* the same request \d+ times.*\(rejected", repeats["says"])
+    assert re.search(r"within 4\S* s.* a similar request \d+ times.*\(rejected", repeats["says"])
     assert (repeats["lesson"], silent["lesson"]) == ("back-up-one-by-one", None)
     assert "nextIndex for" in silent["says"]
 

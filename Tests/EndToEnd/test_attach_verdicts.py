@@ -44,7 +44,7 @@ def test_the_skeletons_start_is_no_sign_of_replication(attach, lab):
     [
         ("never-applies", "replication", "but it has applied entries only up to index 0"),
         ("never-restores", "persistence", "After its restart"),
-        slow("never-sends-a-snapshot", "snapshots", "no request for"),
+        slow("never-sends-a-snapshot", "snapshots", "without sending"),
     ],
 )
 def test_a_stage_is_tested_although_it_does_not_work(fuzz, lab, bug, unfinished, words):
@@ -102,7 +102,9 @@ def test_the_tester_of_the_checkouts_year_decides(attach, fuzz, folder):
 # Correct code
 
 
-@pytest.mark.parametrize("habit", ["shared-lock", "hidden-no-ops", slow("slow")])
+@pytest.mark.parametrize(
+    "habit", ["shared-lock", "hidden-no-ops", "shares-snapshots", slow("slow")]
+)
 def test_an_unusual_raft_passes_with_all_fields_known(fuzz, scaled, lab, habit):
     report = fuzz(scaled(400), lab=lab, habit=habit)
     assert_passes(report)
@@ -155,6 +157,19 @@ def test_plans_wait_for_slow_heartbeats(fuzz, lab):
 
 
 # Reports
+
+
+def test_a_new_leader_is_not_blamed_for_the_time_before_its_election(attach, lab, folder):
+    commands = write(folder / "commands", "cluster nodes=3 strict=1; idle")
+    report = text(attach("--replay", commands, lab=lab, bug="never-beats", code=1))
+    assert "The leader kept changing" in report and "no leader sent a heartbeat" in report
+
+
+def test_a_missed_deadline_names_the_moment_that_it_describes(attach, lab, folder):
+    commands = write(folder / "commands", "cluster nodes=3 strict=1; stabilize")
+    report = text(attach("--replay", commands, lab=lab, bug="even-entry-waits", code=1))
+    assert re.search(r"passed at (2\.\d+ s), and the run continued.* situation at \1:", report)
+    assert "ends at index 1, and the leader's ends at index 2" in report
 
 
 def test_a_failure_after_an_ignored_one_has_a_caveat(attach, lab, folder):

@@ -78,15 +78,20 @@ struct AnnotatedSchedule: Localizing {
         if case .restart = step.request.action {
             return [say("attach.effect.restarts", ["node": node, "term": new.term])]
         }
-        if new.role == .candidate, new.term != old.term || old.role != .candidate {
+        let grants = step.sent.filter {
+            $0.message.kind == .voteReply && $0.message.isSuccess == true
+        }
+        // Some code takes the candidate's role when it votes for another node.
+        if new.role == .candidate, grants.allSatisfy({ $0.to == step.node }),
+            new.term != old.term || old.role != .candidate
+        {
             effects.append(say("attach.effect.campaigns", ["node": node, "term": new.term]))
         } else if new.role == .leader, new.term != old.term || old.role != .leader {
             effects.append(say("attach.effect.leads", ["node": node, "term": new.term]))
         } else if new.role == .follower, old.role == .leader {
             effects.append(say("attach.effect.stepsDown", ["node": node]))
         }
-        for flight in step.sent
-        where flight.message.kind == .voteReply && flight.message.isSuccess == true {
+        for flight in grants {
             effects.append(say("attach.effect.votes", ["node": node, "other": "\(flight.to)"]))
         }
         if !step.answer.applied.contains(where: \.isSnapshot), let log = new.log,

@@ -82,12 +82,18 @@ struct FailureAccount: Localizing {
         where !events.contains(event) && events.count < FailureAccount.overtakerLimit {
             events.insert(event, at: 0)
         }
+        let all: [String] = meanwhile.compactMap(event)
+        let rest = all.allSatisfy(events.contains) ? [] : [say("attach.pause.others")]
+        let counted: [String] = events.map { event in
+            let times = all.count { $0 == event }
+            return times > 1 ? say("attach.pause.times", ["event": event, "times": times]) : event
+        }
         let waiter = AttachNarrator(l10n).waiter(at: point, of: node)
         return events.isEmpty
             ? say("attach.pause.alone", ["waiter": waiter])
             : say(
                 "attach.pause.overtaken",
-                ["waiter": waiter, "node": "\(node)", "events": l10n.series(events)])
+                ["waiter": waiter, "node": "\(node)", "events": l10n.series(counted + rest)])
     }
 
     private func event(of step: NodeStep) -> String? {

@@ -61,12 +61,17 @@ package struct SourceFormatter: Localizing {
                 "source.place", ["place": folder + line.location, "function": line.function])
             return PrintedOutput.line("\(at): \(line.text)", limit: 500)
         }
-        let (waits, node) = (goroutines.waits.map(describe), "\(goroutines.node)")
-        return goroutines.locks.map { taken, holder in
-            let lock = PrintedOutput.line(folder + (run[taken]?.location ?? ""), limit: 400)
+        let locks = Dictionary(grouping: goroutines.locks, by: \.holder)
+        let waits = goroutines.waits.filter { locks[$0] == nil }.map(describe)
+        let node = "\(goroutines.node)"
+        return locks.keys.sorted().map { holder in
+            let names: [String] = locks[holder, default: []].map {
+                let place = PrintedOutput.line(folder + (run[$0.taken]?.location ?? ""), limit: 400)
+                return say("source.lockFrom", ["place": place])
+            }
             return say(
                 run[holder]?.waits == true ? "source.holds" : "source.heldAtExit",
-                ["node": node, "lock": lock, "place": describe(holder)])
+                ["node": node, "lock": l10n.series(names), "place": describe(holder)])
         }
             + Set(waits).sorted().map { place in
                 say(
@@ -89,9 +94,14 @@ package struct SourceFormatter: Localizing {
                 let at = "\(item.path):\(item.number)"
                 rows.append("    " + say("source.place", ["place": at, "function": item.function]))
             }
-            let code =
+            let label =
                 String(repeating: " ", count: max(1, 9 - "\(item.number)".count))
-                + "\(item.number)  \(item.code)"
+                + "\(item.number)  "
+            let code =
+                label.count + item.code.count <= columns
+                ? label + item.code
+                : item.code.wrapped(
+                    columns: columns, indent: String(repeating: " ", count: 13), first: label)
             let gap = max(2, columns / 2 + 8 - code.count)
             let indent = String(repeating: " ", count: 15) + "// "
             let fits = code.count + gap + 3 + item.values.count <= columns

@@ -8,7 +8,13 @@ struct StallNarrator: Localizing {
 
     private var messages: MessageDescription { MessageDescription(l10n: l10n) }
 
-    func sentences(_ stall: Stall) -> [String] { [headline(stall)] + stall.causes.map(sentence) }
+    func sentences(_ stall: Stall) -> [String] {
+        let causes: [String] = stall.causes.map(sentence)
+        guard let milliseconds = stall.observedAt else { return [headline(stall)] + causes }
+        let time = (Double(milliseconds) / 1_000).fixed(3) + " s"
+        return [headline(stall), say("attach.deadline.passed", ["time": time])]
+            + (causes.isEmpty ? [] : [say("attach.deadline.situation", ["time": time])] + causes)
+    }
 
     /// Who demands the progress: Raft, or a test of the lab.
     func rule(_ stall: Stall) -> String {
@@ -60,6 +66,7 @@ struct StallNarrator: Localizing {
         case .refused(let refusal): sentence(refusal)
         case .splitVotes(let terms): say("attach.cause.splitVotes", ["terms": terms])
         case .leadersChanged(let count): say("attach.cause.leadersChanged", ["terms": count])
+        case .noHeartbeats: say("attach.cause.noHeartbeats")
         case .silent(let leader, let follower, let milliseconds, let blocker):
             say(
                 "attach.cause.silent",
@@ -75,7 +82,8 @@ struct StallNarrator: Localizing {
                     "node": "\(follower)", "other": "\(leader)",
                     "time": StallNarrator.seconds(milliseconds),
                 ])
-        case .repeated(let request, let times, let reply): repetition(of: request, times, reply)
+        case .repeated(let request, let times, let reply, let unanswered):
+            repetition(of: request, times, reply, unanswered)
         default: replicationSentence(cause)
         }
     }
@@ -89,10 +97,12 @@ struct StallNarrator: Localizing {
                     "node": "\(leader)", "other": "\(follower)", "from": from, "to": to,
                     "requests": requests,
                 ])
-        case .behind(let follower, let common, let last, let next):
-            say("attach.cause.behind", ["node": "\(follower)", "common": common, "last": last])
-                + (next.map { " " + say("attach.cause.next", ["node": "\(follower)", "next": $0]) }
-                    ?? "")
+        case .behind(let follower, let own, let conflict, let last, let next):
+            [
+                say("attach.cause.behind", ["node": "\(follower)", "own": own, "last": last]),
+                conflict.map { say("attach.cause.conflict", ["index": $0]) },
+                next.map { say("attach.cause.next", ["node": "\(follower)", "next": $0]) },
+            ].compactMap(\.self).joined(separator: " ")
         case .storedButNotApplied(let leader, let index, let holders):
             say(
                 "attach.cause.storedButNotApplied",
@@ -118,12 +128,14 @@ struct StallNarrator: Localizing {
                 "attach.cause.notApplied",
                 ["node": "\(node)", "commit": commit, "applied": applied])
         case .busy, .leadsUnannounced, .neverCampaigned, .votesIgnored, .neverAsked, .refused,
-            .splitVotes, .leadersChanged, .silent, .impatient, .repeated:
+            .splitVotes, .leadersChanged, .noHeartbeats, .silent, .impatient, .repeated:
             sentence(cause)
         }
     }
 
-    private func repetition(of request: MessageInFlight, _ times: Int, _ reply: NodeMessage?)
+    private func repetition(
+        of request: MessageInFlight, _ times: Int, _ reply: NodeMessage?, _ unanswered: Int
+    )
         -> String
     {
         let (from, to) = (request.from.description, request.to.description)
@@ -131,8 +143,10 @@ struct StallNarrator: Localizing {
             "attach.cause.repeated", count: times,
             ["node": from, "other": to, "message": messages.text(request.message)])
         guard let reply else { return sent }
-        return sent + " "
-            + say("attach.cause.answer", ["node": to, "message": messages.text(reply)])
+        let answer = say("attach.cause.answer", ["node": to, "message": messages.text(reply)])
+        // The last few requests may still be in flight.
+        guard unanswered > 3 else { return "\(sent) \(answer)" }
+        return "\(sent) \(answer) " + say("attach.cause.unanswered", ["requests": unanswered])
     }
 
     private func lastRequest(with leaderCommit: Int?) -> String {

@@ -53,6 +53,8 @@ package struct AttachedCluster {
     var cycleCount = 0
     /// The messages since the current check of progress began; nil outside such a check.
     var traffic: [SentMessage]?
+    /// The tick at which each term's leader was elected.
+    private(set) var electionTicks: [Int: Int] = [:]
     /// The last message that arrived and was not a reply.
     private(set) var lastRequest: MessageInFlight?
     var checker: StepChecker
@@ -198,6 +200,9 @@ package struct AttachedCluster {
         var findings = checker.check(step)
         let violatesRaft = setup.hasStore && findings.contains { !$0.isWarning }
         findings = storeChecker?.check(step, checker, after: findings) ?? findings
+        if checker.leaders.count > electionTicks.count {
+            electionTicks.merge(checker.leaders.mapValues { _ in ticks }) { known, _ in known }
+        }
         for flight in sent {
             traffic?.append(SentMessage(flight: flight, sender: checker[node].state))
         }

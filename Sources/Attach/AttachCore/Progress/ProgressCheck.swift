@@ -71,7 +71,7 @@ struct ProgressCheck {
             }
             if isDone(cluster) { break }
             if isCircling(cluster) {
-                return fail(openGoal(cluster), since: reign.start, isCircling: true, &cluster)
+                return fail(openGoal(cluster), since: lastChange.tick, isCircling: true, &cluster)
             }
             if let goal = missedGoal(cluster) {
                 let hasReigned = term != nil && cluster.ticks - reign.start >= patience
@@ -221,13 +221,14 @@ struct ProgressCheck {
             else { return }
         }
         guard cluster.isRunning else { return }
-        let lateness = finding(.promptAgreement, since: start, cluster)
+        var lateness = explainedStall(.promptAgreement, since: start, cluster)
         // If the nodes never get there, they violate Raft and not just the lab's deadline.
         if cluster.setup.isStrict {
+            lateness.observedAt = cluster.ticks * cluster.greeting.tick
             (proposed.tick, reign.start) = (cluster.ticks, start)
             awaitNewCommand(&cluster)
         }
-        if cluster.isRunning { cluster.report(lateness) }
+        if cluster.isRunning { cluster.report(AttachFinding(.stall(lateness))) }
     }
 
     /// Fails if the leader neglects its followers while a call to another node is blocked.
@@ -265,18 +266,23 @@ struct ProgressCheck {
         _ cluster: inout AttachedCluster
     ) {
         guard cluster.isRunning else { return }
-        cluster.report(finding(goal, since: tick, isCircling: isCircling, cluster))
+        var stall = explainedStall(goal, since: tick, cluster)
+        stall.isCircling = isCircling
+        cluster.report(AttachFinding(.stall(stall)))
     }
 
-    private func finding(
-        _ goal: Stall.Goal, since tick: Int, isCircling: Bool = false, _ cluster: AttachedCluster
-    ) -> AttachFinding {
+    private func explainedStall(_ goal: Stall.Goal, since tick: Int, _ cluster: AttachedCluster)
+        -> Stall
+    {
         var stall = stall(goal, since: tick, cluster)
-        stall.isCircling = isCircling
-        stall.causes = StallEvidence(cluster, group: group, leader: leader(cluster))
-            .causes(of: stall, firstCommand: firstCommand)
+        let evidence = StallEvidence(cluster, group: group, leader: leader(cluster))
+        // A leader may have come and gone within one tick.
+        if goal == .election, !evidence.termsWon(in: cluster.ticks - tick).isEmpty {
+            stall.goal = .stableLeader
+        }
+        stall.causes = evidence.causes(of: stall, firstCommand: firstCommand)
         if goal == .catchUp, let leader = leader(cluster) { stall.behind.remove(leader) }
-        return AttachFinding(.stall(stall))
+        return stall
     }
 }
 

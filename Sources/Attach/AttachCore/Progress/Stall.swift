@@ -35,16 +35,20 @@ package struct Stall: Hashable, Sendable {
         /// In this many terms, several nodes campaigned and nobody won.
         case splitVotes(terms: Int)
         case leadersChanged(count: Int)
+        /// None of the changing leaders sent a leader's request.
+        case noHeartbeats(lastLeader: NodeID)
         case silent(leader: NodeID, follower: NodeID, milliseconds: Int, blocker: NodeID?)
         /// A follower campaigned this soon after a request from its leader.
         case impatient(follower: NodeID, leader: NodeID, milliseconds: Int)
         /// - Parameter reply: the last reply to it; nil if none is known.
-        case repeated(MessageInFlight, times: Int, reply: NodeMessage?)
+        /// - Parameter unanswered: how many of the requests were sent after that reply.
+        case repeated(MessageInFlight, times: Int, reply: NodeMessage?, unanswered: Int)
         /// The leader's requests moved through the log from one index to another.
         case crawled(leader: NodeID, follower: NodeID, from: Int, to: Int, requests: Int)
         /// The leader sends entries that follow an index within the follower's snapshot.
         case compacted(follower: NodeID, base: Int, previous: Int)
-        case behind(follower: NodeID, common: Int, last: Int, next: Int?)
+        /// - Parameter conflict: an index at which the two logs have entries of different terms.
+        case behind(follower: NodeID, own: Int, conflict: Int?, last: Int, next: Int?)
         /// A majority has the entry, but the leader has not applied it. commitIndex is unknown.
         case storedButNotApplied(leader: NodeID, index: Int, holders: NodeSet)
         case notAppended(leader: NodeID)
@@ -75,6 +79,8 @@ package struct Stall: Hashable, Sendable {
     package var isCircling = false
     /// The most telling first.
     package var causes: [Cause] = []
+    /// The time that the causes describe, in milliseconds, if the run has continued since then.
+    package var observedAt: Int?
 
     /// The test of MIT's lab whose deadline was missed; nil if Raft itself demands the goal.
     package var labTest: String? {
@@ -91,9 +97,9 @@ package struct Stall: Hashable, Sendable {
         case .neverCampaigned: .campaignAfterSilence
         case .votesIgnored: .majorityIsEnough
         case .splitVotes: .electionTimeoutRandomised
-        case .silent: .leaderHeartbeats
+        case .silent, .noHeartbeats: .leaderHeartbeats
         case .crawled: .backUpByTerm
-        case .repeated(let request, let times, let reply):
+        case .repeated(let request, let times, let reply, _):
             times >= 10 && request.message.kind == .append && reply?.isSuccess == false
                 ? .leaderGoesBack : nil
         case .notCommitted: .heldIsCommitted

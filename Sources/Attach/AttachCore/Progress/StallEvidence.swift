@@ -20,8 +20,10 @@ struct StallEvidence {
 
     func causes(of stall: Stall, firstCommand: Int) -> [Stall.Cause] {
         var causes = group.filter { cluster.checker[$0].isBusy }.prefix(1).map(Stall.Cause.busy)
-        let terms = Set(traffic.lazy.filter(\.isFromLeader).compactMap(\.flight.message.term))
-        let isDeposed = stall.goal == .promptAgreement && terms.count > 1
+        let ticks = stall.milliseconds / cluster.greeting.tick
+        let requests = recent(ticks).filter(\.isFromLeader)
+        let terms = Set(requests.compactMap(\.flight.message.term)).union(termsWon(in: ticks))
+        let isDeposed = stall.goal == .promptAgreement && !termsWon(in: ticks).isEmpty
         if leader == nil,
             let last = recent(AttachedCluster.patience / 20).last(where: \.isFromLeader),
             cluster.checker.leaders.isEmpty
@@ -35,7 +37,14 @@ struct StallEvidence {
         } else if isDeposed, let timeoutCause {
             causes.append(timeoutCause)
         } else if terms.count > 2 {
-            causes += [.leadersChanged(count: terms.count)] + [timeoutCause].compactMap(\.self)
+            causes.append(.leadersChanged(count: terms.count))
+            if let timeoutCause {
+                causes.append(timeoutCause)
+            } else if requests.isEmpty, !traffic.contains(where: \.isOfUnknownKind),
+                let last = terms.max().flatMap({ cluster.checker.leaders[$0] })
+            {
+                causes.append(.noHeartbeats(lastLeader: last))
+            }
         } else if let leader {
             causes += replicationCauses(of: leader, behind: stall.behind, firstCommand)
         } else {
@@ -59,14 +68,21 @@ struct StallEvidence {
         recent(ticks).contains(where: \.kind.asksForVote)
     }
 
+    /// The terms whose leaders were elected within the last ticks.
+    func termsWon(in ticks: Int) -> [Int] {
+        cluster.electionTicks.filter { $0.value > cluster.ticks - ticks }.map(\.key)
+    }
+
     private var electionCauses: [Stall.Cause] {
         let requests = traffic.filter(\.kind.asksForVote)
+        let inFlight = Set(cluster.network.messages.map(\.number))
         let replies = traffic.filter {
             ($0.kind == .voteReply || $0.kind == .preVoteReply) && group.contains($0.flight.to)
+                && !inFlight.contains($0.flight.number)
         }
         if let ignored = ignoredVotes(in: replies) { return [ignored] }
         // Messages of unknown kinds may have been requests for votes.
-        let unknown = traffic.filter { if case .other = $0.kind { true } else { false } }
+        let unknown = traffic.filter(\.isOfUnknownKind)
         let idle = group.subtracting(NodeSet((requests + unknown).map(\.flight.from)))
         var causes: [Stall.Cause] = idle.isEmpty ? [] : [.neverCampaigned(idle)]
         // The node with the most up-to-date log is one that everybody may vote for.
@@ -82,7 +98,9 @@ struct StallEvidence {
             $0.flight.to == candidate && $0.flight.message.isSuccess == false
         }
         if let last = refusals.last, let request = last.flight.request {
-            let ties = Set(refusals.filter(\.isFromRival).map(\.flight.requestTerm)).count
+            let ties = Set(refusals.filter(\.isFromRival).compactMap(\.flight.requestTerm)).count {
+                cluster.checker.leaders[$0] == nil
+            }
             let elections = Set(own.map(\.flight.message.term)).count
             // Random timeouts tie now and then, but not in three elections out of four.
             if ties > 2, 4 * ties >= 3 * elections { causes.append(.splitVotes(terms: ties)) }
@@ -156,13 +174,23 @@ struct StallEvidence {
     /// That the leader has sent a follower nothing for as long as any election timeout, and is
     /// waiting for a node that is cut off; nil if that is not so.
     func blockedSilence(toward follower: NodeID, since start: Int) -> Stall.Cause? {
-        guard let leader, leader != follower, let blocker = blocker(of: leader) else { return nil }
-        let last = traffic.last { $0.flight.from == leader && $0.flight.to == follower }
-        let milliseconds =
-            (cluster.ticks - (last?.flight.sentAtTick ?? start)) * cluster.greeting.tick
+        leader.flatMap(blocker) == nil ? nil : silence(toward: follower, since: start)
+    }
+
+    /// That the leader has neglected a follower for long. The time before its election is left out.
+    private func silence(toward follower: NodeID, since start: Int) -> Stall.Cause? {
+        guard let leader, leader != follower else { return nil }
+        let last = traffic.last {
+            $0.flight.from == leader && $0.flight.to == follower
+                && ($0.isFromLeader || $0.isOfUnknownKind)
+        }
+        let elected = cluster[leader].state.flatMap { cluster.electionTicks[$0.term] }
+        let since = max(last?.flight.sentAtTick ?? start, elected ?? 0)
+        let milliseconds = (cluster.ticks - since) * cluster.greeting.tick
         guard milliseconds >= StallEvidence.longSilence else { return nil }
         return .silent(
-            leader: leader, follower: follower, milliseconds: milliseconds, blocker: blocker)
+            leader: leader, follower: follower, milliseconds: milliseconds,
+            blocker: blocker(of: leader))
     }
 
     // MARK: Replication
@@ -197,7 +225,10 @@ struct StallEvidence {
     {
         guard let state = cluster[leader].state else { return [] }
         let waiting = behind.subtracting([leader])
-        guard let log = state.log else { return waiting.first.map(exchange) ?? [] }
+        // The last state that a busy node reported may be out of date.
+        guard let log = state.log, !group.contains(where: cluster.isBusy) else {
+            return waiting.first.map(exchange) ?? []
+        }
         func common(_ node: NodeID) -> Int? { cluster[node].state?.log?.lastCommonIndex(with: log) }
         let holders = NodeSet(group.filter { common($0) == log.lastIndex })
         let isCommittable =
@@ -219,12 +250,13 @@ struct StallEvidence {
                 return exchange(with: follower)
                     + [.compacted(follower: follower, base: base, previous: previous)]
             }
-            let position = common(follower).map {
-                Stall.Cause.behind(
-                    follower: follower, common: $0, last: log.lastIndex,
-                    next: state.nextIndex(of: follower))
-            }
-            return exchange(with: follower) + [position].compactMap(\.self)
+            guard let own = cluster[follower].state?.log else { return exchange(with: follower) }
+            let shared = own.lastCommonIndex(with: log)
+            let position = Stall.Cause.behind(
+                follower: follower, own: own.lastIndex,
+                conflict: shared < min(own.lastIndex, log.lastIndex) ? shared + 1 : nil,
+                last: log.lastIndex, next: state.nextIndex(of: follower))
+            return exchange(with: follower) + [position]
         }
         if cluster.proposals.count >= firstCommand, !log.commands.isEmpty || log.lastIndex == 0,
             !log.commands.contains(where: { $0 >= firstCommand }), behind.contains(leader)
@@ -257,13 +289,8 @@ struct StallEvidence {
         let latest = requests(to: follower, in: recent(window * 3 / 4))
         guard let request = latest.last(where: { $0.message.kind != .heartbeat }) ?? latest.last
         else {
-            let since =
-                all.last?.sentAtTick ?? traffic.first?.flight.sentAtTick ?? cluster.ticks - window
-            let silence = Stall.Cause.silent(
-                leader: leader, follower: follower,
-                milliseconds: (cluster.ticks - since) * cluster.greeting.tick,
-                blocker: blocker(of: leader))
-            return [silence]
+            let start = traffic.first?.flight.sentAtTick ?? cluster.ticks - window
+            return [silence(toward: follower, since: start)].compactMap(\.self)
         }
         // A snapshot and an AppendEntries can take turns, and the bug can be in handling either.
         let turns: [MessageInFlight] = [.snapshot, .append].compactMap { (kind: NodeMessage.Kind) in
@@ -279,13 +306,22 @@ struct StallEvidence {
         func isSame(_ other: NodeMessage?) -> Bool {
             other?.kind == request.message.kind && other?.index == request.message.index
         }
-        let reply = traffic.last { $0.flight.from == request.to && isSame($0.flight.request) }
+        let replies = traffic.map(\.flight).filter {
+            $0.from == request.to && $0.to == request.from
+        }
+        let reply = replies.last { isSame($0.request) }
+        // A reply that leaves in a later step is not linked to its request.
+        let latest = replies.last { $0.message.kind == reply?.message.kind }?.number ?? .max
+        let similar = all.filter { isSame($0.message) }
         return .repeated(
-            request, times: all.count { isSame($0.message) }, reply: reply?.flight.message)
+            request, times: similar.count, reply: reply?.message,
+            unanswered: similar.count { $0.number > latest })
     }
 }
 
 extension SentMessage {
+    fileprivate var isOfUnknownKind: Bool { if case .other = kind { true } else { false } }
+
     /// Whether a request for votes is for the election that its sender is still in.
     fileprivate var isOfSendersTerm: Bool { flight.message.term ?? .max >= sender?.term ?? 0 }
 

@@ -9,6 +9,8 @@ struct Suspicion {
     var variables: [RaftVariable] = []
     /// What was done wrongly, or not at all.
     var operations: [Trace.Operation] = []
+    /// Whether sending a message was itself the violation.
+    var isSendWrong = false
     /// The records of a store that disagree, by their keys in the protocol.
     var records: [String] = []
     var isDeleted = false
@@ -24,7 +26,8 @@ struct Suspicion {
             .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
             .observed(.yieldedToOldTerm):
             variables = [.role, .vote]
-        case .observed(.appendWithoutLeading): (variables, operations) = ([.role], [.send])
+        case .observed(.appendWithoutLeading):
+            (variables, operations, isSendWrong) = ([.role], [.send], true)
         case .violation(.vote): variables = [.vote, .term]
         case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved):
             variables = [.term, .role]
@@ -67,7 +70,7 @@ struct Suspicion {
             (node, variables, operations) = (id, [.applied, .commit], [.wake, .apply])
         case .commitNotLearned(let id, _, _, _): (node, variables) = (id, [.commit])
         case .compacted(let id, _, _): (node, variables, repeats) = (id, [.log, .next], true)
-        case .behind(let id, _, _, _): (node, variables) = (id, [.log, .next])
+        case .behind(let id, _, _, _, _): (node, variables) = (id, [.log, .next])
         case .neverCampaigned(let ids):
             (node, variables, operations) = (ids.first { _ in true }, [.term], [.send, .timer])
         case .votesIgnored(let id, _, let voters):
@@ -78,11 +81,13 @@ struct Suspicion {
             (variables, operations) = ([.commit, .match, .applied], [.wake, .apply])
         case .neverAsked(let id, let other, _), .silent(let id, let other, _, _):
             (node, peer, variables, operations) = (id, other, [.role], [.send, .wake, .timer])
+        case .noHeartbeats(let id):
+            (node, variables, operations) = (id, [], [.send, .wake, .timer])
         case .impatient(let id, let leader, _):
             (node, peer, variables, operations) = (id, leader, [.timer, .term], [.timer])
         case .crawled(let id, let follower, _, _, _):
             (node, peer, variables, repeats) = (id, follower, [.next], true)
-        case .repeated(let request, _, _):
+        case .repeated(let request, _, _, _):
             (node, peer, variables, repeats) = (request.from, request.to, [.next, .match], true)
         case .refused(let refusal):
             (node, peer, variables, repeats) = (refusal.voter, refusal.candidate, [.vote], true)

@@ -119,7 +119,8 @@ struct Symptoms {
             let entries = Trace.Value(returnedAt: exit.line).selecting("CommittedEntries")
             done = [Provenance(run).origin(of: entries, at: exit)?.place ?? exit]
         }
-        let link: Link = isStall ? .related : operation == .send ? .skipped : .operation
+        let isRoutine = operation == .send && !suspicion.isSendWrong
+        let link: Link = isStall ? .related : isRoutine ? .skipped : .operation
         for place in done { add([place], place.request == own ? link : .related) }
         // Only a line that runs shows which channel it sends on.
         for place in run.skips(of: "!\(operation == .apply ? .put : operation)", before: after) {

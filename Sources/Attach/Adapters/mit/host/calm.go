@@ -123,7 +123,7 @@ func (c *calmRun) hidesNoOps() bool {
 	return slices.ContainsFunc(c.connected(), func(n *node) bool { return n != nil && n.service.hasHiddenNoOps() })
 }
 
-const stoppedEarlyNote = "Your code failed in the calm run that verifies where it keeps its state, so " +
+const stoppedEarlyNote = "The trial run that verifies where your code keeps its state ended early, so " +
 	"some values may be shown as unknown."
 
 // elect changes the leader a few times, so that terms differ from indexes and node numbers.

@@ -105,8 +105,8 @@ func (g *logGuesses) check(n *node, terms map[int64]int64) {
 		return !isTooLong && isAppliedLog(layout.read(n), n, terms)
 	}
 	describe := func(layout *logLayout) string {
-		return fmt.Sprintf("an idle node had applied %d entries and had a snapshot of %d, but %s didn't "+
-			"hold the rest", n.service.applied(), n.service.snapshotIndex, layout.Slice.Name)
+		return fmt.Sprintf("attach couldn't match %s with the %d entries that an idle node had applied",
+			layout.Slice.Name, n.service.applied())
 	}
 	if g.compacted == nil {
 		if n.service.snapshotIndex == 0 {
@@ -140,7 +140,9 @@ func (g *logGuesses) showsBug(n *node) bool {
 
 // isAppliedLog reports whether a log holds just what the node has applied since a snapshot.
 func isAppliedLog(log *protocol.Log, n *node, terms map[int64]int64) bool {
-	if log == nil || log.Base > min(n.service.snapshotIndex, n.service.applied()) ||
+	// A follower may adopt the leader's snapshot without telling a service that is already past it.
+	saved, _ := decodeSnapshot(n.server.savedSnapshot())
+	if log == nil || log.Base > min(max(n.service.snapshotIndex, int64(len(saved))), n.service.applied()) ||
 		!slices.Equal(log.Commands, asLogged(n.service.commands[log.Base:])) {
 		return false
 	}

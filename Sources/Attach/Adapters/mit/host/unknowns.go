@@ -57,7 +57,7 @@ func summary(unknowns []unknown, shown int) string {
 	if len(options) > 0 {
 		return note + " If you use other names, pass " + strings.Join(options, " ") + "."
 	}
-	reason := " In a run without faults, " + unknowns[0].objection + "."
+	reason := " In a trial run, " + unknowns[0].objection + "."
 	if unknowns[0].objection != "" && len(note+reason) <= noteLimit {
 		note += reason
 	}

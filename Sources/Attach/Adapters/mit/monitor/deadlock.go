@@ -43,11 +43,13 @@ func (m *Monitor) Deadlock(method string) protocol.Problem {
 	}
 	taken := m.raftLock.holder
 	problem.Message = fmt.Sprintf("the lock from %s is never released", taken.place())
-	problem.Where = taken.lines()
+	// Where is the stack of one blocked goroutine: the holder, or else one that needs a lock.
 	if holder := findHolder(goroutines, taken.frames()); holder != nil {
 		problem.Message += fmt.Sprintf(", and %s is blocked in %s",
 			holder.frames[0].Line, holder.operation())
-		problem.Where = append(problem.Where[:1], innermostLines(holder.frames)...)
+		problem.Where = innermostLines(holder.frames)
+	} else if i := slices.IndexFunc(goroutines, func(g goroutine) bool { return g.waitsForLock }); i >= 0 {
+		problem.Where = innermostLines(goroutines[i].frames)
 	}
 	return problem
 }
