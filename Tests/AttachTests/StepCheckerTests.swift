@@ -224,6 +224,32 @@ struct StepCheckerTests {
         #expect(nodes.failure == .violation(.commit(.olderTerm(index: 1, entry: 1, term: 2))))
     }
 
+    @Test("only acknowledgments from an entry's own term commit it later", arguments: [1, 3])
+    mutating func lateAcknowledgment(term: Int) throws {
+        try nodes.elect(1, by: 2, term: 1)
+        try nodes.run(
+            "tick n1; tick n3", .state(.leader, term: 1, log: [1]),
+            .state(.follower, term: term, log: [1]).sending(.appendReply, to: 1, term: term))
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n2 -> n1; deliver n3 -> n1",
+            .state(.candidate, term: 3, log: [1]).sending(.vote, to: 2, term: 3),
+            .state(.follower, term: 3).sending(.voteReply, to: 1, term: 3),
+            .state(.leader, term: 3, log: [1]), .state(.leader, term: 3, log: [1], commit: 1))
+        #expect(nodes.cluster.failure?.rule == (term == 1 ? nil : .commitOnlyOwnTerm))
+    }
+
+    @Test("a matchIndex is not too high just because the follower's log is unknown")
+    mutating func matchIndexOfUnknownLog() throws {
+        try nodes.elect(1, by: 2, term: 2, log: [1])
+        try nodes.run(
+            "tick n3; deliver n3 -> n1",
+            .state(.follower, term: 2).with { $0.log = nil }
+                .sending(.appendReply, to: 1, term: 2) { $0.isSuccess = false },
+            .state(.leader, term: 2, log: [1]).with { $0.matchIndexes = [0, 0, 1] }
+                .sending(.append, to: 3, term: 2))
+        #expect(nodes.failure == nil)
+    }
+
     @Test("an earlier term's entry may be committed once every server stores it")
     mutating func storedEverywhere() throws {
         try nodes.run("tick n3", .state(.follower, term: 2, log: [1]))

@@ -177,6 +177,11 @@ def test_an_unfinished_lab_is_tested_only_as_far_as_it_has_come(fuzz, stage):
     assert_passes(fuzz(30, stage=stage), stage)
 
 
+def test_an_initial_term_of_1_is_no_sign_of_persistence(fuzz, folder):
+    copy_lab(folder, {'"lab/labrpc"': '"../labrpc"', "votedFor: -1,": r"\g<0> currentTerm: 1,"})
+    assert_passes(fuzz(10, lab=folder, stage="replication"), "replication")
+
+
 # Injected bugs
 
 

@@ -16,7 +16,8 @@ extension StepChecker {
             report(.commit(.beyondLog(commit: commit, last: log.lastIndex)), by: node)
         }
         if new.role == .leader, transition.old?.role == .leader, transition.old?.term == new.term,
-            commit > committed.lastIndex, let term = log.term(at: commit), term < new.term
+            commit > committed.lastIndex, let term = log.term(at: commit), term < new.term,
+            !hasMajority(node, for: commit, in: term)
         {
             // §5.4.2 allows this if every server stores the entry.
             let entry = CommittedLog.Entry(
@@ -28,6 +29,15 @@ extension StepChecker {
         for index in log.indices where index > before && index <= commit {
             recordCommit(at: index, command: log.command(at: index), transition)
         }
+    }
+
+    /// Whether a node has learned that a majority stored its entry in the entry's own term. Every
+    /// later leader then has that entry (§5.4.3), however late the replies were.
+    private func hasMajority(_ node: NodeID, for index: Int, in term: Int) -> Bool {
+        let followers = NodeSet(first: nodes.count).count {
+            $0 != node && receivedAcknowledgments[NodeTerm(node: $0, term: term)] ?? 0 >= index
+        }
+        return leaders[term] == node && followers + 1 >= majority
     }
 
     mutating func checkApplied(_ entry: AppliedEntry, _ transition: Transition) {

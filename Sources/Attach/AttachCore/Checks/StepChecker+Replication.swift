@@ -39,17 +39,11 @@ extension StepChecker {
         let ownTerm = self[follower].isBusy ? nil : self[follower].state?.term
         if let ownTerm { acknowledgeCommonEntries(of: follower, with: reply.to, in: ownTerm) }
         guard message.isSuccess != false else { return }
-        let requestEnd = reply.request.flatMap { request in
-            request.index.flatMap { index in
-                request.kind == .snapshot ? index : request.count.map { index + $0 }
-            }
-        }
-        let stated = [message.index, requestEnd].compactMap(\.self).max()
         // A later message of the same batch may have moved the follower to another term.
         let terms: [Int?] = reply.requestTerm.map { [$0] } ?? [message.term, ownTerm]
         for case let term? in terms {
             let log = ownTerm == term ? self[follower].state?.log : nil
-            acknowledge(stated ?? (log == nil ? .max : 0), by: follower, in: term)
+            acknowledge(reply.statedIndex ?? (log == nil ? .max : 0), by: follower, in: term)
             // Some nodes install a snapshot only after they have replied.
             let last = reply.request?.kind == .snapshot ? nil : log?.lastIndex
             let key = NodeTerm(node: follower, term: term)
@@ -57,11 +51,20 @@ extension StepChecker {
         }
     }
 
+    mutating func receiveAcknowledgment(_ reply: MessageInFlight) {
+        guard reply.message.kind == .appendReply, reply.message.isSuccess != false,
+            let term = reply.requestTerm ?? reply.message.term, reply.message.term ?? 0 <= term
+        else { return }
+        let key = NodeTerm(node: reply.from, term: term)
+        let index = min(acknowledged[key] ?? 0, reply.statedIndex ?? .max)
+        receivedAcknowledgments[key] = max(receivedAcknowledgments[key] ?? 0, index)
+    }
+
     /// Any reply may carry a position that the adapter does not report, such as the last entry in a
     /// HeartbeatReply. So a leader may count on all that its log shares with the sender's.
     mutating func acknowledgeCommonEntries(of follower: NodeID, with leader: NodeID, in term: Int) {
         guard let own = self[follower].state?.log, let theirs = self[leader].state?.log else {
-            return
+            return acknowledge(.max, by: follower, in: term)
         }
         acknowledge(own.lastCommonIndex(with: theirs), by: follower, in: term)
     }
@@ -96,5 +99,17 @@ extension StepChecker {
                     isWarning: isHarmless)
             }
         }
+    }
+}
+
+extension MessageInFlight {
+    /// The last index that a successful reply covers, if it or its request shows that.
+    fileprivate var statedIndex: Int? {
+        let requestEnd = request.flatMap { request in
+            request.index.flatMap { index in
+                request.kind == .snapshot ? index : request.count.map { index + $0 }
+            }
+        }
+        return [message.index, requestEnd].compactMap(\.self).max()
     }
 }

@@ -60,6 +60,8 @@ struct StepChecker {
     var winners: Set<NodeTerm> = []
     /// The highest index that each follower has given the leader of a term reason to count on.
     var acknowledged: [NodeTerm: Int] = [:]
+    /// How much of that may have reached the leader, even after its term.
+    var receivedAcknowledgments: [NodeTerm: Int] = [:]
     /// The longest log that each follower had when it replied in a term; `Int.max` if unknown.
     var stored: [NodeTerm: Int] = [:]
     /// Each candidate's last entry.
@@ -99,7 +101,10 @@ struct StepChecker {
             (self[node].hasRestarted, self[node].installed) = (true, 0)
             (self[node].applied, self[node].restored) = (answer.restored, answer.restored)
         }
-        if let delivered = step.delivered { receive(delivered) }
+        if let delivered = step.delivered {
+            receive(delivered)
+            receiveAcknowledgment(delivered)
+        }
         if let checkedTick, let violation = nodes[node.arrayIndex].timer.check(step, checkedTick) {
             report(violation, by: node, isWarning: true)
         }

@@ -119,6 +119,8 @@ private struct Trial {
 
     private(set) var cluster: AttachedCluster
     private(set) var schedule: Schedule
+    /// What a node has without restoring anything. Some start in term 1, or with an entry.
+    private let initial: (term: Int, lastIndex: Int)
 
     /// Starts a cluster, and lets it elect a leader.
     init(on tree: AnswerTree, base: Int, snapshotEvery: Int = 0) {
@@ -130,6 +132,11 @@ private struct Trial {
         cluster = AttachedCluster(setup, on: tree, ignoring: rules, recordsEvents: true)
         cluster.budget = AttachFuzzer.runBudget
         schedule = Schedule(cluster.setup)
+        let states: [ReportedState] = cluster.nodes.compactMap(\.state)
+        initial = (
+            states.map(\.term).reduce(base, max),
+            states.compactMap(\.log?.lastIndex).reduce(base, max)
+        )
         run([.stabilize([], commits: false), .settle(among: [])])
     }
 
@@ -170,8 +177,8 @@ private struct Trial {
         run([.restart(node)])
         let state = cluster[node].state
         // A node that campaigns as soon as it starts is in term 1 without having restored anything.
-        let hasTerm = state?.term ?? 0 > base && state?.role == .follower
-        let hasLog: Bool? = state?.log.map { $0.lastIndex > base }
+        let hasTerm = state?.term ?? 0 > initial.term && state?.role == .follower
+        let hasLog: Bool? = state?.log.map { $0.lastIndex > initial.lastIndex }
         return outcome(
             works: state?.term ?? 0 > base && hasLog ?? hasTerm,
             hasSign: hasTerm || hasLog == true || cluster.failure != nil)

@@ -115,7 +115,8 @@ struct StallEvidence {
 
     private func lastEntry(of node: NodeID) -> (term: Int, index: Int) {
         let log = cluster[node].state?.log
-        return (log?.terms.last ?? log?.baseTerm ?? 0, log?.lastIndex ?? 0)
+        let baseTerm = log.flatMap { $0.baseTerm ?? cluster.checker.committed.term(at: $0.base) }
+        return (log?.terms.last ?? baseTerm ?? 0, log?.lastIndex ?? 0)
     }
 
     /// The last election in which a majority voted for a candidate that did not become leader.

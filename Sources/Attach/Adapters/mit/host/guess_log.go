@@ -85,7 +85,7 @@ func (g *logGuesses) beginCompaction() {
 	}
 	bases := g.options.pick("base", g.fields, isInteger, snapshotSpot, anyName)
 	for _, base := range withOffsets(bases, 0, 1, -1) {
-		add(compactionLayout{Base: base})
+		add(compactionLayout{Bases: []*field{base}})
 	}
 	if !isChosen {
 		add(compactionLayout{})
@@ -165,6 +165,12 @@ func (g *logGuesses) conclude(p *profile) (unknowns []unknown) {
 	case g.compacted.best() != nil:
 		layout, compaction := *g.compacted.best(), *g.compacted.best().Compaction
 		_, isChosen := g.options["baseTerm"]
+		compaction.Bases = nil
+		for _, other := range g.compacted.verified() {
+			if other.Compaction.Placeholders == compaction.Placeholders {
+				compaction.Bases = append(compaction.Bases, other.Compaction.Bases...)
+			}
+		}
 		compaction.BaseTerms = g.baseTerms.verified()
 		compaction.PlaceholderHasTerm = g.baseTerms.wasTested && !g.placeholderLacksTerm && !isChosen
 		layout.Compaction, p.Log = &compaction, &layout

@@ -22,7 +22,7 @@ type progressLayout struct {
 
 // read returns nil if the values can't be read with certainty. The node's own value is 0.
 func (p *progressLayout) read(n *node) []int64 {
-	if p == nil || !p.SurvivesCompaction && n.service.snapshotIndex > 0 {
+	if p == nil || !p.SurvivesCompaction && (n.service.snapshotIndex > 0 || n.server.hasReceivedSnapshot) {
 		return nil
 	}
 	return p.values(n)
@@ -85,7 +85,8 @@ func (g progressGuess) checkLeader(leader *node, followers []*node) {
 			return -1
 		}
 		g.explain(func(p *progressLayout) string {
-			return fmt.Sprintf("a follower had all %d entries, but its value was %d", last, value(p)-p.Element.Offset)
+			return fmt.Sprintf("a follower had all %d entries, but the leader's %s had %d for it",
+				last, p.List.Name, value(p)-p.Element.Offset)
 		}).check(true, func(p *progressLayout) bool {
 			p.SurvivesCompaction = leader.service.snapshotIndex > 0
 			return value(p) == last+g.beyondLast

@@ -5,6 +5,7 @@ package host
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 
 	"raftarium/shared/protocol"
@@ -73,7 +74,7 @@ func (g *stateGuesses) checkSent(n *node, message protocol.Message) {
 	g.campaigns[n.server.id] = n.term
 	g.vote.explain(func(v *voteLayout) string {
 		value, _ := integer(v.Field.value(n.raft))
-		return fmt.Sprintf("server %d had asked for votes, but its %s was %d", n.server.id-1, v.Field.Name, value)
+		return fmt.Sprintf("n%d had asked for votes, but its %s was %d", n.server.id, v.Field.Name, value)
 	}).check(true, func(v *voteLayout) bool { return v.read(n) == int64(n.server.id) })
 	g.role.check(true, func(r *roleLayout) bool { return r.learn(n, protocol.Candidate) })
 }
@@ -95,7 +96,18 @@ func (g *stateGuesses) checkSettled(n *node, terms map[int64]int64) {
 			expect(g.commit, n.raft, applied, fmt.Sprint("an idle node had applied its last entry at index ", applied))
 		}
 		g.log.check(n, terms)
+	} else if n.service.applied() == 0 && len(g.log.commands(n)) == 0 {
+		g.checkEmpty(n)
 	}
+}
+
+// checkEmpty looks at a node without entries. An index that counts from 0 must be -1 now. Otherwise
+// it may merely lag by one, and the offset would turn its initial 0 into a claim about entry 1.
+func (g *stateGuesses) checkEmpty(n *node) {
+	g.commit.require(func(f *field) bool { return f.Offset <= 0 || f.number(n.raft).Value == 0 })
+	g.match.require(func(p *progressLayout) bool {
+		return !n.isLeader || p.Element.Offset <= 0 || !slices.Contains(p.values(n), 1)
+	})
 }
 
 // checkUnapplied looks at a leader whose commands the cluster hasn't applied, as is usual halfway

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"raftarium/mit/monitor"
 	"raftarium/shared/protocol"
 )
 
@@ -24,9 +25,10 @@ type indexedEntry struct {
 	Command     any
 }
 
-type testPersister struct{}
+type testPersister struct{ snapshot []byte }
 
-func (testPersister) ReadSnapshot() []byte { return nil }
+func (p testPersister) ReadSnapshot() []byte { return p.snapshot }
+func (testPersister) ReadRaftState() []byte  { return nil }
 
 // The history that idleNode has applied.
 var (
@@ -43,6 +45,7 @@ func idleNode(raft any) *node {
 		service: &service{commands: testCommands},
 		raft:    reflect.ValueOf(raft),
 		term:    6,
+		monitor: monitor.New(),
 	}
 }
 
@@ -167,6 +170,78 @@ func TestACompactedLogIsReadOnlyIfAConventionExplainsIt(t *testing.T) {
 		g.checkSettled(after, testTerms)
 		if got := concluded(g).state(after).Log; !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+// snapshotNode returns a node whose service has taken one snapshot, and whose Persister has another.
+func snapshotNode(raft any, taken, saved int64) *node {
+	n := idleNode(raft)
+	if n.service.snapshotIndex = taken; saved > 0 {
+		n.server.persister = reflect.ValueOf(testPersister{encodeSnapshot(testCommands[:saved])})
+	}
+	return n
+}
+
+func TestALogIsNeverReadAtTheWrongIndexes(t *testing.T) {
+	type own struct {
+		log []indexedEntry
+		cut int
+	}
+	type plain struct {
+		log                []testEntry
+		snapshotIndex, cut int
+	}
+	const unknown = -1
+	indexed, whole, tail := []indexedEntry{{1, 4, 11}, {2, 4, 12}, {3, 6, 13}}, &plain{log: testLog}, testLog[2:]
+	for name, c := range map[string]struct {
+		before, after, now any
+		taken, saved, base int64
+	}{
+		"empty and unsaved":     {&own{indexed, 0}, &own{indexed[2:], 2}, &own{nil, 3}, 3, 2, 3},
+		"empty without a field": {&own{indexed, 0}, &own{indexed[2:], 0}, &own{}, 3, 2, unknown},
+		"shortened and saved":   {whole, &plain{log: tail}, &plain{}, 3, 3, 3},
+		"shortened first":       {whole, &plain{log: tail}, &plain{}, 3, 2, unknown},
+		"saved first":           {whole, &plain{log: tail}, &plain{log: tail}, 3, 3, unknown},
+		"two fields disagree":   {whole, &plain{tail, 2, 2}, &plain{tail, 3, 2}, 3, 3, unknown},
+		"an initial value":      {whole, &plain{tail, 1, 0}, whole, 0, 0, unknown},
+	} {
+		g := newStateGuesses(idleNode(c.before), nil)
+		g.checkSettled(idleNode(c.before), testTerms)
+		g.log.beginCompaction()
+		g.checkSettled(snapshotNode(c.after, 2, 2), testTerms)
+		got := concluded(g).state(snapshotNode(c.now, c.taken, c.saved)).Log
+		if (got == nil) != (c.base == unknown) || got != nil && got.Base != c.base {
+			t.Errorf("%s: got %+v", name, got)
+		}
+	}
+}
+
+func TestAnIndexThatLagsIsNotTakenToCountFromZero(t *testing.T) {
+	type raft struct {
+		commitIndex int
+		matchIndex  []int
+	}
+	for _, initial := range []int{-1, 0} {
+		empty, full := idleNode(&raft{initial, []int{initial, 0, initial}}), idleNode(&raft{2, []int{2, 0, 2}})
+		empty.isLeader, empty.service.commands = true, nil
+		g := newStateGuesses(empty, nil)
+		g.checkSettled(empty, nil)
+		g.checkSettled(full, testTerms)
+		g.match.checkLeader(full, []*node{{server: &server{id: 1}}})
+		if p := concluded(g); (p.Commit != nil) != (initial < 0) || (p.Match != nil) != (initial < 0) {
+			t.Errorf("from %d: got %+v", initial, p)
+		}
+	}
+}
+
+func TestAnEmptyWrapperIsNoSignOfSnapshots(t *testing.T) {
+	n, s := idleNode(new(pushRaft)), new(signs)
+	n.answer = new(protocol.Answer)
+	for i, saved := range []string{"{}", "{}", "{data}"} {
+		n.server.persister, n.server.hasSeenSnapshot = reflect.ValueOf(testPersister{[]byte(saved)}), i > 0
+		if s.look(n); s.compacts != (i == 2) {
+			t.Errorf("after observation %d, compacts is %t", i+1, s.compacts)
 		}
 	}
 }

@@ -24,13 +24,14 @@ type lab struct {
 
 // A server is what survives the crash of a node.
 type server struct {
-	id, clusterSize int
-	snapshotEvery   int64
-	isStrict        bool
-	persister       reflect.Value
-	calls           int64
-	hasSeenSnapshot bool  // whether its service has taken or installed one
-	node            *node // nil while it is down
+	id, clusterSize     int
+	snapshotEvery       int64
+	isStrict            bool
+	persister           reflect.Value
+	calls               int64
+	hasSeenSnapshot     bool  // whether its service has taken or installed one
+	hasReceivedSnapshot bool  // in an RPC
+	node                *node // nil while it is down
 }
 
 func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {

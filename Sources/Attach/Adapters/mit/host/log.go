@@ -4,6 +4,7 @@ package host
 
 import (
 	"reflect"
+	"slices"
 
 	"raftarium/shared/protocol"
 )
@@ -24,9 +25,9 @@ type logLayout struct {
 // A compactionLayout describes the log after a snapshot.
 type compactionLayout struct {
 	Placeholders int
-	// Where the last compacted index is. Without a field, it follows from the first element's own
-	// index, or else it is the index of the Persister's snapshot.
-	Base         *field
+	// The last compacted index follows from the first element's own index, or else from these
+	// fields while they agree, or else from the Persister's snapshot.
+	Bases        []*field
 	UsesOwnIndex bool
 	// The places that held the term of that index. They are believed only while they agree.
 	BaseTerms          []*field
@@ -35,17 +36,23 @@ type compactionLayout struct {
 
 // read returns nil if the log can't be read with certainty.
 func (l *logLayout) read(n *node) *protocol.Log {
+	if log, isCertain := l.estimate(n); isCertain {
+		return log
+	}
+	return nil
+}
+
+// estimate returns the log's entries, if it can, and whether their indexes are certain.
+func (l *logLayout) estimate(n *node) (*protocol.Log, bool) {
 	slice := l.Slice.value(n.raft)
 	if !slice.IsValid() {
-		return nil
+		return nil, false
 	}
-	log, placeholders := &protocol.Log{BaseTerm: protocol.Known(0)}, l.Placeholders
-	if compaction := l.Compaction; compaction != nil {
-		if log.Base = l.base(n, slice); log.Base > 0 {
-			placeholders, log.BaseTerm = compaction.Placeholders, l.baseTerm(n, slice)
-		}
-	} else if n.service.snapshotIndex > 0 || len(n.server.savedSnapshot()) > 0 {
-		return nil
+	base, isCertain := l.base(n, slice)
+	log, placeholders := &protocol.Log{Base: base, BaseTerm: protocol.Known(0)}, l.Placeholders
+	if base > 0 {
+		placeholders, log.BaseTerm = l.Compaction.Placeholders, l.baseTerm(n, slice)
+		isCertain = isCertain && n.mayHaveCompacted() // A field can have any initial value.
 	}
 	count := max(slice.Len()-placeholders, 0)
 	if l.Last != nil {
@@ -56,28 +63,51 @@ func (l *logLayout) read(n *node) *protocol.Log {
 		entry := slice.Index(placeholders + i)
 		term, index := l.Term.number(entry), l.Index.number(entry)
 		if !term.IsKnown || index.IsKnown && index.Value != log.Base+int64(i)+1 {
-			return nil
+			return nil, false
 		}
 		log.Terms[i], log.Commands[i] = term.Value, commandNumber(l.Command.value(entry))
 	}
-	return log
+	return log, isCertain
 }
 
-func (l *logLayout) base(n *node, slice reflect.Value) int64 {
+// mayHaveCompacted reports whether any snapshot has reached the node, even if it isn't saved yet.
+func (n *node) mayHaveCompacted() bool {
+	return n.service.snapshotIndex > 0 || n.server.hasSeenSnapshot || n.server.hasReceivedSnapshot ||
+		len(n.server.savedSnapshot()) > 0
+}
+
+func (l *logLayout) base(n *node, slice reflect.Value) (index int64, isCertain bool) {
 	compaction := l.Compaction
-	if compaction.Base != nil {
-		return compaction.Base.number(n.raft).Value
-	}
-	if compaction.UsesOwnIndex && slice.Len() > 0 {
+	switch {
+	case compaction == nil:
+		return 0, !n.mayHaveCompacted()
+	case compaction.UsesOwnIndex && slice.Len() > 0:
 		// Without a placeholder at the start, index 1 comes first and means "not compacted".
-		index := l.Index.number(slice.Index(0)).Value
-		if l.Placeholders == 0 && index == 1 && len(n.server.savedSnapshot()) == 0 {
-			return 0
+		own := l.Index.number(slice.Index(0)).Value
+		if l.Placeholders == 0 && own == 1 && len(n.server.savedSnapshot()) == 0 {
+			return 0, compaction.Placeholders == 0 || !n.mayHaveCompacted()
 		}
-		return max(index-1+int64(compaction.Placeholders), 0)
+		return max(own-1+int64(compaction.Placeholders), 0), true
+	case len(compaction.Bases) > 0:
+		index = compaction.Bases[0].number(n.raft).Value
+		differs := func(f *field) bool { return f.number(n.raft).Value != index }
+		return index, !n.mayHaveCompacted() || !slices.ContainsFunc(compaction.Bases, differs)
 	}
-	commands, _ := decodeSnapshot(n.server.savedSnapshot())
-	return int64(len(commands))
+	return l.savedBase(n, slice)
+}
+
+// savedBase returns the index of the Persister's snapshot. A node may save that before or after it
+// shortens its log.
+func (l *logLayout) savedBase(n *node, slice reflect.Value) (index int64, isCertain bool) {
+	saved, _ := decodeSnapshot(n.server.savedSnapshot())
+	index = int64(len(saved))
+	for i := l.Compaction.Placeholders; i < slice.Len(); i++ {
+		if command := commandNumber(l.Command.value(slice.Index(i))); command > 0 && slices.Contains(saved, command) {
+			return index, false
+		}
+	}
+	isPaused, _ := n.monitor.HasPause()
+	return index, !n.mayHaveCompacted() || !isPaused && index >= n.service.snapshotIndex
 }
 
 func (l *logLayout) baseTerm(n *node, slice reflect.Value) (term protocol.Number) {

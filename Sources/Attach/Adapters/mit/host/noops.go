@@ -66,7 +66,7 @@ func (r noOpRuns) learn(commands []int64) {
 // learnNoOps reads the log, which may be compacted by the time at which a command is applied.
 func (n *node) learnNoOps() {
 	if layout := n.lab.profile.Log; layout != nil && n.lab.profile.HidesNoOps {
-		if log := layout.read(n); log != nil {
+		if log, _ := layout.estimate(n); log != nil {
 			n.service.noOps.learn(log.Commands)
 		}
 	}

@@ -5,6 +5,7 @@ package host
 import (
 	"cmp"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -47,7 +48,7 @@ func (p *profile) variables() map[string]string {
 	if p.Log != nil {
 		add("log", p.Log.Slice, p.Log.Last)
 		if c := p.Log.Compaction; c != nil {
-			add("base", append(c.BaseTerms, c.Base)...)
+			add("base", slices.Concat(c.BaseTerms, c.Bases)...)
 		}
 	}
 	for variable, layout := range map[string]*progressLayout{"match": p.Match, "next": p.Next} {

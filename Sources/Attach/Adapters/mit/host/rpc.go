@@ -103,6 +103,7 @@ func (n *node) receive(request *protocol.Request) {
 	handler, _ := n.lab.handler(rpc.method)
 	args := reflect.New(bareType(handler.Type.In(1)))
 	encoded.decode(args.Elem())
+	n.server.hasReceivedSnapshot = n.server.hasReceivedSnapshot || rpc.kind == snapshotKind
 	term := n.lab.profile.request(rpc, args.Elem()).Term
 	if rpc.kind.isFromLeader() && term.IsKnown && term.Value >= n.campaign.term {
 		n.campaign.role = ""

@@ -15,6 +15,7 @@ type signs struct {
 	accepts, saves, compacts bool
 	hasSkeletonStart         bool
 	hasCalledSnapshot        bool
+	blankSnapshotSize        int // Some solutions save a struct even if it has no snapshot in it.
 }
 
 func (s *signs) look(n *node) {
@@ -22,7 +23,11 @@ func (s *signs) look(n *node) {
 	s.hasSkeletonStart = s.hasSkeletonStart || n.lastStart.isSkeletons()
 	s.saves = s.saves || len(n.server.savedState()) > 0
 	s.hasCalledSnapshot = s.hasCalledSnapshot || n.server.hasSeenSnapshot
-	s.compacts = s.compacts || n.server.hasSeenSnapshot && len(n.server.savedSnapshot()) > 0
+	size := len(n.server.savedSnapshot())
+	if !s.hasCalledSnapshot {
+		s.blankSnapshotSize = max(s.blankSnapshotSize, size)
+	}
+	s.compacts = s.compacts || n.server.hasSeenSnapshot && size > s.blankSnapshotSize
 }
 
 // conclude names the last stage with a sign, which implies the earlier ones. The exception is a

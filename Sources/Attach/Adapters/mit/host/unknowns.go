@@ -5,6 +5,7 @@ package host
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -33,6 +34,11 @@ func (o fieldOptions) notes(unknowns []unknown) (notes []string) {
 		} else {
 			rest = append(rest, u)
 		}
+	}
+	// If the note can't list all of them, those that the user can name matter most.
+	if len(rest) > 0 && len(summary(rest, len(rest))) > noteLimit {
+		nameable := slices.DeleteFunc(slices.Clone(rest), func(u unknown) bool { return !u.canBeNamed })
+		rest = append(nameable, slices.DeleteFunc(rest, func(u unknown) bool { return u.canBeNamed })...)
 	}
 	for shown := len(rest); shown > 0; shown-- {
 		if note := summary(rest, shown); len(note) <= noteLimit || shown == 1 {
