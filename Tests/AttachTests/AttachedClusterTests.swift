@@ -199,4 +199,18 @@ struct AttachedClusterTests {
         #expect(stall.causes == [.neverCampaigned(nodes.cluster.allNodes)])
         #expect(StageProbe(nodes.adapter).stage == .elections)
     }
+
+    @Test("messages that multiply are stopped early, and count as work", arguments: [true, false])
+    func flood(isDelivered: Bool) {
+        var nodes = ScriptedCluster()
+        var answer = NodeAnswer()
+        answer.sent = Array(repeating: NodeMessage(.heartbeat, to: NodeID(2)), count: 1_000)
+        nodes.adapter.answers = [twoMessages] + Array(repeating: answer, count: 30)
+        nodes.cluster.budget = 20_000
+        let command: ClusterCommand = isDelivered ? .settle(among: []) : .tick(NodeID(1), count: 30)
+        nodes.cluster.run([.tick(NodeID(1), count: 1), command])
+        #expect(nodes.failure == (isDelivered ? .endlessMessages(.heartbeat) : nil))
+        #expect(nodes.cluster.isCutShort == !isDelivered)
+        #expect(nodes.adapter.requests.count < 30 && nodes.tree.cost > 10_000)
+    }
 }

@@ -51,4 +51,19 @@ struct EvidenceTests {
             + #""kind": "condition", "result": "\#(applies)"}"#
         #expect(focus(of: lostEntries, after: [line]) == (applies ? 9 : nil))
     }
+
+    @Test("a store's finding opens at the call of a helper of the skeleton")
+    func storageHelper() {
+        let violation = StoreViolation.wrongTruncatedTerm(index: 10, saved: 5, actual: 15)
+        let finding = AttachFinding(.store(violation, .applySnapshot), node: NodeID(1))
+        let lines = [
+            #""function": "ApplySnapshot", "line": 4, "depth": 0, "kind": "call""#,
+            #""function": "ApplySnapshot", "line": 5, "depth": 0"#,
+            #""function": "ClearMeta", "line": 8, "depth": 1, "kind": "call""#,
+            #""function": "ClearMeta", "line": 9, "depth": 1, "kind": "condition""#,
+            #""function": "ClearMeta", "line": 10, "depth": 1"#,
+            #""function": "ClearMeta", "line": 11, "depth": 1"#,
+        ].map { #"{"file": "kv/a.go", \#($0)}"# }
+        #expect(focus(of: finding, after: [lines.joined(separator: ",")]) == 5)
+    }
 }

@@ -320,12 +320,14 @@ def test_an_endless_exchange_ends_in_time_and_is_no_pass(attach):
     assert report["cpuSeconds"] < 10 and (report["runs"] > 0) == (report["verdict"] == "none")
 
 
-def test_a_failure_that_needs_harsher_faults_says_so(attach, folder):
+def test_a_failure_with_harsher_faults_names_them_without_claiming_to_need_them(attach, folder):
     # The lab's network would have lost the first request before the second election.
     commands = "timeout n1\nhold from n1\ntimeout n1\ndeliver n1 -> n2\ndeliver n2 -> n1\n"
     script = write(folder / "late.raft", "cluster nodes=3\n" + commands)
     result = attach("--replay", script, bug="stale-vote-counted", code=1)
-    assert "faults that the lab's own tests never inject" in " ".join(result.stdout.split())
+    text = " ".join(result.stdout.split())
+    assert "This run has faults that the lab's own tests never inject" in text
+    assert "failure needs" not in text
 
 
 def test_a_saved_failure_opens_without_go_and_shows_the_fix(program, attach, folder):

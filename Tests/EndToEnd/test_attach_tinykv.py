@@ -231,6 +231,20 @@ def test_the_example_in_the_readme_is_part_of_a_real_report(program, folder, mon
     assert set(shown.splitlines()) <= set(real.splitlines())
 
 
+def test_messages_that_are_never_cleared_are_named(program, checkout):
+    old = "n.saved, n.Raft.msgs = ready.HardState, nil"
+    replace(checkout / "raft/rawnode.go", old, "n.saved = ready.HardState")
+    text = " ".join(attach(program, checkout, "--fuzz", "--runs", 1, code=1).stdout.split())
+    assert "messages again after Advance" in text and " in Advance " in text
+
+
+def test_a_long_folder_is_named_once_above_the_lines(program, folder, election):
+    checkout = shutil.copytree(MINIKV, folder / ("long" * 25))
+    result = attach(program, checkout, "--replay", election, code=1, MINIKV_BUG="panic")
+    listing = result.stdout.split("The files are in")[1]
+    assert listing.count(checkout.name) == 1 and "\n    misbehave.go:" in listing
+
+
 def test_failures_shrink_to_a_few_commands(findings):
     assert statistics.median(len(finding(r)["commands"]) for r in findings.values()) <= 10
 

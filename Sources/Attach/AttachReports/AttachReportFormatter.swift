@@ -95,7 +95,9 @@ package struct AttachReportFormatter: Localizing {
     private func discovery(_ number: Int, _ effort: AttachReport.Effort) -> String {
         let tally = effort.tally
         if effort.keepsGoing { return say("attach.numbered", ["number": number]) }
-        return tally.failures.isEmpty && tally.abandonedCount == 0
+        let isFromTrial = tally.failures.isEmpty && tally.abandonedCount == 0
+        if isFromTrial, tally.runCount == 0 { return say("attach.foundBeforeRuns") }
+        return isFromTrial
             ? say("attach.foundInTrial", count: tally.runCount)
             : say(
                 "attach.found", count: tally.runCount + tally.unfinishedCount + tally.abandonedCount

@@ -83,6 +83,12 @@ package struct SourceFormatter: Localizing {
     /// Lines under `file:line` headings, with their values beside them or else below them.
     func listing(_ lines: [AttachReport.SourceLine], columns: Int) -> String {
         var rows = [say("source.evidence").wrapped(columns: columns, indent: "  ", first: "  ")]
+        // The terminal would break a long path, perhaps within its line number.
+        let isTooWide = lines.contains { "    \($0.path):\($0.number)".count > columns }
+        if isTooWide, let folder = lines.first?.folder, !folder.isEmpty {
+            let note = say("source.folder", ["folder": folder])
+            rows.append(note.wrapped(columns: columns, indent: "  ", first: "  "))
+        }
         for (before, item) in zip([nil] + lines.map(Optional.init), lines) {
             if item.request != before?.request {
                 let heading = item.during + ":"
@@ -91,7 +97,7 @@ package struct SourceFormatter: Localizing {
             if item.request != before?.request || item.function != before?.function
                 || item.path != before?.path
             {
-                let at = "\(item.path):\(item.number)"
+                let at = "\(isTooWide ? item.file : item.path):\(item.number)"
                 rows.append("    " + say("source.place", ["place": at, "function": item.function]))
             }
             let label =
@@ -119,7 +125,9 @@ extension AttachReport {
     /// A line of a failure's evidence.
     struct SourceLine {
         let request, number: Int
-        let node, during, path, function, code, values: String
+        let node, during, folder, file, function, code, values: String
+
+        var path: String { folder + file }
     }
 }
 
@@ -151,7 +159,8 @@ extension AttachReport.Case {
                 AttachReport.SourceLine(
                     request: place.request, number: line.number, node: "\(request.node)",
                     during: format.heading(request),
-                    path: PrintedOutput.line(tracer.folder + line.file, limit: 400),
+                    folder: PrintedOutput.line(tracer.folder, limit: 400),
+                    file: PrintedOutput.line(line.file, limit: 400),
                     function: PrintedOutput.word(line.function),
                     code: PrintedOutput.line(line.text, limit: 410),
                     values: format.values(of: line, shown: &shown))

@@ -6,6 +6,7 @@ package raft
 
 import (
 	"fmt"
+	"reflect"
 	"sort"
 	"strconv"
 )
@@ -206,8 +207,14 @@ func (n *zzNode) propose(command int64) error {
 // only between Ready and Advance, and solutions rely on that.
 func (n *zzNode) handleReady(mustCompact bool) (sum zzReady, err error) {
 	applied := n.disk.applied
+	var previous []zzMessage
 	for round := 0; round < 4 && (mustCompact || n.raft.hasReady()); round++ {
 		ready, advance := n.raft.ready()
+		if n.options.strict && len(previous) >= zzUnsentLimit && reflect.DeepEqual(previous, ready.messages) {
+			return zzReady{}, fmt.Errorf("Ready.Messages has the same %d messages again after Advance. "+
+				"Clear Raft.msgs in Ready or Advance", len(previous))
+		}
+		previous = ready.messages
 		if err := n.disk.save(ready); err != nil {
 			return sum, err
 		}
@@ -247,7 +254,7 @@ func (n *zzNode) handleReady(mustCompact bool) (sum zzReady, err error) {
 	return sum, nil
 }
 
-// zzUnsentLimit is more messages than a solution holds back on purpose.
+// zzUnsentLimit is more messages than a solution holds back or repeats on purpose.
 const zzUnsentLimit = 20
 
 // checkNothingWithheld finds what is only in memory: messages, or the entries after a new snapshot.

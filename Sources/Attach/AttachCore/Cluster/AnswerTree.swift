@@ -74,9 +74,11 @@ package final class AnswerTree {
         let edge = Edge(parent: position, request: request)
         if reusesAnswers, let known = children[edge] {
             position = known
-            reuses += 1
-            if reuses % AnswerTree.reusesPerStep == 0 { cost += 1 }
-            return exchanges[known.index].answer
+            let answer = exchanges[known.index].answer
+            reuses += answer.cost
+            cost += reuses / AnswerTree.reusesPerStep
+            reuses %= AnswerTree.reusesPerStep
+            return answer
         }
         let answer = restore(request.node, to: position) ?? ask(request)
         position = Position(index: exchanges.count)
@@ -115,11 +117,19 @@ package final class AnswerTree {
     private func ask(_ request: NodeRequest) -> NodeAnswer {
         requestCount += 1
         let (before, answer) = (adapter.generation, adapter.ask(request))
-        cost += 1
+        cost += answer.cost
         if adapter.generation != before {
             let hasHung = answer.problems.contains { $0.kind != .panic && $0.kind != .exit }
             cost += hasHung ? AnswerTree.hangCost : AnswerTree.launchCost
         }
         return answer
     }
+}
+
+extension NodeAnswer {
+    /// How many messages an ordinary step may send.
+    private static let freeMessages = 16
+
+    /// How many steps it counts as. Runaway code may send thousands of messages in each answer.
+    var cost: Int { 1 + max(0, sent.count - NodeAnswer.freeMessages) }
 }

@@ -221,7 +221,10 @@ extension AttachedCluster {
                     continue
                 }
             }
-            guard count <= limit else {
+            // Messages that multiply would fill the memory long before `limit` have arrived.
+            let isFlood =
+                flight.message.call == nil && network.messages.count > limit * nodes.count
+            guard count <= limit, !isFlood else {
                 return report(AttachFinding(.endlessMessages(kind), node: from))
             }
             deliver(at: next)

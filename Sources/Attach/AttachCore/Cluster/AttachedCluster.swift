@@ -45,7 +45,7 @@ package struct AttachedCluster {
     /// How many commands the nodes have accepted.
     package private(set) var acceptedCount = 0
 
-    /// How many more requests the run may make.
+    /// How many more steps the run may take. See `NodeAnswer.cost`.
     var budget = Int.max
     /// How many ticks a check of progress gives each leader.
     var deadline = AttachedCluster.patience
@@ -181,11 +181,12 @@ package struct AttachedCluster {
             isCutShort = true
             return false
         }
-        (stepsLeft, budget) = (stepsLeft - 1, budget - 1)
+        stepsLeft -= 1
         if let incoming, incoming.request == nil { lastRequest = incoming }
         let request = request(action, to: node)
         if action.joinsBatch, self[node].batchRoom > 0 { nodes[node.arrayIndex].batchRoom -= 1 }
         let answer = tree.answer(request, at: &nodes[node.arrayIndex].position)
+        budget -= answer.cost
         if let state = answer.state { nodes[node.arrayIndex].state = state }
         if !answer.paused.isEmpty { nodes[node.arrayIndex].isWaiting = true }
         if let index = answer.accepted {

@@ -37,6 +37,13 @@ struct PlannedRound {
     /// All nodes but the follower.
     private var others: NodeSet { all.subtracting([follower]) }
 
+    /// Later messages overtake held ones. Where that is not allowed, messages just stay queued.
+    private var postponement: MessageAction { allows(.reordering) ? .hold : .release }
+
+    private func allows(_ fault: HarshFault) -> Bool {
+        setup.usesAllFaults || !greeting.harshFaults.contains(fault)
+    }
+
     func steps(of plan: RunPlan, _ random: inout Random) -> Steps {
         switch plan {
         case .returningLeader: depose(&random) + [.then(reelect)]
@@ -80,7 +87,7 @@ struct PlannedRound {
         let rest = all.subtracting([leader, follower])
         let rivals = rest.count >= majority ? rest : rest.union([follower])
         var steps = proposals(random.next(in: 2...3), at: leader) + [.run(.tickUntilSent)]
-        steps += [.deliver(from: leader, to: follower), .message(.hold, .from(follower))]
+        steps += [.deliver(from: leader, to: follower), .message(postponement, .from(follower))]
         steps += [.message(.drop, .from(leader)), .run(.elect(among: rivals))]
         guard rivals == rest else { return steps }
         return steps + proposals(1) + [.replicate(among: rest.union([leader]))]
@@ -94,8 +101,7 @@ struct PlannedRound {
         let group = voters.union([leader])
         // A leader that does not know the current term yet has to hear of it first.
         let campaign: Steps = [.run(.timeout(leader)), .run(.settle(among: group))]
-        let mayDrift = setup.usesAllFaults || !greeting.harshFaults.contains(.clockDrift)
-        var steps: Steps = mayDrift ? campaign + campaign : [.run(.elect(among: group))]
+        var steps: Steps = allows(.clockDrift) ? campaign + campaign : [.run(.elect(among: group))]
         steps += proposals(1, at: leader)
         if all.count > 3 {
             let pair = random.subset(of: voters, count: 1).union([leader])
@@ -148,10 +154,11 @@ struct PlannedRound {
         let third = others.first { $0 != leader } ?? leader
         let loss = PlanStep.message(.drop, .from(leader))
         var steps = proposals(2, at: leader) + [.awaitMessage(from: leader, to: third)]
-        steps += [.deliver(from: leader, to: third), .message(.hold, .from(third)), loss]
+        steps += [.deliver(from: leader, to: third), .message(postponement, .from(third)), loss]
         steps += proposals(2, at: leader) + [.awaitMessage(from: leader, to: follower)]
         steps += [.deliver(from: leader, to: follower), loss]
-        steps += [.message(random.pick([.hold, .drop]), .from(follower))]
+        let fault: MessageAction = random.pick([.hold, .drop])
+        steps += [.message(allows(.reordering) ? fault : .drop, .from(follower))]
         steps += [.deliver(from: third, to: leader)]
         steps += [.wait(among: [leader]) { $0.checker[leader].newestCommand > 0 }]
         steps += [.run(.compact(leader)), loss]

@@ -17,6 +17,9 @@ package struct Evidence {
     /// Whether the finding is about what a store did with its Readys, whatever Raft put into them.
     private let isAboutStore: Bool
 
+    private static let storageHelpers: Set<Substring> = [
+        "ClearMeta", "clearMeta", "clearExtraData", "clearRange", "validateSnap", "checkRange",
+    ]
     private static let lineLimit = 15
     /// A check's suspect is named only if one of this many best lines is in it.
     private static let supportLimit = 4
@@ -45,7 +48,7 @@ package struct Evidence {
                 // Solutions set LastTerm in Append or in its caller.
                 direct = direct ?? starts.first { $0.link == .change }
             }
-            focus = direct?.place ?? likely ?? ranked.first
+            focus = (direct?.place ?? likely ?? ranked.first).map(outsideSkeleton)
             function = focus.flatMap { function(at: $0, suspect) }
         } else {
             focus = starts.first { $0.link.isDirect }?.place ?? ranked.first
@@ -58,6 +61,14 @@ package struct Evidence {
         places = ([focus].compactMap(\.self) + deeds + ranked)
             .filter { statements.insert(run[$0]?.statement).inserted }
             .prefix(Evidence.lineLimit).sorted()
+    }
+
+    /// For a line in one of the skeleton's storage helpers, the line that has called the helper.
+    private func outsideSkeleton(_ place: Place) -> Place {
+        sequence(first: place, next: Provenance(run).caller).first {
+            let name = run[$0]?.function.prefix { $0 != "." } ?? ""
+            return !Evidence.storageHelpers.contains(name)
+        } ?? place
     }
 
     /// The part of a store that a line is in: the suspect if that fits, or else the innermost.

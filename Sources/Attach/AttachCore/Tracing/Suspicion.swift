@@ -54,6 +54,10 @@ struct Suspicion {
     }
 
     private mutating func suspect(_ problem: NodeProblem) {
+        if problem.kind == .invalid, problem.message.hasPrefix("Ready.Messages") {
+            (functions, operations) = (["Advance", "Ready"], [.send])
+            return
+        }
         // Start's answer is compared with GetState's.
         functions = problem.function.map { $0 == "Start" ? [$0, "GetState"] : [$0] } ?? []
         if problem.kind == .invalid { variables = [.stable, .snapshot, .log, .applied] }
