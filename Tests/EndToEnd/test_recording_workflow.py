@@ -93,6 +93,15 @@ def test_edited_recording_verifies(program, recording, folder, edit):
     assert program.run("verify", edited).code == 0
 
 
+def test_trim_keeps_corrections(program, folder):
+    lines = ["raftarium 1", "# recorded by raftarium 0.7", "cluster nodes=3 seed=19", '@0 say "Helo"', "@40 crash n1"]
+    lines += ['@40 mark "A"', '@40 mark "B"', '@0 unsay "Helo"', '@0 say "Hello"']
+    file = write(folder / "corrected.raft", "\n".join(lines) + "\n")
+    start = program.output("trim", file, "..B")
+    assert "Hello" in start and "Helo" not in start
+    assert "Hel" not in program.output("trim", file, "A..")
+
+
 @pytest.mark.parametrize("kind", ["cast", "vtt", "text", "svg", "ndjson", "html"])
 def test_recording_exports_reproducibly(program, recording, folder, kind):
     first, second = folder / f"1.{kind}", folder / f"2.{kind}"

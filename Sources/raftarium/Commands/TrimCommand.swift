@@ -19,11 +19,19 @@ struct TrimCommand: ParsableCommand {
         guard let dots = marks.firstRange(of: "..") else {
             throw reportError(say("cli.trim.noRange", ["marks": marks]))
         }
+        let (first, last) = (
+            Self.name(marks[..<dots.lowerBound]), Self.name(marks[dots.upperBound...])
+        )
+        // A recording appends its corrections, so they may stand far from the lines they change.
+        let tidied = source.isRecording && source.session.goesBack ? try source.run().tidied() : nil
         let part: Session
         do {
-            part = try source.session.trimmed(
-                from: TrimCommand.name(marks[..<dots.lowerBound]),
-                to: TrimCommand.name(marks[dots.upperBound...]))
+            // A mark on a side branch is only in the original.
+            if let trimmed = try? tidied?.trimmed(from: first, to: last) {
+                part = trimmed
+            } else {
+                part = try source.session.trimmed(from: first, to: last)
+            }
         } catch {
             throw reportError("\(source.name): \(ErrorFormatter(l10n).message(error))")
         }

@@ -183,6 +183,20 @@ extension Session {
             })
     }
 
+    /// Whether a line takes back narration, or goes back to an earlier step or another branch.
+    package var goesBack: Bool {
+        let steps: [Int] = lines.compactMap {
+            if case .step(let count, _)? = $0.moment { count } else { nil }
+        }
+        return steps != steps.sorted()
+            || lines.contains {
+                switch $0.command {
+                case .branch, .narration(.unsay): true
+                default: false
+                }
+            }
+    }
+
     private func index(ofMark name: String) throws(TrimError) -> Int {
         if let index = lines.firstIndex(where: { $0.command == .narration(.mark(name)) }) {
             return index
@@ -199,7 +213,7 @@ extension Command {
     fileprivate var isPureNarration: Bool {
         switch self {
         case .narration(.say), .narration(.mark), .narration(.wait), .narration(.ask),
-            .narration(.look):
+            .narration(.look), .narration(.unsay):
             true
         default: false
         }
