@@ -237,4 +237,14 @@ struct ArticleTests {
             #expect(html.contains(text))
         }
     }
+
+    @Test("a node that has installed a snapshot is not receiving it")
+    func installedSnapshot() throws {
+        let script =
+            "cluster nodes=3 seed=19;run 300ms;crash n3;propose n1 put a 1;propose n1 put b 2;"
+            + "run 100ms;compact n1 2;restart n3;run until transfers == 1;say \"a\";cut n3 -> n1;"
+            + "run 100ms;say \"b\""
+        let html = try #require(try article(script.replacing(";", with: "\n")))
+        #expect(html.contains("0 of 2 chunks") && !html.contains("2 of 2 chunks"))
+    }
 }

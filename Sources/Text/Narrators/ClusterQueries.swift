@@ -148,10 +148,13 @@ extension Node {
         }
     }
 
-    /// Whether a chunk of a snapshot that is being sent to this node has arrived, even if the
-    /// sender does not know yet.
+    /// Whether this node is up, and a snapshot that is being sent to it would be news.
+    package func awaits(_ transfer: OutgoingSnapshot) -> Bool {
+        isUp && NodeState(self).commit ?? 0 < transfer.position.index
+    }
+
+    /// Whether this node has a chunk that is being sent to it, whatever the sender believes.
     package func holds(chunk number: Int, of transfer: OutgoingSnapshot) -> Bool {
-        if number < transfer.acknowledged { return true }
         guard let peer = simulatedPeer else { return false }
         let incoming = peer.incoming.first {
             $0.from == transfer.message.from && $0.position == transfer.position
@@ -159,9 +162,9 @@ extension Node {
         // With its last chunk the snapshot becomes a file, and later the state itself.
         guard let incoming else {
             return peer.disk.file(at: transfer.position) != nil
-                || isUp && peer.raft.log.committed >= transfer.position.index
+                || isUp && peer.raft.log.entries.base == transfer.position
         }
-        return incoming.has(number)
+        return isUp && incoming.has(number)
     }
 
     /// How many chunks of a snapshot that is being sent to this node have arrived.

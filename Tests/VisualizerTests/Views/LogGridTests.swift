@@ -342,4 +342,20 @@ struct LogGridTests {
         model.perform("set words=tinykv")
         #expect(screen(of: model).text.contains("1–\(base) compacted"))
     }
+
+    @Test(
+        "a snapshot's progress is what the receiver has",
+        arguments: [
+            ("step 2; crash n3; run 30ms; restart n3", true),
+            ("isolate n1; run until leader == n2; run 60ms", false),
+        ])
+    func interruptedSnapshot(rest: String, isAwaited: Bool) throws {
+        let script =
+            "cluster nodes=3 seed=19 ordered=on; run 300ms; crash n3; propose n1 put a @10KiB; "
+            + "propose n1 put b 2; run 100ms; compact n1 2; restart n3; run until transfers == 1; "
+        let model = modelAfter(WhyAnswerTests.lines(script + rest))
+        let transfer = try #require(model.world.nodes[0].outgoingSnapshots.first)
+        #expect(TransferViewModel(transfer, model.world.nodes[0], model.world).received == 0)
+        #expect(screen(of: model).text.contains("0 of 4") == isAwaited)
+    }
 }

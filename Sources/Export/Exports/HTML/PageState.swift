@@ -241,7 +241,7 @@ extension PageState {
         var texts: [NodeID: String] = [:]
         for index in world.nodes.indices {
             for transfer in world.nodes[index].outgoingSnapshots {
-                guard let node = world.node(transfer.to), node.isUp else { continue }
+                guard let node = world.node(transfer.to), node.awaits(transfer) else { continue }
                 texts[node.id] = l10n.say(
                     "export.chunks",
                     ["received": node.received(of: transfer), "chunks": transfer.count])

@@ -58,7 +58,8 @@ package struct NodeTableViewModel {
         term = statuses.compactMap(\.term).max() ?? 0
         self.changes = changes
         for index in world.nodes.indices {
-            for transfer in world.nodes[index].outgoingSnapshots {
+            for transfer in world.nodes[index].outgoingSnapshots
+            where transfer.message.term >= transfers[transfer.to]?.message.term ?? 0 {
                 transfers[transfer.to] = transfer
             }
         }

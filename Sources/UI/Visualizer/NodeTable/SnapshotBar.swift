@@ -18,6 +18,7 @@ struct SnapshotBar {
         let flights = cluster.snapshotFlights.filter { $0.message.to == node }
         after = log.last
         if let transfer = cluster.transfers[node] {
+            guard cluster.world.nodes[node.arrayIndex].awaits(transfer) else { return nil }
             (index, chunks) = (transfer.position.index, transfer.count)
             received = cluster.world.nodes[node.arrayIndex].received(of: transfer)
         } else if let whole = flights.first?.message.snapshot {

@@ -109,7 +109,7 @@ struct SnapshotRow {
 
 /// A transfer, chunk by chunk.
 struct TransferViewModel {
-    /// The state of a chunk. `lost` means that it was sent and did not arrive; a chunk that is
+    /// The state of a chunk. `lost` means that it was sent but is not there; a chunk that is
     /// going to be lost still counts as `inFlight`.
     enum Chunk { case unsent, inFlight, lost, arrived, acknowledged }
 
@@ -125,8 +125,9 @@ struct TransferViewModel {
         self.transfer = transfer
         let receiver = world.node(transfer.to)
         var states = (0..<transfer.count).map { number -> Chunk in
-            if number < transfer.acknowledged { return .acknowledged }
-            if receiver?.holds(chunk: number, of: transfer) == true { return .arrived }
+            if receiver?.holds(chunk: number, of: transfer) == true {
+                return number < transfer.acknowledged ? .acknowledged : .arrived
+            }
             return number < transfer.next ? .lost : .unsent
         }
         for flight in world.network.flights {
