@@ -123,9 +123,10 @@ struct ImprovisingTests {
         #expect(screen(of: model).text.contains("Why entry 2 from term 1 is not committed"))
     }
 
-    @Test("the headline is about the last of several crashes")
-    func crashes() {
-        #expect(screen(of: led("crash n2\ncrash n3")).text.hasPrefix(" n3 crashes"))
+    @Test("the headline is about the last of several actions")
+    func lastAction() {
+        let model = led("crash n3\nrestart n3\ncampaign n2")
+        #expect(screen(of: model).text.hasPrefix(" n2 starts an election"))
     }
 
     @Test("W is about the election if the leader is frozen")

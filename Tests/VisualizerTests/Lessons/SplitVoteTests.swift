@@ -39,7 +39,7 @@ struct SplitVoteTests {
         #expect(newest(model).contains("times out and becomes a candidate in term \(term + 1)"))
         let text = why(model)
         #expect(text.contains("No candidate can win term \(term), so"))
-        #expect(text.contains("timeout: ") || text.contains("expired first "))
+        #expect(text.contains("timeout: ") || text.contains("expired first: "))
         #expect(text.contains("A candidate that has not won before its election timeout"))
         #expect(!text.contains("without hearing from a leader"))
     }

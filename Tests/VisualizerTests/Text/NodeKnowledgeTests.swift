@@ -76,7 +76,7 @@ struct NodeKnowledgeTests {
         let session = Self.led + "cut n1 -> n2\nrun 50ms\ncrash n1\nrun until n2.term == 2"
         let why = answer("why", modelAfter(session))
         #expect(
-            why.contains("n2's timer expired first in this term: n2 at 0.")
+            why.contains("n2's expired first: n2 at 0.")
                 && !why.contains("shortest"))
     }
 

@@ -302,6 +302,19 @@ struct CauseCheckTests {
         press("⎋⎋⎋⎋⎋⎋", on: &model)
         #expect(screen(of: model).text.contains("the run has stopped"))
     }
+
+    @Test(
+        "a timeout is not blamed on an election that had nothing to do with it",
+        arguments: [
+            ("isolate n2; run 200ms", "of these timers, n3's"),
+            ("set latency=200ms; run 760ms", "were still in flight"),
+        ])
+    func unrelatedElection(script: String, text: String) {
+        var model = modelAfter(
+            WhyAnswerTests.lines("cluster nodes=3 seed=5 rules=paper; " + script))
+        model.pause()
+        #expect(page(model).contains(text) && !page(model).contains("Caused by step"))
+    }
 }
 
 extension Model {

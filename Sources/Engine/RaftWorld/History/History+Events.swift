@@ -22,9 +22,9 @@ extension History {
         let end = min(end ?? moves, tipMoves)
         var rest = end
         if end <= moves {
-            for index in events.indices.reversed() where isWanted(events[index]) {
-                let move = move(ofEvent: index)
-                if move <= end { return FoundEvent(event: events[index], moves: move) }
+            let past = events.indices.partitioningIndex { move(ofEvent: $0) > end }
+            for index in (events.startIndex..<past).reversed() where isWanted(events[index]) {
+                return FoundEvent(event: events[index], moves: move(ofEvent: index))
             }
             rest = min(end, firstMoveInMemory)
         }

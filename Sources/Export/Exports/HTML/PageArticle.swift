@@ -61,7 +61,10 @@ struct PageArticle {
         _ stop: Int, _ world: Simulation, _ body: (inout SVGWriter) -> Void
     ) {
         hasNarration = true
-        if let heading = heading.take() { text.element("h2", words: heading) }
+        if let heading = heading.take() {
+            let isName = world.nodes.contains { heading.hasPrefix(l10n.name($0.id)) }
+            text.element("h2", ["class": isName ? "node" : nil], words: heading)
+        }
         // A table is left out if it is the same as the one before.
         let new =
             comparison?.sides.map { table(of: $0.world, caption: $0.name) }.joined()

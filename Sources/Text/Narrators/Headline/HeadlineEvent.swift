@@ -162,7 +162,15 @@ extension HeadlineTopic {
             .reversed()
         {
             let event = events[index]
-            if let best, best.event.time != event.time { return best }
+            // The user expects to see the last action, even if no time has passed since another.
+            // A wipe is part of the restart that follows it.
+            if let best,
+                best.event.time != event.time
+                    || events[index + 1].isAction
+                        && (best.topic != .restarted || event.kind != .cluster(.wiped))
+            {
+                return best
+            }
             guard let topic = HeadlineTopic(event) else { continue }
             let isReplaced =
                 later.map { $0.event.time != event.time || $0.topic.rawValue < topic.rawValue }
@@ -173,8 +181,7 @@ extension HeadlineTopic {
             let news = HeadlineEvent(topic: topic, event: event)
             if !isReplaced, !topic.endsWithNews { later = news }
             // On a tie the earliest event wins, and the later ones are merged into it.
-            // Of several like actions at one time, the user expects to see the last.
-            if case .order = event.kind, best?.topic == topic { continue }
+
             if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true,
                 news.holds(in: world, access)
             {
@@ -218,6 +225,15 @@ extension Window<Event> {
 }
 
 extension Event {
+    fileprivate var isAction: Bool {
+        switch kind {
+        case .order, .network(.partitioned), .network(.isolated), .network(.healed),
+            .network(.rejoined):
+            cause == 0
+        default: false
+        }
+    }
+
     /// Merges this commit with a later one by the same node at the same moment.
     fileprivate func merged(with later: Event) -> Event {
         guard node == later.node,

@@ -67,6 +67,15 @@ package struct ElectionExplainer: Localizing {
             default: page.lines.append(line(claim))
             }
         }
+        let bound: [NodeID] = (claims ?? []).compactMap {
+            guard case .obstacle(_, let obstacle) = $0, case .votedFor = obstacle.reason else {
+                return nil
+            }
+            return obstacle.voter
+        }
+        if !bound.isEmpty {
+            page.lines += ["", say("why.laterTry", ["nodes": l10n.series(NodeSet(bound))])]
+        }
         return page
     }
 

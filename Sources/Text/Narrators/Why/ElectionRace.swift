@@ -33,7 +33,9 @@ package struct ElectionRace {
         // The timers that expired while this one was running, unless for an earlier election.
         var expired: [NodeID: Event] = [:]
         for event in earlier.reversed() {
-            if case .timer(.electionTimedOut(term...)) = event.kind, event.number > timeout.cause {
+            if case .timer(.electionTimedOut(term...)) = event.kind,
+                event.number > timeout.cause || world.state(of: event.node).role == .candidate
+            {
                 expired[event.node] = expired[event.node] ?? event
             }
             if case .termLost(term, let tally) = event.kind {

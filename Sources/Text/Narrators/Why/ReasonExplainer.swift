@@ -421,11 +421,19 @@ package struct ReasonExplainer: Localizing {
             }
             return $0.step < step
         }
-        guard let term = raise?.roleChange?.term else { return nil }
-        let last = history.lastEvent(upTo: end) {
-            $0.roleChange.map { $0.term == term && [.candidate, .leader].contains($0.to) } == true
+        guard let change = raise?.roleChange, change.to == .follower else { return nil }
+        func last(_ matches: (Event, Role) -> Bool) -> History.FoundEvent? {
+            history.lastEvent(upTo: end) { event in
+                event.roleChange.map { $0.term == change.term && matches(event, $0.to) } == true
+            }
         }
-        return last?.event.roleChange?.to == .candidate ? last?.event : nil
+        guard last({ $1 == .leader }) == nil,
+            let start = last({ $1 == .candidate && $0.node == change.cause })
+                ?? last({ $1 == .candidate })
+        else { return nil }
+        // An election disrupts nothing if there is no leader.
+        let moments: [Int] = [start.moves, raise.map(move) ?? end]
+        return moments.contains { world(after: $0 - 1).leader != nil } ? start.event : nil
     }
 
     /// Why nothing from a leader arrived between a timer's reset and its expiry.
@@ -521,8 +529,15 @@ package struct ReasonExplainer: Localizing {
         let (sentence, cause) = (
             say("why.reason.noLeader", ["node": node, "term": term]), decisive(failures, in: world)
         )
+        let isSlow =
+            cause == nil && interruption == nil
+            && world.network.flights.contains {
+                $0.message.kind.isAboutVotes && $0.message.term == term
+                    && ($0.message.kind.isResponse ? $0.message.to : $0.message.from) == candidate
+            }
         return Reason(
-            sentence: sentence, event: cause ?? interruption,
+            sentence: isSlow ? sentence + " " + say("why.reason.stillInFlight") : sentence,
+            event: cause ?? interruption,
             others: cause == nil ? [] : failures.map(\.event))
     }
 
@@ -532,8 +547,22 @@ package struct ReasonExplainer: Localizing {
         let granted = world.votes(for: start.node)?.granted ?? []
         return world.quorum.voters.compactMap { voter in
             let isSilent = world.node(voter)?.isFrozen == true && !granted.contains(voter)
-            let failure = last(after: start, end) { $0.withholds(voter, from: start.node) }
+            let failure = last(after: start, end) {
+                $0.withholds(voter, from: start.node) && !isStale($0, since: start)
+            }
             return (failure ?? (isSilent ? stop(of: voter, upTo: end) : nil)).map { (voter, $0) }
+        }
+    }
+
+    /// Whether a refusal or a loss belongs to an earlier campaign than the one that `start` began.
+    private func isStale(_ event: Event, since start: Event) -> Bool {
+        guard let term = start.roleChange?.term else { return false }
+        switch event.kind {
+        case .fact(.election(.voteRefused(_, _, let asked, _, _, _, _))): return asked < term
+        case .network(.lost(let id, _, _, _, _)):
+            let sent = world(after: move(of: event) - 1).network.flight(id)?.message.term ?? 0
+            return sent > 0 && sent < term
+        default: return false
         }
     }
 

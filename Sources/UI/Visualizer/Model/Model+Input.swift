@@ -94,6 +94,10 @@ extension Model {
         case .propose(let node):
             guard !text.isEmpty else { return }
             performAimed("propose \(node) \(text)")
+            // Keep a mistyped command for correction.
+            if (try? SessionParser().parseLine("propose \(node) \(text)")) == nil {
+                input.prompt = prompt
+            }
         case .edit(let entry): change(entry, to: text)
         case .node: break
         case .mark: setMark(text)
