@@ -315,6 +315,15 @@ struct CauseCheckTests {
         model.pause()
         #expect(page(model).contains(text) && !page(model).contains("Caused by step"))
     }
+
+    @Test("a timeout in a backlog of ticks is explained as one")
+    func backlog() throws {
+        var model = try chain(
+            "disk n2 latency=400ms; cut n3 -> n1; campaign n1; run 1s", from: "n3 times out",
+            start: "cluster nodes=3 seed=5 rules=paper; ")
+        model.finishCheck()
+        #expect(page(model).contains("a backlog of messages"), "\(page(model))")
+    }
 }
 
 extension Model {

@@ -10,6 +10,9 @@ extension ReasonExplainer {
         else { return nil }
         let (end, node) = (move(of: timeout) - 1, timeout.node)
         let (reset, known) = lastReset(before: timeout)
+        if move(of: reset) > end {
+            return Reason(sentence: say("why.reason.backlog", ["node": node]))
+        }
         let world = world(after: end)
         let state = world.state(of: node)
         let candidate = [node, state.vote ?? node].first { $0 != .none && world.isUnpromoted($0) }
