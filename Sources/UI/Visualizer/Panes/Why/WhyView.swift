@@ -201,11 +201,19 @@ struct WhyPage {
             left -= min(left, blocks[index].count)
         }
         let groups = shown.count { paragraphs[$0].startsGroup && $0 > 0 }
+        var number = 0
         for index in paragraphs.indices where shown.contains(index) {
             if groups <= left, paragraphs[index].startsGroup, !lines.isEmpty {
                 lines.append(StyledLine())
             }
-            lines += blocks[index]
+            // Close the gaps that omitted steps leave in the numbering.
+            var paragraph = paragraphs[index]
+            if paragraph.number != nil {
+                number += 1
+                paragraph.number = number
+            }
+            let isRenumbered = paragraph.number != paragraphs[index].number
+            lines += isRenumbered ? WhyPage.lines(of: paragraph, columns, glyphs) : blocks[index]
         }
         lines = Array(lines.prefix(rows))
     }
