@@ -17,6 +17,8 @@ struct LabFaultTests {
                 generator.setup, on: AnswerTree(toy), ignoring: Set(AttachFinding.ruleNames))
             cluster.budget = 500
             while cluster.isRunning, let command = generator.next(for: cluster) {
+                // Any later message on its link would overtake a held one.
+                if case .message(.hold, _) = command { return true }
                 cluster.run(command)
             }
             return cluster.harshFaults.contains(.reordering)
