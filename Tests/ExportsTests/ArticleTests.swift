@@ -247,4 +247,14 @@ struct ArticleTests {
         let html = try #require(try article(script.replacing(";", with: "\n")))
         #expect(html.contains("0 of 2 chunks") && !html.contains("2 of 2 chunks"))
     }
+
+    @Test("a page keeps a conflict after the committed entry is compacted everywhere")
+    func compactedRival() throws {
+        let script =
+            "cluster nodes=5 seed=19 rules=paper gc-limit=2;run until leader;isolate n1;"
+            + "propose n1 put x 0;run until leaders == 2;propose leader put a 1;"
+            + "propose leader put b 2;propose leader put c 3;run 400ms;say \"a\""
+        let html = try #require(try article(script.replacing(";", with: "\n")))
+        #expect(html.contains("compacted through 3") && html.contains("class=\"clash\""))
+    }
 }

@@ -117,6 +117,8 @@ function firstConflict(node, state, book = data) {
   const leader = leaderOf(state);
   const termAt = (one, index) => (index > one.b[0] ? book.entries[one.log[index]]?.[0] : undefined);
   for (let index = Math.max(node.b[0], node.commit) + 1; index <= lastIndex(node); index += 1) {
+    // The committed entry may be compacted everywhere.
+    if (index === node.k) return index;
     const [own, theirs] = [termAt(node, index), leader && termAt(leader, index)];
     const isOverruled = state.nodes.some(
       (one) => one.commit >= index && (termAt(one, index) ?? own) !== own);
@@ -143,4 +145,5 @@ function lastAtMost(list, limit, value = (item) => item) {
   return low - 1;
 }
 
-function seconds(microseconds) { return `${(microseconds / 1e6).toFixed(3)}s`; }
+// Rounds down, as the terminal does.
+function seconds(microseconds) { return `${(Math.floor(microseconds / 1e3) / 1e3).toFixed(3)}s`; }

@@ -3,6 +3,20 @@ import RaftSim
 // Read-only queries about a cluster, shared by the claims and the views.
 
 extension Simulation {
+    /// The first entry of a node's log at whose index another entry is committed, even if every
+    /// node has compacted that one.
+    package func firstSuperseded(in state: NodeState) -> LogIndex? {
+        guard let log = state.log else { return nil }
+        let (first, end) = (
+            max(log.base.index, state.commit ?? 0) + 1, min(log.lastIndex, lastCommitted.index) + 1
+        )
+        guard first < end else { return nil }
+        let index = (first..<end).partitioningIndex {
+            !fate(of: Position(index: $0, term: log.term(at: $0) ?? 0)).isCommitted
+        }
+        return index < end ? index : nil
+    }
+
     /// The nodes whose positive replies to `node` in `term` are in flight.
     /// - Parameter index: the lowest index that an acknowledgment must reach to count.
     func senders(

@@ -358,4 +358,19 @@ struct LogGridTests {
         #expect(TransferViewModel(transfer, model.world.nodes[0], model.world).received == 0)
         #expect(screen(of: model).text.contains("0 of 4") == isAwaited)
     }
+
+    @Test("an entry stays doomed after its committed rival is compacted")
+    func compactedRival() {
+        let script =
+            "cluster nodes=5 seed=19 rules=paper gc-limit=2;run until leader;isolate n1;"
+            + "propose n1 put x 0;run until leaders == 2;propose leader put a 1;"
+            + "propose leader put b 2;propose leader put c 3;run 400ms"
+        var model = modelAfter(
+            script.replacing(";", with: "\n"), size: Size(width: 200, height: 50))
+        #expect(model.world.states.dropFirst().allSatisfy { $0.log?.base.index == 3 })
+        #expect(NodeTableViewModel(model.world).conflict(at: NodeID(1)) == 1)
+        press(":entry 1 n1\n", on: &model)
+        let text = screen(of: model).text
+        #expect(text.contains("never will be") && !text.contains("acknowledgments"))
+    }
 }

@@ -45,7 +45,7 @@ extension WhyAnswerTests {
                     "run until applied 1 on all within 200ms; isolate n1; propose n1 put x 1; "
                         + "campaign n2; run until leader == n2 within 50ms; run 5ms"),
             ask: "node n1", "entry 2",
-            says: ["an AppendEntries carrying that entry will overwrite this one"],
+            says: ["an AppendEntries or a snapshot will overwrite this one"],
             neverSays: ["next AppendEntries"]),
         AskedQuestion(
             "an empty disk ends the promise of a commit",

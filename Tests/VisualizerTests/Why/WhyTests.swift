@@ -64,13 +64,11 @@ struct WhyTests {
                     .filter { !$0.spans.isEmpty }
                 #expect(!lines.isEmpty && lines.count <= rows)
                 var place = 0
-                var (count, number) = (0, 1)
-                for var paragraph in paragraphs {
-                    if paragraph.number != nil { paragraph.number = number }
+                var count = 0
+                for paragraph in paragraphs {
                     let block = WhyPage([paragraph], columns: columns, rows: 99, .unicode).lines
                     guard lines.dropFirst(place).starts(with: block) else { continue }
                     place += block.count
-                    if paragraph.number != nil { number += 1 }
                     count += 1
                 }
                 // Only the first sentence and the deciding comparison may be truncated.

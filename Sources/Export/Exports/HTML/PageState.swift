@@ -22,6 +22,8 @@ struct PageState {
         var ballots = 0
         /// The text on the snapshot that it is receiving; 0 if there is none.
         var snapshot = 0
+        /// The first entry at whose index another is committed; 0 if there is none.
+        var superseded = 0
         var stable = -1
         var base = Position(index: -1, term: -1)
         var deadline: [Microseconds] = []
@@ -43,6 +45,7 @@ struct PageState {
     private var campaigns: [Campaign] = []
     private var ballots: [NodeID: String] = [:]
     private var snapshots: [NodeID: String] = [:]
+    private var committed = Position.zero
 
     /// What is different in `world`, as JSON; nil if nothing is.
     /// - Parameter changed: the only nodes with events since the last call; nil if not known.
@@ -65,6 +68,12 @@ struct PageState {
             (nodes, snapshots) = (
                 nodes.union(NodeSet(progress.keys)).union(NodeSet(snapshots.keys)), progress
             )
+        }
+        if world.lastCommitted != committed {
+            committed = world.lastCommitted
+            for state in world.states where world.firstSuperseded(in: state) != nil {
+                nodes.insert(state.id)
+            }
         }
         if changed == nil || table?.update(nodes, to: world) != true {
             (table, nodes) = (NodeTableViewModel(world), NodeSet(first: world.nodes.count))
@@ -119,6 +128,7 @@ struct PageState {
             if new.clients != old.clients { json.field("c", new.clients) }
             if new.ballots != old.ballots { json.field("o", new.ballots) }
             if new.snapshot != old.snapshot { json.field("p", new.snapshot) }
+            if new.superseded != old.superseded { json.field("k", new.superseded) }
             if new.stable != old.stable { json.field("s", new.stable) }
             if new.base != old.base {
                 json.array("b", of: [new.base.index, new.base.term]) { $0.value($1) }
@@ -143,6 +153,7 @@ struct PageState {
             Self.waitingClients(at: node.id, in: world, texts.l10n).map { texts.cell($0) } ?? 0
         row.ballots = ballots[node.id].map { texts.cell($0) } ?? 0
         row.snapshot = snapshots[node.id].map { texts.cell($0) } ?? 0
+        row.superseded = world.firstSuperseded(in: status) ?? 0
         row.stable = status.stable ?? status.lastIndex ?? 0
         row.base = cluster.compacted(at: node.id)
         row.unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }

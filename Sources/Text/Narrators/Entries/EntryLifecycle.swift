@@ -31,6 +31,8 @@ package struct EntryLifecycle: Sendable {
     package let isHere: Bool
     /// The leader's entry at this index, if it is a different one.
     package let rival: Position?
+    /// The committed entry that rules this one out.
+    let successor: Position?
     /// The nodes that have it and could be elected before the leader replaces it.
     package let electableHolders: NodeSet
     /// The nodes that have it now, and the voters that the leader knows to have it.
@@ -98,7 +100,8 @@ package struct EntryLifecycle: Sendable {
         holders = NodeSet(statuses.filter { $0.log.matches(position) }.map(\.id))
         self.statuses = statuses
         let raft = world.leader.flatMap(world.node)?.peer(access).raft
-        let isRival = rival != nil
+        successor = if case .superseded(let other) = world.fate(of: position) { other } else { nil }
+        let isRival = rival != nil || successor != nil
         quorum = raft?.quorum ?? world.quorum
         acknowledged = isRival ? [] : raft?.voters(matching: index) ?? []
         currentTermEntry = isRival ? nil : raft.flatMap { CurrentTermEntry(of: position, at: $0) }

@@ -44,6 +44,8 @@ package struct EntryNarrator: Localizing {
             parts.append(say("story.committedBefore", ["oldestStep": lifecycle.oldestStep]))
         } else if let rival = lifecycle.rival {
             parts.append(say("story.theLeaderHasThere", ["term": rival.term]))
+        } else if lifecycle.successor != nil {
+            parts.append(say("story.neverCommitted"))
         } else {
             parts.append(
                 say("story.notCommittedHeldBy", ["holders": l10n.list(lifecycle.holders)]) + " "
@@ -136,6 +138,9 @@ package struct EntryNarrator: Localizing {
                 ["rival": l10n.entry(rival), "source": source(.truncateOnlyConflict)])
             guard !lifecycle.electableHolders.isEmpty else { return [conflict] }
             return [conflict, CommitExplainer(l10n).survival(of: lifecycle.electableHolders)]
+        }
+        if let successor = lifecycle.successor {
+            return [CommitExplainer(l10n).line(.superseded(lifecycle.position, by: successor))]
         }
         let holding = lifecycle.holders.intersection(lifecycle.voters).count
         let copies =

@@ -30,7 +30,7 @@ struct NodeLog {
     /// - Parameter furthest: a node that has the entries up to `committed`.
     init(
         _ status: NodeState, _ node: borrowing Node, leader: NodeState?, furthest: NodeState?,
-        committed: LogIndex
+        committed: LogIndex, superseded: LogIndex?
     ) {
         self.status = status
         let last = status.lastIndex ?? 0
@@ -53,12 +53,13 @@ struct NodeLog {
             }
         }
         conflictsWithLeader = withLeader != nil
-        conflict =
+        let difference: LogIndex? =
             withLeader
             ?? furthest.flatMap { other in
                 NodeLog.firstDifference(status, other)
                     .flatMap { $0 > commit && $0 <= max(committed, other.commit ?? 0) ? $0 : nil }
             }
+        conflict = superseded.map { min($0, difference ?? $0) } ?? difference
     }
 
     var last: LogIndex { knownRange?.upperBound ?? compacted }

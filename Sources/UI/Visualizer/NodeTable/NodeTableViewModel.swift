@@ -48,7 +48,7 @@ package struct NodeTableViewModel {
         logs = statuses.map {
             NodeLog(
                 $0, world.nodes[$0.id.arrayIndex], leader: newest, furthest: furthest,
-                committed: committed)
+                committed: committed, superseded: world.firstSuperseded(in: $0))
         }
         flights = world.network.flights
         snapshotFlights = flights.filter { $0.carriesSnapshot && $0.isWholeMessage }
@@ -81,7 +81,8 @@ package struct NodeTableViewModel {
             statuses[id.arrayIndex] = new
             logs[id.arrayIndex] = NodeLog(
                 new, world.nodes[id.arrayIndex], leader: leaders.first.map(status),
-                furthest: furthest.map(status), committed: committed)
+                furthest: furthest.map(status), committed: committed,
+                superseded: world.firstSuperseded(in: world.state(of: id)))
         }
         return true
     }
