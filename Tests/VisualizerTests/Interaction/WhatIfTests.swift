@@ -337,6 +337,24 @@ struct WhatIfTests {
         press("gg=", on: &model)
         #expect(model.input.notice?.text.hasPrefix("later actions") == true)
     }
+
+    @Test("two cuts in one row are not called proposals")
+    func twoCuts() {
+        var model = recorded("campaign n1\nrun 99ms\ncut n1 -> n2\ncut n3 -> n2")
+        press("w-", on: &model)
+        while model.isSearching { model.advanceSearch() }
+        #expect(screen(of: model).text.contains("Without \"cut n1 -> n2\" and 1 more,"))
+    }
+
+    @Test("runs diverge when only one leader steps down")
+    func stepDown() throws {
+        var model = recorded(
+            "set checkquorum=on\ncampaign n1\nrun 99ms\ncut n2 -> n1\ncut n3 -> n1\n"
+                + "cut n4 -> n1\nrun 900ms")
+        try change("cut n4", to: nil, in: &model)
+        let sides = try #require(ComparisonViewModel(model.history, 1, 0, model.commands))
+        #expect(sides.claims.departures[1]?.decision == .stepsDown(NodeID(1), 1))
+    }
 }
 
 extension Model {

@@ -324,6 +324,24 @@ struct CauseCheckTests {
         model.finishCheck()
         #expect(page(model).contains("a backlog of messages"), "\(page(model))")
     }
+
+    @Test("the sending of a vote request is not like any other sending")
+    func requestInFlight() {
+        var model = modelAfter(
+            WhyAnswerTests.lines(
+                "cluster nodes=5 seed=33; set prevote=on; run 500ms; crash leader; freeze n1; "
+                    + "freeze n2; run 700ms"))
+        press("1lwww", on: &model)
+        model.finishCheck()
+        #expect(page(model).contains("replays without 'freeze n2'"), "\(page(model))")
+    }
+
+    @Test("an action that is not needed is shown with what happens without it")
+    func similarEvent() throws {
+        var model = try chain("isolate n1; run 60ms; crash n1; run 400ms", from: "wins a")
+        model.finishCheck()
+        #expect(page(model).contains(/still happens at 0\.\d+ ?s \(n\d wins/), "\(page(model))")
+    }
 }
 
 extension Model {

@@ -63,11 +63,14 @@ struct WhyTests {
                 let lines = WhyPage(paragraphs, columns: columns, rows: rows, .unicode).lines
                     .filter { !$0.spans.isEmpty }
                 #expect(!lines.isEmpty && lines.count <= rows)
+                let numbers = lines.compactMap { Int($0.spans[0].text.prefix(while: \.isNumber)) }
+                #expect(numbers == numbers.indices.map { $0 + 1 })
                 var place = 0
                 var count = 0
                 for paragraph in paragraphs {
                     let block = WhyPage([paragraph], columns: columns, rows: 99, .unicode).lines
-                    guard lines.dropFirst(place).starts(with: block) else { continue }
+                    let texts = lines.dropFirst(place).map { $0.spans.dropFirst() }
+                    guard texts.starts(with: block.map { $0.spans.dropFirst() }) else { continue }
                     place += block.count
                     count += 1
                 }

@@ -63,7 +63,11 @@ package struct OutcomeFormatter: Localizing {
         if let (time, actions) = sides.change {
             let lines = actions.map { $0.map { name(l10n.quoted($0.resolved)) } }
             marks.append(
-                (time, lines[side] ?? say("whatIf.without", ["old": lines[1 - side] ?? ""]), true))
+                (
+                    time,
+                    lines[side] ?? say("whatIf.without", ["old": andMore(lines[1 - side] ?? "")]),
+                    true
+                ))
         }
         if let (decision, found) = claims.departures[side] {
             marks.append((found.event.time, clause(decision), false))
@@ -78,9 +82,12 @@ package struct OutcomeFormatter: Localizing {
                 say("comparison.on", ["name": sides.other.name])
             )
         }
-        let old =
-            edit.count > 1
-            ? say("comparison.proposals", ["count": edit.count]) : noun(edit.old ?? "")
+        var old = noun(edit.old ?? "")
+        if edit.count > 1 {
+            old =
+                edit.old?.hasPrefix("propose") == true
+                ? say("comparison.proposals", ["count": edit.count]) : andMore(old)
+        }
         let new = noun(edit.new ?? "")
         let changed: String =
             switch (edit.old, edit.new) {
@@ -102,6 +109,12 @@ package struct OutcomeFormatter: Localizing {
     }
 
     private func name(_ text: String) -> String { text.count > 40 ? text.prefix(37) + "..." : text }
+
+    /// Adds how many more actions the edit has removed, if any.
+    private func andMore(_ first: String) -> String {
+        let more = (sides.edit?.count ?? 1) - 1
+        return more > 0 ? say("comparison.andMore", ["first": first, "more": more]) : first
+    }
 
     // MARK: One run
 
@@ -192,6 +205,7 @@ package struct OutcomeFormatter: Localizing {
         case .wins(let node, let term): say("comparison.wins", ["node": node, "term": term])
         case .commits(let write): say("comparison.isCommitted", count: 1, ["writes": name(write)])
         case .loses(let write): say("comparison.loses", ["write": name(write)])
+        case .stepsDown(let node, _): say("comparison.stepsDown", ["node": node])
         case .violates: say("comparison.violates")
         }
     }

@@ -8,6 +8,7 @@ struct RunSummary: Sendable {
         case campaigns(NodeID, Term)
         case votes(NodeID, for: NodeID, Term, isGranted: Bool)
         case wins(NodeID, Term)
+        case stepsDown(NodeID, Term)
         case commits(String)
         case loses(String)
         case violates
@@ -127,6 +128,8 @@ struct RunSummary: Sendable {
             return role == .candidate ? [.campaigns(event.node, term)] : []
         }
         switch event.kind {
+        case .fact(.election(.roleChanged(let change))) where change.isStepDown:
+            return [.stepsDown(event.node, change.oldTerm)]
         case .fact(.election(.roleChanged(let change))): return becomes(change.to, change.term)
         case .observed(.became(let role, let term?)): return becomes(role, term)
         case .fact(.election(.voteGranted(_, _, let term, let candidate, false))):

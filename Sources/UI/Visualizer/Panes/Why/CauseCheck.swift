@@ -37,8 +37,8 @@ struct CauseCheck: Sendable {
     private var replay: EditedReplay?
     /// The verdict if none of the remaining suspects is confirmed.
     private var fallback = Verdict.noSingleCause
-    /// When the event happens in the replay without the action.
-    private var recurrence: VirtualTime?
+    /// What took the place of the event in the replay without the action.
+    private var recurrence: Event?
     private var slicesLeft = 256
 
     private static let maxFaults = 8
@@ -96,7 +96,7 @@ struct CauseCheck: Sendable {
             if event.time < origin.time { replayedLeader = world.leader }
             guard !isSeen, window.contains(event.time) else { return }
             isSeen = effect.matches(event, in: world, loosely: isLoose)
-            if isSeen, suspect == action, results.isEmpty { recurrence = event.time }
+            if isSeen, suspect == action, results.isEmpty, !effect.isAbsence { recurrence = event }
         }
         guard isSeen || trial.isDone else { return replay = trial }
         // A replay that ends early does not show that the effect stays away.
@@ -146,7 +146,14 @@ struct CauseCheck: Sendable {
     /// The result so far; nil if the chain ends without an action, and no fault explains it.
     /// - Parameter author: the sentence that says who gave the action.
     func sentence(author: String, in history: History, _ l10n: Localizer) -> String? {
-        let (name, time) = (effect.name(l10n), l10n.time(recurrence ?? effect.event.time))
+        let name = effect.name(l10n)
+        var brief = l10n
+        brief.brevity = 1
+        let similar: String =
+            recurrence.map {
+                let text = EventNarrator(brief).sentence($0.kind, at: $0.node)
+                return l10n.say("why.check.similar", ["time": l10n.time($0.time), "event": text])
+            } ?? l10n.say("why.check.stillStalls")
         switch verdict {
         case .confirmed:
             let (action, replays) = (history.quote(suspects[0], l10n), plan.count { $0.isRemoved })
@@ -162,17 +169,24 @@ struct CauseCheck: Sendable {
             if suspects[0].count > 1 {
                 return l10n.say(
                     "why.check.either",
-                    ["effect": name, "step": fault.event.step, "fault": sentence, "time": time])
+                    [
+                        "effect": name, "step": fault.event.step, "fault": sentence,
+                        "similar": similar,
+                    ])
             }
-            return l10n.say(
-                action.isEmpty ? "why.check.fault" : "why.check.otherFault",
-                ["effect": name, "step": fault.event.step, "fault": sentence])
+            let start =
+                recurrence == nil ? "" : l10n.say("why.check.notNeeded", ["similar": similar]) + " "
+            return start
+                + l10n.say(
+                    action.isEmpty || recurrence != nil
+                        ? "why.check.fault" : "why.check.otherFault",
+                    ["effect": name, "step": fault.event.step, "fault": sentence])
         case _ where action.isEmpty: return nil
         case nil: return l10n.say("why.check.running", ["effect": name])
         case .unchecked: return l10n.say("why.check.unchecked", ["effect": name])
         case .chance: return l10n.say("why.check.chance", ["effect": name])
         case .noSingleCause:
-            return l10n.say("why.check.noSingleCause", ["effect": name, "time": time])
+            return l10n.say("why.check.noSingleCause", ["effect": name, "similar": similar])
         }
     }
 }

@@ -12,6 +12,7 @@ struct WhyEffect: Sendable {
     /// Whether the chain passes through an election timeout, which any node could have had.
     var followsTimeout = false
     private var signature: Signature
+    private var isNarrowed = false
     private var command: [UInt8]?
     private let electionTimeout: Duration
     /// The nodes from which the event's node was cut off in both directions.
@@ -51,11 +52,16 @@ struct WhyEffect: Sendable {
 
     /// All acknowledgments look alike, so one is recognized by the append that it reports.
     mutating func narrow(to cause: Event, in world: @autoclosure () -> Simulation) {
-        guard case .network(.delivered(_, .appendResponse, cause.node)) = event.kind,
-            signature.entries == nil, Self.signature(of: cause).kind == "append"
-        else { return }
-        let append = WhyEffect(cause, moves: moves, in: world())
-        (signature, command) = (append.signature, append.command)
+        guard !isNarrowed, signature.entries == nil else { return }
+        switch event.kind {
+        case .network(.delivered(_, .appendResponse, cause.node))
+        where Self.signature(of: cause).kind == "append": break
+        // Nodes write and send all the time, so such a step stands for the decision behind it.
+        case .loop where cause.node == event.node && cause.kind.isFact: break
+        default: return
+        }
+        let origin = WhyEffect(cause, moves: moves, in: world())
+        (signature, command, isNarrowed) = (origin.signature, origin.command, true)
     }
 
     var isViolation: Bool { event.kind.isViolation || event.kind.finding != nil }
