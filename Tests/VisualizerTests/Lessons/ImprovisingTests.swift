@@ -1,3 +1,4 @@
+import Narrators
 import RaftSim
 import TerminalUI
 import Testing
@@ -134,5 +135,25 @@ struct ImprovisingTests {
         var model = led("freeze n1\ncampaign n2")
         press("W", on: &model)
         #expect(screen(of: model).text.contains("What n2 needs"))
+    }
+
+    @Test("a node's letter works without its parentheses")
+    func bareName() {
+        var model = modelAfter("cluster nodes=3 names=n1,a,b")
+        press(":campaign b\n", on: &model)
+        #expect(model.world.states[2].role == .candidate)
+    }
+
+    @Test("the rejection that starts a snapshot is not called stale")
+    func rejectionBeforeSnapshot() {
+        let writes = String(repeating: "propose n1 put x 1\n", count: 4)
+        var model = modelAfter(
+            "cluster nodes=3 rules=paper gc-limit=2\ncampaign n1\nrun 50ms\ncrash n3\n\(writes)"
+                + "run 400ms\nrestart n3\nrun until transfers == 1")
+        model.pause()
+        let sentences = model.history.events.map {
+            EventNarrator(model.l10n).sentence($0.kind, at: $0.node)
+        }
+        #expect(sentences.contains { $0.hasPrefix("n1 keeps its nextIndex after n3 rejects") })
     }
 }

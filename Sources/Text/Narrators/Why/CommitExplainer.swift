@@ -17,7 +17,7 @@ package struct CommitExplainer: Localizing {
             switch claim {
             case .needsOwnEntry, .needsMajority, .voter:
                 page.add(line(claim), under: say("why.whatIsMissing"))
-            default: page.lines.append(line(claim))
+            default: page.lines += [line(claim)] + remarks(on: claim, in: world)
             }
         }
         if case .noLeader = claims.last {
@@ -25,6 +25,19 @@ package struct CommitExplainer: Localizing {
                 [""] + ElectionExplainer(l10n).whyNoLeader(in: world).lines
         }
         return page
+    }
+
+    /// Notes where the simulator does what a reader of the paper would not expect.
+    private func remarks(on claim: CommitClaim, in world: Simulation) -> [String] {
+        switch claim {
+        case .copies(let entry, _, _) where entry.change != nil && world.options.rules == .paper:
+            [say("why.changeNotInForce")]
+        case .acknowledged(_, let leader, let nodes)
+        where world.node(leader)?.bugs.contains(.figure8) == true
+            && world.quorum(of: leader).isReached(by: nodes):
+            [say("why.countsLater", ["node": leader])]
+        default: []
+        }
     }
 
     /// Says that nobody has committed the index only if that is so.

@@ -84,10 +84,27 @@ extension Model {
         }
     }
 
+    /// Reads `d` as the node `(d)` where that turns an invalid line into a command.
+    private func withBareNames(_ line: String) -> String {
+        var words = line.split(separator: " ").map(String.init)
+        var isCommand: Bool {
+            (try? SessionParser().parseLine(words.joined(separator: " "))) != nil
+        }
+        guard !l10n.names.isEmpty, !isCommand,
+            !["say", "ask", "mark", "title"].contains(words.first)
+        else { return line }
+        for index in words.indices {
+            guard let node = l10n.names.firstIndex(of: "(\(words[index]))") else { continue }
+            words[index] = NodeID(node + 1).description
+            if isCommand { return words.joined(separator: " ") }
+        }
+        return line
+    }
+
     private mutating func accept(_ prompt: Prompt) {
         let text = prompt.field.text
         switch prompt.kind {
-        case .command: acceptLines(l10n.withNodeIDs(text))
+        case .command: acceptLines(withBareNames(l10n.withNodeIDs(text)))
         case .search:
             input.search = text
             findNext(forward: false)
