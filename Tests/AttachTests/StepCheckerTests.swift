@@ -322,4 +322,37 @@ struct StepCheckerTests {
         try nodes.run("tick n1", .state(.follower, term: 0))
         #expect(nodes.failure == nil)
     }
+
+    @Test(
+        "a vote in a batch counts for the term of its request", arguments: [1, 2], [false, true])
+    mutating func batchedVote(term: Int, ignoresStaleRequest: Bool) throws {
+        try nodes.elect(1, by: 2, term: 1)
+        var busy = NodeAnswer()
+        busy.isBusy = true
+        try nodes.run(
+            "tick n3; deliver to n2",
+            .state(.candidate, term: term).sending(.vote, to: 2, term: term).sending(
+                ignoresStaleRequest ? .vote : .heartbeat, to: 2, term: 0),
+            busy, .state(.follower, term: term).sending(.voteReply, to: 3, term: 1))
+        #expect(nodes.cluster.failure?.rule == (term == 1 ? .voteOncePerTerm : nil))
+    }
+
+    @Test("a leader is not held to a follower's commit rule", arguments: [false, true])
+    func leaderBeyondLog(isReplicated: Bool) throws {
+        var nodes = ScriptedCluster(faults: .tinykv)
+        try nodes.elect(1, by: 2, term: 1)
+        try nodes.run(
+            "tick n2; tick n1", .state(.follower, term: 1, log: isReplicated ? [1] : []),
+            .state(.leader, term: 1, commit: 1))
+        #expect(nodes.cluster.failure?.rule == (isReplicated ? .diskHoldsLog : .commitByMajority))
+    }
+
+    @Test("ignoring the follower's commit rule also lets a leader commit beyond its log")
+    mutating func ignoredCommitRule() throws {
+        nodes.cluster = AttachedCluster(
+            AttachSetup(), on: nodes.tree, ignoring: ["commitUpToLastNew"])
+        try nodes.elect(1, by: 2, term: 1)
+        try nodes.run("tick n1", .state(.leader, term: 1, commit: 1))
+        #expect(nodes.failure == nil && nodes.cluster.skippedRules == ["commitUpToLastNew"])
+    }
 }

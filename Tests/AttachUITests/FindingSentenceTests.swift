@@ -33,4 +33,10 @@ struct FindingSentenceTests {
         }
         #expect(sentence(.problem(NodeProblem(.panic, message: "a gap"))).hasSuffix(": a gap."))
     }
+
+    @Test("a nil response is not called an error")
+    func nilResponse() {
+        let text = sentence(.store(.errorAfterApply(.get("x"), error: "nil"), .handleRaftReady))
+        #expect(text.contains("passed nil") && !text.contains("error"))
+    }
 }

@@ -28,6 +28,9 @@ EDITS = {
             if has("old-request-deposes") && m.Term < r.Term && m.MsgType == pb.MessageType_MsgRequestVote {
                 r.becomeFollower(r.Term)
             }
+            if has("vote-has-previous-term") && m.MsgType == pb.MessageType_MsgRequestVote && m.Term > r.Term {
+                defer func(term uint64) { r.msgs[len(r.msgs)-1].Term = term }(r.Term)
+            }
             if has("timer-not-reset") && m.MsgType == pb.MessageType_MsgHeartbeat {
                 defer func(elapsed int) { r.elapsed = elapsed }(r.elapsed)
             }

@@ -28,6 +28,11 @@ def text(result):
     return " ".join(result.stdout.split())
 
 
+def test_a_single_run_is_counted_in_the_singular(attach, lab):
+    result = attach("--fuzz", "--runs", 1, "--keep-going", lab=lab, bug="kill-panics", code=1)
+    assert " in one run." in text(result)
+
+
 # Stages
 
 

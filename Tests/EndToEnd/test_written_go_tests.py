@@ -34,7 +34,7 @@ RULES = {
     "zzCheckDeletion": "leaderAppendOnly truncateOnlyConflict committedNeverTruncated "
     "snapshotCovers persistBeforeSend",
     "zzCheckLogMatching": "logMatching",
-    "zzCheckCommit": "commitGrows commitUpToLastNew commitByMajority sameCommands",
+    "zzCheckCommit": "commitGrows commitUpToLastNew commitByMajority sameCommands diskHoldsLog",
     "zzCheckCommitTerm": "commitOnlyOwnTerm",
     "zzCheckApplying": "applyInOrder applyBehindSnapshot appliedGrows sameCommands",
 }
@@ -60,6 +60,12 @@ NEAR_MISSES = {
         "",
         [],
         "timeout n1; settle; propose n1; timeout n2; deliver to n3; deliver n3 -> n1",
+    ),
+    "a vote in a batch carries the voter's previous term": (
+        "vote-has-previous-term",
+        [],
+        "timeout n1; deliver n1 -> n3; timeout n1; deliver n1 -> n3; timeout n2; timeout n2; "
+        "timeout n2; deliver to n3",
     ),
     "a pre-vote is sent as a RequestVote": (
         "unlabeled-pre-votes",

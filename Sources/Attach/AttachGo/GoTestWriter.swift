@@ -132,7 +132,9 @@ package struct GoTestWriter {
         case .violation(.log(.differs)): "zzCheckLogMatching"
         case .violation(.log): "zzCheckDeletion"
         case .violation(.commit(.olderTerm)): "zzCheckCommitTerm"
-        case .violation(.commit), .observed(.acceptedOtherEntry): "zzCheckCommit"
+        case .violation(.commit), .observed(.acceptedOtherEntry),
+            .observed(.leaderCommittedBeyondLog), .observed(.committedUnsaved):
+            "zzCheckCommit"
         case .violation(.service), .observed(.appliedAfterSnapshot): "zzCheckApplying"
         case .violation, .observed(.timerNeverExpired), .problem, .stall, .endlessMessages, .store:
             nil

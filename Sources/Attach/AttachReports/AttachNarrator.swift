@@ -85,6 +85,7 @@ package struct AttachNarrator: Localizing {
             return Rule.acknowledgeWhatMatched.row.lesson
         }
         if case .store(.wrongColumnFamily, _) = finding.kind { return nil }
+        if case .observed(.committedUnsaved) = finding.kind { return nil }
         if case .store(let violation, let function) = finding.kind {
             return StoreNarrator(l10n).lesson(for: violation, in: function)
                 ?? finding.rule?.row.lesson
@@ -121,6 +122,10 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.yieldedToOldTerm",
                 ["node": node, "other": "\(sender)", "kind": kind.name, "old": theirs, "term": own])
+        case .leaderCommittedBeyondLog(let commit, let last):
+            say("attach.says.leaderBeyondLog", ["node": node, "index": commit, "last": last])
+        case .committedUnsaved(let index, let last):
+            say("attach.says.committedUnsaved", ["node": node, "index": index, "last": last])
         case .keptLeading(let old, let new):
             say("attach.says.keptLeading", ["node": node, "old": old, "term": new])
         case .appliedAfterSnapshot(let index, let snapshot):

@@ -75,8 +75,11 @@ package struct AttachReportFormatter: Localizing {
         var sentences: [String] = []
         if let effort = report.effort, effort.keepsGoing {
             let count = report.failures.count { report.rules(before: $0).isEmpty }
+            let runs = effort.tally.runCount
             sentences.append(
-                say("attach.foundSeveral", count: count, ["runs": effort.tally.runCount]))
+                runs == 1
+                    ? say("attach.foundInOneRun", count: count)
+                    : say("attach.foundSeveral", count: count, ["runs": runs]))
         }
         if report.hasOwnAdapter { sentences.append(say("attach.ownAdapter")) }
         return sentences.isEmpty ? nil : paragraph(sentences)

@@ -145,6 +145,8 @@ package struct StoreNarrator: Localizing {
                 ["node": node, "request": request, "used": used, "family": requested])
         case .answeredTwice(let request):
             say("attach.store.answeredTwice", ["node": node, "request": request])
+        case .errorAfterApply(let request, error: "nil"):
+            say("attach.store.nilAfterApply", ["node": node, "request": request])
         case .errorAfterApply(let request, let error):
             say(
                 "attach.store.errorAfterApply",

@@ -236,7 +236,7 @@ func zzCheckCommit(c *zzCluster, s *zzStep) {
 	if !s.isRestart && s.after.commit < s.before.commit {
 		c.reportf(true, "the commitIndex of n%d goes back from %d to %d", s.node, s.before.commit, s.after.commit)
 	} else if last := s.after.lastIndex(); s.after.commit > last && (s.isRestart || s.after.commit > s.before.commit) {
-		c.failf("n%d commits index %d, but its log ends at index %d", s.node, s.after.commit, last)
+		c.failf("n%d commits index %d, but its saved log ends at index %d", s.node, s.after.commit, last)
 	}
 	leader := c.states[c.leaders[s.after.term]]
 	for _, entry := range s.newlyCommitted() {

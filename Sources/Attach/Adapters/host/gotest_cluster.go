@@ -64,8 +64,46 @@ func (s *zzStep) answers(kind string) (request *zzMessage, ok bool) {
 	return &s.received[0].zzMessage, ok
 }
 
-// zzFlight is a message. The request that it answers is empty if that arrived in a batch, and
-// requestTerm is then its own term. One of an unknown kind may be a vote or an acknowledgment.
+// requestTerm returns the term of the RequestVote that a message answers, or else the message's own
+// term. Some replies carry the voter's previous term.
+func (s *zzStep) requestTerm(offset int) uint64 {
+	reply := s.messages[offset]
+	var asked []uint64
+	for _, m := range s.received {
+		if reply.kind == "RequestVoteReply" && m.kind == "RequestVote" && m.from == reply.to {
+			asked = append(asked, m.term)
+		}
+	}
+	position, replies := 0, []uint64{}
+	for i, m := range s.messages {
+		if i == offset {
+			position = len(replies)
+		}
+		if m.kind == reply.kind && m.to == reply.to {
+			replies = append(replies, m.term)
+		}
+	}
+	var answered []uint64 // Many nodes do not reply to a stale request.
+	for _, term := range asked {
+		if len(asked) <= len(replies) || term >= replies[0] {
+			answered = append(answered, term)
+		}
+	}
+	if len(answered) == len(replies) {
+		return answered[position]
+	}
+	// Without a reply to each request, the nearest term is the best match.
+	earliest, isFound := reply.term, false
+	for _, term := range answered {
+		if term >= reply.term && (!isFound || term < earliest) {
+			earliest, isFound = term, true
+		}
+	}
+	return earliest
+}
+
+// zzFlight is a message. The request that it answers is empty if that arrived in a batch. One of an
+// unknown kind may be a vote or an acknowledgment.
 type zzFlight struct {
 	zzMessage
 	dueAt       int
@@ -152,8 +190,8 @@ func (c *zzCluster) perform(step *zzStep, label string, action func()) {
 	if label != "ticks" || len(step.messages) > 0 {
 		c.describe(step, label)
 	}
-	for _, message := range step.messages {
-		c.send(step, &zzFlight{zzMessage: message, requestTerm: message.term})
+	for i, message := range step.messages {
+		c.send(step, &zzFlight{zzMessage: message, requestTerm: step.requestTerm(i)})
 	}
 	if after.role == "leader" && c.leaders[after.term] != step.node && c.voteCount(step.node, after.term) == c.majority {
 		c.addVote(step, after.term, step.node) // Its own vote binds it only once it wins with it.

@@ -48,6 +48,15 @@ package struct AttachFinding: Hashable, Sendable {
         }
     }
 
+    /// `ruleName`, and any other name by which stored scripts ignore this finding.
+    var ignorableNames: [String] {
+        switch kind {
+        case .observed(.leaderCommittedBeyondLog), .observed(.committedUnsaved):
+            [ruleName, Rule.commitUpToLastNew.name]
+        default: [ruleName]
+        }
+    }
+
     /// The rule of Raft that is violated; nil if none fits, as for a problem in the code.
     package var rule: Rule? {
         switch kind {
@@ -125,6 +134,9 @@ package enum AttachViolation: Hashable, Sendable {
     case acceptedWithoutStoring(leader: NodeID, match: Int, last: Int)
     /// The same, but the follower has an entry of another term there, and the leader has committed.
     case acceptedOtherEntry(leader: NodeID, index: Int, term: Int, own: Int)
+    case leaderCommittedBeyondLog(commit: Int, last: Int)
+    /// A leader committed an entry that it has replicated, but that its own storage lacks.
+    case committedUnsaved(index: Int, last: Int)
     /// A leader adopted a later term without stepping down.
     case keptLeading(from: Int, to: Int)
     /// A leader stepped down for a request from an earlier term.
@@ -139,6 +151,8 @@ package enum AttachViolation: Hashable, Sendable {
         switch self {
         case .matchIndexTooHigh, .appendWithoutLeading: nil
         case .acceptedWithoutStoring, .acceptedOtherEntry: .acknowledgeWhatMatched
+        case .leaderCommittedBeyondLog: .commitByMajority
+        case .committedUnsaved: .diskHoldsLog
         case .keptLeading: .higherTermWins
         case .yieldedToOldTerm: .staleTermIgnored
         case .appliedAfterSnapshot: .applyInOrder

@@ -1,4 +1,5 @@
 import LogChecker
+import LogEvents
 import RaftCore
 
 /// Checks on what a node commits and applies.
@@ -13,7 +14,13 @@ extension StepChecker {
         }
         guard commit > before, let log = new.log else { return }
         if commit > log.lastIndex {
-            report(.commit(.beyondLog(commit: commit, last: log.lastIndex)), by: node)
+            if new.role != .leader {
+                report(.commit(.beyondLog(commit: commit, last: log.lastIndex)), by: node)
+            } else if seesSavedLogs, entries[LoggedPosition(index: commit, term: new.term)] != nil {
+                report(.committedUnsaved(index: commit, last: log.lastIndex), by: node)
+            } else {
+                report(.leaderCommittedBeyondLog(commit: commit, last: log.lastIndex), by: node)
+            }
         }
         if new.role == .leader, transition.old?.role == .leader, transition.old?.term == new.term,
             commit > committed.lastIndex, let term = log.term(at: commit), term < new.term,

@@ -72,6 +72,8 @@ struct StepChecker {
     /// Whether applying an entry again after a restart is only a warning. TinyKV's raftstore may
     /// skip such entries.
     let toleratesReapplying: Bool
+    /// Whether a reported log is the saved one, which may lag behind the log in memory.
+    let seesSavedLogs: Bool
     /// The milliseconds in a tick, if election timers are checked. etcd resets its timer by design.
     private let checkedTick: Int?
     private var findings: [AttachFinding] = []
@@ -80,6 +82,7 @@ struct StepChecker {
         nodes = Array(repeating: NodeRecord(applied: setup.base), count: setup.nodeCount)
         committed = CommittedLog(base: setup.base)
         toleratesReapplying = greeting.faults == .tinykv
+        seesSavedLogs = greeting.faults == .tinykv
         checkedTick = greeting.isMITLab ? greeting.tick : nil
     }
 

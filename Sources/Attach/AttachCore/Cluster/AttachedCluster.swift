@@ -19,6 +19,7 @@ package struct AttachedCluster {
         var tasksInARow = 0
         /// How many more messages its store handles before its next Ready; 0 outside a `batch`.
         package internal(set) var batchRoom = 0
+        var batchedVotes = BatchedVotes()
     }
 
     package let setup: AttachSetup
@@ -193,9 +194,10 @@ package struct AttachedCluster {
             nodes[node.arrayIndex].accepted = (index, self[node].state?.term)
             acceptedCount += 1
         }
-        let sent = answer.sent.compactMap {
+        var sent = answer.sent.compactMap {
             flight(for: $0, from: node, after: incoming, isBusy: answer.isBusy)
         }
+        nodes[node.arrayIndex].batchedVotes.match(&sent, after: incoming, isBusy: answer.isBusy)
         let step = NodeStep(request: request, delivered: incoming, answer: answer, sent: sent)
         adapterFault = adapterFault ?? AdapterFault(in: step, after: checker[node].state, of: self)
         var findings = checker.check(step)
@@ -301,6 +303,7 @@ package struct AttachedCluster {
     mutating func takeDown(_ node: NodeID) {
         (nodes[node.arrayIndex].isUp, nodes[node.arrayIndex].batchRoom) = (false, 0)
         (nodes[node.arrayIndex].hasPause, nodes[node.arrayIndex].isWaiting) = (false, false)
+        nodes[node.arrayIndex].batchedVotes = BatchedVotes()
         network.failedCalls.removeAll { $0.caller == node && $0.dueAtTick > ticks + 1 }
         for call in network.openCalls where call.to == node { network.failCall(of: call) }
         network.openCalls.removeAll { $0.to == node }
@@ -310,8 +313,8 @@ package struct AttachedCluster {
 
     mutating func report(_ finding: AttachFinding) {
         guard failure == nil else { return }
-        guard !ignoredRules.contains(finding.ruleName) else {
-            if !finding.isWarning { skippedRules.insert(finding.ruleName) }
+        if let name = finding.ignorableNames.first(where: ignoredRules.contains) {
+            if !finding.isWarning { skippedRules.insert(name) }
             return
         }
         if !finding.isWarning {

@@ -132,6 +132,7 @@ package struct AttachFuzzer: Sendable {
         {
             best = alone
         }
+        best.wasInterrupted = shouldStop()
         // A loop, a deadlock or a long log takes seconds each time.
         guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic, !isLong
         else { return best }
@@ -150,7 +151,8 @@ package struct AttachFuzzer: Sendable {
             spare -= max(search.cost, 100)
             guard let other, other.finding.isLike(failure.finding) else { continue }
             let tree = AnswerTree(adapter, shouldStop: shouldStop)
-            let shrunk = ScheduleShrinker.shrink(other, on: tree, budget: spare)
+            var shrunk = ScheduleShrinker.shrink(other, on: tree, budget: spare)
+            shrunk.wasInterrupted = shouldStop()
             spare -= tree.cost
             let isShorter = shrunk.schedule.commands.count < best.schedule.commands.count
             let isMild = shrunk.harshFaults.isSubset(of: best.harshFaults)

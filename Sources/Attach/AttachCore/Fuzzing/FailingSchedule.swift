@@ -15,6 +15,8 @@ package struct FailingSchedule: Sendable {
     let followsRaftViolation: Bool
     /// False if shrinking could not make it fail again in a new process.
     package var isRepeatable = true
+    /// Whether shrinking was interrupted, so that the failure may not need what the schedule has.
+    var wasInterrupted = false
 
     package init(_ schedule: Schedule, _ finding: AttachFinding, in cluster: AttachedCluster) {
         (self.schedule, self.finding) = (schedule, finding)

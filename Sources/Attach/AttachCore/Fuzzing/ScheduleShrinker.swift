@@ -54,6 +54,7 @@ package struct ScheduleShrinker {
             results += shrinker.finish()
         }
         if let explicit, length <= max(6, shrinker.commands.count + 2) { results.append(explicit) }
+        if let plain = results.last.flatMap(shrinker.withoutSnapshots) { results.append(plain) }
         for result in results.dropFirst().reversed() {
             if let confirmed = result.repeated(on: tree.adapter) {
                 return confirmed.tidied(on: tree)
@@ -72,6 +73,16 @@ package struct ScheduleShrinker {
         if failure.schedule.commands.allSatisfy(failure.isExplicit) { return failure }
         return ScheduleShrinker(best: failure, tree: AnswerTree(adapter), costLimit: budget)
             .explicitResult()
+    }
+
+    /// Tries a result without snapshots if the budget ran out, because its report would blame them.
+    private func withoutSnapshots(_ result: FailingSchedule) -> FailingSchedule? {
+        guard tree.cost >= costLimit else { return nil }
+        var shrinker = ScheduleShrinker(
+            best: result, tree: tree, costLimit: .max, deadline: deadline, tried: tried)
+        var setup = result.schedule.setup
+        setup.snapshotEvery = 0
+        return shrinker.attempt(result.schedule.commands, setup) ? shrinker.best : nil
     }
 
     private func explicitResult() -> FailingSchedule? {
@@ -227,7 +238,8 @@ extension FailingSchedule {
                 cluster.run(command)
                 return true
             } + schedule.commands.suffix(1)
-        return result.withBursts
+        // A cluster that has stopped sends nothing, so each later delivery only seems needless.
+        return cluster.isRunning ? result.withBursts : withBursts
     }
 
     /// The same run with one command for three or more proposals in a row.

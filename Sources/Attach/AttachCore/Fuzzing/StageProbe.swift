@@ -107,6 +107,7 @@ package struct StageProbe: Sendable {
     /// The stage that a failure needs, if the user may still be writing it: it does not work even
     /// in a calm run, or it is the last one that they have begun.
     package func unfinishedStage(behind failure: FailingSchedule) -> Stage? {
+        guard !failure.wasInterrupted else { return nil }
         let needed = failure.schedule.stage
         let isLatest = needed == stage && limit == .notSeen
         return needed > .elections && (needed > working ?? .elections || isLatest) ? needed : nil

@@ -34,7 +34,9 @@ struct Suspicion {
         case .violation(.log), .observed(.acceptedWithoutStoring), .observed(.acceptedOtherEntry),
             .observed(.misstatedLog):
             variables = [.log, .base]
-        case .violation(.commit): variables = [.commit, .log]
+        case .violation(.commit), .observed(.leaderCommittedBeyondLog): variables = [.commit, .log]
+        case .observed(.committedUnsaved):
+            (variables, functions) = ([.stable, .snapshot, .log], ["Ready", "Advance"])
         case .violation(.service(.differentCommand)):
             (variables, operations) = ([.log, .snapshot], [.apply])
         case .violation(.service), .observed(.appliedAfterSnapshot):
