@@ -151,7 +151,8 @@ let package = Package(
             "Attach/AttachCore", uses: ["LogChecker", "LogEvents", "RaftCore"],
             settings: alwaysOptimized),
         module(
-            "Attach/AttachProcess", uses: ["AttachCore", "Platform"], settings: alwaysOptimized),
+            "Attach/AttachProcess", uses: ["AttachCore", "RaftCore", "Platform"],
+            settings: alwaysOptimized),
         module(
             "Attach/AttachGo",
             uses: [

@@ -24,4 +24,25 @@ struct AdapterProcessTests {
         let wrong = requests.indices.first { adapter.ask(requests[$0]).state != alone[$0 % 7] }
         #expect(wrong == nil)
     }
+
+    @Test(
+        "a new run gets a new process only if the last one has grown large",
+        arguments: [1, 200], [false, true])
+    func growth(megabytes: Int, reusesAnswers: Bool) throws {
+        let script = """
+            import mmap, sys
+            input(); print('{"protocol":1}')
+            nodes = []
+            for line in sys.stdin:
+                nodes.append(mmap.mmap(-1, \(megabytes) << 20))
+                print('{"state":{"role":"follower","term":0}}')
+            """
+        let adapter = try AdapterProcess(
+            command: ["python3", "-uc", script], sourceFolder: "/", isBuiltIn: true)
+        for _ in 0..<3 {
+            let tree = AnswerTree(adapter, reusesAnswers: reusesAnswers)
+            #expect(AttachedCluster(AttachSetup(), on: tree).failure == nil)
+        }
+        #expect(adapter.generation == (megabytes == 1 ? 0 : 2))
+    }
 }

@@ -25,6 +25,42 @@ struct FindingSentenceTests {
         #expect(AttachNarrator(Localizer()).lesson(for: finding) == "tinykv-2c-raft-snapshots")
     }
 
+    private func emptyReport(on raft: ToyRaft) -> AttachReport {
+        AttachReport(
+            greeting: raft.greeting, probe: StageProbe(raft, chosen: .elections), notes: [],
+            ignoring: [], hasOwnAdapter: false)
+    }
+
+    @Test("only a failure that repeated is said to be reproduced", arguments: [false, true])
+    func reproduction(isRepeatable: Bool) {
+        let (raft, setup) = (ToyRaft(), AttachSetup())
+        var report = emptyReport(on: raft)
+        report.effort = AttachReport.Effort(
+            FuzzTally(runs: 1, keepsGoing: false), cpuSeconds: 1, usesAllFaults: false,
+            keepsGoing: false, wasInterrupted: false)
+        var failing = FailingSchedule(
+            Schedule(setup, commands: [.settle(among: [])]),
+            AttachFinding(.problem(NodeProblem(.panic)), node: NodeID(2)),
+            in: AttachedCluster(setup, on: AnswerTree(raft)))
+        failing.isRepeatable = isRepeatable
+        let item = AttachReport.Case(failing, on: AnswerTree(raft))
+        let formatter = AttachReportFormatter(report, l10n: Localizer(), columns: 500)
+        let story = formatter.story(of: item, number: 1)
+        #expect(story.contains("reproduce") == isRepeatable)
+        for text in [story, formatter.warning(item)] {
+            #expect(text.contains("did not repeat") != isRepeatable)
+            #expect(!text.contains("depends on"))
+        }
+    }
+
+    @Test("the verdict of a replay has its own paragraph")
+    func replayVerdict() {
+        var report = emptyReport(on: ToyRaft())
+        report.idleCommands = ["A note."]
+        let formatter = AttachReportFormatter(report, l10n: Localizer(), columns: 80)
+        #expect(formatter.conclusion == "A note.\n\nThe replay found no failure.")
+    }
+
     @Test("an adapter's words and a panic's message end in one period")
     func finalPeriod() {
         for message in ["a gap", "a gap."] {

@@ -14,6 +14,7 @@ EDITS = {
         "return -1, rf.currentTerm, false": 'return -1, rf.currentTerm, bug == "follower-accepts"',
         "\trf.restore()\n": """if bug != "never-restores" { rf.restore() }
             rf.mustApplySnapshot = bug == "empty-snapshot"
+            if made++; habit == "counts-nodes" && made > 60 { panic("too many nodes") }
         """,
         "\trf.broadcast()\n": 'if habit != "slow" && bug != "next-index-set-late" { @ }\n',
         "\tisBeating ": "noOpsCompacted int; isPreparing bool; archive []Entry\n@",
@@ -35,6 +36,7 @@ EDITS = {
                 }
                 return index - rf.noOpsCompacted
             }
+            var made int
             func (rf *Raft) peerCount() int {
                 rf.mu.Lock()
                 defer rf.mu.Unlock()

@@ -64,6 +64,16 @@ def test_the_option_sets_the_stage_in_either_direction(attach, lab):
     assert "may be half written" in report and "use --stage elections" in report
 
 
+# Earlier runs
+
+
+def test_what_earlier_runs_left_in_the_process_is_no_failure(attach, lab):
+    arguments = ["--fuzz", "--runs", 20, "--jobs", 1, "--stage", "elections"]
+    report = text(attach(*arguments, lab=lab, habit="counts-nodes"))
+    assert "did not repeat in a new process" in report and "too many nodes" in report
+    assert "No failure in 20 runs" not in report
+
+
 # The lab's tester
 
 

@@ -1,5 +1,6 @@
 import AttachCore
 import Platform
+import RaftCore
 
 /// Why an adapter cannot be used at all.
 package enum AdapterError: Error, Sendable {
@@ -46,6 +47,13 @@ package final class AdapterProcess: Adapter {
     private var announced: ArraySlice<NodeRequest> = []
     private var laterAnswers: [UInt8] = []
     private var output = CapturedOutput()
+    private var startedNodes = NodeSet()
+    /// The bytes that the process had after its greeting.
+    private var initialSize = (resident: 0, mapped: 0)
+
+    /// By how many bytes a process may have grown when it replaces a node. A large buffer is mapped
+    /// long before it is resident.
+    private static let growthLimit = (resident: 128 << 20, mapped: 512 << 20)
 
     /// Starts the program and greets it.
     /// - Parameters:
@@ -78,6 +86,16 @@ package final class AdapterProcess: Adapter {
         generation += 1
     }
 
+    package func makeRoom(for node: NodeID) {
+        guard startedNodes.contains(node), let size = child?.usage.size else { return }
+        let limit = AdapterProcess.growthLimit
+        if size.resident - initialSize.resident > limit.resident
+            || size.mapped - initialSize.mapped > limit.mapped
+        {
+            stop()
+        }
+    }
+
     package func announce(_ requests: [NodeRequest]) {
         guard isBuiltIn, announced.isEmpty, child != nil else { return }
         for request in requests { request.encode(into: &unsent) }
@@ -91,6 +109,7 @@ package final class AdapterProcess: Adapter {
             let child = if let child { child } else { try launch() }
             if !isBuiltIn { try checkSilence(of: child) }
             if announced.popFirst() == nil { request.encode(into: &unsent) }
+            startedNodes.insert(request.node)
             var result: NodeAnswer
             if let problem = try exchange(with: child, Watchdog(isStarting: false)) {
                 result = NodeAnswer(problems: [problem])
@@ -119,6 +138,7 @@ package final class AdapterProcess: Adapter {
         }
         greeting = try parseAnswer(Greeting.init)
         if let refusal = greeting.refusal { throw .refused(refusal) }
+        (startedNodes, initialSize) = ([], child.usage.size ?? (0, 0))
         return child
     }
 

@@ -4,6 +4,8 @@ import Platform
 struct ProcessUsage: WatchedProcess {
     let id: pid_t
 
+    var residentBytes: Int? { size?.resident }
+
     #if os(macOS)
         var cpuNanoseconds: Int? {
             // The times are in Mach ticks, which are nanoseconds only on Intel.
@@ -13,7 +15,9 @@ struct ProcessUsage: WatchedProcess {
             return ticks * Int(tick.numer) / Int(tick.denom)
         }
 
-        var residentBytes: Int? { task.map { Int($0.pti_resident_size) } }
+        var size: (resident: Int, mapped: Int)? {
+            task.map { (Int($0.pti_resident_size), Int($0.pti_virtual_size)) }
+        }
 
         var isRunnable: Bool? { task.map { $0.pti_numrunning > 0 } }
 
@@ -31,10 +35,11 @@ struct ProcessUsage: WatchedProcess {
             return time.tv_sec * 1_000_000_000 + time.tv_nsec
         }
 
-        var residentBytes: Int? {
+        var size: (resident: Int, mapped: Int)? {
             let sizes = try? String(contentsOfFile: "/proc/\(id)/statm", encoding: .utf8)
-            let pages = sizes?.split(separator: " ").dropFirst().first.flatMap { Int($0) }
-            return pages.map { $0 * sysconf(Int32(_SC_PAGESIZE)) }
+            let pages = sizes?.split(separator: " ").compactMap { Int($0) } ?? []
+            let pageSize = sysconf(Int32(_SC_PAGESIZE))
+            return pages.count < 2 ? nil : (pages[1] * pageSize, pages[0] * pageSize)
         }
 
         var isRunnable: Bool? {

@@ -51,7 +51,7 @@ extension AttachReportFormatter {
             return json.field("departsAt", ifKnown: report.departure)
         }
         json.field("runs", effort.tally.runCount)
-        json.field("unfinishedRuns", effort.tally.unfinishedCount)
+        json.field("unfinishedRuns", effort.tally.unfinishedCount + effort.tally.unconfirmed.count)
         json.field("abandonedRuns", effort.tally.abandonedCount)
         json.field("steps", effort.tally.stepCount)
         json.field("cpuSeconds", raw: effort.cpuSeconds.fixed(3))

@@ -44,10 +44,10 @@ package struct AttachReportFormatter: Localizing {
                     "attach.consequence",
                     ["finding": finding, "rules": earlier.joined(separator: ",")]), failure)
         }
-        let heading: [String] =
-            report.effort.map { [discovery(number, $0), reproduction(of: failure)] }
+        let heading: String =
+            report.effort.map { paragraph([discovery(number, $0), reproduction(of: failure)]) }
             ?? replaySummary
-        return ([paragraph(heading)] + describe(failure)).joined(separator: "\n\n")
+        return ([heading] + describe(failure)).joined(separator: "\n\n")
     }
 
     /// The lines of the user's code, or why there are none.
@@ -70,7 +70,7 @@ package struct AttachReportFormatter: Localizing {
     /// What follows the failures, or the verdict if there are none.
     package var conclusion: String? {
         guard !report.failures.isEmpty else {
-            return paragraph(report.effort.map(summary) ?? replaySummary)
+            return report.effort.map { paragraph(summary($0)) } ?? replaySummary
         }
         var sentences: [String] = []
         if let effort = report.effort, effort.keepsGoing {
@@ -100,11 +100,10 @@ package struct AttachReportFormatter: Localizing {
         if effort.keepsGoing { return say("attach.numbered", ["number": number]) }
         let isFromTrial = tally.failures.isEmpty && tally.abandonedCount == 0
         if isFromTrial, tally.runCount == 0 { return say("attach.foundBeforeRuns") }
+        let undecided = tally.unfinishedCount + tally.abandonedCount + tally.unconfirmed.count
         return isFromTrial
             ? say("attach.foundInTrial", count: tally.runCount)
-            : say(
-                "attach.found", count: tally.runCount + tally.unfinishedCount + tally.abandonedCount
-            )
+            : say("attach.found", count: tally.runCount + undecided)
     }
 
     /// The verdict of a search without a failure, with what it covers.
@@ -126,10 +125,12 @@ package struct AttachReportFormatter: Localizing {
             schedule.commands.count > AttachReportFormatter.inlineCommands
             ? say("attach.commandsInJSON", ["commands": schedule.commands.count])
             : schedule.lines.joined(separator: "; ")
-        return sentence.wrapped(columns: columns) + "\n" + indented(commands)
+        let caveat = item.failing.isRepeatable ? [] : [say("attach.notRepeatable")]
+        return paragraph([sentence] + caveat) + "\n" + indented(commands)
     }
 
     private func reproduction(of failure: AttachReport.Case) -> String {
+        guard failure.failing.isRepeatable else { return say("attach.seenOnce") }
         let count = failure.failing.schedule.commands.count
         return count == 0 ? say("attach.failsAtStart") : say("attach.shrunk", count: count)
     }
@@ -158,6 +159,11 @@ package struct AttachReportFormatter: Localizing {
                 narrator.sentence(first.finding),
             ]
         }
+        if let first = tally.unconfirmed.first {
+            sentences += [
+                say("attach.unconfirmed", count: tally.unconfirmed.count), narrator.sentence(first),
+            ]
+        }
         if effort.wasInterrupted { sentences.append(say("attach.interrupted")) }
         if tally.unfinishedCount > 0 {
             sentences.append(
@@ -180,19 +186,27 @@ package struct AttachReportFormatter: Localizing {
         return sentences
     }
 
-    private var replaySummary: [String] {
+    private var replaySummary: String {
+        [replayNotes, replayVerdict].filter { !$0.isEmpty }.map(paragraph).joined(separator: "\n\n")
+    }
+
+    private var replayNotes: [String] {
         var sentences = Array(report.idleCommands.prefix(10))
         let rest = report.idleCommands.count - sentences.count
         if rest > 0 { sentences.append(say("live.moreIdle", count: rest)) }
         if let command = report.departure {
             sentences.append(say("attach.departs", ["command": command]))
         }
+        return sentences
+    }
+
+    private var replayVerdict: [String] {
         switch report.failures.first?.failing.schedule.commands.count {
         case nil:
             let cured = report.hadRecordedFailure ? [say("attach.replayCured")] : []
-            return sentences + [say("attach.replayPasses")] + cured
-        case 0?: return sentences + [say("attach.failsAtStart")]
-        case let count?: return sentences + [say("attach.replayFails", count: count)]
+            return [say("attach.replayPasses")] + cured
+        case 0?: return [say("attach.failsAtStart")]
+        case let count?: return [say("attach.replayFails", count: count)]
         }
     }
 

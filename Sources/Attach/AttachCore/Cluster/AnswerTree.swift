@@ -91,15 +91,17 @@ package final class AnswerTree {
     /// Brings the adapter's node to a position by repeating the requests that lead there.
     /// - Returns: the fatal answer, if the node failed during the replay.
     private func restore(_ node: NodeID, to position: Position) -> NodeAnswer? {
-        if generation != adapter.generation {
-            (generation, requestsBeforeGeneration) = (adapter.generation, requestCount)
-            hosted = Array(repeating: .unstarted, count: AttachSetup.nodeCounts.upperBound + 1)
-        }
+        noticeNewProcess()
         var path: [Int] = []
         var earlier = position
         while earlier != .unstarted, earlier != hosted[Int(node.rawValue)] {
             path.append(earlier.index)
             earlier = exchanges[earlier.index].edge.parent
+        }
+        // Announced ticks need every node in place, so the fuzzer switches only between runs.
+        if earlier == .unstarted, reusesAnswers || exchanges.isEmpty {
+            adapter.makeRoom(for: node)
+            noticeNewProcess()
         }
         path.reverse()
         for (offset, index) in path.enumerated() {
@@ -112,6 +114,13 @@ package final class AnswerTree {
             if answer.isFatal { return answer }
         }
         return nil
+    }
+
+    private func noticeNewProcess() {
+        if generation != adapter.generation {
+            (generation, requestsBeforeGeneration) = (adapter.generation, requestCount)
+            hosted = Array(repeating: .unstarted, count: AttachSetup.nodeCounts.upperBound + 1)
+        }
     }
 
     private func ask(_ request: NodeRequest) -> NodeAnswer {

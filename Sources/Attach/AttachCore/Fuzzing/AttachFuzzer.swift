@@ -12,6 +12,8 @@ package struct AttachFuzzer: Sendable {
         var lastRequest: MessageInFlight?
         /// The failure for which the run was abandoned, because it may not be the store's.
         var excused: FailingSchedule?
+        /// The failure that ended the run, if no new process has shown it.
+        var unconfirmed: AttachFinding?
     }
 
     /// What is known about the Raft package inside a store, whose bugs are not the store's.
@@ -34,6 +36,8 @@ package struct AttachFuzzer: Sendable {
     package static let runBudget = 100_000
     /// How many failures of one run are looked at.
     private static let failuresPerRun = 3
+    /// How many new processes get to confirm a failure, which may depend on chance.
+    private static let confirmations = 3
 
     /// - Parameter base: the snapshot from which the code has to start at any stage.
     package init(stage: Stage, base: Int = 0, usesAllFaults: Bool, ignoring rules: Set<String> = [])
@@ -84,11 +88,11 @@ package struct AttachFuzzer: Sendable {
                 run.lastRequest = cluster.isCutShort ? cluster.lastRequest : nil
             }
             guard let failure = cluster.failure else { break }
-            // A process that ends takes the answers to the other announced ticks with it.
-            let exact = failure.problem.flatMap { _ in
-                FailingSchedule(running: schedule, on: tree.adapter, ignoring: rules)
+            let seen = FailingSchedule(schedule, failure, in: cluster)
+            guard let failing = confirm(seen, on: tree.adapter) else {
+                if run.failures.isEmpty { (run.unconfirmed, run.warnings) = (failure, []) }
+                break
             }
-            let failing = exact ?? FailingSchedule(schedule, failure, in: cluster)
             guard !excuses(failing) else {
                 if run.failures.isEmpty { (run.excused, run.warnings) = (failing, []) }
                 break
@@ -100,6 +104,22 @@ package struct AttachFuzzer: Sendable {
         } while keepsGoing && run.failures.count < AttachFuzzer.failuresPerRun
         run.steps = tree.requestCount - before
         return run
+    }
+
+    /// A node may fail or stall because of memory or a global lock that earlier runs still hold, so
+    /// that counts only in a new process. This also finds the right one of the announced ticks.
+    private func confirm(_ seen: FailingSchedule, on adapter: any Adapter) -> FailingSchedule? {
+        guard seen.finding.problem != nil || seen.finding.stall != nil && !excuses(seen) else {
+            return seen
+        }
+        for _ in 0..<AttachFuzzer.confirmations {
+            adapter.stop()
+            let again = FailingSchedule(
+                running: seen.schedule, on: adapter, ignoring: seen.ignoredRules)
+            if let again { return again }
+        }
+        adapter.stop()
+        return nil
     }
 
     /// Shrinks a failure. If it stays long, later seeds with the same bug often shrink further.

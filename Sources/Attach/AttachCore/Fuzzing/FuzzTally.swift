@@ -8,6 +8,8 @@ package struct FuzzTally: Sendable {
     /// The runs of a store that were abandoned because of its Raft package, and the first of them.
     package private(set) var abandonedCount = 0
     package private(set) var firstAbandoned: FailingSchedule?
+    /// The failures that no new process has shown, one for each run that ended with such a failure.
+    package private(set) var unconfirmed: [AttachFinding] = []
     package private(set) var stepCount = 0
     /// The last request of the first unfinished run.
     package private(set) var endlessRequest: MessageInFlight?
@@ -34,7 +36,7 @@ package struct FuzzTally: Sendable {
 
     /// Whether enough of the runs have finished to say that there is no failure.
     package var isConclusive: Bool {
-        runCount > unfinishedCount + abandonedCount / FuzzTally.replacements
+        runCount > unfinishedCount + unconfirmed.count + abandonedCount / FuzzTally.replacements
     }
 
     /// The number of the next run, counted from 0; nil if no more are needed.
@@ -77,6 +79,8 @@ package struct FuzzTally: Sendable {
         firstAbandoned = firstAbandoned ?? run.excused
         if run.excused != nil {
             abandonedCount += 1
+        } else if let finding = run.unconfirmed {
+            unconfirmed.append(finding)
         } else if run.isCutShort {
             unfinishedCount += 1
         } else {

@@ -1,3 +1,5 @@
+import RaftCore
+
 /// A program that hosts the nodes of somebody's Raft implementation.
 package protocol Adapter: AnyObject {
     var greeting: Greeting { get }
@@ -11,8 +13,12 @@ package protocol Adapter: AnyObject {
     func announce(_ requests: [NodeRequest])
     /// Ends the program, so that the next request goes to a new process.
     func stop()
+    /// Ends the program if it has started this node before and has grown large. Go cannot free a
+    /// node whose goroutines are blocked, and that memory must not count against a later one.
+    func makeRoom(for node: NodeID)
 }
 
 extension Adapter {
     package func announce(_ requests: [NodeRequest]) {}
+    package func makeRoom(for node: NodeID) {}
 }

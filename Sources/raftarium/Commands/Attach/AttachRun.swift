@@ -92,6 +92,7 @@ struct AttachRun {
         else { return nil }
         // The trial itself has checked none of Raft's rules.
         (trial.ignoredRules, trial.skippedRules) = (ignoredRules, [])
+        attachment.adapter.stop()
         return FailingSchedule(
             running: trial.schedule, on: attachment.adapter, ignoring: ignoredRules) ?? trial
     }
@@ -140,6 +141,8 @@ struct AttachRun {
         var result = try script.schedule(
             on: adapter, defaultSetup: attachment.setup, ignoring: ignoredRules)
         report.departure = script.recording?.departure(on: adapter, ignoring: ignoredRules)
+        // The runs so far must not affect the verdict.
+        adapter.stop()
         var cluster = AttachedCluster(result.schedule.setup, on: tree, ignoring: ignoredRules)
         result.schedule.commands = Array(
             result.schedule.commands.prefix(cluster.run(result.schedule.commands)))
