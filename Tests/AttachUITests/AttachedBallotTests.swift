@@ -55,6 +55,13 @@ struct AttachedBallotTests {
         #expect(screen.text.contains(/n2 follower.* no\s\s/))
     }
 
+    @Test("a reply that leaves in a later step with an old term is still shown in flight")
+    func lateReply() throws {
+        let screen = try AttachedScreen(
+            [.repliesLate], after: "timeout n1; deliver n1 -> n2; tick n2")
+        #expect(screen.text.contains(/n2 follower.*yes ►/) && !screen.text.contains("not sent yet"))
+    }
+
     @Test("a lost request is not final, because the code may resend it")
     func lostRequests() throws {
         let screen = try AttachedScreen(after: "timeout n1; drop n1 -> n2; drop n1 -> n3")

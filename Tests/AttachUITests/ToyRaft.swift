@@ -6,6 +6,8 @@ final class ToyRaft: Adapter {
     enum Quirk {
         case forgetsVote, votesTwice, neverVotes, panicsOnPropose, hidesLog, printsColors
         case winsOnAnyReply
+        /// A reply to RequestVote has the previous term, and leaves in the node's next step.
+        case repliesLate
         /// The timeouts change each time a node is started.
         case dependsOnPast
     }
@@ -18,6 +20,7 @@ final class ToyRaft: Adapter {
         var elapsed = 0
         var isPaused = false
         var voters = NodeSet()
+        var unsent: [NodeMessage] = []
         var next: [NodeID: Int] = [:]
         var match: [NodeID: Int] = [:]
     }
@@ -50,6 +53,7 @@ final class ToyRaft: Adapter {
         requestCount += 1
         (id, node, answer) = (request.node, nodes[request.node] ?? Node(), NodeAnswer())
         let oldVote = node.vote
+        (answer.sent, node.unsent) = (node.unsent, [])
         switch request.action {
         case .start(let count, _, _, _, _):
             (size, node) = (count, Node())
@@ -164,6 +168,9 @@ final class ToyRaft: Adapter {
                 quirks.contains(.printsColors)
                 ? "\u{1B}[31mred\u{1B}[0m\u{7}\rSTAT S1 term=99\n" : "granted: \(ok)\n"
             send(.voteReply, to: sender, ok: ok)
+            guard quirks.contains(.repliesLate) else { return }
+            node.unsent = [answer.sent.removeLast()]
+            node.unsent[0].term = theirs - 1
         case .voteReply
         where node.state.role == .candidate
             && (message.isSuccess == true || quirks.contains(.winsOnAnyReply)):

@@ -127,11 +127,19 @@ extension Simulation {
         let (voter, isPreVote) = (reply.from, reply.kind.isAboutPreVotes)
         // Without the request's term, only a granted vote says which term it is for.
         let term = fields.requestTerm ?? (sent.isGranted == true && !isPreVote ? fields.term : nil)
-        let request = campaigns.find(reply.to, voter) {
-            $0.isPreVote == isPreVote && $0.term == term ?? $0.term && !$1.isReply
-                && (isPreVote || $0.term <= term ?? fields.term ?? .max)
-                && ($1.fate == .delivered || $1.fate == .unknown)
-                && ($1.decision == nil || $1.owesReply)
+        func openRequest(inTerm matches: (Term) -> Bool) -> (index: Int, offset: Int)? {
+            campaigns.find(reply.to, voter) {
+                $0.isPreVote == isPreVote && matches($0.term) && !$1.isReply
+                    && ($1.fate == .delivered || $1.fate == .unknown)
+                    && ($1.decision == nil || $1.owesReply)
+            }
+        }
+        var request = openRequest {
+            $0 == term ?? $0 && (isPreVote || $0 <= term ?? fields.term ?? .max)
+        }
+        // Some code fills in a reply's term before it adopts the term of the request.
+        if request == nil, source.isAttached, fields.requestTerm == nil {
+            request = openRequest { $0 > reply.term && $0 <= state(of: voter).term ?? 0 }
         }
         guard
             let index = request?.index
