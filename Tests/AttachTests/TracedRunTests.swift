@@ -46,4 +46,16 @@ struct TracedRunTests {
         }
         #expect(origins == [TracedRun.Place(0, 0), TracedRun.Place(0, 1)])
     }
+
+    @Test("two locks from one line are not both given to the goroutine that ran it last")
+    func locksFromOneLine() {
+        let json = """
+            {"locks": ["a.go:3", "a.go:3"], "lines": [
+              {"file": "a.go", "line": 3, "thread": 1}, {"file": "a.go", "line": 3, "thread": 2}
+            ]}
+            """
+        let run = TracedRun(on: nil)
+        run.requests = [TracedRun.Request(node: NodeID(1)) { Array(json.utf8) }]
+        #expect(Goroutines(after: 0, in: run).locks.map(\.holder.line) == [1])
+    }
 }

@@ -18,7 +18,9 @@ package struct Goroutines {
         waits = run.lines(before: end, since: birth, limit: 1_000) { line, _ in
             calls.insert(line.call).inserted && line.waits
         }
-        for location in run.trace(request)?.locks ?? [] {
+        // Of several locks from one line, only the latest can be traced to its holder.
+        var locations: Set<String> = []
+        for location in run.trace(request)?.locks ?? [] where locations.insert(location).inserted {
             let taken = run.last(before: end) { line, _ in !line.waits && line.location == location
             }
             guard let taken else { continue }
