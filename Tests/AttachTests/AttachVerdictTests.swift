@@ -130,4 +130,25 @@ struct AttachVerdictTests {
                 if case .repeated(_, 6, _?, unanswered: 5) = $0 { true } else { false }
             })
     }
+
+    @Test("a leader's way through a follower's log starts in its current term")
+    func crawlAfterReelection() throws {
+        var nodes = ScriptedCluster()
+        nodes.cluster.traffic = []
+        for (term, indexes) in [(1, [0]), (2, [9, 8, 7, 6, 5])] {
+            try nodes.elect(1, by: 2, term: term)
+            for index in indexes {
+                var request = NodeAnswer.state(.leader, term: term, log: [1]).sending(
+                    .append, to: 3, term: term)
+                request.sent[0].index = index
+                try nodes.run("tick n1", request)
+            }
+        }
+        let stall = Stall(goal: .newCommand, group: [], behind: [NodeID(3)], milliseconds: 4_000)
+        let causes = StallEvidence(nodes.cluster, group: nodes.cluster.allNodes, leader: NodeID(1))
+            .causes(of: stall, firstCommand: 1)
+        #expect(
+            causes.first
+                == .crawled(leader: NodeID(1), follower: NodeID(3), from: 9, to: 5, requests: 5))
+    }
 }

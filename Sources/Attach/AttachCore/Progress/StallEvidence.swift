@@ -210,15 +210,17 @@ struct StallEvidence {
 
     private func crawl(toward follower: NodeID, in ticks: Int) -> Stall.Cause? {
         let latest = requests(to: follower, in: recent(ticks)).compactMap(\.message.index)
-        let all = requests(to: follower, in: traffic).compactMap(\.message.index)
+        let sent = requests(to: follower, in: traffic).map(\.message).filter { $0.index != nil }
+        let all = sent.compactMap(\.index)
+        let inTerm = sent.filter { $0.term == sent.last?.term }.compactMap(\.index)
         let earlier = Set(all.dropLast(latest.count))
         // Our own proposals move the index too, but at most four times before the deadline. A
         // leader that has been at 50 indexes may be on its way forward through the same ones.
-        guard let leader, let first = all.first, let last = all.last,
+        guard let leader, let first = inTerm.first, let last = inTerm.last,
             Set(latest).count >= 5, !Set(latest).isSubset(of: earlier) || Set(all).count > 50
         else { return nil }
         return .crawled(
-            leader: leader, follower: follower, from: first, to: last, requests: all.count)
+            leader: leader, follower: follower, from: first, to: last, requests: inTerm.count)
     }
 
     private func replicationCauses(of leader: NodeID, behind: NodeSet, _ firstCommand: Int)
