@@ -4,9 +4,9 @@ import Platform
 
 @main
 struct Raftarium: ParsableCommand {
-    static let version = "raftarium 0.7"
+    static let version = "raftarium 0.8"
     /// The release date of this version, shown in the man page.
-    static let releaseDate = "2026-12-28"
+    static let releaseDate = "2026-12-29"
 
     static let configuration = CommandConfiguration(
         abstract: say("cli.raftarium.abstract"),
