@@ -14,6 +14,7 @@ NEW_LEADER = "leader, term 2"
 N1_FOLLOWER = "n1, follower"
 CRASHES = "{} crashes"
 CLIENT_WAITS = "c1 waiting"
+ALL_APPLIED = "commit 2, applied 2"
 RECONNECT_HINT = "To reconnect n4"
 TIME_IS_UP = "Time is up"
 GOAL_REACHED = "Goal reached"
@@ -28,6 +29,17 @@ say "n3 leads."
 client c1 put x 1
 step 1
 say "A client asks."
+"""
+CATCH_UP = """raftarium 1
+cluster nodes=3 seed=30
+crash n3
+campaign n1
+run 50ms
+propose n1 put x 1
+run 50ms
+compact n1 2
+restart n3
+run 200ms
 """
 EXERCISE = """raftarium 1
 cluster nodes=5 seed=30
@@ -108,6 +120,18 @@ def test_reader_crashes_the_leader_and_returns_to_the_story(story, program):
     story.until_text("#said", N3_LEADS)
     story.run("$('later').click()")
     story.until_text("#drawing", CLIENT_WAITS)
+
+
+def test_taking_over_at_any_step_keeps_the_picture(page):
+    page.export("-", script=CATCH_UP)
+    page.visit()
+    frames = page.run("""data.stops.map((_, stop) => [
+        frameOf(stateAt(stop)).nodes,
+        touching.engine.follow(data, stop) && new Live(touching.engine).frame().nodes,
+    ])""")
+    for recorded, live in frames:
+        assert live == recorded
+    assert [node["indexes"] for node in frames[-1][1]] == [ALL_APPLIED] * 3
 
 
 def test_every_tool_records_its_command(story):

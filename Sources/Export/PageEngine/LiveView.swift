@@ -66,6 +66,7 @@ extension PageState {
             Cell(name: "term", value: status.term ?? 0),
             Cell(name: "vote", value: texts.cell(vote == .none ? "-" : "\(vote)")),
             Cell(name: "commit", value: status.commit ?? 0),
+            Cell(name: "applied", value: table.logs[node.id.arrayIndex].applied ?? 0),
         ]
     }
 }
