@@ -13,6 +13,22 @@ struct BallotNotesTests {
             campaign n7;campaign n3;run 50ms
             heal;isolate n7;campaign n2;run 1s;campaign n4;campaign n5;run 1s
             """
+        let wordings = try follow(script)
+        #expect(wordings.contains { $0.contains("cannot win") })
+        #expect(wordings.contains { $0.contains("was behind") })
+    }
+
+    @Test("the tally of a stale leader goes when it crashes")
+    func staleLeaderCrashes() throws {
+        let script = """
+            raftarium 1;cluster nodes=5 rules=tinykv start=0/0 seed=1 tick=60s latency=1ms disk=0
+            campaign n1;run 50ms;partition n1 n2 | n3 n4 n5;campaign n3;run 50ms;crash n1
+            """
+        #expect(try follow(script).contains { $0.contains("won") })
+    }
+
+    /// Compares updated notes with fresh ones at each step, and returns all their wordings.
+    private func follow(_ script: String) throws -> Set<String> {
         let session = try Session(script: script.replacing(";", with: "\n"))
         var history = try #require(try Walkthrough(session).runner.history)
         var (notes, wordings) = (BallotNotes(), Set<String>())
@@ -25,7 +41,6 @@ struct BallotNotesTests {
             try #require(changed == NodeSet(NodeSet(first: 7).filter { old[$0] != fresh[$0] }))
             wordings.formUnion(fresh.values)
         }
-        #expect(wordings.contains { $0.contains("cannot win") })
-        #expect(wordings.contains { $0.contains("was behind") })
+        return wordings
     }
 }

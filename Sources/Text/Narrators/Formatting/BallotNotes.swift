@@ -15,6 +15,8 @@ package struct BallotNotes {
     private var campaigns: [Campaign] = []
     /// The last entries of the former candidates, which may catch up after a refusal.
     private var lastEntries: [Position?] = []
+    /// The campaign of an old term is shown only while its winner leads.
+    private var leaders: NodeSet = []
 
     package init() {}
 
@@ -25,8 +27,13 @@ package struct BallotNotes {
         let latest: [Position?] = world.campaigns.all.map {
             $0.outcome == .running ? nil : world.state(of: $0.candidate).last
         }
-        guard world.campaigns.all != campaigns || latest != lastEntries else { return [] }
-        (campaigns, lastEntries) = (world.campaigns.all, latest)
+        let leading = NodeSet(
+            world.campaigns.all.filter {
+                $0.outcome == .won && world.state(of: $0.candidate).role == .leader
+            }.map { $0.candidate })
+        guard world.campaigns.all != campaigns || latest != lastEntries || leading != leaders
+        else { return [] }
+        (campaigns, lastEntries, leaders) = (world.campaigns.all, latest, leading)
         var formats: [NodeID: BallotFormatter] = [:]
         var found: [[Fact]] = world.nodes.map { _ in [] }
         for campaign in world.currentCampaigns.reversed()
