@@ -139,10 +139,12 @@ func isBytes(t reflect.Type) bool {
 	return t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8
 }
 
-// isEntries reports whether a type is a slice of commands, or of structs that hold one.
+// isEntries reports whether a type is a slice of commands, or of structs that hold one. The
+// lab's peers look like that too, because each has a name of any type.
 func isEntries(t reflect.Type) bool {
 	isList := t.Kind() == reflect.Slice || t.Kind() == reflect.Array
-	return isList && (isInterface(t.Elem()) || commandField(t.Elem()) != nil)
+	return isList && bareType(t.Elem()).Name() != "ClientEnd" &&
+		(isInterface(t.Elem()) || commandField(t.Elem()) != nil)
 }
 
 // commandField returns the field in which a log entry keeps its command, or nil.

@@ -144,6 +144,21 @@ func TestAFieldIsBelievedOnlyBetweenConfirmationAndRefutation(t *testing.T) {
 	}
 }
 
+func TestThePeersAreNotTakenForAHiddenLog(t *testing.T) {
+	type ClientEnd struct {
+		name any
+		id   int
+	}
+	raft := &struct {
+		peers []*ClientEnd
+		log   any
+	}{[]*ClientEnd{{"a", 1}, {"b", 2}, {"c", 3}}, &testLog}
+	_, objections := studyLeader(raft, nil)
+	if objection, isUnknown := objections["log"]; !isUnknown || objection != "" {
+		t.Errorf("got the objections %q", objections)
+	}
+}
+
 func TestACompactedLogIsReadOnlyIfAConventionExplainsIt(t *testing.T) {
 	type withBase struct {
 		log                  []testEntry
