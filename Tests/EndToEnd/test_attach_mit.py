@@ -269,7 +269,7 @@ def test_a_refusal_that_resets_the_timer_is_a_warning(fuzz):
     "bug, waiter, overtaker",
     [
         slow("own-vote-in-a-goroutine", None, "RequestVote"),
-        ("role-unchecked-after-unlock", None, "handled"),
+        ("role-unchecked-after-unlock", None, " got "),
         slow("handler-applies-snapshot", None, "InstallSnapshot"),
         slow("batch-added-to-last-applied", "in applyBatch|The service", "InstallSnapshot"),
         ("snapshot-index-unchecked", "in apply,|The service", "InstallSnapshot"),

@@ -71,6 +71,7 @@ struct FailureAccount: Localizing {
         }
     }
 
+    /// Says what reached the node, not what it handled: the paused goroutine may hold its lock.
     private func overtaking(at point: PausePoint, from start: Int) -> String {
         let node = steps[start].node
         let meanwhile = steps[(start + 1)...].filter { $0.node == node }
