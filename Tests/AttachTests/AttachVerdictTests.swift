@@ -161,6 +161,28 @@ struct AttachVerdictTests {
         #expect(causes(in: nodes.cluster, behind: 2).first == expected)
     }
 
+    @Test("a snapshot explains a stall only while requests precede it", arguments: [1, 100])
+    func requestBeforeSnapshot(ticksAgo: Int) throws {
+        var nodes = ScriptedCluster()
+        nodes.cluster.traffic = []
+        try nodes.elect(1, by: 2, term: 1, log: [1])
+        let leader = NodeAnswer.state(.leader, term: 1, log: [1, 1])
+        try nodes.run("tick n1", leader.sending(.append, to: 2, term: 1) { $0.index = 0 })
+        try nodes.run("tick n2", .state(.follower, term: 1, base: 1))
+        nodes.cluster.ticks += ticksAgo
+        let cause = Stall.Cause.compacted(follower: NodeID(2), base: 1, previous: 0)
+        #expect(causes(in: nodes.cluster, behind: 2).contains(cause) == (ticksAgo == 1))
+    }
+
+    @Test("a follower's lag is not blamed on an entry that the others are about to commit")
+    func lagBesideNewEntry() throws {
+        var nodes = ScriptedCluster()
+        try nodes.elect(1, by: 2, term: 1, log: [1])
+        try nodes.run("tick n3", .state(.follower, term: 1))
+        let lag = Stall.Cause.behind(follower: NodeID(3), own: 0, conflict: nil, last: 1, next: nil)
+        #expect(causes(in: nodes.cluster, behind: 3).last == lag)
+    }
+
     /// Why a follower of n1 has not applied a new command.
     private func causes(in cluster: AttachedCluster, behind node: Int) -> [Stall.Cause] {
         let stall = Stall(goal: .newCommand, group: [], behind: [NodeID(node)], milliseconds: 4_000)

@@ -46,7 +46,7 @@ struct StallEvidence {
                 causes.append(.noHeartbeats(lastLeader: last))
             }
         } else if let leader {
-            causes += replicationCauses(of: leader, behind: stall.behind, firstCommand)
+            causes += replicationCauses(of: leader, in: stall, firstCommand)
         } else {
             causes += electionCauses
         }
@@ -223,10 +223,11 @@ struct StallEvidence {
             leader: leader, follower: follower, from: first, to: last, requests: inTerm.count)
     }
 
-    private func replicationCauses(of leader: NodeID, behind: NodeSet, _ firstCommand: Int)
+    private func replicationCauses(of leader: NodeID, in stall: Stall, _ firstCommand: Int)
         -> [Stall.Cause]
     {
         guard let state = cluster[leader].state?.signed else { return [] }
+        let behind = stall.behind
         let waiting = behind.subtracting([leader])
         // The last state that a busy node reported may be out of date.
         guard let log = state.log, !group.contains(where: cluster.isBusy) else {
@@ -234,8 +235,11 @@ struct StallEvidence {
         }
         func common(_ node: NodeID) -> Int? { cluster[node].state?.log?.lastCommonIndex(with: log) }
         let holders = NodeSet(group.filter { common($0) == log.lastIndex })
+        // If only followers without the entries are late, the newest entry is simply under way.
+        let awaitsCommit = stall.goal == .pendingEntry || !behind.intersection(holders).isEmpty
         let isCommittable =
-            log.terms.last == state.term && holders.count >= cluster.checker.majority
+            awaitsCommit && log.terms.last == state.term
+            && holders.count >= cluster.checker.majority
         if isCommittable, let commit = state.commit, commit < log.lastIndex {
             let cause = Stall.Cause.notCommitted(
                 leader: leader, index: log.lastIndex, holders: holders, commit: commit,
@@ -246,7 +250,9 @@ struct StallEvidence {
             return [.storedButNotApplied(leader: leader, index: log.lastIndex, holders: holders)]
         }
         if let follower = waiting.subtracting(holders).first {
-            let append = requests(to: follower, in: traffic).last { $0.message.kind == .append }
+            // An earlier request may have arrived before the follower took its snapshot.
+            let append = requests(to: follower, in: recent(AttachedCluster.patience / 5))
+                .last { $0.message.kind == .append }
             if let base = cluster[follower].state?.log?.base, let previous = append?.message.index,
                 previous < base, previous >= log.base
             {
