@@ -356,6 +356,18 @@ struct StepCheckerTests {
         #expect(nodes.failure == nil && nodes.cluster.skippedRules == ["commitUpToLastNew"])
     }
 
+    @Test("an old vote that is sent again is no second vote", arguments: [true, false])
+    mutating func resentVote(isAsked: Bool) throws {
+        try nodes.elect(1, by: 2, term: 1)
+        try nodes.elect(3, by: 2, term: 2)
+        var answer = NodeAnswer().sending(.voteReply, to: 1, term: 1)
+        if isAsked { answer = answer.sending(.voteReply, to: 1, term: 2) { $0.isSuccess = false } }
+        let message = NodeAnswer.state(.candidate, term: 2)
+            .sending(isAsked ? .vote : .appendReply, to: 2, term: 2) { $0.isSuccess = false }
+        try nodes.run("tick n1; deliver n1 -> n2", message, answer)
+        #expect(nodes.failure == nil && nodes.cluster.warnings.isEmpty)
+    }
+
     @Test(
         "a vote that may answer either of two requests counts for those terms only",
         arguments: [2, 3])

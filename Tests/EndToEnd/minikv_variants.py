@@ -45,7 +45,12 @@ EDITS = {
             @""",
     },
     "election.go": {
-        "\tif grants {": 'if !grants && has("never-denies") { return }; @',
+        "\tif grants {": """if !grants && has("never-denies") { return }
+            if !grants && has("resends-old-vote") {
+                r.send(m.From, pb.Message{MsgType: pb.MessageType_MsgRequestVoteResponse})
+                r.msgs[len(r.msgs)-1].Term--
+            }
+            @""",
         "r.forEachPeer(func(id uint64) { r.send(id, request) })": """if has("request-overstates-log") {
                 request.Index++
             }

@@ -94,7 +94,9 @@ def test_linear_mode(program, folder):
     arguments = attach(program, write(folder / "raft.py", FAULTY))[1:]
     output = program.output(*arguments, "--linear", input="\n".join([*DOUBLE_VOTE, "why"]))
     assert "n2 voted twice in term 1" in output
-    assert "Why: n2 had lost the vote that it cast at step 3. Caused by step 5: n2 restarts." in output
+    assert (
+        "Why: n2 had lost the vote that it cast at step 3. Caused by step 5: n2 restarts." in output
+    )
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGKILL])

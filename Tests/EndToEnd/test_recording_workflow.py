@@ -94,7 +94,13 @@ def test_edited_recording_verifies(program, recording, folder, edit):
 
 
 def test_trim_keeps_corrections(program, folder):
-    lines = ["raftarium 1", "# recorded by raftarium 0.7", "cluster nodes=3 seed=19", '@0 say "Helo"', "@40 crash n1"]
+    lines = [
+        "raftarium 1",
+        "# recorded by raftarium 0.7",
+        "cluster nodes=3 seed=19",
+        '@0 say "Helo"',
+        "@40 crash n1",
+    ]
     lines += ['@40 mark "A"', '@40 mark "B"', '@0 unsay "Helo"', '@0 say "Hello"']
     file = write(folder / "corrected.raft", "\n".join(lines) + "\n")
     start = program.output("trim", file, "..B")

@@ -83,6 +83,12 @@ NEAR_MISSES = {
         "timeout n1; deliver n1 -> n2; deliver n2 -> n1; deliver n1 -> n2; drop to n3; restart n1; "
         "timeout n1; deliver n1 -> n3; deliver n3 -> n1; deliver n2 -> n1",
     ),
+    "a vote of the previous term is sent again before a denial": (
+        "resends-old-vote",
+        [],
+        "timeout n1; deliver n1 -> n3; timeout n2; drop from n2; timeout n2; deliver n2 -> n3; "
+        "timeout n1; deliver n1 -> n3",
+    ),
     "a pre-vote is sent as a RequestVote": (
         "unlabeled-pre-votes",
         [],

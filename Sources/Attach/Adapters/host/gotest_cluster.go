@@ -59,7 +59,7 @@ func (s *zzStep) answers(kind string) (request *zzMessage, ok bool) {
 		return nil, false
 	}
 	for _, m := range s.sent {
-		ok = ok || m.kind == kind+"Reply" && m.to == s.received[0].from && m.ok
+		ok = ok || m.kind == kind+"Reply" && m.request.kind == kind && m.ok
 	}
 	return &s.received[0].zzMessage, ok
 }
@@ -84,7 +84,8 @@ func (s *zzStep) possibleTerms(offset int) map[uint64]bool {
 		}
 	}
 	// Replies keep the order of their requests, but any request may have been ignored.
-	if ignored := len(asked) - replies; ignored >= 0 {
+	ignored := len(asked) - replies
+	if ignored >= 0 {
 		asked = asked[position : position+ignored+1]
 	}
 	all, current := map[uint64]bool{}, map[uint64]bool{}
@@ -94,7 +95,10 @@ func (s *zzStep) possibleTerms(offset int) map[uint64]bool {
 		}
 	}
 	if len(current) == 0 {
-		return all
+		current = all
+	}
+	if ignored < 0 && reply.kind == "RequestVoteReply" && reply.term > 0 {
+		current[reply.term] = true // It may repeat an earlier reply.
 	}
 	return current
 }
@@ -207,8 +211,11 @@ func (c *zzCluster) send(s *zzStep, m *zzFlight) {
 			m.requestTerm = term
 		}
 	}
-	if len(s.received) == 1 && s.received[0].from == m.to {
-		m.request, m.requestTerm = s.received[0].zzMessage, s.received[0].term
+	if len(s.received) == 1 && s.received[0].from == m.to && len(m.possibleTerms) <= 1 {
+		m.request = s.received[0].zzMessage
+		if m.kind != "RequestVoteReply" || m.request.kind == "PreVote" || s.received[0].isUnknown {
+			m.requestTerm = m.request.term
+		}
 	}
 	m.isUnknown = !strings.Contains("RequestVoteReply PreVoteReply AppendEntriesReply HeartbeatReply InstallSnapshot", m.kind)
 	// Some implementations send a pre-vote as a RequestVote for a term that they haven't reached.
