@@ -139,12 +139,10 @@ func isBytes(t reflect.Type) bool {
 	return t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8
 }
 
-// isEntries reports whether a type is a slice of commands, or of structs that hold one. The
-// lab's peers look like that too, because each has a name of any type.
+// isEntries reports whether a type is a slice of commands, or of structs that hold one.
 func isEntries(t reflect.Type) bool {
 	isList := t.Kind() == reflect.Slice || t.Kind() == reflect.Array
-	return isList && bareType(t.Elem()).Name() != "ClientEnd" &&
-		(isInterface(t.Elem()) || commandField(t.Elem()) != nil)
+	return isList && (isInterface(t.Elem()) || commandField(t.Elem()) != nil)
 }
 
 // commandField returns the field in which a log entry keeps its command, or nil.

@@ -105,6 +105,10 @@ func (g *logGuesses) check(n *node, terms map[int64]int64) {
 		return !isTooLong && isAppliedLog(layout.read(n), n, terms)
 	}
 	describe := func(layout *logLayout) string {
+		// A slice that was tried only for its type, such as a list of peers, isn't worth naming.
+		if g.compacted == nil && g.options["log"] == "" && !logName.matches(layout.Slice.Name) {
+			return ""
+		}
 		return fmt.Sprintf("attach couldn't match %s with the %d entries that an idle node had applied",
 			layout.Slice.Name, n.service.applied())
 	}

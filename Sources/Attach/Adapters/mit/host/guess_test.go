@@ -145,14 +145,14 @@ func TestAFieldIsBelievedOnlyBetweenConfirmationAndRefutation(t *testing.T) {
 }
 
 func TestThePeersAreNotTakenForAHiddenLog(t *testing.T) {
-	type ClientEnd struct {
+	type peer struct {
 		name any
 		id   int
 	}
 	raft := &struct {
-		peers []*ClientEnd
+		peers []*peer
 		log   any
-	}{[]*ClientEnd{{"a", 1}, {"b", 2}, {"c", 3}}, &testLog}
+	}{[]*peer{{"a", 1}, {"b", 2}, {"c", 3}}, &testLog}
 	_, objections := studyLeader(raft, nil)
 	if objection, isUnknown := objections["log"]; !isUnknown || objection != "" {
 		t.Errorf("got the objections %q", objections)
