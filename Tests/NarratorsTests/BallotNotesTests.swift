@@ -22,7 +22,8 @@ struct BallotNotesTests {
     func staleLeaderCrashes() throws {
         let script = """
             raftarium 1;cluster nodes=5 rules=tinykv start=0/0 seed=1 tick=60s latency=1ms disk=0
-            campaign n1;run 50ms;partition n1 n2 | n3 n4 n5;campaign n3;run 50ms;crash n1
+            campaign n1;run until n1.role == leader;partition n1 n2 | n3 n4 n5;run until quiet
+            campaign n3;run until n3.role == leader;isolate n3;run until quiet;crash n1;crash n3
             """
         #expect(try follow(script).contains { $0.contains("won") })
     }
