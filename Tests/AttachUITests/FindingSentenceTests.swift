@@ -19,6 +19,14 @@ struct FindingSentenceTests {
                 + "machine had already reached index 9.")
     }
 
+    /// The checker may count the own vote only at the win, long after it was cast.
+    @Test("a candidate's own vote is not said to follow its vote for a rival")
+    func ownVote() {
+        #expect(
+            sentence(.violation(.vote(.twice(term: 3, first: 0, second: 1))))
+                == "n2 voted twice in term 3: both for itself as a candidate and for n1.")
+    }
+
     @Test("an old snapshot leads to a lesson in which one arrives late")
     func lesson() {
         let finding = AttachFinding(.violation(.service(.decreased(from: 9, to: 4))))
