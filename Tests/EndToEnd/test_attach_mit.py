@@ -296,6 +296,14 @@ def test_a_pause_replays_after_an_edit_has_moved_its_line(attach, folder):
     assert "no pause point campaign/7" in " ".join(attach("--replay", script).stdout.split())
 
 
+def test_correct_code_is_not_accused_when_the_cluster_asks_for_a_first_snapshot(attach, folder):
+    commands = ["cluster nodes=3 base=5", "elect", "propose leader", "stabilize"]
+    script = write(folder / "commands", "\n".join(commands))
+    assert json.loads(attach("--replay", script, "--json").stdout)["verdict"] == "none"
+    session = attach("--linear", input="".join(f":{command}\n" for command in commands)).stdout
+    assert "commits entry 1" in session and "twice" not in session
+
+
 def test_a_long_pause_is_neither_a_deadlock_nor_a_lack_of_progress(attach, folder):
     commands = """cluster nodes=3 snapshot-every=2
         elect; pause n1 service/applyCh; pause n2 service/Snapshot; pause n3 keepTime/1

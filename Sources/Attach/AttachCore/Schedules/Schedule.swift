@@ -31,10 +31,14 @@ package struct AttachSetup: Hashable, Sendable {
         self = fitting(greeting)
     }
 
-    /// This setup with what the adapter dictates: a store always starts from its own snapshot.
+    /// This setup with what the adapter dictates. A store always starts from its own snapshot, and
+    /// MIT's lab from none, because only the student's code can write the state that goes with one.
     package func fitting(_ greeting: Greeting) -> AttachSetup {
         var setup = self
-        (setup.hasStore, setup.base) = (greeting.hasStore, greeting.hasStore ? greeting.base : base)
+        setup.hasStore = greeting.hasStore
+        if greeting.hasStore || greeting.isMITLab && greeting.base == 0 {
+            setup.base = greeting.base
+        }
         return setup
     }
 
