@@ -304,6 +304,13 @@ def test_correct_code_is_not_accused_when_the_cluster_asks_for_a_first_snapshot(
     assert "commits entry 1" in session and "twice" not in session
 
 
+def test_a_replay_without_a_failure_names_the_ignored_rules(attach, folder):
+    script = write(folder / "commands", "elect")
+    text = " ".join(attach("--replay", script, "--ignore", "voteOncePerTerm").stdout.split())
+    assert "found no failure. These rules were not checked: voteOncePerTerm." in text
+    assert "were not checked" not in attach("--replay", script).stdout
+
+
 def test_a_long_pause_is_neither_a_deadlock_nor_a_lack_of_progress(attach, folder):
     commands = """cluster nodes=3 snapshot-every=2
         elect; pause n1 service/applyCh; pause n2 service/Snapshot; pause n3 keepTime/1

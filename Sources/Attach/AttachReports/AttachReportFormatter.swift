@@ -176,14 +176,17 @@ package struct AttachReportFormatter: Localizing {
             sentences.append(say("attach.endless", ["node": "\(request.to)", "message": message]))
         }
         guard report.verdict == .none else { return sentences }
-        if !report.ignoredRules.isEmpty {
-            sentences.append(
-                say("attach.ignored", ["rules": l10n.series(report.ignoredRules.sorted())]))
-        }
+        sentences += uncheckedRules
         let untried = effort.usesAllFaults ? [] : report.greeting.harshFaults
         if !untried.isEmpty { sentences.append(say("attach.untried", ["faults": list(untried)])) }
         if report.greeting.faults == .mit { sentences.append(say("attach.races")) }
         return sentences
+    }
+
+    /// Qualifies a verdict of "no failure".
+    private var uncheckedRules: [String] {
+        guard !report.ignoredRules.isEmpty else { return [] }
+        return [say("attach.ignored", ["rules": l10n.series(report.ignoredRules.sorted())])]
     }
 
     private var replaySummary: String {
@@ -204,7 +207,7 @@ package struct AttachReportFormatter: Localizing {
         switch report.failures.first?.failing.schedule.commands.count {
         case nil:
             let cured = report.hadRecordedFailure ? [say("attach.replayCured")] : []
-            return [say("attach.replayPasses")] + cured
+            return [say("attach.replayPasses")] + cured + uncheckedRules
         case 0?: return [say("attach.failsAtStart")]
         case let count?: return [say("attach.replayFails", count: count)]
         }
