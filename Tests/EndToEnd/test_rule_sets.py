@@ -42,3 +42,9 @@ def test_script_runs_under_other_rules(program, folder):
 
 def test_unknown_name_lists_the_rule_sets(program):
     assert "'paper', 'tinykv' or 'etcd'" in str(program.run("--rules", "papr"))
+
+
+def test_a_written_script_on_an_earlier_engine_is_not_called_a_recording(program, folder):
+    text = SCRIPT.replace("run until", '@1 say "Nobody leads."\nrun until')
+    output = program.output("run", write(folder / "script.raft", text))
+    assert "runs on engine 1" in output and "recorded" not in output
