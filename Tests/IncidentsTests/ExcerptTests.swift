@@ -249,4 +249,29 @@ struct ExcerptTests {
         let vote = "\(one) \(cast)"
         #expect(try !causes(etcd("00:09.533", vote)).contains(.unreachable))
     }
+
+    @Test(
+        "an election is not moved to the next second, in which an isolated member learns of it",
+        arguments: 640_073...640_077)
+    func consecutiveSeconds(microseconds: Int) throws {
+        func raft(_ second: Int, _ message: String) -> String {
+            "raft2026/12/30 23:07:\(second) INFO: \(message)"
+        }
+        let isolated = [
+            raft(12, "\(one) became leader at term 11"),
+            raft(27, "\(one) stepped down to follower since quorum is not active"),
+            raft(27, "\(one) became follower at term 11"),
+            raft(29, "raft.node: \(one) elected leader \(two) at term 13"),
+            "2026-12-30 23:07:29.\(microseconds) I | rafthttp: peer \(two) became active",
+        ]
+        let elected = [
+            raft(12, "raft.node: \(two) elected leader \(one) at term 11"),
+            raft(28, "\(two) became candidate at term 13"),
+            raft(28, "\(two) became leader at term 13"),
+        ]
+        var logs = SavedLogs(lines: isolated)
+        logs.files.append(("elected.log", elected))
+        let events = try #require(logs.incidents.first).events
+        #expect(events.map(\.kind) == [.leads, .cutOff, .stepsDown, .leads, .isReached])
+    }
 }

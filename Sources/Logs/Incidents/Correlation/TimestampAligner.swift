@@ -15,8 +15,9 @@ enum TimestampAligner {
         guard records.contains(where: { $0.slack > 0 }) else { return clocks }
         for election in elections {
             guard let won = election.earliest(.leader) else { continue }
-            // A member that was down learns of the election later.
-            let near = election.filter { abs($0.time - won.time) < $0.slack + won.slack }
+            // A member that was down learns of the election later. The margin keeps rounding errors
+            // from making two consecutive seconds overlap.
+            let near = election.filter { abs($0.time - won.time) < $0.slack + won.slack - 1e-6 }
             guard let earliest = near.map({ $0.time - $0.slack }).max(),
                 let latest = near.map({ $0.time + $0.slack }).min(), earliest <= latest
             else { continue }
