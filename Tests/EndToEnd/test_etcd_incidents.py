@@ -169,23 +169,30 @@ def join_with_wrong_cluster_state(cluster):
     time.sleep(0.5)
 
 
-def isolate(cluster, role, seconds):
-    name = cluster.leader() if role == "leader" else cluster.followers()[0]
-    with cluster.action("cutOff", name, margin=1):
-        cluster.isolate(name, "drop")
-    time.sleep(seconds)
+def isolate(cluster, name, seconds, how="drop", margin=1):
+    start = time.monotonic()
+    with cluster.action("cutOff", name, margin=margin):
+        cluster.isolate(name, how)
+    # The logs show an isolation only if the others have a leader meanwhile. A split vote can delay
+    # their election, and the text log drops the fractions of a second.
+    cluster.leader()
+    time.sleep(max(2, start + seconds - time.monotonic()))
     cluster.heal(name)
     cluster.settle()
+
+
+def isolate_leader(cluster, seconds):
+    isolate(cluster, cluster.leader(), seconds)
+
+
+def isolate_follower(cluster):
+    isolate(cluster, cluster.followers()[0], seconds=4)
 
 
 def flap_link(cluster):
     name = cluster.leader()
     for _ in range(3):
-        with cluster.action("cutOff", name, margin=0.1):
-            cluster.isolate(name, "reset")
-        time.sleep(4)
-        cluster.heal(name)
-        cluster.settle()
+        isolate(cluster, name, seconds=4, how="reset", margin=0.1)
 
 
 # Each scenario gets its own cluster: the options of that cluster, and the faults in order.
@@ -205,10 +212,10 @@ SCENARIOS = {
     "cuts": (
         {"proxies": True},
         [
-            partial(isolate, role="leader", seconds=8),
-            partial(isolate, role="follower", seconds=4),
+            partial(isolate_leader, seconds=8),
+            isolate_follower,
             freeze_follower,
-            partial(isolate, role="leader", seconds=4),
+            partial(isolate_leader, seconds=4),
         ],
     ),
     "pause": ({}, [freeze_majority]),
