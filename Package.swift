@@ -219,7 +219,7 @@ let package = Package(
             "NarratorsTests",
             uses: [
                 "Narrators", "Visualizer", "RaftSim", "RaftWorld", "RaftTrials", "RaftStore",
-                "RaftCore", "TerminalUI", "TestSupport",
+                "RaftCore", "Exports", "TerminalUI", "TestSupport",
             ]),
         testTarget(
             "ExportsTests",

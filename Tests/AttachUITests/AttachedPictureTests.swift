@@ -73,7 +73,9 @@ struct AttachedPictureTests {
     func whyNot() throws {
         let screen = try AttachedScreen(after: "elect; settle; crash n2; isolate n3; propose n1")
         screen.press("W")
-        #expect(screen.page.contains("is on 1 of 3 voters") && screen.page.contains("n2 is down"))
+        #expect(
+            screen.page.contains("is stored on 1 of 3 voters") && screen.page.contains("n2 is down")
+        )
         let election = try AttachedScreen(after: Self.denial)
         election.press("3W")
         #expect(election.page.contains("n2 has already voted for n1"))

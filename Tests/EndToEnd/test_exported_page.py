@@ -14,7 +14,7 @@ ANSWER = "Answer: no"
 NO_LEADER = "No leader"
 N3_LEADS = "n3 leads term 1"
 N3_STATE = "n3, leader, term 1"
-SIMULTANEOUS_TIMEOUT = "n2, n3 will time out together"
+SIMULTANEOUS_TIMEOUT = "n2, n3 are set to time out together"
 PLAYER_HEADING = "Messages"
 THIRD_OF_FIVE = "3 of 5"
 MESSAGE_NAMES = {"RequestVote", "AppendEntries", "reply"}
@@ -198,15 +198,18 @@ def test_article_hides_what_follows_a_question_until_it_is_answered(page):
     page.until(f"!{is_hidden} && $('said').textContent.includes({json.dumps(hint)})")
 
 
-def test_a_conflict_stays_marked_after_its_rival_is_compacted(page, program, module_folder):
-    file = module_folder / "rival.html"
-    text = "raftarium 1\ncluster nodes=5 seed=19 rules=paper gc-limit=2\nrun until leader\n"
-    text += "isolate n1\npropose n1 put x 0\nrun until leaders == 2\n"
-    text += "propose leader put a 1\n" * 3 + "run 400ms\nmark after\n"
-    program.output("export", "-", "--html", file, input=text)
-    page.open(f"file://{file}#mark=after")
-    assert page.run("stateAt(player.stop).nodes.map((node) => node.b[0])") == [0, 3, 3, 3, 3]
-    assert page.run("document.querySelectorAll('#log tbody .clash').length") == 1
+def test_next_shows_the_answer_before_it_leaves_a_question(page):
+    page.visit("#at=4")
+    page.click("#later")
+    assert page.run("[article.at, moments[3].querySelector('details').open]") == [3, True]
+    page.click("#later")
+    assert page.run("article.at") == 4
+
+
+def test_a_mark_without_a_caption_keeps_its_heading(program):
+    script = 'raftarium 1\ncluster nodes=3\nmark one\nrun 9ms\nmark two\nsay "Look."\n'
+    html = program.output("export", "-", "--html", "-", input=script)
+    assert re.findall(r"<h2>(one|two)</h2>", html) == ["one", "two"]
 
 
 def test_compaction_alone_is_not_called_a_snapshot(page, program, module_folder):

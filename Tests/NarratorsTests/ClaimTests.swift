@@ -272,7 +272,7 @@ private struct Audit {
         for claim in outlook.whyNoVictory(of: id) + (truth.hasLeader ? [] : outlook.whyNoLeader) {
             note(claim: claim, truth.confirms(claim)) { ElectionExplainer(l10n).line(claim) }
             if case .cannotWin(let campaign, _) = claim { predictDefeat(of: [campaign], but: []) }
-            if case .rivals(let rivals, let winners) = claim {
+            if case .rivals(let rivals, let winners?) = claim {
                 predictDefeat(of: rivals, but: winners)
             }
         }
@@ -321,7 +321,7 @@ private struct Audit {
             events: first..<truth.events.endIndex, step: event.step, time: event.time,
             level: .story, headline: first)
         guard let race = ElectionRace(row, of: truth.events, in: truth.world) else { return }
-        let leader = truth.world.leader.flatMap { truth.node($0).isRunning ? $0 : nil }
+        let leader = truth.currentLeader.flatMap { truth.node($0).isRunning ? $0 : nil }
         let isRight = race.timers.dropFirst().allSatisfy { timer in
             let hasExpired = truth.events.reversed().contains {
                 $0.node == timer.node && $0.time == timer.expiry && $0.kind.isElectionTimeout

@@ -64,6 +64,6 @@ struct DepartureTests {
             "campaign n1;run 50ms;isolate n1;campaign n2;run 50ms;crash n2;crash n3;heal;run 1s"
         let world = try history("nodes=4 learners=n4 rules=etcd", lines).world
         let answer = CommitClaim.waiting(in: world).map(CommitExplainer(Localizer()).line)
-        #expect(answer.contains { $0.hasPrefix("n4 is in a later term, but never tells n1") })
+        #expect(answer.contains { $0.hasPrefix("n4 is in a later term, but does not tell n1") })
     }
 }

@@ -124,7 +124,6 @@ struct RareSituationTests {
         let first = try #require(model.world.network.flights.first { $0.message.kind == .snapshot })
         let history = try MessageHistory(of: first.number, in: model.history)
         let texts = MessageInspection(history, l10n).rows.map(\.text)
-        #expect(texts.contains { $0.hasSuffix("once it has every chunk") })
         #expect(texts.contains { $0.contains("chunks do not reset") } == (rules == "default"))
     }
 

@@ -34,7 +34,6 @@ struct ScriptOutline {
     let l10n: Localizer
     /// How many nodes existed at any point in the part.
     private(set) var nodeCount: Int
-    let quorum: Int
     /// The events since the start of the span, numbered consecutively across jumps.
     private(set) var events = Window<Event>()
     private(set) var items: [Item] = []
@@ -76,7 +75,6 @@ struct ScriptOutline {
         let world = playhead.history.world
         l10n = Localizer(of: world, catalog: script.catalog)
         nodeCount = world.nodes.count
-        quorum = world.quorum.needed
         firstRoles = world.nodes.map { $0.isUp ? NodeState($0).role ?? .follower : nil }
         place = span.start
         observe(.start(world), self)

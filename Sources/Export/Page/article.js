@@ -16,9 +16,9 @@ const isNarrow = () => window.innerWidth < 820;
 const stopOf = (place) => Number(moments[place].dataset.stop);
 
 function comparedAt(place) {
-  return JSON.parse(moments[place].dataset.sides ?? 'null')?.map(([name, time, change]) => {
+  return JSON.parse(moments[place].dataset.sides ?? 'null')?.map(([name, time, ...change]) => {
     const state = emptyState();
-    apply(state, change);
+    apply(state, ...change);
     return { name, time: time / 1000, frame: frameOf(state) };
   });
 }
@@ -90,12 +90,25 @@ function arrive() {
   showControls();
 }
 
+// Opens the current question's answer. Returns false if no answer was hidden.
+function revealAnswer() {
+  // An embedded page shows a copy of the question.
+  const question = (isEmbedded() ? $('said') : moments[article.at]).querySelector('details');
+  if (!question || question.open) return false;
+  question.open = true;
+  moments[article.at].querySelector('details').open = true;
+  $('news').textContent = question.querySelector('p').textContent;
+  showControls();
+  return true;
+}
+
 function turn(change) {
   if (article.live) {
     steer((live) => (change < 0 ? live.back() : live.next()));
     return;
   }
   article.isPlaying = false;
+  if (change > 0 && revealAnswer()) return;
   read(article.at + change, { isJump: change < 0, hasScroll: true });
   const said = moments[article.at].querySelector('p, summary').textContent;
   $('news').textContent = `${said} ${headlineOf(frameOf(stateAt(article.way.last))).join('. ')}`;
@@ -134,44 +147,48 @@ function showControls() {
   $('count').textContent = live ? seconds(live.view.time * 1000)
     : say('place', { place: article.at + 1, count: moments.length });
   $('earlier').disabled = live ? live.view.kept === 0 : article.at === 0;
-  $('later').disabled = !live && article.at === moments.length - 1;
+  $('later').disabled = !live && article.at === moments.length - 1 && !isAsking();
 }
 
 // The headline: who leads, and what the picture's symbols mean right now. It replaces a legend.
 function newsOf(frame, flights = []) {
-  const { nodes, halves } = frame;
-  const voters = (halves[0] || []).length;
-  const counts = { needed: Math.floor(voters / 2) + 1, voters };
-  const leaders = nodes.filter((node) => node.tone === 'leads' || node.tone === 'old')
-    .sort((one, other) => other.term - one.term);
-  if (halves.length > 1) {
-    return [leaders.length ? say('leads', { node: leaders[0].name, term: leaders[0].term })
-      : say('nobody'), say('joint')];
+  const [leader, stale] = [frame.leader, frame.stale[0]].map(
+    (id) => frame.nodes.find((node) => node.id === id));
+  if (!leader && stale) {
+    return [say('noCurrentLeader'), say('onlyStale', { node: stale.name, term: stale.term })];
   }
-  if (leaders.length > 1) {
-    return [say('leadsToo', { node: leaders[0].name, other: leaders[1].name }),
-      say('leadsTooWhy', counts)];
+  if (!leader) return electionNewsOf(frame);
+  const joint = frame.quorum.isJoint && say('joint');
+  if (stale) {
+    return [say('leadsToo', { node: leader.name, other: stale.name }),
+      joint || snapshotNote(frame.nodes) || say('leadsTooWhy', frame.quorum)];
   }
-  if (leaders.length) {
-    const [{ name, term, entries }] = leaders;
-    const isFilled = entries.some((entry) => !entry.isEmpty && entry.isCommitted);
-    const hasDots = flights.some((flight) => !flight.word);
-    let note = hasDots ? say('heartbeats') : say('rings');
-    if (isFilled) note = say('green');
-    if (nodes.some((node) => node.gone)) note = say('compactedNote');
-    const receiver = nodes.find((node) => node.snapshot);
-    if (receiver) note = say('receives', { node: receiver.name, progress: receiver.snapshot });
-    return [[say('leads', { node: name, term }), ...troublesOf(frame, flights)].join('; '), note];
-  }
-  const candidates = nodes.filter((node) => node.tone === 'wants');
-  if (!candidates.length) return [say('nobody'), nextTimeoutOf(nodes)];
-  const hasVote = candidates.some((node) => node.role.includes('■'));
-  return [say('nobodyYet'), hasVote ? say('votesNeeded', counts) : say('ownVote', counts)];
+  const leads = say('leads', { node: leader.name, term: leader.term });
+  return [[leads, ...troublesOf(frame)].join('; '), joint || legendOf(frame, leader, flights)];
+}
+
+function electionNewsOf({ election, quorum, nextTimeout }) {
+  if (!election) return [say('nobody'), quorum.isJoint ? say('joint') : timerNote(nextTimeout)];
+  if (election.isJoint) return [say('nobodyYet'), say('joint')];
+  return [say('nobodyYet'), election.hasVote ? say('votesNeeded', election) : say('ownVote', election)];
+}
+
+function snapshotNote(nodes) {
+  const receiver = nodes.find((node) => node.snapshot);
+  return receiver && say('receives', { node: receiver.name, progress: receiver.snapshot });
+}
+
+// Explains the rarest thing in the picture of a cluster that has a leader.
+function legendOf({ nodes }, leader, flights) {
+  if (snapshotNote(nodes)) return snapshotNote(nodes);
+  if (nodes.some((node) => node.gone)) return say('compactedNote');
+  if (leader.entries.some((entry) => !entry.isEmpty && entry.isCommitted)) return say('green');
+  return flights.some((flight) => !flight.word) ? say('heartbeats') : say('rings');
 }
 
 // What the picture shows besides the leader: a snapshot in flight, crashes and partitions.
-function troublesOf(frame, flights) {
-  const snapshot = flights.find((flight) => flight.kind === 'snapshot' && !flight.isLost);
+function troublesOf(frame) {
+  const [snapshot] = frame.snapshots;
   const down = frame.nodes.filter((node) => node.tone === 'broken').map((node) => node.name);
   return [
     snapshot && say('sendsSnapshot', { node: nameOf(snapshot.from), other: nameOf(snapshot.to) }),
@@ -180,10 +197,8 @@ function troublesOf(frame, flights) {
   ].filter(Boolean);
 }
 
-function nextTimeoutOf(nodes) {
-  const waiting = nodes.filter((node) => node.timer !== null && node.votes);
-  const soonest = Math.min(...waiting.map((node) => node.timer));
-  const first = waiting.filter((node) => node.timer === soonest).map((node) => node.name);
+function timerNote(ids) {
+  const first = ids.map(nameOf);
   if (first.length > 1) return say('timers', { nodes: first.join(', ') });
   return first.length ? say('timer', { node: first[0] }) : say('noTimerRuns');
 }
@@ -375,6 +390,7 @@ function beginArticle() {
     question.addEventListener('toggle', () => {
       if (!isArticle()) return;
       veilWhatFollows();
+      showControls();
       wake();
     });
   }

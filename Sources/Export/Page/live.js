@@ -32,7 +32,7 @@ class Live {
     this.view = view;
     for (const text of view.texts) this.book.texts.push(text);
     for (const entry of view.entries) this.book.entries.push(entry);
-    apply(this.state, view.change);
+    apply(this.state, view.change, view.facts);
     for (const { e: timer } of this.state.nodes) {
       if (timer?.[2] === 0) this.longestTimer = Math.max(this.longestTimer, timer[1]);
     }

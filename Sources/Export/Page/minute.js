@@ -43,9 +43,8 @@ function showMinute(live) {
   const hadFocus = box.contains(document.activeElement);
   const page = MINUTE[live.page] ?? { text: say('minuteLeft') };
   const textOf = (name) => data.words[`firstMinute.${name}`];
-  const count = live.shown.nodes.length;
-  const needed = Math.floor(count / 2) + 1;
-  const values = { count, needed, spare: count - needed, leader: nameOf(live.shown.leader) };
+  const { voters: count, needed, spare } = live.shown.quorum;
+  const values = { count, needed, spare, leader: nameOf(live.shown.leader) };
   const lines = filled(page.text ?? textOf(`page.${page.name}`), values).split('\n');
   box.replaceChildren(element('div', {}, ...lines.map((line) => element('p', {}, line))));
   if (live.page !== null) {

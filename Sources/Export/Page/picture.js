@@ -20,25 +20,7 @@ const word = (x, y, size, text, more = {}) => tag(
 const painted = (tone) => ({ style: `fill:var(--${tone})` });
 
 // The groups of nodes that can reach each other, ordered by their lowest ID.
-function sidesOf(frame) {
-  const rest = [...frame.nodes];
-  const sides = [];
-  const isApart = (one, other) => one.away.includes(other.id) && other.away.includes(one.id);
-  while (rest.length) {
-    const side = [rest.shift()];
-    for (const node of side) {
-      for (let place = 0; place < rest.length; place += 1) {
-        if (!isApart(node, rest[place])) {
-          side.push(...rest.splice(place, 1));
-          place -= 1;
-        }
-      }
-    }
-    sides.push(side.map((node) => node.id).sort((a, b) => a - b));
-  }
-  // With many isolated nodes, there would be too many walls.
-  return sides.length > 4 ? [frame.nodes.map((node) => node.id)] : sides;
-}
+const sidesOf = (frame) => frame.sides.map((side) => side.nodes);
 
 // Computes the layout. Only this function deals with widths.
 function layoutOf(frame, width, row, alwaysHasLogs = false) {
@@ -50,7 +32,7 @@ function layoutOf(frame, width, row, alwaysHasLogs = false) {
   let top = hasLogs ? 16 : 0;
   sides.forEach((side, place) => {
     if (place) {
-      walls.push({ y: top + wallHeight(sides) / 2, above: sides[place - 1], below: side });
+      walls.push({ y: top + wallHeight(sides) / 2, above: place - 1, below: place });
       top += wallHeight(sides);
     }
     for (const id of side) {
@@ -125,11 +107,11 @@ function drawAhead(place, flight, reach, tone) {
 }
 
 function drawWalls(frame, place) {
-  const side = (name, ids) => {
-    const voters = frame.halves[0] || [];
-    const text = say(name, {
-      count: voters.filter((node) => ids.includes(node.id)).length, voters: voters.length });
-    return isMajority(frame, ids) ? say('majority', { side: text }) : text;
+  const side = (name, number) => {
+    const { voters, running, hasQuorum } = frame.sides[number];
+    const all = say(name, { count: voters, voters: frame.quorum.voters });
+    const text = running < voters ? say('running', { side: all, running }) : all;
+    return hasQuorum ? say('majority', { side: text }) : text;
   };
   return place.walls.map(({ y, above, below }) => {
     const end = { 'text-anchor': 'end', class: 'soft' };

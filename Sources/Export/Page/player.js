@@ -104,15 +104,13 @@ function show() {
 }
 
 function showStatus(state, time) {
-  const leader = leaderOf(state);
-  const term = Math.max(...state.nodes.map((node) => node.term));
-  const commit = Math.max(...state.nodes.map((node) => node.commit));
+  const { leader, stale, term, committed } = state.facts;
   const bold = (text) => element('b', {}, text);
   $('status').replaceChildren(
     `${say('step')} `, bold(names[player.stop]), '  ·  ', bold(seconds(time)), '  ·  ',
-    leader ? say('leads', { node: nameOf(leader.id), term: leader.term })
-      : `${say('nobody')}  ·  ${say('term', { term })}`,
-    `  ·  ${say('commit')} `, bold(told(commit)),
+    leader ? say('leads', { node: nameOf(leader), term: told(term) })
+      : `${stale.length ? say('noCurrentLeader') : say('nobody')}  ·  ${say('term', { term: told(term) })}`,
+    `  ·  ${say('committed')} `, bold(told(committed)),
     data.ruleSet ? `  ·  ${say('ruleSet', { name: data.ruleSet })}` : '');
 }
 

@@ -26,17 +26,14 @@ for (const [, , , change] of data.stops) {
 
 const TONES = { C: 'wants', P: 'wants', X: 'broken' };
 
-function nodeOf(node, state, isLed, book) {
-  const leader = leaderOf(state);
-  const conflict = firstConflict(node, state, book);
-  const votes = told(node.role, book.texts).match(/[■□]/g) || [];
+function nodeOf(node, facts, book) {
   const vote = told(node.vote, book.texts);
   let role = told(node.role, book.texts);
   let tone = TONES[node.r] || '';
   if (node.r === 'L') {
-    tone = node === leader ? 'leads' : 'old';
-    if (node === leader) role = say('leader');
-  } else if (node.r === 'F' && vote !== '-' && node.v && !isLed) {
+    tone = facts.stale.includes(node.id) ? 'old' : 'leads';
+    if (tone === 'leads') role = say('leader');
+  } else if (node.r === 'F' && vote !== '-' && node.v) {
     role = vote === nameOf(node.id) ? say('votedForItself') : say('votedFor', { node: vote });
   }
   const entries = node.log.map((number, index) => ({ number, index }))
@@ -45,16 +42,13 @@ function nodeOf(node, state, isLed, book) {
       const [term, text, , isEmpty] = book.entries[number];
       return {
         index, term, text, isEmpty: isEmpty === 1, isCommitted: index <= node.commit,
-        fill: fillOf(node, index), isInConflict: index >= conflict,
+        fill: fillOf(node, index), isInConflict: hasConflictMark(node, index),
       };
     });
-  const spoken = votes.length === 0 ? role : say('votes', {
-    role: role.replace(/ *[■□]+/, ''), count: votes.filter((vote) => vote === '■').length,
-    needed: votes.length,
-  });
+  const spoken = node.w ? told(node.w, book.texts) : role;
   return {
     id: node.id, name: nameOf(node.id), role, spoken, tone, term: node.term, commit: node.commit,
-    last: lastIndex(node), gone: node.b[0], entries, away: node.x || [], votes: node.v || 0,
+    last: lastIndex(node), gone: node.b[0], entries, away: node.x || [],
     ballots: node.o ? told(node.o, book.texts) : '',
     indexes: say('indexes', { commit: told(node.commit), applied: told(node.applied) }),
     snapshot: node.p ? told(node.p, book.texts) : '',
@@ -67,19 +61,8 @@ function nodeOf(node, state, isLed, book) {
 // Everything to draw for one state, except the messages. `book` holds the texts and entries that
 // the state refers to by number.
 function frameOf(state, book = data) {
-  const all = present(state);
-  const leader = leaderOf(state);
-  const led = new Set(all.filter((node) => node.r === 'L').map((node) => node.term));
-  const nodes = all.map((node) => nodeOf(node, state, led.has(node.term), book));
-  const halves = [1, 2].map((half) => nodes.filter((node) => node.votes & half))
-    .filter((half) => half.length);
-  return { nodes, halves, leader: leader && leader.id, longestTimer };
-}
-
-// Whether these nodes are a majority, of both configurations during joint consensus.
-function isMajority(frame, ids) {
-  return frame.halves.every(
-    (half) => half.filter((node) => ids.includes(node.id)).length * 2 > half.length);
+  const nodes = present(state).map((node) => nodeOf(node, state.facts, book));
+  return { ...state.facts, nodes, longestTimer };
 }
 
 // A message's fate is known only if it happens by the stop `last`.
@@ -146,7 +129,7 @@ class Way {
     // At the end, apply all remaining stops, including those at the same time.
     while (this.stop < this.last && (time >= this.end || timeAt(this.stop + 1) <= time)) {
       this.stop += 1;
-      apply(this.state, data.stops[this.stop][3]);
+      apply(this.state, ...data.stops[this.stop].slice(3));
     }
     if (!this.shown || before !== this.stop) this.shown = frameOf(this.state);
     return this.shown;

@@ -51,11 +51,14 @@ const marks = rows.filter((row) => row.kind === 'mark');
 const emptyNode = (id) => ({ id, log: [], r: '', term: 0, commit: 0, applied: 0, s: 0, b: [0, 0] });
 
 function emptyState() {
-  return { nodes: Array.from({ length: data.nodes }, (_, place) => emptyNode(place + 1)) };
+  const nodes = Array.from({ length: data.nodes }, (_, place) => emptyNode(place + 1));
+  return { nodes, facts: {} };
 }
 
 // The only function that mutates a state. It never mutates a log that a copy shares.
-function apply(state, change) {
+// `facts` come from PageFacts.swift. Scripts draw them, and must not derive any of their own.
+function apply(state, change, facts) {
+  if (facts) state.facts = { ...state.facts, ...facts };
   if (!change) return;
   for (const key of Object.keys(change)) {
     const { l: log, ...fields } = change[key];
@@ -73,7 +76,7 @@ function apply(state, change) {
 // The nodes that exist in this state.
 function present(state) { return state.nodes.filter((node) => node.r); }
 
-function copy(state) { return { nodes: state.nodes.map((node) => ({ ...node })) }; }
+function copy(state) { return { ...state, nodes: state.nodes.map((node) => ({ ...node })) }; }
 
 // Every 32nd state is a checkpoint; the others are replayed from the previous checkpoint.
 const KEPT_EVERY = 32;
@@ -83,8 +86,8 @@ const roles = [];
 const terms = [];
 {
   const state = emptyState();
-  data.stops.forEach(([, , , change], stop) => {
-    apply(state, change);
+  data.stops.forEach(([, , , change, facts], stop) => {
+    apply(state, change, facts);
     roles.push(state.nodes.map((node) => node.r || ' ').join(''));
     terms.push(state.nodes.map((node) => node.term));
     if (stop % KEPT_EVERY === 0) kept.push(copy(state));
@@ -95,43 +98,25 @@ function stateAt(stop) {
   const start = Math.floor(stop / KEPT_EVERY);
   const state = copy(kept[start]);
   for (let next = start * KEPT_EVERY + 1; next <= stop; next += 1) {
-    apply(state, data.stops[next][3]);
+    apply(state, ...data.stops[next].slice(3));
   }
   return state;
 }
 
-function leaderOf(state) {
-  const leading = state.nodes.filter((node) => node.r === 'L');
-  return leading.reduce((best, node) => (best && best.term >= node.term ? best : node), null);
-}
+const leaderOf = (state) => state.nodes[state.facts.leader - 1];
 
 function lastIndex(node) { return Math.max(node.b[0], node.log.length - 1); }
 
 // The CSS class that gives an element a term's color: eight in turn, and gray for term 0.
 const termClass = (term) => `term-${term > 0 ? ((term - 1) % 8) + 1 : 0}`;
 
-// The index from which a node's log conflicts with the newest leader's or with a committed entry;
-// Infinity if it does not. An entry that some node knows to be committed never does: then that
-// leader is stale.
-function firstConflict(node, state, book = data) {
-  const leader = leaderOf(state);
-  const termAt = (one, index) => (index > one.b[0] ? book.entries[one.log[index]]?.[0] : undefined);
-  for (let index = Math.max(node.b[0], node.commit) + 1; index <= lastIndex(node); index += 1) {
-    // The committed entry may be compacted everywhere.
-    if (index === node.k) return index;
-    const [own, theirs] = [termAt(node, index), leader && termAt(leader, index)];
-    const isOverruled = state.nodes.some(
-      (one) => one.commit >= index && (termAt(one, index) ?? own) !== own);
-    if (own && isOverruled) return index;
-    if (!theirs || own === theirs || own > leader.term) continue;
-    const isCommitted = state.nodes.some((one) => one.commit >= index && termAt(one, index) === own);
-    if (!isCommitted) return index;
-  }
-  return Infinity;
+// How an entry of a node's log is drawn.
+function fillOf(node, index) {
+  if (index > node.s) return 'outlined';
+  return index <= node.commit ? 'solid' : 'pale';
 }
 
-// How an entry of a node's log is drawn.
-const fillOf = (node, index) => (index <= node.commit ? 'solid' : index > node.s ? 'outlined' : 'pale');
+const hasConflictMark = (node, index) => node.k > 0 && index >= node.k;
 
 // The last index in a sorted list whose value is at most `limit`; -1 if there is none.
 function lastAtMost(list, limit, value = (item) => item) {

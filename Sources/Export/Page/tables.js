@@ -60,7 +60,7 @@ function showNodes(state, time) {
 // The number of log columns to show, counting back from the newest.
 const LOG_COLUMNS = 48;
 
-function logCell(node, index, leader, conflict) {
+function logCell(node, index, leader) {
   const last = lastIndex(node);
   if (index <= node.b[0]) {
     const text = index === node.b[0] ? `..${index} t${node.b[1]}` : '';
@@ -74,13 +74,13 @@ function logCell(node, index, leader, conflict) {
   const names = ['entry', fillOf(node, index), termClass(term)];
   if (index <= node.applied) names.push('applied');
   return element('td', { class: names.join(' '), title: `${index} t${term} ${full}` },
-    index >= conflict ? element('b', { class: 'clash' }, '!') : '', `t${term} ${short}`);
+    hasConflictMark(node, index) ? element('b', { class: 'clash' }, '!') : '', `t${term} ${short}`);
 }
 
-function copiesOf(index, leader, state) {
-  const entry = leader.log[index];
-  return present(state).filter((node) => index <= node.b[0]
-    || (index <= lastIndex(node) && node.log[index] === entry)).length;
+function copiesCell(copies, index) {
+  const [, count, isQuorum] = copies.find(([last]) => index <= last) ?? [index, 0, 0];
+  return isQuorum ? element('td', { class: 'quorum', title: say('onMajority') }, `${count}✓`)
+    : element('td', { class: 'copies' }, `${count}`);
 }
 
 function showLog(state) {
@@ -92,20 +92,14 @@ function showLog(state) {
   const table = document.querySelector('#log table');
   const head = element('thead', {}, element('tr', {}, element('th', {}, ''),
     ...indexes.map((index) => element('th', { scope: 'col' }, `${index}`))));
-  const body = element('tbody', {}, ...present(state).map((node) => {
-    const conflict = firstConflict(node, state);
-    return element('tr', {}, nameCell(node),
-      ...indexes.map((index) => logCell(node, index, leader, conflict)));
-  }));
+  const body = element('tbody', {}, ...present(state).map((node) => element('tr', {},
+    nameCell(node), ...indexes.map((index) => logCell(node, index, leader)))));
   const foot = element('tfoot');
-  if (leader) {
+  if (state.facts.copies) {
     foot.append(element('tr', {}, element('th', { scope: 'row' }, say('copies')),
       ...indexes.map((index) => {
         if (index > lastIndex(leader) || index <= leader.b[0]) return element('td');
-        const count = copiesOf(index, leader, state);
-        const isQuorum = count >= data.quorum;
-        return element('td', { class: isQuorum ? 'quorum' : 'copies' },
-          `${count}${isQuorum ? '✓' : ''}`);
+        return copiesCell(state.facts.copies, index);
       })));
   }
   table.replaceChildren(head, body, foot);

@@ -11,7 +11,9 @@ struct LiveView {
         let l10n = Localizer(of: world, catalog: texts.l10n.catalog)
         let known = (texts.sentences.count, texts.entries.count)
         json.field("time", world.now)
-        json.field("change", raw: state.difference(to: world, &texts) ?? "{}")
+        let change = state.difference(to: world, &texts)
+        json.field("change", raw: change.nodes ?? "{}")
+        json.field("facts", raw: change.facts ?? "{}")
         texts.write(since: known, to: &json)
         json.array("flights", of: world.network.flights) { write($1, l10n, to: &$0) }
         json.array("swallowed", of: cluster.droppedMessages) { write($1, l10n, to: &$0) }

@@ -70,10 +70,11 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "probe", "takesOver", "votes",
         ],
         "nodePage": [
+            "conflicts",
             "known", "knownWaiting",
         ],
         "notice": ["faster", "slower"],
-        "page": ["upTo"],
+        "page": ["commit", "votes", "upTo"],
         "rows": [
             "deleted", "deletedSeveral", "notOnDisk", "ready", "chunk", "command", "entries",
             "lacks", "preVote", "snapshot", "timeoutNow",
@@ -99,10 +100,34 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "theme": [
             "missing"
         ],
-        "why": ["pressToProposeA", "entryOfHoldItKnows", "log", "log2", "logNewer"],
+        "why": [
+            "butSomethingComes", "butSomethingLeaves", "isToldOfTerm", "leaderCanReach",
+            "rivalMayReplace", "sendsWhatFollowsFrom", "soItWouldWin", "soItWouldWinUnless",
+            "theLogsDoNot", "pressToProposeA", "entryOfHoldItKnows", "log", "log2", "logNewer",
+        ],
         "tour": ["waits", "pressEnter", "letTimePass", "tourStepOfTour"],
         "headline": ["readLater", "oneEntry", "severalEntries"],
         "transfer": ["short"],
+        "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
+        "snapshots": [
+            "after", "dropsCommitTo", "dropsNoneCommitTo", "isDownNothingChanges",
+            "keepsItsLogCommit", "nothingChangesHasCommitted",
+        ],
+        "inspect": [
+            "against", "answersWithCommit", "appendsNone", "appendsWhatItLacks", "commitsUpToHere",
+            "countsIt", "countsItItselfSo", "endsAt", "entryNotTaken", "for", "hasCommittedAlready",
+            "hasIt", "hasItAlready", "hasItInIts", "hasItTruncated", "hasItWithTerm",
+            "hasThemOnDisk", "hasThereAConflict", "higherTermIsTaken", "holdsEverythingUpToHere",
+            "howFarTheCandidatesLog", "howFarTheCandidatesLogGoes", "isEmpty", "isInTermIt",
+            "isInTermThe", "isInTheSame", "itHasAlready", "itHasAndLearns", "lacksItAndAppends",
+            "lacksTheEntryBefore", "learnsNothing", "leaseNoTerm", "logEndsAtSo", "noCandidate",
+            "noLeader", "noMoreThanIs", "noPreCandidate", "notCounted", "notLookedAt",
+            "readsOnceApplied", "refusalIsOld", "refusesForLeader", "senderUnheard", "staleAsk",
+            "staleLeader", "takesItForThe", "theCandidateHasGiven", "theCandidateHasIts",
+            "theEntriesComeBehind", "theLeaderAppendsThem", "theTermOfThatEntry",
+            "theTermThereSkips", "whatItSaysAnd", "whatItSaysAndWhat", "whatItSaysLater",
+            "whereTheLogsMay",
+        ],
         "breach": ["nobody"],
         "wire": ["emptyAppend", "jointVotes", "leads", "timesOutFirst", "votedFor", "votes"],
     ]

@@ -138,7 +138,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
 
     private func summary(of runner: SessionRunner) -> String {
         guard let world = runner.history?.world else { return say("cli.run.noCluster") }
-        let leader = world.leader.map { say("cli.run.leads", ["node": $0]) }
+        let leader = world.currentLeader.map { say("cli.run.leads", ["node": $0]) }
         return say(
             "cli.run.summary", count: world.steps,
             [

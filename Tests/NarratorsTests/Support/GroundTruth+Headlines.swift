@@ -17,7 +17,8 @@ extension GroundTruth {
             let entry = request.position ?? .zero
             return !isUp(id) && memories[id]?.log.entries.matches(entry) == true
                 && !all.contains { has($0, entry) }
-        case .partition(let news, let quorum): return confirms(news) && quorum == world.quorum
+        case .partition(let news, let quorum):
+            return confirms(news) && quorum == world.clusterQuorum
         case .reconnection(let news, let lag):
             return confirms(news) && lag.map(confirms) ?? !hasLeader
         case .held(let from, let to):
@@ -70,15 +71,18 @@ extension GroundTruth {
                         node($0).isRunning && raft($0).term == raft(id).term && !isCut(id, $0)
                     })
         case .twoLeaders(let id, let stale, let term):
-            return leads(id) && leads(stale, term) && term < raft(id).term
-        case .staleLeader(let id, let term, let later):
-            return leads(id, term) && later.allSatisfy { hardState($0).term > term }
+            return id == currentLeader && leads(stale, term) && term < raft(id).term
+        case .deposedLeader(let id, let term, let successor):
+            return !hasLeader && isDeposed(id, term, by: successor) && !leads(successor.node)
+        case .leaderBehind(let id, let term, let later):
+            return id == currentLeader && leads(id, term)
+                && later.allSatisfy { hardState($0).term > term }
         case .frozenLeader(let id): return leads(id) && node(id).isFrozen
         case .nonvotingLeader(let id): return leads(id) && !raft(id).quorum.voters.contains(id)
         case .joint(let wait): return confirms(wait)
         case .election(let campaigns, let winners):
             return !hasLeader && campaigns.allSatisfy(confirms)
-                && winners.subtracting(NodeSet(campaigns.map(\.node))).isEmpty
+                && winners?.subtracting(NodeSet(campaigns.map(\.node))).isEmpty == true
                 && (campaigns[0].isPreVote || Set(campaigns.map(\.term)).count == 1)
         case .nobodyElectable: return nobodyIsElectable
         case .nextTimeout(let first): return !hasLeader && NodeSet(first) == firstTimers
@@ -140,7 +144,7 @@ extension GroundTruth {
         else { return false }
         guard let (_, first, wait) = backlog.open else { return true }
         switch wait {
-        case .superseded(let other): return excludes(other, first.position) && backlog.isStale
+        case .superseded(let other): return excludes(other.entry, first.position) && backlog.isStale
         case .ownTerm: return isOpen(first.position) && first.term < backlog.term
         case .acknowledgments(let voters, let quorum, let next):
             guard isOpen(first.position), voters == matched(first.index, by: id),
@@ -178,7 +182,7 @@ extension GroundTruth {
 
     private func confirms(_ lag: FollowerLag) -> Bool {
         let (last, members) = (log(lag.leader).last, raft(lag.leader).configuration.members)
-        guard leads(lag.leader),
+        guard lag.leader == currentLeader,
             lag.reachesMajority == (node(lag.leader).isRunning && hasMajority(lag.leader))
         else { return false }
         return switch lag.kind {

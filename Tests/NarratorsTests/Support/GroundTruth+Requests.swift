@@ -25,7 +25,7 @@ extension GroundTruth {
         }
         let isKnown = isCommitted(entry) && raft(record.node).log.committed >= entry.index
         let checks: KeyValuePairs<String, Bool> = [
-            "holders": view.holders == stored,
+            "holders": view.holders == stored.intersection(nodes { has($0, entry) }),
             "on disk": !record.isOpen || isReached(.persisted) == stored.contains(record.node),
             "sent": !record.isOpen || !isSent || isReached(.sent),
             "replicated": !record.isOpen || !isCopied || isReached(.copied),

@@ -17,12 +17,11 @@ extension GroundTruth {
             return leads(leader) && log(leader).last == last && last.index < index
         case .committed(let entry, let id):
             return isCommitted(entry) && (id == .none || hardState(id).commit < entry.index)
-        case .superseded(let entry, let other): return excludes(other, entry)
+        case .superseded(let entry, let other): return excludes(other.entry, entry)
         case .conflict(let entry, let holders, let leader, let rival):
             return holders == nodes { log($0).matches(entry) } && !isCommitted(entry)
-                && leads(leader) && has(leader, rival) && rival.term != entry.term
-        case .replaceable(let entry, let leader, let rival):
-            return isOpen(entry) && has(leader, rival)
+                && leader == currentLeader && has(leader, rival) && rival.term != entry.term
+        case .deposed(let id, let term, let successor): return isDeposed(id, term, by: successor)
         case .heirs(let entry, let heirs):
             return isOpen(entry) && heirs.allSatisfy { has($0, entry) }
         case .replacement(let flight, let rival):
@@ -30,7 +29,10 @@ extension GroundTruth {
                 && (flight.message.snapshot != nil
                     || flight.message.entries.contains { $0.position == rival })
         case .copies(let entry, let holders, let quorum):
-            return isOpen(entry.position) && quorum == world.quorum
+            return isOpen(entry.position)
+                && all.contains {
+                    leads($0) && has($0, entry.position) && raft($0).quorum == quorum
+                }
                 && holders
                     == nodes {
                         quorum.voters.contains($0) && hasOnDisk($0, entry.position)
@@ -51,7 +53,8 @@ extension GroundTruth {
             return !matched(entry.index, by: leader).contains(id)
                 && confirms(blocker, at: id, leader, entry)
         case .staleEntry(let entry, let leader, let other):
-            return leads(leader) && has(leader, entry.position) && excludes(other, entry.position)
+            return isDeposed(leader) && has(leader, entry.position)
+                && excludes(other.entry, entry.position)
         case .joint(let wait): return confirms(wait)
         case .readNeedsQuorum(let id, let nodes, let quorum):
             return readWaits(at: id, nodes, quorum)
@@ -71,7 +74,7 @@ extension GroundTruth {
     }
 
     private func confirms(
-        _ blocker: CommitClaim.Blocker, at id: NodeID, _ leader: NodeID, _ entry: Position
+        _ blocker: AcknowledgmentBlocker, at id: NodeID, _ leader: NodeID, _ entry: Position
     ) -> Bool {
         // A later term blocks progress regardless of anything else, so it must be mentioned.
         let isInTerm = isUp(id) && raft(id).term <= raft(leader).term
@@ -129,9 +132,12 @@ extension GroundTruth {
                 return !world.quorum(of: id).isReached(by: NodeSet(reached))
             }
         case .nobodyElectable: return nobodyIsElectable
-        case .noCandidate: return all.allSatisfy { !node($0).isRunning || role($0) == .follower }
+        case .noCandidate:
+            return all.allSatisfy { !node($0).isRunning || role($0) == .follower || isDeposed($0) }
         case .outsiders(let nodes):
-            return nodes.allSatisfy { role($0) != .follower && !world.quorum.voters.contains($0) }
+            return nodes.allSatisfy {
+                role($0) != .follower && !world.clusterQuorum.voters.contains($0)
+            }
         case .lostTerm(let term, let votes, _): return leaders[term] == nil && confirms(votes, term)
         case .canWin(let campaign):
             return confirms(campaign) && campaign.quorum.isReached(by: possibleVotes(campaign))
@@ -141,7 +147,7 @@ extension GroundTruth {
             return Set(rivals.map(\.term)).count == 1
                 && rivals.allSatisfy {
                     confirms($0)
-                        && (!winners.contains($0.node)
+                        && (winners?.contains($0.node) == false
                             || $0.quorum.isReached(by: possibleVotes($0)))
                 }
         case .preCandidates(let campaigns): return campaigns.allSatisfy(confirms)
@@ -149,7 +155,7 @@ extension GroundTruth {
         case .stopped(let id, let isFrozen): return isFrozen ? node(id).isFrozen : !isUp(id)
         case .leads(let id, let term, let later):
             let members = raft(id).configuration.members
-            return leads(id, term)
+            return leads(id, term) && !isDeposed(id)
                 && later == nodes { isUp($0) && members.contains($0) && raft($0).term > term }
         case .follows(let id, let leader, let term, let contact):
             return leads(leader, term) && raft(id).term == term
@@ -164,22 +170,36 @@ extension GroundTruth {
             }
         case .openVotes(let id, let open, let quorum):
             return quorum == raft(id).quorum && open.isDisjoint(raft(id).denials)
-                && (role(id) != .follower
-                    || open.allSatisfy {
-                        node($0).isRunning && log(id).last.isUpToDate(with: log($0).last)
-                    })
+                && (role(id) != .follower || open.allSatisfy { mayVote($0, for: id) })
         case .obstacle(let candidate, let obstacle): return confirms(obstacle, to: candidate)
-        case .wouldWin(let id, _):
-            return role(id) == .follower
-                && committed.allSatisfy {
-                    has(id, Position(index: $0.key, term: $0.value.term))
-                }
+        case .deposed(let id, let term, let successor): return isDeposed(id, term, by: successor)
+        case .winsTrial(let id, let term): return afterCampaign(of: id).leads(id, term)
+        case .failsTrial(let id, _): return !afterCampaign(of: id).leads(id)
         case .notResent: return world.options.rules == .paper && !world.options.resend
-        case .mayChange(let flights):
-            return flights.isEmpty
-                ? all.contains { !node($0).peer.isAtRest }
-                : flights.allSatisfy { world.network.flight($0.number) != nil }
         }
+    }
+
+    /// Holds the election, until the candidate wins, gives up or times out.
+    private func afterCampaign(of id: NodeID) -> GroundTruth {
+        var future = GroundTruth(world)
+        future.apply(.campaign(id))
+        while future.role(id) == .candidate || future.role(id) == .preCandidate {
+            let first = future.events.endIndex
+            guard future.step() else { break }
+            if future.events[first...].contains(where: {
+                $0.node == id && $0.kind.isElectionTimeout
+            }) {
+                break
+            }
+        }
+        return future
+    }
+
+    private func mayVote(_ voter: NodeID, for id: NodeID) -> Bool {
+        guard node(voter).isRunning else { return false }
+        // The voter's log may change before the request arrives.
+        return log(id).last.isUpToDate(with: log(voter).last)
+            || afterCampaign(of: id).raft(voter).vote == id
     }
 
     private func confirms(_ votes: [ElectionClaim.Vote], _ term: Term) -> Bool {
@@ -210,7 +230,8 @@ extension GroundTruth {
         case .down: !isUp(id)
         case .frozen: node(id).isFrozen
         case .notVoter: !raft(id).quorum.voters.contains(id)
-        case .leads(let term): leads(id, term)
+        case .leads(let term): leads(id, term) && !isDeposed(id)
+        case .deposed(let term): leads(id, term) && isDeposed(id)
         case .follows(let term, let left):
             role(id) == .follower && raft(id).term == term && world.timer(of: id)?.left == left
         case .campaigns(let campaign, let obstacles):

@@ -163,7 +163,16 @@ struct GroundTruth {
     }
 
     var all: NodeSet { NodeSet(first: world.nodes.count) }
-    var hasLeader: Bool { all.contains { leads($0) } }
+    var hasLeader: Bool { currentLeader != nil }
+    var currentLeader: NodeID? { all.first { leads($0) && !isDeposed($0) } }
+
+    func isDeposed(_ id: NodeID) -> Bool {
+        leads(id) && leaders.keys.contains { $0 > raft(id).term }
+    }
+
+    func isDeposed(_ id: NodeID, _ term: Term, by successor: ElectionWin) -> Bool {
+        leads(id, term) && successor.term > term && leaders[successor.term] == successor.node
+    }
     func nodes(where isWanted: (NodeID) -> Bool) -> NodeSet { NodeSet(all.filter(isWanted)) }
 
     func isInFlight(

@@ -38,7 +38,7 @@ struct SplitVoteTests {
         press("c", on: &model)
         #expect(newest(model).contains("times out and becomes a candidate in term \(term + 1)"))
         let text = why(model)
-        #expect(text.contains("No candidate can win term \(term), so"))
+        #expect(text.contains("The votes of term \(term) were split, so"))
         #expect(text.contains("timeout: ") || text.contains("expired first: "))
         #expect(text.contains("A candidate that has not won before its election timeout"))
         #expect(!text.contains("without hearing from a leader"))
@@ -112,7 +112,7 @@ struct SplitVoteTests {
         press("W", on: &model)
         guard case .page(let page, _) = model.input.overlay else { return #expect(Bool(false)) }
         let text = page.lines.joined(separator: "\n")
-        #expect(text.contains("could get 2"))
+        #expect(text.contains("could get at most 2"))
         #expect(text.contains("n3 never got the request: m2 was lost"))
         #expect(text.contains("n5 is down"))
     }

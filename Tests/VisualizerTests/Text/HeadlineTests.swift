@@ -16,12 +16,12 @@ struct HeadlineTests {
                 "a node that times out asks the others for their votes"
             ),
             (
-                "timers align\nrun 110ms", "No leader. 5 nodes will time out together.",
-                "each will then ask for votes"
+                "timers align\nrun 110ms", "No leader. 5 nodes are set to time out together.",
+                "can split the vote"
             ),
             (
                 "timers align\ncrash n1\ncrash n4\nrun 110ms",
-                "No leader. n2, n3 and n5 will time out together.", "each will then"
+                "No leader. n2, n3 and n5 are set to time out together.", "can split the vote"
             ),
             (
                 "set prevote=on\nrun until n3.role == precandidate within 1s\nrun 1ms",

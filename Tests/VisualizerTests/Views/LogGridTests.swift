@@ -8,7 +8,8 @@ import Testing
 
 /// Reads the cells of the log grid back from the screen and compares them with the simulation.
 ///
-/// What an entry should look like is worked out here by brute force, without `NodeLog`.
+/// What an entry should look like is worked out here without `NodeLog`. `ViewAgreementTests` checks
+/// the facts that it rests on.
 private struct GridReader {
     enum Seen: Equatable {
         case committed, stored, memory, conflicting, compacted, absent
@@ -42,22 +43,16 @@ private struct GridReader {
 
     /// The term and state of every index of a log, from index 1 on.
     private func truth(of node: NodeStatus) -> [(term: Term, seen: Seen)] {
-        let leader = logs.filter { $0.role == .leader }.max { $0.term < $1.term }
-        var conflict = (node.log.firstIndex..<node.log.lastIndex + 1).first { index in
-            leader?.log.term(at: index).map { $0 != node.log[index].term } ?? false
-        }
-        if let leader, let first = conflict, leader.term < node.term,
-            first <= node.commit || node.log.last.term > leader.term
-        {
-            conflict = nil
-        }
+        let standing = model.world.standing(of: node.id)
+        let conflict = standing?.conflict?.entries.lowerBound
         return (1..<axis.last + 1).map { index in
             if index <= node.log.base.index { return (0, .compacted) }
             if index > node.log.lastIndex { return (0, .absent) }
             let seen: Seen =
                 index >= conflict ?? .max
                 ? .conflicting
-                : index > node.stable ? .memory : index <= node.commit ? .committed : .stored
+                : standing?.unwritten?.contains(index) == true
+                    ? .memory : index <= node.commit ? .committed : .stored
             return (node.log[index].term, seen)
         }
     }
@@ -300,32 +295,14 @@ struct LogGridTests {
         }
     }
 
-    @Test("a stale leader does not make the entries of a later term look like conflicts")
-    func staleLeader() {
-        let model = modelAfter(
-            """
-            cluster nodes=3
-            campaign n1
-            run until applied 1 on all
-            isolate n1
-            propose n1 put x 7
-            campaign n2
-            run until leader == n2
-            run 40ms
-            """ + "\ncrash n2")
-        let logs = NodeTableViewModel(model).logs
-        #expect(model.world.leader == NodeID(1) && logs[2].term(at: 2) != logs[0].term(at: 2))
-        // It is the stale leader whose entry conflicts, with a committed one.
-        #expect(logs.map(\.conflict) == [2, nil, nil] && !logs[0].conflictsWithLeader)
-    }
-
     @Test("a snapshot's bar covers exactly the missing indices, and shows its progress")
     func snapshot() throws {
         var model = modelAfter(ScreenFixture.transfer, size: Size(width: 200, height: 55))
         model.pin(.rows)
         let reader = try #require(GridReader(model))
         let receiver = model.world.nodes[4]
-        let transfer = try #require(reader.table.cluster.transfers[receiver.id])
+        let transfer = try #require(reader.table.cluster.incomingSnapshots[receiver.id])
+        let chunks = try #require(transfer.chunks)
         let y = try #require(reader.table.point(of: receiver.id)?.y)
         let columns = (0..<reader.axis.end).filter {
             reader.buffer[$0, y].style == .messageSnapshot
@@ -337,7 +314,7 @@ struct LogGridTests {
         #expect(indices.last == transfer.position.index)
         #expect(
             reader.buffer.text.contains(
-                "\(receiver.received(of: transfer)) of \(transfer.count) chunks"))
+                "\(chunks.received) of \(chunks.count) chunks"))
         let base = NodeStatus(model.world.nodes[model.target.arrayIndex]).log.base.index
         #expect(reader.buffer.text.contains("1–\(base) compacted"))
         model.perform("set words=tinykv")
@@ -358,22 +335,5 @@ struct LogGridTests {
         let transfer = try #require(model.world.nodes[0].outgoingSnapshots.first)
         #expect(TransferViewModel(transfer, model.world.nodes[0], model.world).received == 0)
         #expect(screen(of: model).text.contains("0 of 4") == isAwaited)
-    }
-
-    @Test("an entry stays doomed after its committed rival is compacted")
-    func compactedRival() {
-        let script =
-            "cluster nodes=5 seed=19 rules=paper gc-limit=2;run until leader;isolate n1;"
-            + "propose n1 put x 0;run until leaders == 2;propose leader put a 1;"
-            + "propose leader put b 2;propose leader put c 3;run 400ms"
-        var model = modelAfter(
-            script.replacing(";", with: "\n"), size: Size(width: 200, height: 50))
-        #expect(model.world.states.dropFirst().allSatisfy { $0.log?.base.index == 3 })
-        #expect(NodeTableViewModel(model.world).conflict(at: NodeID(1)) == 1)
-        press(":entry 1 n1\n", on: &model)
-        let text = screen(of: model).text
-        #expect(text.contains("never will be") && !text.contains("acknowledgments"))
-        let answer = CommitExplainer(model.l10n).whyNotCommitted(1, on: NodeID(1), in: model.world)
-        #expect(answer.lines.joined().contains("or a snapshot will overwrite entry 1"))
     }
 }

@@ -136,14 +136,14 @@ struct MessageInspectorTests {
         for field in used {
             #expect(!MessageFieldFormatter(l10n).name(field, in: message.kind).isEmpty)
             #expect(!MessageFieldFormatter(l10n).value(field, of: message).isEmpty)
-            if !reader.isDown { #expect(!reader.meaning(of: field).isEmpty) }
+            #expect(!reader.meaning(of: field).isEmpty)
         }
-        for entry in message.entries where message.kind == .append && !reader.isDown {
+        for entry in message.entries where message.kind == .append && reader.receiver != nil {
             #expect(!reader.meaning(of: entry).isEmpty)
         }
     }
 
-    @Test("the page reports a conflict exactly when the receiver deletes entries")
+    @Test("the page shows an entry from another term exactly when the receiver deletes entries")
     func entries() throws {
         var model = StoreViewTests.model(ScreenFixture.overwritten, nodes: 5)
         var checked = 0
@@ -168,12 +168,15 @@ struct MessageInspectorTests {
             }
             let reader = MessageInterpreter(
                 message: flight.message, world: world, l10n: model.l10n)
-            let says = flight.message.entries.map(reader.meaning)
+            let showsOtherTerm = flight.message.entries.contains { entry in
+                let text = reader.meaning(of: entry)
+                return text.contains("is from term") && !text.hasSuffix("term \(entry.term).")
+            }
             let refused = facts.contains {
                 if case .follower(.appendRejected) = $0 { true } else { false }
             }
             guard !refused else { continue }
-            #expect(cut == says.contains { $0.contains("conflict") })
+            #expect(cut == showsOtherTerm)
             #expect(node.peer.raft.log.entries.lastIndex >= flight.message.entries.count)
             checked += 1
         }

@@ -7,24 +7,6 @@ import Testing
 
 @Suite("Snapshots in flight")
 struct SnapshotInFlightTests {
-    @Test("the predicted effect of a snapshot on the log is what happens")
-    func outcomes() throws {
-        var model = NetworkViewTests.model(ScreenFixture.transfer)
-        let row = try #require(SnapshotRow.all(in: model.world).first)
-        let outcome = try #require(row.outcome)
-        guard case .replacesLog(let dropped, let commit, let index) = outcome else {
-            Issue.record("\(outcome)")
-            return
-        }
-        let before = try #require(model.world.node(NodeID(5))).peer.raft.log
-        #expect(commit == before.committed)
-        #expect(dropped == nil || dropped?.upperBound == before.entries.lastIndex)
-        model.perform("run until n5.commit > \(commit)")
-        let after = try #require(model.world.node(NodeID(5))).peer.raft.log
-        #expect(after.committed == index)
-        #expect(after.entries.base.index == index)
-    }
-
     @Test("every chunk has one state, and a chunk that will be lost still counts as in flight")
     func chunkCounts() throws {
         var model = StoreViewTests.model(StoreViewTests.sending)

@@ -6,11 +6,7 @@ extension WhyAnswerTests {
             lines(
                 "cluster nodes=3 seed=2; run until leader; run 100ms; propose n2 put x 1; run 4ms"),
             ask: "why not n1",
-            says: [
-                "With the current logs and votes",
-                "AppendEntries) could still change a log or a vote",
-            ],
-            neverSays: ["So it would win"]),
+            says: ["that attempt fails"], neverSays: ["would win"]),
         AskedQuestion(
             "a frozen leader sends no heartbeats",
             lines("cluster nodes=3 seed=2; run until leader; run 100ms; freeze leader; run 60ms"),
@@ -36,34 +32,35 @@ extension WhyAnswerTests {
                     "run until applied 1 on all within 200ms; cut n1 -> n3; propose n1 put x 1; "
                         + "run until n2.last == 2 within 50ms; crash n1; campaign n2; "
                         + "run until leader == n2 within 50ms"), ask: "entry 2",
-            says: ["It can only be committed together with a later entry from term 2"],
+            says: ["only together with a later entry from term 2"],
             neverSays: ["will be committed"]),
         AskedQuestion(
-            "the next append may be rejected: only one that brings the rival replaces an entry",
+            "a conflict with the leader promises no deletion",
             calm("nodes=3") + led
                 + lines(
                     "run until applied 1 on all within 200ms; isolate n1; propose n1 put x 1; "
                         + "campaign n2; run until leader == n2 within 50ms; run 5ms"),
             ask: "node n1", "entry 2",
-            says: ["an AppendEntries or a snapshot will overwrite this one"],
-            neverSays: ["next AppendEntries"]),
+            says: ["The leader has entry 2 from term 2 at this index"], neverSays: ["will"]),
         AskedQuestion(
-            "an empty disk ends the promise of a commit",
-            lines(
-                "cluster nodes=3 seed=2; run until leader; run 100ms; isolate n3; "
-                    + "propose n2 put x 1; run 100ms; crash n1; wipe n1; restart n1; crash n2"),
-            ask: "entry 2",
-            says: [
-                "a disk wipe erased the entry from n1, and so few voters still have it",
-                "lost it in a disk wipe at step",
-            ], neverSays: ["Every later leader"]),
-        AskedQuestion(
-            "but not where enough others have the entry",
+            "a wiped disk ends the promise of a commit, even if enough nodes have the entry",
             lines(
                 "cluster nodes=3 seed=2; run until leader; run 100ms; "
                     + "propose n2 put x 1; run 100ms; crash n1; wipe n1; restart n1; run 500ms"),
             ask: "entry 2",
-            says: ["Every later leader", "n1 received it", "lost it in a disk wipe"]),
+            says: ["n1 received it", "lost it in a disk wipe"], neverSays: ["later leader"]),
+        AskedQuestion(
+            "an injected bug voids 'cannot win', even after its repair",
+            lines(
+                "cluster nodes=3 seed=1; break double-vote; mend double-vote; isolate n1; "
+                    + "campaign n1; run 20ms; heal"),
+            ask: "nodes", says: ["1 vote, needs 1 more"], neverSays: ["cannot win"]),
+        AskedQuestion(
+            "a ballot that returns to the grid knows what has become of its request",
+            lines(
+                "cluster nodes=5 seed=1; freeze n3; isolate n5; campaign n1; run 60ms; "
+                    + "cut n1 -> n3; campaign n5; run 10ms"),
+            ask: "nodes", says: ["won with 3 votes"], neverSays: ["in flight from n1 to n3"]),
         AskedQuestion(
             "with PreVote, a timer that runs out starts no new term yet",
             lines(

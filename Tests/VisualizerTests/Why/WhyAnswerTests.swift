@@ -116,7 +116,7 @@ struct WhyAnswerTests {
                 + "run until applied 1 on all within 200ms\npropose n1 put a 1\n"
                 + "run until applied 2 on all within 200ms\ncampaign n2\n"
                 + "run until leader == n2 within 50ms\ntransfer n2 n3",
-            ask: "history 4", says: ["n3 has acknowledged 0 of 3 entries"],
+            ask: "history 4", says: ["n3, which has acknowledged 0 of 3 entries"],
             neverSays: ["has 0 of 3"]),
     ]
 

@@ -80,7 +80,7 @@ struct WhyCauseTests {
         let last = model.world.nodes[0].peer.raft.log.entries.last
         #expect(model.world.nodes.allSatisfy { $0.peer.raft.log.entries.matches(last) })
         let page = CommitExplainer(model.l10n).whyNotCommitted(last.index, in: model.world).lines
-        #expect(page.contains { $0.contains("is on 1 of 3 voters") })
+        #expect(page.contains { $0.contains("is stored on 1 of 3 voters") })
         #expect(page.count { $0.contains("is still writing the entry") } == 2)
     }
 
@@ -94,7 +94,7 @@ struct WhyCauseTests {
         let world = model.world
         try #require(world.nodes.allSatisfy { NodeStatus($0).log.base.index > 1 })
         #expect(world.nodes.allSatisfy { NodeStatus($0).snapshot == .zero })
-        #expect(CommitExplainer(model.l10n).noEntry(1, in: world).contains("then compacted"))
+        #expect(CommitExplainer(model.l10n).noEntry(1, in: world) == "no log has entry 1")
         let leader = try #require(world.leader)
         let other = try #require(world.nodes.first { $0.id != leader })
         let entry = Entry(index: 1, term: 1)

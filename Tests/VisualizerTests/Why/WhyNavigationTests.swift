@@ -103,7 +103,7 @@ struct WhyNavigationTests {
         ask("why commit 2", &split)
         #expect(
             page(split).contains(
-                "Entry 2 from term 1 (put x 1) is on 1 of 5 voters (\(leader)), and 3 are needed."))
+                "Entry 2 from term 1 (put x 1) is stored on 1 of 5 voters (\(leader)), and 3 are"))
         #expect(page(split).contains("the link from \(leader) is cut"))
         split.handle(.escape)
         ask("why commit 9", &split)
@@ -133,7 +133,7 @@ struct WhyNavigationTests {
             run 60ms
             """)
         ask("why commit 1", &model)
-        #expect(page(model).contains("counting replicas cannot commit it"))
+        #expect(page(model).contains("cannot commit it by counting replicas"))
         #expect(page(model).contains("§5.4.2"))
     }
 

@@ -26,14 +26,18 @@ struct WhyPredictionTests {
         #expect(after.world.leader == NodeID(2))
     }
 
-    @Test("with PreVote, the answer warns that a heartbeat may arrive first")
+    @Test("with PreVote, a win is promised only if no heartbeat ends the pre-vote")
     func preVote() {
-        let text = "\(Self.led)run 300ms"
-        #expect(!victory(of: 2, in: modelAfter(text, nodes: 3)).contains("unless a heartbeat"))
-        let model = modelAfter("set prevote=on\n" + text, nodes: 3)
-        #expect(
-            victory(of: 2, in: model).contains(
-                "unless a heartbeat from n1 arrives during its pre-vote"))
+        var outcomes: Set<Bool> = []
+        for wait in stride(from: 300, to: 350, by: 5) {
+            var model = modelAfter("cluster nodes=3 prevote=on\n\(Self.led)run \(wait)ms")
+            let isPromised = victory(of: 2, in: model).contains("would win")
+            model.perform("campaign n2")
+            model.perform("run 60ms")
+            #expect(isPromised == (model.world.leader == NodeID(2)), "after \(wait)ms")
+            outcomes.insert(isPromised)
+        }
+        #expect(outcomes == [true, false])
     }
 
     @Test("an entry that waits for a snapshot is not reported as stuck")

@@ -69,7 +69,7 @@ struct WhyProtocolTests {
         #expect(lost.position.term == 1 && lost.rival?.term == 2)
         #expect(lost.committed == nil && lost.learned.isEmpty && lost.applied.isEmpty)
         let page = ask("entry 2 n1", &model)
-        #expect(page.contains("This entry is not committed") && !page.contains("Committed by"))
+        #expect(page.contains("never will be") && !page.contains("Committed by"))
         #expect(!page.contains("applied it"))
         // A majority has more up-to-date logs, so n1 cannot win an election.
         #expect(lost.electableHolders.isEmpty && !page.contains("wins an election first"))
@@ -104,7 +104,7 @@ struct WhyProtocolTests {
     func nextTerm() {
         var model = modelAfter("campaign n1\nrun until leader == n1\nrun 50ms")
         let page = ask("why not n2", &model)
-        #expect(page.contains("could get 5") && !page.contains("has voted for"))
+        #expect(page.contains("could get at most 5") && !page.contains("has voted for"))
     }
 
     @Test("with checkquorum, a node that hears from the leader does not vote")
@@ -112,7 +112,7 @@ struct WhyProtocolTests {
         var model = modelAfter(
             "set checkquorum=on\ncampaign n1\nrun until leader == n1\nrun 50ms")
         let page = ask("why not n2", &model)
-        #expect(page.contains("could get 1"))
+        #expect(page.contains("could get at most 1"))
         #expect(page.contains("n3 has heard from leader n1, whose lease"))
     }
 
@@ -227,6 +227,6 @@ struct WhyProtocolTests {
         #expect(totals("isolate n1\ncrash n2").contains("n3 reaches 3 of 5 voters"))
         #expect(
             totals("partition n1 n2 | n3 n4 | n5").contains(
-                "n1 reaches 2 of 5 voters (quorum 3); no node can lead"))
+                "n1 reaches 2 of 5 voters (quorum 3); no node reaches a quorum"))
     }
 }

@@ -74,7 +74,7 @@ struct WhySelectionTests {
         press("\n", on: &model)
         var text = page(model)
         #expect(text.hasPrefix("Node \(old)\nRole: stale leader\nPersistent state: currentTerm 1,"))
-        #expect(text.contains("entry 2: in conflict with \(leader)'s log; an AppendEntries or"))
+        #expect(text.contains("entry 2: in conflict with \(leader)'s log"))
         #expect(text.contains("isolated from ") && text.contains("figure-8: "))
         press("⎋", on: &model)
         model.selectedNode = leader

@@ -88,6 +88,12 @@ package struct Ballot: Hashable, Sendable {
         var decision: Int?
         /// Whether the voter has handled this request, and has not sent its reply yet.
         var owesReply = false
+
+        /// Whether this is a request that may have reached the voter, and has no reply yet.
+        var awaitsReply: Bool {
+            let mayHaveArrived = fate == .delivered || fate == .unknown
+            return !isReply && mayHaveArrived && (decision == nil || owesReply)
+        }
     }
 
     package internal(set) var answer: Answer?
@@ -137,50 +143,5 @@ package struct Ballot: Hashable, Sendable {
         if case .no = answer, new != .yes { return false }
         (answer, decision) = (new, event)
         return true
-    }
-}
-
-extension Simulation {
-    /// The voters whose votes a running campaign has or may still get. Only what has already
-    /// happened rules out a vote, and a loss does not if the request can be resent.
-    package func openVoters(in campaign: Campaign) -> NodeSet {
-        let mayResend = isObserved || options.resend
-        let open = campaign.quorum.voters.filter { voter in
-            let ballot = campaign[voter]
-            switch (ballot.answer, ballot.stage) {
-            case (.no(nil), .reply(.delivered)), (.no(_?), .reply): return false
-            case (.yes, .reply(.lost)): return mayResend || ballot.isPending
-            case (.yes, _), (_, .unasked): return true
-            default: return mayResend || ballot.hasOpenRequest
-            }
-        }
-        return campaign.votes.granted.union(NodeSet(open))
-    }
-
-    /// Whether a running campaign is certain to fail. A pre-vote never is, because a pre-candidate
-    /// also counts the replies to its earlier rounds.
-    package func cannotWin(_ campaign: Campaign) -> Bool {
-        campaign.outcome == .running && campaign.isComplete && !campaign.isPreVote
-            && !campaign.quorum.isReached(by: openVoters(in: campaign))
-    }
-
-    /// Whether every campaign for a term has failed or must fail, and too few votes are left for
-    /// another one.
-    package func nobodyCanWin(_ term: Term) -> Bool {
-        let rivals = campaigns.all.filter { $0.term == term && !$0.isPreVote }
-        guard !hasHadLeader(term), !rivals.isEmpty,
-            rivals.allSatisfy({ $0.outcome == .ended && $0.isComplete || cannotWin($0) })
-        else { return false }
-        let everyone = NodeSet(first: nodes.count)
-        // A crash can undo a vote until a message has been sent on the strength of it.
-        let free = everyone.filter { voter in
-            !rivals.contains { rival in
-                voter == rival.candidate
-                    ? rival.ballots.contains { !$0.messages.isEmpty }
-                    : rival[voter].reply?.isGranted == true
-            }
-        }
-        // During a membership change, each node may have another quorum.
-        return !everyone.contains { quorum(of: $0).isReached(by: NodeSet(free)) }
     }
 }

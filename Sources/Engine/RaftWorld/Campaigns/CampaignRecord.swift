@@ -3,65 +3,73 @@ import RaftCore
 /// The campaigns since a leader was last established. The ballot grid, the headlines and `why not`
 /// all read this record. It never affects the simulation or its digest.
 package struct CampaignRecord: Sendable {
-    /// In the order in which they started.
-    package private(set) var all: [Campaign] = []
+    /// In the order in which they started. Functions that take or return an index refer to this.
+    private var kept: [Campaign] = []
     /// How many older campaigns were dropped to limit the record's size.
     package private(set) var dropped = 0
-    /// The established leader's campaign. It returns to `all` if a rival for its term appears.
-    private var established: Campaign?
+    /// The ID of the established leader's campaign. It is not in `all`, but its ballots are kept up
+    /// to date, because it returns there if a rival for its term appears.
+    private var established: Int?
+    /// Whether an event can change a ballot. Most of the time, none can.
+    private(set) var isListening = false
     /// The nodes that have replied to the leader of a term since a campaign last ended.
     private var followers: (term: Term, nodes: NodeSet) = (0, [])
 
     /// How many campaigns are kept, in addition to one for each node.
     private static let limit = 16
 
+    /// The campaigns to show, in the order in which they started.
+    package var all: [Campaign] { established == nil ? kept : kept.filter { $0.id != established } }
+
+    /// Whether `all` is empty.
+    var isEmpty: Bool { kept.count == (established == nil ? 0 : 1) }
+
     /// A node's running campaign, or else its last one.
-    package func latest(of node: NodeID) -> Campaign? {
-        all.last { $0.candidate == node } ?? (established?.candidate == node ? established : nil)
-    }
+    package func latest(of node: NodeID) -> Campaign? { kept.last { $0.candidate == node } }
 
     /// The campaign that a vote request or a reply belongs to; nil if it has left the record.
     package func campaign(of flight: Flight) -> Campaign? {
         let (from, to, number) = (flight.message.from, flight.message.to, flight.number)
         let (candidate, voter) = flight.message.kind.isResponse ? (to, from) : (from, to)
-        return find(candidate, voter) { $1.number == number }.map { all[$0.index] }
+        let campaign = find(candidate, voter) { $1.number == number }.map { kept[$0.index] }
+        return campaign?.id == established ? nil : campaign
     }
 
     // MARK: Campaigns
 
     mutating func begin(_ campaign: Campaign) {
         end(at: campaign.candidate)
-        while case let own = all.indices.filter({ all[$0].candidate == campaign.candidate }),
+        while case let own = kept.indices.filter({ kept[$0].candidate == campaign.candidate }),
             let (earlier, later) = zip(own, own.dropFirst()).first(where: {
-                all[$1].repeats(all[$0])
+                kept[$1].repeats(kept[$0])
             })
         {
-            all[later].rounds += all[earlier].rounds
-            all.remove(at: earlier)
+            kept[later].rounds += kept[earlier].rounds
+            kept.remove(at: earlier)
         }
-        if let winner = established, winner.competes(with: campaign) {
-            all.insert(winner, at: 0)
+        if kept.contains(where: { $0.id == established && $0.competes(with: campaign) }) {
             established = nil
         }
         if all.count >= Self.limit + campaign.ballots.count,
-            let oldest = all.firstIndex(where: { $0.outcome != .running })
+            let oldest = kept.firstIndex(where: { $0.outcome != .running && $0.id != established })
         {
-            dropped += all.remove(at: oldest).rounds
+            dropped += kept.remove(at: oldest).rounds
         }
-        all.append(campaign)
+        kept.append(campaign)
+        isListening = true
     }
 
     mutating func end(at node: NodeID, as outcome: Campaign.Outcome = .ended) {
         guard let index = running(at: node) else { return }
-        (all[index].outcome, followers) = (outcome, (0, []))
+        (kept[index].outcome, followers) = (outcome, (0, []))
     }
 
     /// Records that a node leads a term, even if wrong code had already given up that campaign.
     mutating func win(_ term: Term, at node: NodeID) {
         end(at: node)
         guard let index = index(of: node, term, isPreVote: false) else { return }
-        all[index].outcome = .won
-        follow(node, in: term, by: [], all[index].quorum)
+        kept[index].outcome = .won
+        follow(node, in: term, by: [], kept[index].quorum)
     }
 
     /// Records replies to a leader. Once a majority has replied, the finished campaigns leave.
@@ -72,37 +80,45 @@ package struct CampaignRecord: Sendable {
         guard quorum.isReached(by: followers.nodes) else { return }
         followers = (0, [])
         let isContested = all.contains { $0.term > term && $0.outcome != .ended }
-        let hasRival = all.contains {
+        let hasRival = kept.contains {
             $0.term == term && !$0.isPreVote && $0.candidate != leader && $0.outcome != .ended
         }
-        if !hasRival, let own = index(of: leader, term, isPreVote: false) { established = all[own] }
-        all.removeAll {
-            $0.outcome != .running && !($0.term > term ? isContested : $0.term == term && hasRival)
+        if !hasRival, let own = index(of: leader, term, isPreVote: false) {
+            let winner = kept[own].id
+            kept.removeAll { [established] in $0.id == established && $0.id != winner }
+            established = winner
+        }
+        kept.removeAll { [established] campaign in
+            let stillMatters =
+                campaign.term > term ? isContested : campaign.term == term && hasRival
+            return campaign.outcome != .running && campaign.id != established && !stillMatters
         }
         if !isContested { dropped = 0 }
+        stopListeningIfSettled()
     }
 
     func running(at node: NodeID) -> Int? {
-        all.lastIndex { $0.candidate == node && $0.outcome == .running }
+        kept.lastIndex { $0.candidate == node && $0.outcome == .running }
     }
 
     func index(of candidate: NodeID, _ term: Term, isPreVote: Bool) -> Int? {
-        all.lastIndex { $0.candidate == candidate && $0.term == term && $0.isPreVote == isPreVote }
+        kept.lastIndex { $0.candidate == candidate && $0.term == term && $0.isPreVote == isPreVote }
     }
 
     subscript(index: Int) -> Campaign {
-        get { all[index] }
-        _modify { yield &all[index] }
+        get { kept[index] }
+        _modify { yield &kept[index] }
     }
 
     /// A voter's ballot in a campaign. The voter may have been added since the campaign began.
     subscript(index: Int, voter: NodeID) -> Ballot {
-        get { all[index][voter] }
+        get { kept[index][voter] }
         _modify {
-            while all[index].ballots.count <= voter.arrayIndex {
-                all[index].ballots.append(Ballot())
+            isListening = true
+            while kept[index].ballots.count <= voter.arrayIndex {
+                kept[index].ballots.append(Ballot())
             }
-            yield &all[index].ballots[voter.arrayIndex]
+            yield &kept[index].ballots[voter.arrayIndex]
         }
     }
 
@@ -113,9 +129,9 @@ package struct CampaignRecord: Sendable {
         _ candidate: NodeID, _ voter: NodeID, where matches: (Campaign, Ballot.Transmission) -> Bool
     ) -> (index: Int, offset: Int)? {
         var (found, latest): ((Int, Int)?, Int) = (nil, -1)
-        for index in all.indices where all[index].candidate == candidate {
-            for (offset, message) in all[index][voter].messages.enumerated()
-            where message.event > latest && matches(all[index], message) {
+        for index in kept.indices where kept[index].candidate == candidate {
+            for (offset, message) in kept[index][voter].messages.enumerated()
+            where message.event > latest && matches(kept[index], message) {
                 (found, latest) = ((index, offset), message.event)
             }
         }
@@ -148,19 +164,24 @@ package struct CampaignRecord: Sendable {
             .cluster(.destroyed):
             stop(node, in: event)
         case .fact(let fact): note(fact, at: node, number: event, cause: cause)
-        default: break
+        default: return
         }
+        stopListeningIfSettled()
+    }
+
+    private mutating func stopListeningIfSettled() {
+        isListening = !isEmpty || kept.contains { $0.ballots.contains { $0.isPending } }
     }
 
     private mutating func update(
         _ number: Int, from: NodeID, to: NodeID? = nil,
         _ change: (inout [Ballot.Transmission], Int) -> Void
     ) {
-        for index in all.indices {
-            let (isRequest, count) = (all[index].candidate == from, all[index].ballots.count)
-            guard isRequest || to == nil || to == all[index].candidate else { continue }
+        for index in kept.indices {
+            let (isRequest, count) = (kept[index].candidate == from, kept[index].ballots.count)
+            guard isRequest || to == nil || to == kept[index].candidate else { continue }
             for voter in isRequest ? to.map({ [$0] }) ?? NodeSet(first: count) : [from] {
-                let offset = all[index][voter].messages.firstIndex { $0.number == number }
+                let offset = kept[index][voter].messages.firstIndex { $0.number == number }
                 if let offset { return change(&self[index, voter].messages, offset) }
             }
         }
@@ -213,7 +234,7 @@ package struct CampaignRecord: Sendable {
     /// A node that stops loses its campaign, its queued requests and its unsent replies.
     private mutating func stop(_ node: NodeID, in event: Int) {
         end(at: node)
-        for index in all.indices where all[index].isComplete {
+        for index in kept.indices where kept[index].isComplete {
             var ballot = self[index, node]
             for (offset, request) in ballot.messages.enumerated()
             where !request.isReply && request.fate == .delivered

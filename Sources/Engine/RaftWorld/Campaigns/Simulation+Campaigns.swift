@@ -121,47 +121,62 @@ extension Simulation {
         }
     }
 
+    /// Adds an observed reply to the ballot of the request that it answers.
     private mutating func noteObservedReply(
         _ reply: Message, _ fields: MessageFields, _ sent: Ballot.Transmission
     ) {
-        let (voter, isPreVote) = (reply.from, reply.kind.isAboutPreVotes)
+        let voter = reply.from
+        let isPreVote = reply.kind.isAboutPreVotes
         // Without the request's term, only a granted vote says which term it is for.
-        let term = fields.requestTerm ?? (sent.isGranted == true && !isPreVote ? fields.term : nil)
-        func openRequest(inTerm matches: (Term) -> Bool) -> (index: Int, offset: Int)? {
-            campaigns.find(reply.to, voter) {
-                $0.isPreVote == isPreVote && matches($0.term) && !$1.isReply
-                    && ($1.fate == .delivered || $1.fate == .unknown)
-                    && ($1.decision == nil || $1.owesReply)
-            }
-        }
-        var request = openRequest {
-            $0 == term ?? $0 && (isPreVote || $0 <= term ?? fields.term ?? .max)
-        }
-        // Some code fills in a reply's term before it adopts the term of the request.
-        if request == nil, source.isAttached, fields.requestTerm == nil {
-            request = openRequest { $0 > reply.term && $0 <= state(of: voter).term ?? 0 }
-        }
-        guard
-            let index = request?.index
-                ?? campaigns.index(of: reply.to, term ?? reply.term, isPreVote: isPreVote)
-        else { return }
+        let isGrantedVote = sent.isGranted == true && !isPreVote
+        let askedTerm = fields.requestTerm ?? (isGrantedVote ? fields.term : nil)
+        let request = request(answeredBy: reply, fields, askedTerm: askedTerm)
+        // Log output may omit the request.
+        let campaignOfTerm = campaigns.index(
+            of: reply.to, askedTerm ?? reply.term, isPreVote: isPreVote)
+        guard let index = request?.index ?? campaignOfTerm else { return }
         var ballot = campaigns[index, voter]
         if let offset = request?.offset {
             ballot.messages[offset].decision = ballot.messages[offset].decision ?? eventCount
             ballot.messages[offset].owesReply = false
         }
         // The reply outranks a vote that only the node's state shows.
-        if ballot.answer == .yes, sent.isGranted != true, ballot.reply == nil {
+        let isVoteOnlyInState = ballot.answer == .yes && ballot.reply == nil
+        if isVoteOnlyInState, sent.isGranted != true {
             ballot.answer = nil
         }
         // Attached code has its reasons from `AttachedFacts`.
         let reason = source == .log ? loggedReason(of: reply, against: campaigns[index]) : nil
         let answer: Ballot.Answer = sent.isGranted.map { $0 ? .yes : .no(reason) } ?? .unknown
-        if ballot.decide(answer, in: eventCount), answer == .no(.logBehind) {
+        let isNewAnswer = ballot.decide(answer, in: eventCount)
+        if isNewAnswer, answer == .no(.logBehind) {
             ballot.voterLast = state(of: voter).last
         }
         ballot.messages.append(sent)
         campaigns[index, voter] = ballot
+    }
+
+    /// The latest unanswered request that an observed reply can belong to.
+    /// - Parameter askedTerm: the term of that request, if the reply reveals it.
+    private func request(answeredBy reply: Message, _ fields: MessageFields, askedTerm: Term?)
+        -> (index: Int, offset: Int)?
+    {
+        let isPreVote = reply.kind.isAboutPreVotes
+        func unansweredRequest(inTerm matches: (Term) -> Bool) -> (index: Int, offset: Int)? {
+            campaigns.find(reply.to, reply.from) { campaign, message in
+                campaign.isPreVote == isPreVote && matches(campaign.term) && message.awaitsReply
+            }
+        }
+        let request = unansweredRequest { term in
+            if let askedTerm { return term == askedTerm }
+            // A voter adopts the term of a request before it replies, except in a pre-vote.
+            return isPreVote || term <= fields.term ?? .max
+        }
+        // Some code fills in a reply's term before it adopts the term of the request.
+        let mayHaveOldTerm = source.isAttached && fields.requestTerm == nil
+        guard request == nil, mayHaveOldTerm else { return request }
+        let adoptedTerm = state(of: reply.from).term ?? 0
+        return unansweredRequest { $0 > reply.term && $0 <= adoptedTerm }
     }
 
     private func loggedReason(of reply: Message, against campaign: Campaign) -> Ballot.Reason? {

@@ -15,7 +15,7 @@ extension Simulation {
                     step: steps, time: now, node: node, kind: kind, number: eventCount,
                     cause: cause ?? self.cause))
         }
-        if !campaigns.all.isEmpty {
+        if campaigns.isListening {
             campaigns.note(kind, at: node, number: eventCount, cause: cause ?? self.cause)
         }
         if kind.isTrigger { self.cause = eventCount }

@@ -7,6 +7,11 @@ struct LeadersByTerm: Sendable {
     /// For each node, a digest of the terms that it has led.
     private(set) var digests = [UInt64](repeating: 0, count: Int(NodeID.max.rawValue))
 
+    /// The highest term that has had a leader.
+    var latest: ElectionWin? {
+        leaderships.last.map { ElectionWin(node: $0.leader, term: $0.term) }
+    }
+
     /// The leader of a term; nil if it has had none so far.
     func leader(of term: Term) -> NodeID? {
         var offset = leaderships.count

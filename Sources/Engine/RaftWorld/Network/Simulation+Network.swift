@@ -65,7 +65,7 @@ extension Simulation {
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,
             because: message.cause, into: &trace)
         let event = eventCount
-        if !campaigns.all.isEmpty, message.kind.isAboutVotes { noteBallot(message, number: number) }
+        if recordsCampaigns, message.kind.isAboutVotes { noteBallot(message, number: number) }
         noteSent(message, into: &trace)
         return (number, event)
     }
@@ -208,7 +208,7 @@ extension Simulation {
         if let stamp = flight.stamp, filterByEpoch(message, stamp, to: server, into: &trace) {
             return nil
         }
-        if !campaigns.all.isEmpty { noteFollower(message) }
+        if !campaigns.isEmpty { noteFollower(message) }
         checker.delivered(message, sentAt: flight.sentAt, now: now)
         let before = PreVoteGuardedState(nodes[server].peer.raft)
         let refusal: Refusal?

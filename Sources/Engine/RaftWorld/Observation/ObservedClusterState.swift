@@ -23,8 +23,9 @@ struct ObservedClusterState: Sendable {
     var commands: [Position: [UInt8]] = [:]
     var violations: [ObservedMisstep] = []
     var stoppingFinding: ObservedMisstep?
-    /// The node that has reported the highest commitIndex so far, as it was then.
-    var furthestCommit: NodeStatus?
+    var commits = ReportedCommits()
+    /// The highest term that a node has reported to lead.
+    var latestWin: ElectionWin?
     /// The indexes of each attached node that leads.
     var indexes: [[FollowerIndexes]]
     /// The messages that arrived or were lost in the last step of an attached cluster.

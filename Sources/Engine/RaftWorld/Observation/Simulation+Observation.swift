@@ -115,8 +115,9 @@ extension Simulation {
         let new = NodeStatus(id, saying: state, log: log, in: setup.configuration)
         nodes[server].observedStatus = Shared(wrappedValue: new)
         if new.role != .leader || new.term != old.term { observation?.indexes[server] = [] }
-        if new.commit > observation?.furthestCommit?.commit ?? 0 {
-            observation?.furthestCommit = new
+        observation?.commits.extend(with: new, after: old)
+        if new.role == .leader, new.term > observation?.latestWin?.term ?? 0 {
+            observation?.latestWin = ElectionWin(node: id, term: new.term)
         }
         for news in ObservedChange(from: old, to: new, logs: logs).news {
             record(.observed(news), at: id, into: &trace)

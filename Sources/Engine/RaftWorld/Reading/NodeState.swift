@@ -52,7 +52,6 @@ package struct NodeState: Sendable {
     package func term(at index: LogIndex) -> Term? {
         log?.term(at: index) ?? (last?.index == index ? last?.term : nil)
     }
-
 }
 
 /// The replies that a candidate or pre-candidate has received. Its own vote is among `granted`.
@@ -102,12 +101,6 @@ extension Simulation {
     /// - Precondition: The node exists.
     package func state(of id: NodeID) -> NodeState { NodeState(nodes[id.arrayIndex]) }
 
-    /// The quorum as this node sees it.
-    package func quorum(of id: NodeID) -> Quorum { nodes[id.arrayIndex].peer.raft.quorum }
-
-    /// The newest configuration that any node has.
-    package var newestConfiguration: Configuration { nodes[bestInformed].peer.raft.configuration }
-
     /// The replies in a node's current or victorious election; nil if they are unknown.
     package func votes(for id: NodeID) -> ReceivedVotes? {
         campaigns.latest(of: id).flatMap { $0.isComplete ? $0.votes : nil }
@@ -125,14 +118,6 @@ extension Simulation {
             indexes.awaitsSnapshot = progress.state == .snapshot
             return indexes
         }
-    }
-
-    /// The voters whose matchIndex at a leader has reached an entry of its log; nil if unknown.
-    package func acknowledgers(of index: LogIndex, at leader: NodeID) -> NodeSet? {
-        guard observation?.indexes[leader.arrayIndex].isEmpty != true else { return nil }
-        let voters = quorum(of: leader).voters
-        return NodeSet(voters.filter { indexes(of: $0, at: leader)?.match ?? 0 >= index })
-            .union(isObserved ? [leader] : [])
     }
 
     /// The fields that some node of an observed cluster reports at some step of this branch.

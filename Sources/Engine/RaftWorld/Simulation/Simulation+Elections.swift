@@ -52,7 +52,7 @@ extension Simulation {
             }
             openElections[offset].isReported = true
             lostTerm = election.term
-            let tally = VoteTally(
+            var tally = VoteTally(
                 election.votes.map { candidate, from in
                     let cast = from.union(votersOf(candidate, in: election.term))
                     // If a majority has voted for a loser, some of the votes will never count.
@@ -61,6 +61,7 @@ extension Simulation {
                         quorum(of: candidate).isReached(by: cast) ? from.count : cast.count
                     )
                 })
+            tally.isFinal = isSafetyGuaranteed
             record(.termLost(election.term, tally), at: .none, into: &trace)
         }
         for offset in openElections.indices.reversed() {
@@ -239,14 +240,17 @@ extension Simulation {
 /// How many votes each candidate of a term got: a trivial value, so that events stay small.
 public struct VoteTally: Hashable, Sendable {
     /// How many candidates there were. Only the first eight are stored.
-    public private(set) var count = 0
+    public var count: Int { Int(candidateCount) }
     private var nodes = SIMD8<UInt8>()
     private var votes = SIMD8<UInt8>()
+    private let candidateCount: Int32
+    /// Whether the tally proves that nobody can win the term. A faulty node may vote again.
+    package internal(set) var isFinal = true
 
     /// Sorts the candidates by votes, most first; ties go to the lowest node number.
     public init(_ results: [(candidate: NodeID, votes: Int)]) {
         let sorted = results.sorted { ($1.votes, $0.candidate) < ($0.votes, $1.candidate) }
-        count = sorted.count
+        candidateCount = Int32(sorted.count)
         for (offset, result) in sorted.prefix(nodes.scalarCount).enumerated() {
             nodes[offset] = result.candidate.rawValue
             votes[offset] = UInt8(result.votes)

@@ -345,6 +345,7 @@ extension Simulation {
             guard node(id) != nil else { return .noSuchNode }
             if isInjected {
                 nodes[id.arrayIndex].bugs.insert(bug)
+                hasHadBugOrWipe = true
             } else {
                 nodes[id.arrayIndex].bugs.remove(bug)
             }

@@ -103,6 +103,7 @@ extension Simulation {
                     configuration: founders.members.contains(id) ? founders : Configuration())))
         record(.cluster(.wiped), at: id, into: &trace)
         checker.wiped(server, in: nodes)
+        hasHadBugOrWipe = true
         namedNodes.insert(id)
         return nil
     }

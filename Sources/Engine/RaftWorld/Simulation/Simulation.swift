@@ -132,6 +132,8 @@ public struct Simulation: Sendable {
     /// The nodes that a membership change, leadership transfer, read or wipe has named. Entries,
     /// messages and the checker remember their numbers, so a search cannot rename them.
     var namedNodes = NodeSet()
+    /// Whether a bug was ever injected or a disk wiped. Raft's proofs assume that neither happens.
+    var hasHadBugOrWipe = false
 
     public init(_ setup: ClusterSetup, recordsEvents: Bool = true) {
         precondition((1...63).contains(setup.nodeCount), "a cluster has 1…63 nodes")

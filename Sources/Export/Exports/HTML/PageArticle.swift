@@ -14,8 +14,8 @@ struct PageArticle {
     private let l10n: Localizer
     private var text = SVGWriter()
     private var lastTable = ""
-    /// The heading for the next sentence. A mark that no sentence follows gets no heading.
-    private var heading: String?
+    /// The marks since the last sentence. A mark after the final sentence gets no heading.
+    private var headings: [String] = []
     /// Whether the article has any narration besides marks.
     private(set) var hasNarration = false
     /// The branches that the next sentences compare, and the same as JSON for the picture.
@@ -24,7 +24,7 @@ struct PageArticle {
 
     init(l10n: Localizer) { self.l10n = l10n }
 
-    mutating func add(heading: String) { self.heading = heading }
+    mutating func add(heading: String) { headings.append(heading) }
 
     mutating func add(sentence: String, stop: Int, _ world: Simulation) {
         addMoment(stop, world) { $0.element("p", words: sentence) }
@@ -61,10 +61,11 @@ struct PageArticle {
         _ stop: Int, _ world: Simulation, _ body: (inout SVGWriter) -> Void
     ) {
         hasNarration = true
-        if let heading = heading.take() {
+        for heading in headings {
             let isName = world.nodes.contains { heading.hasPrefix(l10n.name($0.id)) }
             text.element("h2", ["class": isName ? "node" : nil], words: heading)
         }
+        headings = []
         // A table is left out if it is the same as the one before.
         let new =
             comparison?.sides.map { table(of: $0.world, caption: $0.name) }.joined()
@@ -125,7 +126,7 @@ struct PageArticle {
     ) {
         let node = world.nodes[id.arrayIndex]
         let facts = NodeFacts(id, in: cluster, l10n, .unicode)
-        let leads = world.leader == id
+        let leads = cluster.currentLeader == id && !node.isFrozen
         let role = leads ? l10n.say("page.leader") : facts.value(of: .role).text(l10n)
         let color = HTMLPage.termClass(facts.status.term ?? 0)
         let isPale = facts.status.role == .candidate || facts.status.role == .preCandidate
@@ -146,17 +147,19 @@ struct PageArticle {
                 for range in omissions(from: NodeState(node).log ?? EntryLog()) {
                     table.element("i", words: range)
                 }
+                let standing = cluster.standing(of: id)
                 for entry in newest(of: node) {
+                    let isUnwritten = standing?.unwritten?.contains(entry.index) == true
                     let isCommitted = entry.index <= facts.status.commit ?? 0
-                    let isInConflict = entry.index >= cluster.conflict(at: id) ?? .max
+                    let fill = isUnwritten ? "outlined" : isCommitted ? "solid" : "pale"
+                    let isInConflict = standing?.conflict?.entries.contains(entry.index) == true
                     let cell = l10n.say(
                         "page.cell",
                         [
                             "index": entry.index, "term": entry.term,
                             "command": CommandFormatter(l10n).cell(entry),
                         ])
-                    let style =
-                        "\(isCommitted ? "solid" : "pale") \(HTMLPage.termClass(entry.term))"
+                    let style = "\(fill) \(HTMLPage.termClass(entry.term))"
                     table.element("i", ["class": style], words: cell)
                     if isInConflict { table.element("b", ["class": "clash"], words: "!") }
                 }
@@ -244,7 +247,7 @@ struct PageComparison {
         }
     }
 
-    /// Name, time and nodes of each side.
+    /// Name, time, nodes and facts of each side.
     func json(_ texts: inout PageStringTable) -> String {
         var json = JSONText()
         json.array { json in
@@ -253,7 +256,9 @@ struct PageComparison {
                 json.array { json in
                     json.value(TextMetrics.escaped(side.name))
                     json.value(side.world.now.microseconds)
-                    json.value(raw: state.difference(to: side.world, &texts) ?? "{}")
+                    let change = state.difference(to: side.world, &texts)
+                    json.value(raw: change.nodes ?? "{}")
+                    json.value(raw: change.facts ?? "{}")
                 }
             }
         }

@@ -18,7 +18,8 @@ struct PageData {
     }
 
     /// The points where the player pauses, as JSON: a move that has something to show, or a line to
-    /// read. Each has its step, its time, an index into `branches`, and what changed.
+    /// read. Each has its step, its time, an index into `branches`, and what changed
+    /// at the nodes and in the `PageFacts`.
     private var stops: [String] = []
     private var rows: [Row] = []
     /// The lines of the user's code, for the stops that have any.
@@ -155,7 +156,7 @@ struct PageData {
             source.append((stops.count, code))
         }
         stops.append(
-            "[\(step),\(world.now.microseconds),\(branch)\(change.map { "," + $0 } ?? "")]")
+            "[\(step),\(world.now.microseconds),\(branch)\(change.elements)]")
         live?.addStop(at: place, world, isChecked: isRead)
     }
 
@@ -227,7 +228,6 @@ struct PageData {
                 json.array("names", of: l10n.names) { $0.value(TextMetrics.escaped($1)) }
             }
             if script.history.world.isObserved { json.field("seen", true) }
-            json.field("quorum", timeline.quorum)
             if let rules = script.history.world.ruleSet { json.field("ruleSet", rules.rawValue) }
             json.array("columns", of: PageState.columns) { json, field in
                 json.array { json in

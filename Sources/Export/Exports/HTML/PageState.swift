@@ -12,6 +12,18 @@ struct PageState {
         let value: Int
     }
 
+    /// What has changed, as JSON objects. Each is nil if nothing in it has.
+    struct Change: Equatable {
+        var nodes: String?
+        var facts: String?
+
+        /// Both as the last elements of a JSON array, without empty ones at the end.
+        var elements: String {
+            if let facts { return ",\(nodes ?? "{}"),\(facts)" }
+            return nodes.map { ",\($0)" } ?? ""
+        }
+    }
+
     /// What a node's row and log show.
     private struct Row: Equatable {
         var role = ""
@@ -22,15 +34,17 @@ struct PageState {
         var ballots = 0
         /// The text on the snapshot that it is receiving; 0 if there is none.
         var snapshot = 0
-        /// The first entry at whose index another is committed; 0 if there is none.
-        var superseded = 0
+        /// The text with a candidate's role and votes in words; 0 for other nodes.
+        var spoken = 0
+        /// The first conflicting entry; 0 if there is none.
+        var conflict = 0
         var stable = -1
         var base = Position(index: -1, term: -1)
         var deadline: [Microseconds] = []
         /// The nodes that this node's messages cannot reach.
         var unreachable: NodeSet = []
-        /// Where its vote counts, as bit flags: 1 among the current voters, 2 among the outgoing.
-        var votes = 0
+        /// Whether it is a voter whose term has no leader that is up.
+        var awaitsLeader = false
     }
 
     private var rows: [Row] = []
@@ -45,12 +59,13 @@ struct PageState {
     private var ballots = BallotNotes()
     private var snapshots: [NodeID: String] = [:]
     private var committed = Position.zero
+    private var facts: PageFacts?
 
-    /// What is different in `world`, as JSON; nil if nothing is.
+    /// What is different in `world`.
     /// - Parameter changed: the only nodes with events since the last call; nil if not known.
     mutating func difference(
         to world: Simulation, changedAt changed: NodeSet? = nil, _ texts: inout PageStringTable
-    ) -> String? {
+    ) -> Change {
         while rows.count < world.nodes.count {
             rows.append(Row())
             logs.append(EntryLog())
@@ -65,16 +80,28 @@ struct PageState {
         }
         if world.lastCommitted != committed {
             committed = world.lastCommitted
-            for state in world.states where world.firstSuperseded(in: state) != nil {
-                nodes.insert(state.id)
+            for (id, standing) in zip(NodeSet(first: world.nodes.count), world.standings)
+            where standing?.conflict != nil {
+                nodes.insert(id)
             }
         }
         if changed == nil || table?.update(nodes, to: world) != true {
             (table, nodes) = (NodeTableViewModel(world), NodeSet(first: world.nodes.count))
             (frozen, holding) = ([], [])
         }
-        guard let cluster = table else { return nil }
+        guard let cluster = table else { return Change() }
         if let firstTable { table?.releaseWorld(for: firstTable) } else { firstTable = cluster }
+        let old = facts
+        facts = PageFacts(world, cluster)
+        return Change(
+            nodes: difference(at: nodes, in: world, cluster, &texts),
+            facts: facts?.difference(from: old))
+    }
+
+    private mutating func difference(
+        at nodes: NodeSet, in world: Simulation, _ cluster: NodeTableViewModel,
+        _ texts: inout PageStringTable
+    ) -> String? {
         var json = JSONText()
         json.object { json in
             for id in nodes.union(holding) {
@@ -91,7 +118,8 @@ struct PageState {
             for index in world.nodes.count..<rows.count where rows[index] != Row() {
                 (rows[index], logs[index]) = (Row(), EntryLog())
                 json.field(
-                    "\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0,"p":0}"#)
+                    "\(index + 1)",
+                    raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0,"p":0,"k":0,"w":0}"#)
             }
         }
         return json.text == "{}" ? nil : json.text
@@ -122,7 +150,8 @@ struct PageState {
             if new.clients != old.clients { json.field("c", new.clients) }
             if new.ballots != old.ballots { json.field("o", new.ballots) }
             if new.snapshot != old.snapshot { json.field("p", new.snapshot) }
-            if new.superseded != old.superseded { json.field("k", new.superseded) }
+            if new.spoken != old.spoken { json.field("w", new.spoken) }
+            if new.conflict != old.conflict { json.field("k", new.conflict) }
             if new.stable != old.stable { json.field("s", new.stable) }
             if new.base != old.base {
                 json.array("b", of: [new.base.index, new.base.term]) { $0.value($1) }
@@ -131,7 +160,7 @@ struct PageState {
             if new.unreachable != old.unreachable {
                 json.array("x", of: new.unreachable) { $0.value(Int($1.rawValue)) }
             }
-            if new.votes != old.votes { json.field("v", new.votes) }
+            if new.awaitsLeader != old.awaitsLeader { json.field("v", new.awaitsLeader ? 1 : 0) }
             if let log { json.array("l", of: log) { $0.value($1) } }
         }
     }
@@ -147,13 +176,16 @@ struct PageState {
             Self.waitingClients(at: node.id, in: world, texts.l10n).map { texts.cell($0) } ?? 0
         row.ballots = ballots.texts[node.id].map { texts.cell($0) } ?? 0
         row.snapshot = snapshots[node.id].map { texts.cell($0) } ?? 0
-        row.superseded = world.firstSuperseded(in: status) ?? 0
-        row.stable = status.stable ?? status.lastIndex ?? 0
+        if status.role == .candidate || status.role == .preCandidate {
+            row.spoken = texts.cell(RoleLabel(node, in: cluster, texts.l10n, .unicode).spoken)
+        }
+        let standing = cluster.standing(of: node.id)
+        row.conflict = standing?.conflict?.entries.lowerBound ?? 0
+        row.stable = standing?.unwritten.map { $0.lowerBound - 1 } ?? status.lastIndex ?? 0
         row.base = cluster.compacted(at: node.id)
         row.unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }
-        row.votes =
-            (cluster.members.voters.contains(node.id) ? 1 : 0)
-            + (cluster.members.outgoing.contains(node.id) ? 2 : 0)
+        row.awaitsLeader =
+            cluster.members.electors.contains(node.id) && cluster.leader(ofTerm: status.term) == nil
         row.deadline = deadline(of: node.id, in: world)
         return row
     }
@@ -243,16 +275,11 @@ struct PageStringTable {
 extension PageState {
     /// How much of its snapshot each receiver has.
     static func snapshotProgress(in world: Simulation, _ l10n: Localizer) -> [NodeID: String] {
-        var texts: [NodeID: String] = [:]
-        for index in world.nodes.indices {
-            for transfer in world.nodes[index].outgoingSnapshots {
-                guard let node = world.node(transfer.to), node.awaits(transfer) else { continue }
-                texts[node.id] = l10n.say(
-                    "export.chunks",
-                    ["received": node.received(of: transfer), "chunks": transfer.count])
+        world.incomingSnapshots.compactMapValues { snapshot in
+            snapshot.chunks.map {
+                l10n.say("export.chunks", ["received": $0.received, "chunks": $0.count])
             }
         }
-        return texts
     }
 
     /// A phrase about the clients that are waiting for a node's answer; nil if there are none.

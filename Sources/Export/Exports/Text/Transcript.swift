@@ -114,12 +114,13 @@ extension Transcript {
                     $0 < first ?? 1 ? "empty" : "\(first?.description ?? "")..\($0)"
                 }
                 let compacted = first.flatMap { $0 > 1 ? "; compacted 1..\($0 - 1)" : nil } ?? ""
+                let stale = world.isDeposed(state.id) ? "; stale" : ""
                 line(
                     "node",
                     "\(l10n.name(state.id)): role \(role); term \(known(state.term)); "
                         + "vote \(name(state.vote)); leader \(name(state.leader)); "
                         + "commit \(known(state.commit)); applied \(known(state.applied)); "
-                        + "log \(known(log))\(compacted)")
+                        + "log \(known(log))\(compacted)\(stale)")
             }
         }
     }

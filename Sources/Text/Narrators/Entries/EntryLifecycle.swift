@@ -29,15 +29,19 @@ package struct EntryLifecycle: Sendable {
     package let payload: [UInt8]
     /// Whether the node's own log holds the entry. If not, the entry comes from another node's log.
     package let isHere: Bool
-    /// The leader's entry at this index, if it is a different one.
+    /// The current leader's entry at this index, if it is a different one.
     package let rival: Position?
     /// The committed entry that rules this one out.
-    let successor: Position?
+    let successor: CommittedRival?
     /// The nodes that have it and could be elected before the leader replaces it.
     package let electableHolders: NodeSet
-    /// The nodes that have it now, and the voters that the leader knows to have it.
-    package let holders: NodeSet
+    package let copies: Copies
+    /// The nodes whose commitIndex has reached its index.
+    let aware: NodeSet
+    /// The voters whose acknowledgments the leader that counts the entry has.
     package let acknowledged: NodeSet
+    /// That leader, if it is deposed.
+    let staleLeader: NodeID?
     /// The voters, and how many of them must have it.
     package let quorum: Quorum
     package var voters: NodeSet { quorum.voters }
@@ -83,8 +87,11 @@ package struct EntryLifecycle: Sendable {
         let statuses = world.statuses(access)
         guard statuses.indices.contains(node.arrayIndex) else { return nil }
         let own = statuses[node.arrayIndex]
-        let leader = world.leader.map { statuses[$0.arrayIndex] }
-        let source = ([own] + [leader].compactMap(\.self) + statuses).first {
+        let leader = world.currentLeader.map { statuses[$0.arrayIndex] }
+        let committed = world.committedEntry(at: index).map { world.copies(of: $0).holders } ?? []
+        let preferred =
+            [own] + [leader].compactMap(\.self) + statuses.filter { committed.contains($0.id) }
+        let source = (preferred + statuses).first {
             $0.log.firstIndex <= index && index <= $0.log.lastIndex
         }
         guard let source else { return nil }
@@ -92,28 +99,23 @@ package struct EntryLifecycle: Sendable {
         let position = Position(index: index, term: entry.term)
         self.node = node
         self.position = position
-        payload = entry.payload
+        payload = entry.displayPayload
         isHere = source.id == node
-        let leading = leader.flatMap { $0.log.term(at: index) }
-        rival = leading.flatMap { $0 == entry.term ? nil : Position(index: index, term: $0) }
-        electableHolders = rival == nil ? [] : world.electableHolders(of: position)
-        holders = NodeSet(statuses.filter { $0.log.matches(position) }.map(\.id))
         self.statuses = statuses
-        let raft = world.leader.flatMap(world.node)?.peer(access).raft
-        successor = if case .superseded(let other) = world.fate(of: position) { other } else { nil }
-        let isRival = rival != nil || successor != nil
-        quorum = raft?.quorum ?? world.quorum
-        acknowledged = isRival ? [] : raft?.voters(matching: index) ?? []
-        currentTermEntry = isRival ? nil : raft.flatMap { CurrentTermEntry(of: position, at: $0) }
-        isCommitted =
-            world.fate(of: position).isCommitted
-            || statuses.contains { $0.commit >= index && $0.log.matches(position) }
-        let isOld = isCommitted
-        isDurable = quorum.isReached(
-            by: NodeSet(
-                statuses.filter { status in
-                    status.log.matches(position) || isOld && status.log.base.index > index
-                }.map(\.id)))
+        let fate = world.fate(of: position)
+        isCommitted = fate.isCommitted
+        successor = if case .superseded(let other) = fate { other } else { nil }
+        rival = world.leadersRival(to: position)?.entry
+        electableHolders =
+            rival != nil && fate == .undecided ? world.electableHolders(of: position) : []
+        copies = world.copies(of: position)
+        aware = world.nodesAware(ofCommitAt: index)
+        let counter = world.leader(counting: position, preferring: node)?.id
+        staleLeader = counter.flatMap { world.isDeposed($0) ? $0 : nil }
+        quorum = counter.map(world.quorum(of:)) ?? world.clusterQuorum
+        acknowledged = counter.flatMap { world.acknowledgers(of: index, at: $0) } ?? []
+        currentTermEntry = counter.flatMap { CurrentTermEntry(of: position, at: $0, in: world) }
+        isDurable = world.clusterQuorum.isReached(by: copies.stored)
         let searched = events ?? history.events
         oldestStep = searched.first?.step ?? 0
         for event in searched { record(event, index) }
@@ -168,7 +170,8 @@ package struct EntryLifecycle: Sendable {
             replaced = Replacement(moment: Moment(event), leader: leader, newTerm: newTerm)
         case .leader(.commitAdvanced(let from, let to, let term, _))
         where from < index && index <= to.index && heldEntry(event):
-            if committed == nil {
+            // A leader that is the only voter decides before its write, which a crash may undo.
+            if committed == nil, isCommitted {
                 committed = Moment(event)
                 committedWith = to.term > position.term ? to : nil
                 isCommittedAgainstRule = to.term != term
@@ -206,11 +209,13 @@ package struct CurrentTermEntry: Hashable, Sendable {
     package let acknowledged: NodeSet
 
     /// - Returns: nil if the leader may count copies of the entry itself.
-    package init?(of position: Position, at raft: Raft) {
-        guard raft.role == .leader, position.term < raft.term, !raft.bugs.contains(.figure8) else {
-            return nil
+    init?(of position: Position, at leader: NodeID, in world: Simulation) {
+        guard let raft = world.node(leader)?.simulatedPeer?.raft, position.term < raft.term,
+            !raft.bugs.contains(.figure8)
+        else { return nil }
+        self.init(leader, raft.term, raft.log.entries) {
+            world.acknowledgers(of: $0, at: leader) ?? []
         }
-        self.init(raft.id, raft.term, raft.log.entries, raft.voters(matching:))
     }
 
     init(_ leader: NodeID, _ term: Term, _ log: EntryLog, _ acknowledgers: (LogIndex) -> NodeSet) {

@@ -44,20 +44,22 @@ package struct EntryNarrator: Localizing {
             parts.append(say("story.committedBefore", ["oldestStep": lifecycle.oldestStep]))
         } else if let rival = lifecycle.rival {
             parts.append(say("story.theLeaderHasThere", ["term": rival.term]))
-        } else if lifecycle.successor != nil {
-            parts.append(say("story.neverCommitted"))
+        } else if let successor = lifecycle.successor {
+            parts.append(
+                say(successor.isFinal ? "story.neverCommitted" : "rows.contradictsCommitted"))
         } else {
             parts.append(
-                say("story.notCommittedHeldBy", ["holders": l10n.list(lifecycle.holders)]) + " "
+                say("story.notCommittedHeldBy", ["holders": l10n.list(lifecycle.copies.stored)])
+                    + " "
                     + l10n.list(lifecycle.acknowledged))
         }
         guard lifecycle.isHere, lifecycle.rival == nil else { return parts }
-        if let applied = lifecycle.applied[lifecycle.node] {
+        if lifecycle.isCommitted, !lifecycle.aware.contains(lifecycle.node) {
+            parts.append(say("story.doesNotKnowThat", ["node": lifecycle.node]))
+        } else if let applied = lifecycle.applied[lifecycle.node] {
             parts.append(say("story.appliedHereAt", ["step": applied.step]))
         } else if let learned = lifecycle.learned[lifecycle.node] {
             parts.append(say("story.knownCommittedHereSince", ["step": learned.step]))
-        } else if lifecycle.committed != nil {
-            parts.append(say("story.doesNotKnowThat", ["node": lifecycle.node]))
         }
         return parts
     }
@@ -79,7 +81,7 @@ package struct EntryNarrator: Localizing {
                     "command": CommandFormatter(l10n).full(lifecycle.payload),
                 ]), "",
         ]
-        lines += commitSentences(isSafe: world.violations.isEmpty)
+        lines += lifecycle.isCommitted ? commitSentences(in: world) : uncommittedSentences
         if let appended = lifecycle.appended {
             lines.append(
                 say("story.appendedByLeader", ["appended": moment(appended)]) + clientClause(world)
@@ -104,57 +106,69 @@ package struct EntryNarrator: Localizing {
             title: say("story.theStoryOfEntry", ["index": lifecycle.position.index]), lines: lines)
     }
 
-    /// - Parameter isSafe: whether every invariant holds, so that a commit is permanent.
-    private func commitSentences(isSafe: Bool) -> [String] {
-        if let committed = lifecycle.committed.map(moment) {
-            let source = source(.commitOnlyOwnTerm)
-            if lifecycle.isCommittedAgainstRule {
-                return [
-                    say("story.committedAgainstRule", ["committed": committed, "source": source])
-                ]
-            }
-            if isSafe, !lifecycle.lost.isEmpty, !lifecycle.isDurable {
-                let nodes = l10n.list(NodeSet(lifecycle.lost.keys))
-                return [say("story.committedButLost", ["committed": committed, "nodes": nodes])]
-            }
-            let direct = say(
-                isSafe ? "story.committedByFromThen" : "story.committedByOnly",
-                ["committed": committed])
-            guard let last = lifecycle.committedWith else { return [direct] }
-            let term = lifecycle.position.term
-            return [
-                direct,
-                say(
-                    "story.committedTogether",
-                    ["term": term, "last": l10n.entry(last), "source": source]),
-            ]
-        }
-        if lifecycle.isCommitted {
+    private func commitSentences(in world: Simulation) -> [String] {
+        guard let committed = lifecycle.committed.map(moment) else {
             return [say("story.committedBeforeStep", ["oldestStep": lifecycle.oldestStep])]
         }
-        if let rival = lifecycle.rival {
-            let conflict = say(
-                "story.theLeaderHasIn",
-                ["rival": l10n.entry(rival), "source": source(.truncateOnlyConflict)])
-            guard !lifecycle.electableHolders.isEmpty else { return [conflict] }
-            return [conflict, CommitExplainer(l10n).survival(of: lifecycle.electableHolders)]
+        let source = source(.commitOnlyOwnTerm)
+        if lifecycle.isCommittedAgainstRule {
+            return [say("story.committedAgainstRule", ["committed": committed, "source": source])]
         }
+        let together = lifecycle.committedWith.map {
+            say(
+                "story.committedTogether",
+                ["term": lifecycle.position.term, "last": l10n.entry($0), "source": source])
+        }
+        return [permanence(of: committed, in: world), together].compactMap(\.self)
+    }
+
+    /// Says who committed the entry, and whether that is known to last.
+    private func permanence(of committed: String, in world: Simulation) -> String {
+        if world.isSafetyGuaranteed {
+            return say("story.committedByFromThen", ["committed": committed])
+        }
+        if !world.violations.isEmpty {
+            return say("story.committedByOnly", ["committed": committed])
+        }
+        if lifecycle.lost.isEmpty || lifecycle.isDurable {
+            return say("story.committedBy", ["committed": committed])
+        }
+        let nodes = l10n.list(NodeSet(lifecycle.lost.keys))
+        return say("story.committedButLost", ["committed": committed, "nodes": nodes])
+    }
+
+    private var uncommittedSentences: [String] {
         if let successor = lifecycle.successor {
             return [CommitExplainer(l10n).line(.superseded(lifecycle.position, by: successor))]
         }
-        let holding = lifecycle.holders.intersection(lifecycle.voters).count
-        let copies =
-            lifecycle.acknowledged.isEmpty
-            ? say("story.notAcknowledged", count: lifecycle.voters.count, ["holding": holding])
-            : say(
-                "story.notCommittedOfHold", count: lifecycle.voters.count,
+        if let rival = lifecycle.rival {
+            let conflict = say("story.leaderHasRival", ["rival": l10n.entry(rival)])
+            guard !lifecycle.electableHolders.isEmpty else { return [conflict] }
+            return [conflict, CommitExplainer(l10n).survival(of: lifecycle.electableHolders)]
+        }
+        guard let awaited = lifecycle.currentTermEntry else { return [copyCount] }
+        return [CommitExplainer(l10n).olderTerm(for: awaited, lifecycle.position), copyCount]
+    }
+
+    private var copyCount: String {
+        let voters = lifecycle.voters.count
+        let holding = lifecycle.copies.stored.intersection(lifecycle.voters).count
+        guard !lifecycle.acknowledged.isEmpty else {
+            return say("story.notAcknowledged", count: voters, ["holding": holding])
+        }
+        let needed = QuorumFormatter(l10n).needed(lifecycle.quorum)
+        let acknowledged = l10n.names(lifecycle.acknowledged)
+        if let leader = lifecycle.staleLeader {
+            return say(
+                "story.notCommittedByStale", count: voters,
                 [
-                    "holding": holding,
-                    "votersCount": QuorumFormatter(l10n).needed(lifecycle.quorum),
-                    "acknowledged": l10n.names(lifecycle.acknowledged),
+                    "holding": holding, "leader": leader, "needed": needed,
+                    "acknowledged": acknowledged,
                 ])
-        guard let awaited = lifecycle.currentTermEntry else { return [copies] }
-        return [CommitExplainer(l10n).olderTerm(for: awaited, lifecycle.position), copies]
+        }
+        return say(
+            "story.notCommittedOfHold", count: voters,
+            ["holding": holding, "votersCount": needed, "acknowledged": acknowledged])
     }
 
     private func source(_ rule: Rule) -> String { RuleFormatter(l10n).source(rule) }
@@ -168,11 +182,12 @@ package struct EntryNarrator: Localizing {
             parts.append(say("story.tookItAtStep", ["step": taken.step]))
         } else if let restored = lifecycle.restored[node] {
             parts.append(say("story.gotItWithinA", ["step": restored.step]))
-        } else if lifecycle.holders.contains(node) {
+        } else if lifecycle.copies.holders.contains(node) {
             parts.append(say("story.holdsIt"))
         } else {
             parts.append(say("story.doesNotHoldIt"))
         }
+        let hadIt = lifecycle.appended?.node == node || lifecycle.received[node] != nil
         if let learned = lifecycle.learned[node], lifecycle.committed?.node != node {
             parts.append(say("story.knewItCommittedAt", ["step": learned.step]))
         }
@@ -182,6 +197,10 @@ package struct EntryNarrator: Localizing {
         }
         if let lost = lifecycle.lost[node] {
             parts.append(say("story.lostItWithItsDisk", ["step": lost.step]))
+        } else if lifecycle.copies.onlyInMemory.contains(node) {
+            parts.append(say("story.notWritten"))
+        } else if hadIt, !lifecycle.copies.holders.contains(node) {
+            parts.append(say("story.noLongerHasIt"))
         }
         return l10n.name(node) + " " + parts.joined(separator: ", ")
     }

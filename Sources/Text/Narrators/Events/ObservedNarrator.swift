@@ -68,7 +68,10 @@ package struct ObservedNarrator: Localizing {
 
     /// Who leads, as far as that is known.
     func leadership(_ world: Simulation) -> String {
-        guard let leader = world.leader else {
+        guard let leader = world.currentLeader else {
+            if let stale = world.leaders.first, let term = stale.term {
+                return say("headline.onlyStale", ["node": stale.id, "term": term])
+            }
             return say(world.source.phrases.nobodyLeads)
         }
         return roleChange(.leader, in: world.state(of: leader).term, at: leader)
@@ -85,11 +88,11 @@ package struct ObservedNarrator: Localizing {
         let texts = holders.map { _, entry in
             "\(entry.position) \(CommandFormatter(l10n).full(entry.payload))"
         }
-        let committed = world.states.filter { $0.commit ?? 0 >= index }
+        let committed = world.nodesAware(ofCommitAt: index)
         return texts.uniqued().map { text in
             let nodes = NodeSet(zip(holders, texts).filter { $0.1 == text }.map { $0.0.0 })
             return say("seen.entryAt", ["entry": text, "nodes": l10n.list(nodes)])
-        } + [say("seen.committedAt", ["nodes": l10n.list(NodeSet(committed.map(\.id)))])]
+        } + [say("seen.committedAt", ["nodes": l10n.list(committed)])]
     }
 }
 

@@ -49,9 +49,7 @@ package struct BallotFormatter: Localizing {
             let halves = forms(
                 "ballot.joint",
                 ["old": had, "oldNeeded": old.needed, "new": count, "needed": needed])
-            return
-                (cannotWin ? halves.dropLast().map { say("ballot.jointLost", ["tally": $0]) } : [])
-                + halves
+            return halves.dropLast().compactMap(jointOutcome) + halves
         }
         switch campaign.outcome {
         case .won where count >= needed:
@@ -64,6 +62,15 @@ package struct BallotFormatter: Localizing {
         case .running:
             return forms(
                 "ballot.needs", count: count, ["more": max(0, needed - count), "needed": needed])
+        }
+    }
+
+    /// A joint tally with what it amounts to; nil while that is open.
+    private func jointOutcome(_ tally: String) -> String? {
+        switch campaign.outcome {
+        case .running: cannotWin ? say("ballot.jointLost", ["tally": tally]) : nil
+        case .won: say("ballot.jointWon", ["tally": tally])
+        case .ended: say("ballot.jointEnded", ["tally": tally])
         }
     }
 
@@ -164,6 +171,10 @@ package struct BallotFormatter: Localizing {
         case (_, .request(.lost(.linkCut))), (.yes, .reply(.lost(.linkCut))):
             return forms("ballot.linkCut")
         case (.yes, .reply(.lost(.receiverDown))): return forms("ballot.nodeDown", ["node": node])
+        case (_, .request(.lost(.dropped))), (.yes, .reply(.lost(.dropped))):
+            return forms("ballot.droppedOnPurpose")
+        case (_, .request(.lost(.damaged))), (.yes, .reply(.lost(.damaged))):
+            return forms("ballot.damaged")
         case (_, .request(.lost)), (.yes, .reply(.lost)): return forms("ballot.dropped")
         case (_, .reply(.lost)): return forms("ballot.replyLost")
         case (.ignored, _), (.interrupted, _): return forms("ballot.noReply")
@@ -203,8 +214,7 @@ extension Simulation {
             guard campaign.outcome == .won, !campaign.isPreVote else {
                 return campaign.outcome == .running && !cannotWin(campaign)
             }
-            let state = state(of: campaign.candidate)
-            return state.role == .leader && state.term == campaign.term
+            return leadership(of: campaign.candidate)?.term == campaign.term
         }.map { $0.rank }
         return campaigns.all.filter {
             ($0.rank == newest || ranks.contains($0.rank))

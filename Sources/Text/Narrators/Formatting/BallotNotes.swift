@@ -18,6 +18,9 @@ package struct BallotNotes {
     /// The campaign of an old term is shown only while its winner leads.
     private var leaders: NodeSet = []
 
+    /// Whether a tally may say that a candidate cannot win.
+    private var isSafetyGuaranteed = true
+
     package init() {}
 
     package init(_ world: Simulation, _ l10n: Localizer) { _ = update(to: world, l10n) }
@@ -29,10 +32,13 @@ package struct BallotNotes {
         }
         let leading = NodeSet(
             world.campaigns.all.filter {
-                $0.outcome == .won && world.state(of: $0.candidate).role == .leader
+                $0.outcome == .won && world.leadership(of: $0.candidate) != nil
             }.map { $0.candidate })
-        guard world.campaigns.all != campaigns || latest != lastEntries || leading != leaders
+        guard
+            world.campaigns.all != campaigns || latest != lastEntries || leading != leaders
+                || world.isSafetyGuaranteed != isSafetyGuaranteed
         else { return [] }
+        isSafetyGuaranteed = world.isSafetyGuaranteed
         (campaigns, lastEntries, leaders) = (world.campaigns.all, latest, leading)
         var formats: [NodeID: BallotFormatter] = [:]
         var found: [[Fact]] = world.nodes.map { _ in [] }

@@ -27,7 +27,7 @@ struct AttachedHeadline: Localizing {
             stateClaim(isTimeout: step.contains { $0.kind.isElectionTimeout }).map(
                 headline(ofState:))
             ?? Headline(text: ObservedNarrator(l10n).leadership(world))
-        if state.more.isEmpty, let leader = world.leader, !world.reachesMajority(leader) {
+        if state.more.isEmpty, let leader = world.currentLeader, !world.reachesMajority(leader) {
             state.more = say("live.noMajority", ["node": leader])
         }
         guard let change = step.last(where: { $0.kind.isPlainNews }) else { return state }
@@ -53,10 +53,11 @@ struct AttachedHeadline: Localizing {
     private func claim(_ news: HeadlineEvent) -> HeadlineClaim? {
         let node = news.event.node
         switch news.topic {
-        case .leads: return world.votes(for: node).map { .victory(news, voters: $0.granted) }
-        case .partitioned: return .partition(news, world.quorum)
+        case .leads where !world.isDeposed(node):
+            return world.votes(for: node).map { .victory(news, voters: $0.granted) }
+        case .partitioned: return .partition(news, world.clusterQuorum)
         case .rejoined, .healed, .linkMended:
-            guard let leader = world.leader else { return .reconnection(news, nil) }
+            guard let leader = world.currentLeader else { return .reconnection(news, nil) }
             return lag(behind: leader).map { .reconnection(news, $0) }
         case .commits:
             guard
@@ -73,11 +74,11 @@ struct AttachedHeadline: Localizing {
 
     private func stateClaim(isTimeout: Bool) -> HeadlineClaim? {
         let states = world.states
-        let leaders = states.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }
+        let leaders = world.leaders
         let campaigns = states.compactMap { CampaignProgress(of: $0.id, in: world) }.filter {
             switch $0.rest {
             // Once it is no news, a campaign that gets nowhere matters less than the leader.
-            case .isolated, .noMajority, .lost: isTimeout || leaders.isEmpty
+            case .isolated, .noMajority, .lost: isTimeout || world.currentLeader == nil
             default: true
             }
         }
@@ -87,13 +88,9 @@ struct AttachedHeadline: Localizing {
             return candidates.count > 1
                 ? .contest(candidates) : .campaign(candidates.first ?? rivals[0])
         }
-        guard let leader = leaders.first, let term = leader.term else { return nil }
-        if leaders.count > 1, let earlier = leaders[1].term {
-            return earlier < term
-                ? .twoLeaders(leader.id, stale: leaders[1].id, staleTerm: earlier) : nil
-        }
-        let later = NodeSet(states.filter { $0.isUp && $0.term ?? 0 > term }.map { $0.id })
-        if !later.isEmpty { return .staleLeader(leader.id, term, later: later) }
+        if let claim = HeadlineClaim.challengedLeadership(in: world) { return claim }
+        guard leaders.count == 1 else { return nil }
+        let leader = world.state(of: leaders[0].id)
         if let backlog = UncommittedEntries(of: leader, in: world), backlog.open != nil {
             return .backlog(backlog)
         }

@@ -92,33 +92,10 @@ extension Ballot {
     }
 }
 
-extension Simulation {
-    /// The candidates that can still win. Unlike the ballot grid, this also foresees refusals.
-    var contenders: NodeSet {
-        let states = states
-        let hopeful = campaigns.all.filter { campaign in
-            guard campaign.outcome == .running, !campaign.isPreVote else { return false }
-            let last = states[campaign.candidate.arrayIndex].last ?? .zero
-            let open = openVoters(in: campaign).filter { id in
-                let (voter, ballot) = (states[id.arrayIndex], campaign[id])
-                let term = voter.term ?? 0
-                if ballot.answer == .yes { return true }
-                if term == campaign.term, voter.vote != NodeID.none {
-                    return voter.vote == campaign.candidate
-                }
-                return term <= campaign.term && last.isUpToDate(with: voter.last ?? .zero)
-            }
-            return campaign.quorum.isReached(by: NodeSet(open))
-        }
-        return NodeSet(hopeful.map { $0.candidate })
-    }
-}
-
 /// The entries after a leader's commitIndex, and what the first uncommitted one waits for.
 package struct UncommittedEntries: Sendable {
     package enum Wait: Sendable {
-        /// It can never be committed, because this entry is.
-        case superseded(by: Position)
+        case superseded(by: CommittedRival)
         /// It is from an earlier term, so an entry of the leader's term must commit it (§5.4.2).
         case ownTerm
         case acknowledgments(NodeSet, Quorum, Next)
@@ -134,7 +111,7 @@ package struct UncommittedEntries: Sendable {
 
     package let leader: NodeID
     package let term: Term
-    /// Whether a leader of a later term has committed entries.
+    /// Whether the leader is deposed.
     package let isStale: Bool
     /// The entries that are committed, although the leader does not know that.
     package private(set) var committed: ClosedRange<LogIndex>?
@@ -143,7 +120,7 @@ package struct UncommittedEntries: Sendable {
     init(of raft: Raft, in world: Simulation) {
         self.init(
             raft.id, raft.term, raft.log.entries, commit: raft.settledCommit,
-            stable: raft.log.stable, in: world, raft.voters(matching:))
+            in: world)
     }
 
     /// - Returns: nil unless the leader's log, commitIndex and matchIndex are known.
@@ -152,57 +129,59 @@ package struct UncommittedEntries: Sendable {
             world.acknowledgers(of: commit, at: leader.id) != nil
         else { return nil }
         self.init(
-            leader.id, term, log, commit: max(commit, log.base.index), stable: log.lastIndex,
-            in: world
-        ) { world.acknowledgers(of: $0, at: leader.id) ?? [] }
+            leader.id, term, log, commit: max(commit, log.base.index), in: world)
     }
 
     private init(
-        _ id: NodeID, _ own: Term, _ log: EntryLog, commit: LogIndex, stable: LogIndex,
-        in world: Simulation, _ acknowledgers: (LogIndex) -> NodeSet
+        _ id: NodeID, _ own: Term, _ log: EntryLog, commit: LogIndex, in world: Simulation
     ) {
-        (leader, term, isStale) = (id, own, world.lastCommitted.term > own)
+        leader = id
+        term = own
+        isStale = world.isDeposed(id)
         var first = commit + 1
         while first <= log.lastIndex, world.fate(of: log[first].position).isCommitted { first += 1 }
         if first > commit + 1 { committed = commit + 1...first - 1 }
         guard first <= log.lastIndex else { return }
         let entry = log[first]
-        let wait = wait(for: entry.position, acknowledgers(first), stable: stable, world)
-        open = (first...log.lastIndex, entry, wait)
+        open = (first...log.lastIndex, entry, wait(for: entry.position, world))
     }
 
-    private func wait(
-        for entry: Position, _ known: NodeSet, stable: LogIndex, _ world: Simulation
-    ) -> Wait {
+    private func wait(for entry: Position, _ world: Simulation) -> Wait {
         if case .superseded(let other) = world.fate(of: entry) { return .superseded(by: other) }
         guard entry.term == term else { return .ownTerm }
+        let known = world.acknowledgers(of: entry.index, at: leader) ?? []
+        return .acknowledgments(known, world.quorum(of: leader), next(for: entry, known, world))
+    }
+
+    /// - Parameter known: the voters whose acknowledgments the leader has.
+    private func next(for entry: Position, _ known: NodeSet, _ world: Simulation) -> Next {
+        let copies = world.copies(of: entry)
+        if known.isEmpty, copies.onlyInMemory.contains(leader) { return .ownWrite }
         let quorum = world.quorum(of: leader)
         let missing = quorum.voters.subtracting(known)
         let replies = world.senders(of: .appendResponse, term, to: leader, from: entry.index)
             .intersection(missing)
+        let obtainable = known.union(replies).union(world.reachable(from: leader)).union([leader])
+        guard quorum.isReached(by: obtainable) else { return .noMajority }
+        if !replies.isEmpty { return .replies(from: replies) }
         // A later leader may send the same entry, but the reply to that goes to the later leader.
-        let own = world.network.flights.map(\.message).filter { $0.term == term }
+        let own = world.network.flights.map(\.message).filter {
+            $0.term == term && $0.carries(entry)
+        }
         // A leader may send an entry again after it has arrived.
-        let arrived = missing.compactMap(world.node).filter {
-            NodeState($0).log?.matches(entry) == true || $0.hasQueued(entry)
+        let awaiting = missing.subtracting(copies.holders).filter {
+            world.node($0)?.hasQueued(entry) != true
         }
-        let appends = NodeSet(own.filter { $0.carries(entry) }.map(\.to)).intersection(missing)
-            .subtracting(NodeSet(arrived.map(\.id)))
-        let writers = arrived.filter { $0.id != leader && $0.isWriting(entry) }
-        var next: Next = writers.isEmpty ? .nothing : .writes(at: NodeSet(writers.map(\.id)))
-        if !appends.isEmpty { next = .appends(to: appends) }
-        if !replies.isEmpty { next = .replies(from: replies) }
-        if !quorum.isReached(
-            by: known.union(replies).union(world.reachable(from: leader)).union([leader]))
-        {
-            next = .noMajority
+        let appends = NodeSet(own.map(\.to)).intersection(NodeSet(awaiting))
+        if !appends.isEmpty { return .appends(to: appends) }
+        let writers = missing.intersection(copies.onlyInMemory).compactMap(world.node).filter {
+            $0.id != leader && $0.isRunning && !$0.isDiskFull
         }
-        if known.isEmpty, stable < entry.index { next = .ownWrite }
-        return .acknowledgments(known, quorum, next)
+        return writers.isEmpty ? .nothing : .writes(at: NodeSet(writers.map(\.id)))
     }
 }
 
-/// The most notable way in which the other members' logs differ from the leader's.
+/// The most notable way in which the other members' logs differ from the current leader's.
 package struct FollowerLag: Sendable {
     package enum Kind: Sendable { case late, down, ahead, alone, equal, membersEqual }
 
@@ -214,12 +193,13 @@ package struct FollowerLag: Sendable {
 
     init(behind leader: NodeID, in world: Simulation) {
         let statuses = world.states
+        let standings = world.standings
         let own = statuses[leader.arrayIndex]
         let others = statuses.filter {
             $0.id != leader && own.configuration.members.contains($0.id)
         }
         let differences: [(Kind, [NodeState])] = [
-            (.late, others.filter { $0.isUp && world.lacks(own.last ?? .zero, at: $0.id) }),
+            (.late, others.filter { $0.isUp && standings[$0.id.arrayIndex]?.missing != nil }),
             (.down, others.filter { !$0.isUp }),
             (.ahead, others.filter { $0.last != own.last }),
         ]

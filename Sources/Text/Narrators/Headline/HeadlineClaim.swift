@@ -12,7 +12,7 @@ package enum HeadlineClaim: Sendable {
     case volatileRestart(HeadlineEvent, commit: LogIndex)
     case lostDisk(HeadlineEvent, Remedy)
     case partition(HeadlineEvent, Quorum)
-    /// Links are restored. The lag is nil if there is no leader.
+    /// Links are restored. The lag is nil if there is no current leader.
     case reconnection(HeadlineEvent, FollowerLag?)
     case held(from: NodeID, to: NodeID)
     case victory(HeadlineEvent, voters: NodeSet)
@@ -24,7 +24,7 @@ package enum HeadlineClaim: Sendable {
     case backlog(UncommittedEntries)
     /// A follower deletes entries; the entries of the `lost` requests can never be committed.
     case deletion(HeadlineEvent, lost: [RequestRecord])
-    case snapshot(HeadlineEvent, chunks: (received: Int, count: Int)?)
+    case snapshot(HeadlineEvent, chunks: SnapshotProgress.Chunks?)
     case configuration(HeadlineEvent, voters: NodeSet, nonvotingLeader: NodeID?)
     case transfer(from: NodeID, to: NodeID, isCaughtUp: Bool)
     /// The target is not running, or a link to or from it is cut.
@@ -36,12 +36,15 @@ package enum HeadlineClaim: Sendable {
     // When there is no news.
     case leader(NodeID, FollowerLag, reachesAll: Bool)
     case twoLeaders(NodeID, stale: NodeID, staleTerm: Term)
-    case staleLeader(NodeID, Term, later: NodeSet)
+    /// No current leader is up, but this deposed one is.
+    case deposedLeader(NodeID, Term, by: ElectionWin)
+    /// The leader is current, but these members have moved on to a later term.
+    case leaderBehind(NodeID, Term, later: NodeSet)
     case frozenLeader(NodeID)
     case nonvotingLeader(NodeID)
     case joint(JointWait)
-    /// The candidates of the highest term, or else the pre-candidates.
-    case election([CampaignProgress], canWin: NodeSet)
+    /// The candidates of the highest term, or else the pre-candidates. `canWin` is nil if unknown.
+    case election([CampaignProgress], canWin: NodeSet?)
     case nobodyElectable
     /// There is no leader, and these election timers expire first. Empty if none is running.
     case nextTimeout([NodeID])
@@ -79,9 +82,10 @@ package enum HeadlineClaim: Sendable {
         case .network(.held(let number)):
             let message = world.network.flight(number)?.message
             return .held(from: message?.from ?? .none, to: message?.to ?? .none)
-        case .network where news.topic == .partitioned: return .partition(news, world.quorum)
+        case .network where news.topic == .partitioned: return .partition(news, world.clusterQuorum)
         case .network where [.rejoined, .healed, .linkMended].contains(news.topic):
-            return .reconnection(news, world.leader.map { FollowerLag(behind: $0, in: world) })
+            return .reconnection(
+                news, world.currentLeader.map { FollowerLag(behind: $0, in: world) })
         default:
             return world.node(news.subject).flatMap { claim(news, at: $0, world, access) }
                 ?? .event(news)
@@ -151,12 +155,9 @@ package enum HeadlineClaim: Sendable {
             }
             return .deletion(news, lost: lost)
         case .fact(.snapshot(.snapshotChosen(let peer, _, _, _))):
-            let chunks = node.peer(access).outgoing.first { $0.to == peer }.map {
-                (received: world.nodes[peer.arrayIndex].received(of: $0), count: $0.count)
-            }
-            return .snapshot(news, chunks: chunks)
+            return .snapshot(news, chunks: world.incomingSnapshots[peer]?.chunks)
         case .fact(.membership(.configurationAdopted(let voters, let old, _, _, _))):
-            let outsider = world.leader.flatMap { voters.union(old).contains($0) ? nil : $0 }
+            let outsider = world.currentLeader.flatMap { voters.union(old).contains($0) ? nil : $0 }
             return .configuration(news, voters: voters, nonvotingLeader: outsider)
         case .cluster(.readAnswered(let number, let index)):
             let (key, machine) = (world.reads[number - 1].context, node.peer(access).machine)
@@ -168,23 +169,19 @@ package enum HeadlineClaim: Sendable {
     }
 
     private static func remedy(for node: NodeID, _ world: Simulation) -> Remedy {
-        guard world.configuration.members.contains(node) else { return .notMember }
+        guard world.clusterConfiguration.members.contains(node) else { return .notMember }
         let rest = NodeSet(world.nodes.lazy.map(\.id).filter { !world.hasForgotten($0) })
-        return world.quorum.isReached(by: rest) ? .replace : .noMajority
+        return world.clusterQuorum.isReached(by: rest) ? .replace : .noMajority
     }
 
     // MARK: When there is no news
 
     private static func state(of world: Simulation, _ access: SimulatorAccess) -> Self {
-        let statuses = world.statuses(access)
-        let leaders = statuses.filter { $0.role == .leader }.sorted { $0.term > $1.term }
-        guard let leader = leaders.first else { return withoutLeader(in: world) }
-        if leaders.count > 1 {
-            return .twoLeaders(leader.id, stale: leaders[1].id, staleTerm: leaders[1].term)
+        if let claim = challengedLeadership(in: world) { return claim }
+        guard let node = world.currentLeader.flatMap(world.node) else {
+            return withoutLeader(in: world)
         }
-        let node = world.nodes[leader.id.arrayIndex]
-        let later = world.members(beyondTermOf: node.peer(access).raft, access)
-        if !later.isEmpty { return .staleLeader(leader.id, leader.term, later: later) }
+        let leader = NodeState(node)
         if node.isFrozen { return .frozenLeader(leader.id) }
         if !leader.configuration.electors.contains(leader.id) { return .nonvotingLeader(leader.id) }
         if let wait = JointWait(at: node.peer(access).raft) { return .joint(wait) }
@@ -198,17 +195,33 @@ package enum HeadlineClaim: Sendable {
             reachesAll: reachesAll && world.nodes.count > 1)
     }
 
+    /// - Returns: nil unless a leader is deposed, or has members in a later term.
+    static func challengedLeadership(in world: Simulation) -> Self? {
+        let leaders = world.leaders
+        guard let newest = leaders.first, let term = newest.term else { return nil }
+        if let successor = newest.successor {
+            return .deposedLeader(newest.id, term, by: successor)
+        }
+        if let stale = leaders.first(where: \.isDeposed), let staleTerm = stale.term {
+            return .twoLeaders(newest.id, stale: stale.id, staleTerm: staleTerm)
+        }
+        let later = world.members(beyondTermOf: newest.id)
+        return later.isEmpty ? nil : .leaderBehind(newest.id, term, later: later)
+    }
+
     static func withoutLeader(in world: Simulation) -> Self {
         let candidates = CampaignProgress.all(.candidate, in: world)
         let preCandidates = CampaignProgress.all(.preCandidate, in: world)
         let winners = world.contenders
         // A pre-candidate may still win even if no candidate can win the current term.
-        if !preCandidates.isEmpty, winners.isEmpty { return .election(preCandidates, canWin: []) }
+        if !preCandidates.isEmpty, winners?.isEmpty ?? candidates.isEmpty {
+            return .election(preCandidates, canWin: [])
+        }
         if let term = candidates.map(\.term).max() {
             let rivals = candidates.filter { $0.term == term }
-            return .election(rivals, canWin: winners.intersection(NodeSet(rivals.map(\.node))))
+            return .election(rivals, canWin: winners?.intersection(NodeSet(rivals.map(\.node))))
         }
-        if world.hasRunningMajority, world.electable == nil { return .nobodyElectable }
+        if world.hasRunningMajority, world.isNobodyElectable { return .nobodyElectable }
         return .nextTimeout(world.nextTimeout?.nodes ?? [])
     }
 }
@@ -228,7 +241,7 @@ extension Simulation {
                     $0.number > record.number && $0.payload == record.payload
                 }
             guard !isRetried else { return false }
-            return fate(of: entry) != .undecided
+            return fate(of: entry).isSuperseded && isSafetyGuaranteed
                 || !nodes.contains { $0.mayRecover(entry, access) }
                     && !network.flights.contains { $0.message.carries(entry) }
         }

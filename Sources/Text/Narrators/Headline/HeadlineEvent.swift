@@ -21,10 +21,11 @@ package struct HeadlineEvent: Sendable {
         case .network(let change): return holds(change, in: world)
         case .termLost(let term, _):
             // The event assumes that no link is restored before a request is resent.
-            let isOpen = world.contenders.contains { world.campaigns.latest(of: $0)?.term == term }
-            if isOpen { return false }
-            return world.leader.map { world.nodes[$0.arrayIndex].peer(access).raft.term < term }
-                ?? true
+            let candidates =
+                world.contenders ?? NodeSet(CampaignProgress.all(.candidate, in: world).map(\.node))
+            let isOpen = candidates.contains { world.campaigns.latest(of: $0)?.term == term }
+            return !isOpen && !world.hasHadLeader(term)
+                && world.leaders.allSatisfy { $0.term ?? 0 < term }
         case .order(.timersAligned):
             let running = world.nodes.count { world.timer(of: $0.id)?.kind == .election }
             return world.steps == event.step && running == world.nextTimeout?.nodes.count ?? 0
@@ -91,7 +92,7 @@ package struct HeadlineEvent: Sendable {
             raft.role == .leader && world.lacks(raft.log.entries.base, at: to)
         case .fact(.election(let fact)): holds(fact, at: raft, in: world)
         case .fact(.follower(.conflictTruncated(let leader, let from, _, _))):
-            world.leads(leader, in: raft.term) && !raft.log.entries.matches(from)
+            world.leads(leader, in: raft.term) && world.lacks(from, at: raft.id)
         case .fact(.follower(.appendRejected(let previous, _, _, let leader))):
             // A node rejects each empty AppendEntries until its snapshot has arrived.
             world.leads(leader, in: raft.term) && world.lacks(previous, at: raft.id)
@@ -109,6 +110,7 @@ package struct HeadlineEvent: Sendable {
         case .fact(.snapshot(.snapshotChosen(let peer, let snapshot, _, _))):
             raft.role == .leader && raft.progress(of: peer)?.pendingSnapshot == snapshot.index
                 && world.lacks(snapshot, at: peer)
+                && world.incomingSnapshots[peer]?.sender ?? raft.id == raft.id
         case .fact(.membership(.configurationAdopted(_, _, _, _, let version))):
             version == world.newestConfiguration.version
         case .fact(.membership(.changeRefused(_, let reason, let pending, _))):
@@ -127,7 +129,7 @@ package struct HeadlineEvent: Sendable {
     private func holds(_ fact: ElectionFact, at raft: Raft, in world: Simulation) -> Bool {
         switch fact {
         case .roleChanged(let change):
-            return raft.role == change.to && raft.term == change.term
+            return raft.role == change.to && raft.term == change.term && !world.isDeposed(raft.id)
                 && (topic != .followsAnother || world.leads(change.leader, in: change.term))
         case .campaignRefused(let reason): return raft.campaignRefusal == reason
         case .voteIgnored(_, _, let leader, _, _): return raft.leader == leader
@@ -249,14 +251,6 @@ extension Event {
 
 extension Simulation {
     fileprivate func leads(_ id: NodeID, in term: Term) -> Bool {
-        node(id).map(NodeState.init).map { $0.role == .leader && $0.term == term }
-            ?? false
-    }
-
-    /// Whether a node has an entry neither in its log nor in the part that it has compacted.
-    func lacks(_ entry: Position, at id: NodeID) -> Bool {
-        guard let log = state(of: id).log, log.base.index <= entry.index else { return false }
-        // An adapter need not report the term of the last compacted entry.
-        return !log.matches(entry) && log.term(at: entry.index) != 0
+        leaders.contains { $0.id == id && $0.term == term }
     }
 }

@@ -142,7 +142,12 @@ package struct HeadlineFormatter: Localizing {
             Headline(
                 text: say("headline.twoLead", ["leader": leader, "old": stale]),
                 more: say("headline.twoLeadMore", ["old": stale, "oldTerm": term]))
-        case .staleLeader(let leader, let term, let later):
+        case .deposedLeader(let leader, let term, let successor):
+            Headline(
+                text: say("headline.onlyStale", ["node": leader, "term": term]),
+                more: say(
+                    "headline.onlyStaleMore", ["node": successor.node, "term": successor.term]))
+        case .leaderBehind(let leader, let term, let later):
             Headline(
                 text: say("headline.isBehind", ["leader": leader, "term": term]),
                 more: say(
@@ -291,10 +296,15 @@ package struct HeadlineFormatter: Localizing {
         let what = put.map { say("headline.oneCommand", ["command": $0]) } ?? subject(of: range)
         var more: String
         switch wait {
-        case .superseded(let other):
+        case .superseded(let rival) where !rival.isFinal:
+            return Headline(
+                text: say("headline.conflicting", ["what": what]),
+                more: say("headline.conflictingMore", ["place": l10n.entry(rival.entry)]))
+        case .superseded(let rival):
             return Headline(
                 text: say("headline.neverCommitted", ["what": what]),
-                more: say("headline.superseded", ["node": leader, "place": l10n.entry(other)]))
+                more: say(
+                    "headline.superseded", ["node": leader, "place": l10n.entry(rival.entry)]))
         case .ownTerm: more = say("headline.olderTerm", ["term": term])
         case .acknowledgments(let nodes, let quorum, let next):
             more = say(
@@ -392,7 +402,7 @@ package struct HeadlineFormatter: Localizing {
     }
 
     /// Describes the candidates of one term, or the pre-candidates.
-    func candidates(_ campaigns: [CampaignProgress], canWin winners: NodeSet) -> String {
+    func candidates(_ campaigns: [CampaignProgress], canWin winners: NodeSet?) -> String {
         let (first, names) = (campaigns[0], l10n.series(campaigns.map { l10n.name($0.node) }))
         if first.isPreVote {
             // The vote is not split yet, because a node may grant a pre-vote to all of them.
@@ -405,6 +415,7 @@ package struct HeadlineFormatter: Localizing {
                 "why.asksForVotesNow", count: first.grants.count,
                 ["id": first.node, "quorum": QuorumFormatter(l10n).needed(first.quorum)])
         }
+        guard let winners else { return say("why.areCandidates", ["names": names]) }
         return winners.isEmpty
             ? say("why.votesAreSplit", ["names": names])
             : say("why.askForVotesAt", ["names": names, "winners": l10n.names(winners, most: 9)])

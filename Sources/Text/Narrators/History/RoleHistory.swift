@@ -14,8 +14,8 @@ package struct RoleHistory: Sendable {
         /// The nodes that it cannot send to, and those that it cannot receive from.
         package var cutTo: NodeSet = []
         package var cutFrom: NodeSet = []
-        /// The voters as this node knows them; nil until its configuration first changes.
-        package var voters: NodeSet?
+        /// The quorum as this node sees it; nil until its configuration first changes.
+        package var quorum: Quorum?
     }
 
     /// For each node, its phases in order. A node that has not changed yet has none.
@@ -92,8 +92,10 @@ package struct RoleHistory: Sendable {
         switch event.kind {
         case .fact(.election(.roleChanged(let new))):
             change(event.node) { ($0.role, $0.term) = (new.to, new.term) }
-        case .fact(.membership(.configurationAdopted(let voters, _, _, _, _))):
-            change(event.node) { $0.voters = voters }
+        case .fact(.membership(.configurationAdopted(let voters, let old, _, _, _))):
+            var configuration = Configuration(voters: voters)
+            configuration.outgoing = old
+            change(event.node) { $0.quorum = Quorum(of: configuration) }
         case .order(.crashed), .observed(.killed):
             change(event.node) { ($0.isUp, $0.role) = (false, .follower) }
         case .order(.restarted(let term, _)):

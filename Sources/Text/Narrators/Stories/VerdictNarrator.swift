@@ -152,7 +152,8 @@ struct VerdictNarrator: Localizing {
         }
         let rivals = NodeSet(unaware)
         return StoryAction(
-            2 * rivals.count > old.count ? "withoutOldApart" : "withoutOld",
+            Quorum(of: Configuration(voters: old)).isReached(by: rivals)
+                ? "withoutOldApart" : "withoutOld",
             [
                 "voters": l10n.series(voters), "old": l10n.series(old),
                 "rivals": l10n.series(rivals),

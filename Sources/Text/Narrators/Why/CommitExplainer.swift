@@ -45,7 +45,7 @@ package struct CommitExplainer: Localizing {
         if index > world.lastCommitted.index {
             return say("why.whyIsNotCommitted2", ["index": index])
         }
-        let term = (id ?? world.leader).flatMap { world.state(of: $0).log?.term(at: index) }
+        let term = (id ?? world.currentLeader).flatMap { world.state(of: $0).log?.term(at: index) }
         guard let term, !world.fate(of: Position(index: index, term: term)).isCommitted else {
             return say("why.entryTitle", ["index": index])
         }
@@ -65,10 +65,9 @@ package struct CommitExplainer: Localizing {
         case .committed(let entry, .none): say("why.isCommitted", ["place": l10n.entry(entry)])
         case .committed(let entry, let node):
             say("why.isCommittedUnknown", ["place": l10n.entry(entry), "node": node])
-        case .superseded(let entry, let other):
-            say(
-                entry.index == other.index ? "why.rivalIsCommitted" : "why.laterTermIsCommitted",
-                ["place": l10n.entry(entry), "rival": l10n.entry(other)])
+        case .deposed(let leader, let term, let successor):
+            ElectionExplainer(l10n).line(.deposed(leader, term, by: successor))
+        case .superseded(let entry, let rival): superseded(entry, by: rival)
         case .conflict(let entry, let holders, let leader, let rival):
             say(
                 "why.heldOnlyBy",
@@ -77,10 +76,6 @@ package struct CommitExplainer: Localizing {
                     "leader": leader,
                     "rival": l10n.entry(rival),
                 ])
-        case .replaceable(let entry, let leader, let rival):
-            say(
-                "why.rivalMayReplace",
-                ["place": l10n.entry(entry), "leader": leader, "rival": l10n.entry(rival)])
         case .heirs(_, let nodes): survival(of: nodes)
         case .replacement(let flight, _):
             say(
@@ -91,6 +86,16 @@ package struct CommitExplainer: Localizing {
                 ])
         default: line(ofReplication: claim)
         }
+    }
+
+    private func superseded(_ entry: Position, by rival: CommittedRival) -> String {
+        let (place, other) = (l10n.entry(entry), l10n.entry(rival.entry))
+        guard rival.isFinal else {
+            return say("why.conflictsWithCommitted", ["place": place, "rival": other])
+        }
+        return say(
+            entry.index == rival.entry.index ? "why.rivalIsCommitted" : "why.laterTermIsCommitted",
+            ["place": place, "rival": other])
     }
 
     private func line(ofReplication claim: CommitClaim) -> String {
@@ -138,12 +143,12 @@ package struct CommitExplainer: Localizing {
         switch claim {
         case .staleEntry(let entry, let leader, let other):
             say(
-                "why.staleEntry",
+                other.isFinal ? "why.staleEntry" : "why.staleEntryConflicts",
                 [
                     "place": l10n.entry(entry.position),
                     "command": CommandFormatter(l10n).full(entry.displayPayload),
                     "leader": leader,
-                    "rival": l10n.entry(other),
+                    "rival": l10n.entry(other.entry),
                 ])
         case .neverTold(let leader, let nodes):
             say(
@@ -165,7 +170,8 @@ package struct CommitExplainer: Localizing {
         }
     }
 
-    private func clause(_ blocker: CommitClaim.Blocker, leader: NodeID, index: LogIndex) -> String {
+    private func clause(_ blocker: AcknowledgmentBlocker, leader: NodeID, index: LogIndex) -> String
+    {
         func inFlight(_ flight: Flight) -> String {
             let kind = l10n.name(flight.message.kind)
             return ": " + say("why.isOnItsWay", ["number": flight.number, "kind": kind])
@@ -207,9 +213,9 @@ package struct CommitExplainer: Localizing {
         let statuses = world.states
         let last = statuses.compactMap { $0.lastIndex }.max() ?? 0
         if index > last { return say("story.noLogHoldsAn", ["index": index, "last": last]) }
-        return statuses.contains { $0.snapshot?.index ?? 0 >= index }
-            ? say("story.entryIsInThe", ["index": index])
-            : say("story.entryIsTruncated", ["index": index])
+        let areLogsKnown = statuses.allSatisfy { $0.log != nil }
+        return areLogsKnown
+            ? say("story.inNoLog", ["index": index]) : say(world.source.phrases.noAnswer)
     }
 
     /// Says that an entry which the leader would replace survives if one of `heirs` is elected

@@ -40,7 +40,7 @@ package struct DecisionExplainer: Localizing {
         case .messageIgnored(_, let from, let term, let ownTerm, .staleLeaderTold):
             WhyStep(
                 say("why.term2", ["term": term, "ownTerm": ownTerm]),
-                say("why.isToldOfTerm", ["from": from, "ownTerm": ownTerm]))
+                say("why.repliesWithTerm", ["from": from, "ownTerm": ownTerm]))
         case .requestSkipped(_, let answered, let serial, let last, _, .repeated, _):
             WhyStep(comparison(serial, last), say("why.requestRepeated", ["answered": answered]))
         case .requestSkipped(_, _, let serial, let last, let client, .outdated, _):
@@ -209,7 +209,7 @@ package struct DecisionExplainer: Localizing {
                         ["index": previous.index, "term": previous.term, "oursTerm": ours.term]),
                 hint == Position.noHint.index
                     ? say("why.logsDiffer", ["node": node])
-                    : say("why.theLogsDoNot", ["hint": hint]))
+                    : say("why.logsDifferWithHint", ["hint": hint]))
         case .appendBelowCommit(_, let previous, let commit):
             return WhyStep(
                 say("why.prevCommit", ["index": previous.index, "commit": commit]),
@@ -295,7 +295,7 @@ package struct DecisionExplainer: Localizing {
                 say(.member("\(to)", of: "why.sending")),
                 to == .snapshot
                     ? say("why.waitsForSnapshot", ["node": node, "peer": peer])
-                    : say("why.sendsWhatFollowsFrom", ["node": node, "peer": peer, "next": next]))
+                    : say("why.nextIndexIs", ["node": node, "peer": peer, "next": next]))
         case .sendingPaused(let peer, .snapshot, _):
             return WhyStep(
                 say("why.snapshotIsPending"),

@@ -14,8 +14,8 @@ package enum ElectionClaim: Sendable {
 
     /// With the votes that went to other candidates.
     case cannotWin(CampaignProgress, [Vote])
-    /// The candidates of one term.
-    case rivals([CampaignProgress], canWin: NodeSet)
+    /// The candidates of one term. `canWin` is nil if unknown.
+    case rivals([CampaignProgress], canWin: NodeSet?)
     case preCandidates([CampaignProgress])
     case node(NodeID, Standing)
 
@@ -23,16 +23,16 @@ package enum ElectionClaim: Sendable {
     case stopped(NodeID, isFrozen: Bool)
     /// `later` are the members that are in a later term.
     case leads(NodeID, Term, later: NodeSet)
+    case deposed(NodeID, Term, by: ElectionWin)
     case follows(NodeID, leader: NodeID, Term, Contact)
     case timer(NodeID, left: Duration)
     case cannotCampaign(NodeID, CampaignRefusal)
     /// The voters whose votes it has, or could get.
     case openVotes(NodeID, NodeSet, Quorum)
     case obstacle(candidate: NodeID, Obstacle)
-    /// A heartbeat of `unless` may end its pre-vote first.
-    case wouldWin(NodeID, unless: NodeID?)
-    /// These messages may change a log or a vote first; if there are none, pending writes may.
-    case mayChange([Flight])
+    /// In a replay in which it campaigns now, it wins this term, or fails with this event.
+    case winsTrial(NodeID, Term)
+    case failsTrial(NodeID, Event)
     /// The paper's candidate would send a lost request again.
     case notResent
 
@@ -44,6 +44,7 @@ package enum ElectionClaim: Sendable {
     package enum Standing: Sendable {
         case down, frozen, notVoter
         case leads(Term)
+        case deposed(Term)
         case follows(Term, timeout: Duration?)
         case campaigns(CampaignProgress, [Obstacle])
         /// It would lose every election.
@@ -58,7 +59,7 @@ package enum ElectionClaim: Sendable {
         package let voter: NodeID
         package let reason: Reason
 
-        fileprivate var isLoss: Bool {
+        var isLoss: Bool {
             switch reason {
             case .requestLost, .replyLost, .voteLost: true
             default: false
@@ -81,258 +82,5 @@ package enum ElectionClaim: Sendable {
         case requestLost(Int)
         case replyLost(Int)
         case voteLost
-    }
-}
-
-/// Finds the claims about elections that are true of a world. For attached code, they say what the
-/// paper's rules would allow in the reported state, and never what the code is going to do.
-package struct ElectionOutlook {
-    private let world: Simulation
-    private let states: [NodeState]
-
-    package init?(_ world: Simulation) {
-        guard world.isExplainable else { return nil }
-        (self.world, states) = (world, world.states)
-    }
-
-    private func raft(of id: NodeID) -> Raft? { world.node(id)?.simulatedPeer?.raft }
-
-    package var whyNoLeader: [ElectionClaim] {
-        let quorum = world.quorum
-        let running = NodeSet(world.nodes.filter(\.isRunning).map(\.id)).intersection(quorum.voters)
-        let isEnough = quorum.isReached(by: running)
-        let isUnwinnable = isEnough && world.access != nil && world.electable == nil
-        var claims: [ElectionClaim] = isEnough ? [] : [.tooFewRunning(running, quorum)]
-        if isUnwinnable { claims.append(.nobodyElectable) }
-        if claims.isEmpty, !world.nodes.contains(where: { world.reachesMajority($0.id) }) {
-            claims.append(.noConnectedMajority)
-        }
-        let standings: [ElectionClaim] = states.compactMap { state in
-            standing(of: state, isVain: isUnwinnable).map { .node(state.id, $0) }
-        }
-        guard world.access != nil else {
-            return (claims.isEmpty && campaigning.isEmpty ? [.noCandidate] : claims) + standings
-        }
-        func campaigns(_ role: Role) -> [CampaignProgress] {
-            CampaignProgress.all(role, in: world).filter { running.contains($0.node) }
-        }
-        let (candidates, early) = (campaigns(.candidate), campaigns(.preCandidate))
-        let winners = world.contenders.intersection(NodeSet(candidates.map(\.node)))
-        // It would mislead to say that a candidate has not lost while it can't reach a majority.
-        let isTelling = winners.allSatisfy(world.reachesMajority)
-        if isTelling, candidates.count == 1 {
-            claims.append(chances(of: candidates[0]))
-        } else if isTelling, Set(candidates.map(\.term)).count == 1 {
-            claims.append(.rivals(candidates, canWin: winners))
-        }
-        if early.count > 1 { claims.append(.preCandidates(early)) }
-        if candidates.isEmpty, early.isEmpty, isEnough, !isUnwinnable { claims.append(idleClaim) }
-        return claims + standings + noteOnRetries(by: candidates.map(\.node))
-    }
-
-    private func noteOnRetries(by candidates: [NodeID]) -> [ElectionClaim] {
-        guard world.options.rules == .paper, !world.options.resend else { return [] }
-        return candidates.flatMap(obstacles).contains(where: \.isLoss) ? [.notResent] : []
-    }
-
-    private func chances(of campaign: CampaignProgress) -> ElectionClaim {
-        guard !world.contenders.contains(campaign.node) else { return .canWin(campaign) }
-        let votes = votes(in: campaign.term, among: campaign.quorum.voters)
-        return .cannotWin(campaign, votes.filter { $0.candidate != campaign.node })
-    }
-
-    private var campaigning: NodeSet {
-        NodeSet(world.nodes.filter { $0.isRunning && NodeState($0).role != .follower }.map(\.id))
-    }
-
-    /// The claim that applies while no running voter campaigns.
-    private var idleClaim: ElectionClaim {
-        guard campaigning.isEmpty else { return .outsiders(campaigning) }
-        let term = states.compactMap(\.term).max() ?? 0
-        let votes = votes(in: term, among: world.quorum.voters)
-        let isWon = votes.contains { vote in
-            world.quorum.isReached(
-                by: NodeSet(votes.filter { $0.candidate == vote.candidate }.map(\.voter)))
-        }
-        return votes.isEmpty || isWon || world.hasHadLeader(term)
-            ? .noCandidate : .lostTerm(term, votes, world.quorum)
-    }
-
-    /// The votes of one term, as recorded in the nodes' memory or on their disks.
-    private func votes(in term: Term, among voters: NodeSet) -> [ElectionClaim.Vote] {
-        states.filter { $0.term == term && $0.vote != NodeID.none && voters.contains($0.id) }
-            .map { ElectionClaim.Vote(voter: $0.id, candidate: $0.vote ?? .none) }
-    }
-
-    private func standing(of state: NodeState, isVain: Bool) -> ElectionClaim.Standing? {
-        let (id, term) = (state.id, state.term ?? 0)
-        guard world.node(id)?.isRunning == true else { return state.isUp ? .frozen : .down }
-        return switch state.role {
-        case .leader: .leads(term)
-        case .follower where isVain:
-            raft(of: id)?.campaignRefusal == .notVoter ? .notVoter : .hopeless(obstacles(to: id))
-        case .follower: .follows(term, timeout: state.isSimulated ? world.timer(of: id)?.left : nil)
-        default: CampaignProgress(of: id, in: world).map { .campaigns($0, obstacles(to: id)) }
-        }
-    }
-
-    // MARK: Missing votes
-
-    private func obstacles(to id: NodeID) -> [ElectionClaim.Obstacle] {
-        let (state, raft) = (states[id.arrayIndex], raft(of: id))
-        // A candidate asks in its own term; a node that starts an election now asks in the next.
-        let term = (state.term ?? 0) + (state.role == .candidate ? 0 : 1)
-        return world.quorum(of: id).voters.subtracting([id]).compactMap(world.node).compactMap {
-            voter in
-            let found =
-                if let raft { reason(of: voter, against: raft, in: term) } else {
-                    reportedReason(of: voter, against: id, in: term)
-                }
-            return found.map { ElectionClaim.Obstacle(voter: voter.id, reason: $0) }
-        }
-    }
-
-    private func reportedReason(of voter: Node, against id: NodeID, in term: Term) -> ElectionClaim
-        .Reason?
-    {
-        let veto = newerLog(at: voter.id, than: id) ?? veto(of: voter, in: term, to: id)
-        let campaign = world.campaigns.latest(of: id)
-        let ballot = campaign?.outcome == .running ? campaign?[voter.id] : nil
-        switch (ballot?.answer, ballot?.stage) {
-        case (.yes, .reply(.inFlight)), (.yes, .reply(.delivered)): return nil
-        // A fault that came after a denial does not explain it.
-        case (.no, _): return veto ?? .refused
-        case (_, .request(.lost)), (_, .reply(.lost)):
-            return fault(between: id, and: voter) ?? veto ?? ballot.map(lostVote)
-        default: return fault(between: id, and: voter) ?? veto
-        }
-    }
-
-    private func fault(between id: NodeID, and voter: Node) -> ElectionClaim.Reason? {
-        guard voter.isRunning else { return voter.isUp ? .frozen : .down }
-        if world.network[id, voter.id].isCut { return .requestCut }
-        return world.network[voter.id, id].isCut ? .replyCut : nil
-    }
-
-    private func newerLog(at voter: NodeID, than id: NodeID) -> ElectionClaim.Reason? {
-        guard let own = states[id.arrayIndex].last, let theirs = states[voter.arrayIndex].last
-        else { return nil }
-        return own.isUpToDate(with: theirs) ? nil : .moreUpToDate(theirs, than: own)
-    }
-
-    private func reason(of voter: Node, against raft: Raft, in term: Term) -> ElectionClaim.Reason?
-    {
-        guard !raft.grants.contains(voter.id), let peer = voter.simulatedPeer else { return nil }
-        let (isCandidate, stored) = (
-            raft.role == .candidate, peer.disk.raft.durable.local.hardState
-        )
-        let lacksRoom = voter.isDiskFull && (stored.term < term || stored.vote == .none)
-        if isCandidate, !raft.denials.contains(voter.id), !lacksRoom || stored.term > term,
-            world.isGrantInFlight(from: voter.id, to: raft), !world.network[voter.id, raft.id].isCut
-        {
-            return nil
-        }
-        if let fault = fault(between: raft.id, and: voter) { return fault }
-        if world.ignoresRemoved(raft.id, at: voter.id) { return .knowsRemoval }
-        if !world.hears(raft.id, at: voter.id) { return .destroyed }
-        if let log = newerLog(at: voter.id, than: raft.id) { return log }
-        if isCandidate, world.prospect(of: voter.id, for: raft.id) == .lost,
-            let campaign = world.campaigns.latest(of: raft.id),
-            !world.openVoters(in: campaign).contains(voter.id)
-        {
-            return lostVote(campaign[voter.id])
-        }
-        if let veto = veto(of: voter, in: term, to: raft.id) { return veto }
-        if raft.denials.contains(voter.id) { return .refused }
-        if raft.refusals.contains(voter.id), !world.follows(.staleRequestsRejected) {
-            return .earlierRejection
-        }
-        return lacksRoom ? .diskFull : nil
-    }
-
-    /// What became of a vote that was asked for and never counted.
-    private func lostVote(_ ballot: Ballot) -> ElectionClaim.Reason {
-        switch (ballot.answer, ballot.stage, (ballot.reply ?? ballot.request)?.number) {
-        case (.ignored(.hasLeader(let leader)), _, _): .ignoredRequest(leader: leader)
-        case (.no, _, _): .refused
-        case (_, .request(.lost), let number?): .requestLost(number)
-        case (_, .reply(.lost), let number?): .replyLost(number)
-        default: .voteLost
-        }
-    }
-
-    /// Why a node grants no vote in a term, whatever log the candidate has.
-    private func veto(of voter: Node, in term: Term, to candidate: NodeID) -> ElectionClaim.Reason?
-    {
-        guard let own = states[voter.id.arrayIndex].term,
-            let vote = states[voter.id.arrayIndex].vote
-        else { return nil }
-        if own > term { return .laterTerm(own, asked: term) }
-        let isTaken = own == term && vote != .none && vote != candidate
-        guard let raft = raft(of: voter.id) else { return isTaken ? .votedFor(vote) : nil }
-        if raft.options.isSticky, !raft.options.checkQuorum, raft.role == .leader {
-            return .stickyLeader
-        }
-        if raft.term < term || raft.options.isSticky {
-            let ticks = raft.options.electionTicks - world.ticksCounted(by: voter)
-            let hasLease = raft.options.protectsLeader && raft.leader != .none && ticks > 0
-            if hasLease { return .lease(leader: raft.leader, ticks: ticks) }
-        }
-        guard own == term, vote == .none else { return isTaken ? .votedFor(vote) : nil }
-        let isFree = raft.leader == .none || world.follows(.votesDespiteLeader)
-        return isFree ? nil : .followsLeader(raft.leader, term)
-    }
-
-    // MARK: One node
-
-    package func whyNoVictory(of id: NodeID) -> [ElectionClaim] {
-        guard let node = world.node(id) else { return [] }
-        guard node.isRunning else { return [.stopped(id, isFrozen: node.isFrozen)] }
-        guard states[id.arrayIndex].role != .leader else { return [leadership(of: id)] }
-        let (raft, quorum) = (raft(of: id), world.quorum(of: id))
-        var claims = world.leader.map { [contact(of: id, with: $0) ?? leadership(of: $0)] } ?? []
-        if raft?.role == .follower, let timer = world.timer(of: id) {
-            claims.append(.timer(id, left: timer.left))
-        }
-        if let refusal = raft?.campaignRefusal { return claims + [.cannotCampaign(id, refusal)] }
-        let obstacles = obstacles(to: id)
-        let open = quorum.voters.subtracting(NodeSet(obstacles.map(\.voter)))
-        claims += [.openVotes(id, open, quorum)] + obstacles.map { .obstacle(candidate: id, $0) }
-        guard let raft, raft.role == .follower, quorum.isReached(by: open) else {
-            return claims + noteOnRetries(by: [id])
-        }
-        // With PreVote it keeps its term at first, so the leader's heartbeat still counts.
-        let rival = world.leader.flatMap {
-            raft.options.preVote && !world.network[$0, id].isCut
-                && world.node($0)?.isRunning == true ? $0 : nil
-        }
-        claims.append(.wouldWin(id, unless: rival))
-        let flights = world.network.flights.filter {
-            quorum.voters.contains($0.message.to)
-                && ([.vote, .snapshot, .timeoutNow].contains($0.message.kind)
-                    || !$0.message.entries.isEmpty)
-        }
-        let isWriting = world.nodes.contains { $0.isRunning && $0.simulatedPeer?.isAtRest == false }
-        return claims + (flights.isEmpty && !isWriting ? [] : [.mayChange(flights)])
-    }
-
-    /// - Returns: nil unless the node follows this leader in its term, and is one of its members.
-    private func contact(of id: NodeID, with leader: NodeID) -> ElectionClaim? {
-        let (own, other) = (states[id.arrayIndex], states[leader.arrayIndex])
-        guard let term = own.term, term == other.term, own.leader ?? leader == leader,
-            other.configuration.members.contains(id)
-        else { return nil }
-        var contact: ElectionClaim.Contact =
-            raft(of: id).map { $0.isPromotable ? .resetsTimer : .withoutTimer } ?? .possible
-        if world.node(leader)?.isFrozen == true { contact = .frozen }
-        return .follows(id, leader: leader, term, world.network[leader, id].isCut ? .cut : contact)
-    }
-
-    private func leadership(of id: NodeID) -> ElectionClaim {
-        let (term, members) = (
-            states[id.arrayIndex].term ?? 0, states[id.arrayIndex].configuration.members
-        )
-        let later = NodeSet(states.filter { $0.isUp && $0.term ?? 0 > term }.map(\.id))
-        return .leads(id, term, later: later.intersection(members))
     }
 }

@@ -38,14 +38,14 @@ package struct ElectionExplainer: Localizing {
 
     package func whyNoLeader(in world: Simulation) -> TextPage {
         world.nodes.compactMap { unpromoted($0.id, in: world) }.first
-            ?? page(say("why.whyNobodyLeads2"), ElectionOutlook(world)?.whyNoLeader)
+            ?? page(say("why.whyNobodyLeads2"), ElectionOutlook(world)?.whyNoLeader, in: world)
     }
 
     package func whyNoVictory(of id: NodeID, in world: Simulation) -> TextPage {
         unpromoted(id, in: world)
             ?? page(
                 say("why.whatNeedsToLead2", ["id": id]),
-                ElectionOutlook(world)?.whyNoVictory(of: id))
+                ElectionOutlook(world)?.whyNoVictory(of: id), in: world)
     }
 
     private func unpromoted(_ id: NodeID, in world: Simulation) -> TextPage? {
@@ -54,13 +54,18 @@ package struct ElectionExplainer: Localizing {
         return TextPage(title: say("why.whatNeedsToLead2", ["id": id]), lines: [line])
     }
 
-    private func page(_ title: String, _ claims: [ElectionClaim]?) -> TextPage {
+    private func page(_ title: String, _ claims: [ElectionClaim]?, in world: Simulation) -> TextPage
+    {
         var page = TextPage(title: title, lines: [])
         for claim in claims ?? [] {
             switch claim {
             case .node: page.add(line(claim), under: say("why.nodeByNode"))
-            case .obstacle: page.add(line(claim), under: say("why.whoStandsInIts"))
-            case .wouldWin, .notResent: page.lines += ["", line(claim)]
+            case .obstacle:
+                page.add(
+                    line(claim),
+                    under: say(
+                        world.nodesFollowRules ? "why.whoStandsInIts" : "why.votesDeniedByRules"))
+            case .winsTrial, .failsTrial, .notResent: page.lines += ["", line(claim)]
             case .cannotCampaign(_, let refusal):
                 let rule = Fact.election(.campaignRefused(reason: refusal)).rule
                 page.lines += [line(claim), "", RuleFormatter(l10n).statementWithSource(rule)]
@@ -107,6 +112,7 @@ package struct ElectionExplainer: Localizing {
             return lost.isEmpty ? text : text + " " + say("why.votesGivenAway", ["votes": votes])
         case .rivals(let rivals, let winners):
             let names = rivals.map { l10n.name($0.node) }.joined(separator: " ")
+            guard let winners else { return say("why.areCandidates", ["names": names]) }
             return winners.isEmpty
                 ? say(
                     "why.nobodyCanWin",
@@ -129,10 +135,17 @@ package struct ElectionExplainer: Localizing {
             let stale = say(
                 "headline.isBehindMore", count: later.count, ["nodes": l10n.names(later)])
             return later.isEmpty ? leads : "\(leads) \(stale)."
+        case .deposed(let node, let term, let successor):
+            return say(
+                "why.isDeposed",
+                [
+                    "node": node, "term": term, "successor": successor.node,
+                    "laterTerm": successor.term,
+                ])
         case .follows(_, let leader, let term, .frozen):
             return say("why.leaderIsFrozen", ["leader": leader, "term": term])
         case .follows(let node, let leader, let term, .possible):
-            return say("why.leaderCanReach", ["id": node, "leader": leader, "term": term])
+            return say("why.leaderHasLink", ["id": node, "leader": leader, "term": term])
         case .follows(let node, let leader, let term, let contact):
             return say(
                 contact == .cut
@@ -151,16 +164,13 @@ package struct ElectionExplainer: Localizing {
                 count: quorum.voters.count,
                 ["id": node, "quorum": QuorumFormatter(l10n).needed(quorum), "value": open.count])
         case .obstacle(let candidate, let obstacle): return clause(obstacle, to: candidate)
-        case .wouldWin(let node, let leader?):
+        case .winsTrial(let node, let term):
+            return say("why.winsTrial", ["id": node, "term": term, "key": l10n.key(.campaign)])
+        case .failsTrial(let node, let event):
             return say(
-                "why.soItWouldWinUnless",
-                ["id": node, "leader": leader, "key": l10n.key(.campaign)])
-        case .wouldWin(let node, _):
-            return say("why.soItWouldWin", ["id": node, "key": l10n.key(.campaign)])
-        case .mayChange(let flights) where !flights.isEmpty:
-            let messages = flights.map { "m\($0.number) \(l10n.name($0.message.kind))" }
-            return say("why.butSomethingComes", ["messages": messages.joined(separator: ", ")])
-        default: return say("why.butSomethingLeaves")
+                "why.failsTrial",
+                ["id": node, "event": EventNarrator(l10n).sentence(event.kind, at: event.node)])
+        default: return ""
         }
     }
 
@@ -192,6 +202,7 @@ package struct ElectionExplainer: Localizing {
         case .frozen: return say("why.isFrozen")
         case .notVoter: return say("why.isNoVoterAsItKnows")
         case .leads(let term): return say("why.leadsTerm3", ["term": term])
+        case .deposed(let term): return say("why.isStaleLeader", ["term": term])
         case .follows(let term, let left):
             let timer = left.map { say("why.itsTimerRunsOut", ["left": l10n.milliseconds($0)]) }
             return say("why.followsInTerm", ["term": term]) + " "

@@ -29,7 +29,7 @@ package struct ElectionRace {
         else { return nil }
         let earlier = events[..<row.events.lowerBound].suffix(Self.searchLimit)
         timers = [Timer(node: timeout.node, expiry: timeout.time)]
-        let running = world.leader.flatMap(world.node).flatMap { $0.isFrozen ? nil : $0.id }
+        let leaders = world.leaders.filter { world.runningNodes.contains($0.id) }
         // The timers that expired while this one was running, unless for an earlier election.
         var expired: [NodeID: Event] = [:]
         for event in earlier.reversed() {
@@ -42,10 +42,15 @@ package struct ElectionRace {
                 (lostTerm, losers) = (term, tally.results.map(\.candidate))
             }
         }
-        let rivals = world.quorum.voters.intersection(world.reachable(from: timeout.node))
+        let rivals = world.quorum(of: timeout.node).voters.intersection(
+            world.reachable(from: timeout.node))
         for voter in rivals where voter != timeout.node {
             // The leader keeps resetting the timers of the nodes that hear it.
-            if let running, !world.network[running, voter].isCut { continue }
+            let hearsLeader = leaders.contains { leader in
+                let isIgnored = leader.isDeposed && leader.term != world.state(of: voter).term
+                return !isIgnored && !world.network[leader.id, voter].isCut
+            }
+            if hearsLeader { continue }
             // A timer is paused while its node waits for a write, so its expiry is unknown.
             let isHeld = world.node(voter)?.isTimerHeld == true
             let timer = isHeld ? nil : world.timer(of: voter)

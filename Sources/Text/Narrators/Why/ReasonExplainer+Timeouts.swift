@@ -5,48 +5,69 @@ import RaftSim
 extension ReasonExplainer {
     /// Why a follower stopped hearing from its leader; nil for any other event or timeout.
     func silence(before timeout: Event) -> Reason? {
-        guard timeout.kind.isElectionTimeout,
-            history.command(ofStep: timeout.step)?.text.hasPrefix("timeout") != true
-        else { return nil }
-        let (end, node) = (move(of: timeout) - 1, timeout.node)
-        let (reset, known) = lastReset(before: timeout)
-        if move(of: reset) > end {
-            return Reason(sentence: say("why.reason.backlog", ["node": node]))
-        }
+        guard timeout.kind.isElectionTimeout else { return nil }
+        let isOrderedByUser =
+            history.command(ofStep: timeout.step)?.text.hasPrefix("timeout") == true
+        if isOrderedByUser { return nil }
+        let node = timeout.node
+        let end = move(of: timeout) - 1
+        let (reset, followed) = lastReset(before: timeout)
+        let isResetInSameStep = move(of: reset) > end
+        if isResetInSameStep { return Reason(sentence: say("why.reason.backlog", ["node": node])) }
         let world = world(after: end)
-        let state = world.state(of: node)
-        let candidate = [node, state.vote ?? node].first { $0 != .none && world.isUnpromoted($0) }
-        if known == nil, let candidate, let term = world.state(of: candidate).term {
-            return Reason(
-                sentence: say("why.reason.notPromoted", ["node": candidate, "term": term]))
-        }
-        if known == nil, let reason = failedElection(at: node, since: reset.step, upTo: end) {
+        // A node that followed nobody was waiting for the outcome of an election.
+        if followed == nil,
+            let reason = missingPromotion(awaitedBy: node, in: world)
+                ?? failedElection(at: node, since: reset.step, upTo: end)
+        {
             return reason
         }
-        let unanswered = state.role == .preCandidate ? missingVotes(since: reset, end) : []
-        let retry = unanswered.isEmpty ? [] : [say("why.reason.preVoteFailed", ["node": node])]
-        let reason: Reason
-        if let leader = known ?? world.leader, leader != node {
-            guard let found = silence(of: leader, isKnown: known != nil, from: reset, to: timeout)
-            else { return nil }
-            reason = found
-        } else if let cause = decisive(unanswered, in: world) ?? disruption(
-            of: node, since: reset.step, upTo: end)
-            ?? history.lastEvent(upTo: end, where: { endsLeadership(of: $0.node, $0) })?.event
-        {
-            reason = Reason(sentence: say("why.reason.leaderless"), event: cause)
+        let missingPreVotes =
+            world.state(of: node).role == .preCandidate ? missingVotes(since: reset, end) : []
+        let reason: Reason?
+        if let leader = followed ?? world.currentLeader, leader != node {
+            reason =
+                LeaderSilence(
+                    of: leader, wasFollowed: followed != nil, from: reset, to: timeout, self
+                ).reason
         } else {
-            let isFirst = reset.number == 0 || reset.kind == .observed(.started)
-            guard isFirst, !state.isSimulated else { return nil }
-            return Reason(sentence: say("why.reason.neverHeard", ["node": node]))
+            reason = absenceOfLeader(at: node, since: reset, upTo: end, missingPreVotes)
         }
+        guard let reason, !missingPreVotes.isEmpty else { return reason }
         return Reason(
-            sentence: ([reason.sentence] + retry).joined(separator: " "), event: reason.event,
-            others: reason.others + unanswered.map(\.event))
+            sentence: reason.sentence + " " + say("why.reason.preVoteFailed", ["node": node]),
+            event: reason.event, others: reason.others + missingPreVotes.map(\.event))
+    }
+
+    /// Points out that attached code has not made the node, or the one it voted for, the leader.
+    private func missingPromotion(awaitedBy node: NodeID, in world: Simulation) -> Reason? {
+        let candidates = [node, world.state(of: node).vote ?? node]
+        guard let winner = candidates.first(where: { $0 != .none && world.isUnpromoted($0) }),
+            let term = world.state(of: winner).term
+        else { return nil }
+        return Reason(sentence: say("why.reason.notPromoted", ["node": winner, "term": term]))
+    }
+
+    /// Why there was no leader to reset a node's timer.
+    private func absenceOfLeader(
+        at node: NodeID, since reset: Event, upTo end: Int,
+        _ missingPreVotes: [(node: NodeID, event: Event)]
+    ) -> Reason? {
+        let world = world(after: end)
+        // The cause that is nearest to this node comes first.
+        let cause =
+            decisive(missingPreVotes, in: world.quorum(of: node))
+            ?? disruption(of: node, since: reset.step, upTo: end)
+            ?? history.lastEvent(upTo: end) { endsLeadership(of: $0.node, $0) }?.event
+        if let cause { return Reason(sentence: say("why.reason.leaderless"), event: cause) }
+        // A simulated timeout names its last reset as its cause, which says this already.
+        let isFirstTimeout = reset.number == 0 || reset.kind == .observed(.started)
+        guard isFirstTimeout, !world.state(of: node).isSimulated else { return nil }
+        return Reason(sentence: say("why.reason.neverHeard", ["node": node]))
     }
 
     /// The start of the election whose term a node has adopted since a step, if nobody won it.
-    private func disruption(of node: NodeID, since step: Int, upTo end: Int) -> Event? {
+    func disruption(of node: NodeID, since step: Int, upTo end: Int) -> Event? {
         // The first higher term has deposed the leader. Later ones changed nothing.
         var raise: Event?
         _ = history.lastEvent(upTo: end) {
@@ -67,53 +88,7 @@ extension ReasonExplainer {
         else { return nil }
         // An election disrupts nothing if there is no leader.
         let moments: [Int] = [start.moves, raise.map(move) ?? end]
-        return moments.contains { world(after: $0 - 1).leader != nil } ? start.event : nil
-    }
-
-    /// Why nothing from a leader arrived between a timer's reset and its expiry.
-    func silence(of leader: NodeID, isKnown: Bool, from reset: Event, to timeout: Event)
-        -> Reason?
-    {
-        let (end, node) = (move(of: timeout) - 1, timeout.node)
-        let world = world(after: end)
-        func loss(_ event: Event) -> LossReason? {
-            guard case .network(.lost(_, let kind, leader, node, let reason)) = event.kind,
-                kind.isFromLeader
-            else { return nil }
-            return reason
-        }
-        // A late message may have reset the timer after the leader had stopped.
-        let leads = world.node(leader).map { $0.isRunning && NodeState($0).role == .leader }
-        let stop =
-            leads == true ? nil : history.lastEvent(upTo: end) { endsLeadership(of: leader, $0) }
-        let flights = world.network.flights.filter {
-            $0.message.from == leader && $0.message.to == node
-        }
-        let found =
-            last(after: reset, end) { loss($0) == .linkCut } ?? stop?.event
-            ?? disruption(of: node, since: reset.step + 1, upTo: end)
-            ?? last(after: reset, end) { $0.node == node && $0.raisesTerm }
-            ?? last(after: reset, end) { loss($0) != nil }
-            ?? last(after: reset, end) { event in flights.contains { $0.number == event.postpones }
-            }
-            ?? cut(from: leader, to: node, upTo: end)
-        // An action such as `timers align` resets the timer without a message from the leader.
-        let isByAction = if case .order = reset.kind { true } else { false }
-        let sentence = say(
-            isKnown && !isByAction ? "why.reason.silence" : "why.reason.unheard",
-            ["node": node, "leader": leader, "step": reset.step])
-        let hasLed =
-            self.world(after: move(of: reset)).leader == leader
-            && world.state(of: leader).term ?? 0 >= world.state(of: node).term ?? 0
-        if found == nil, world.source.isAttached, isKnown || hasLed, leads == true, flights.isEmpty
-        {
-            let span = l10n.milliseconds(timeout.time - reset.time)
-            let more = say(
-                "why.reason.nothingSent", ["node": node, "leader": leader, "span": span])
-            return Reason(sentence: sentence + " " + more)
-        }
-        return found != nil || isKnown && reset.cause > 0
-            ? Reason(sentence: sentence, event: found, others: isByAction ? [reset] : []) : nil
+        return moments.contains { world(after: $0 - 1).currentLeader != nil } ? start.event : nil
     }
 
     /// The event that last reset a timer, or one numbered 0, and the leader that the node followed.
@@ -161,7 +136,8 @@ extension ReasonExplainer {
             return event.node == candidate && event.stops
         }
         let (sentence, cause) = (
-            say("why.reason.noLeader", ["node": node, "term": term]), decisive(failures, in: world)
+            say("why.reason.noLeader", ["node": node, "term": term]),
+            decisive(failures, in: world.quorum(of: candidate))
         )
         let isSlow =
             cause == nil && interruption == nil
@@ -179,7 +155,7 @@ extension ReasonExplainer {
     func missingVotes(since start: Event, _ end: Int) -> [(node: NodeID, event: Event)] {
         let world = world(after: end)
         let granted = world.votes(for: start.node)?.granted ?? []
-        return world.quorum.voters.compactMap { voter in
+        return world.quorum(of: start.node).voters.compactMap { voter in
             let isSilent = world.node(voter)?.isFrozen == true && !granted.contains(voter)
             let failure = last(after: start, end) {
                 $0.withholds(voter, from: start.node) && !isStale($0, since: start)
@@ -202,6 +178,6 @@ extension ReasonExplainer {
 
     func endsLeadership(of node: NodeID, _ event: Event) -> Bool {
         event.node == node && event.stops
-            && world(after: move(of: event) - 1).node(node).map(NodeState.init)?.role == .leader
+            && world(after: move(of: event) - 1).leadership(of: node) != nil
     }
 }

@@ -31,7 +31,7 @@ package struct ReasonExplainer: Localizing {
             return creation(of: entry, before: event)
         }
         return forgottenVote(event) ?? refusal(event) ?? loss(event) ?? replication(event)
-            ?? silence(before: event)
+            ?? resend(event) ?? silence(before: event)
     }
 
     var finder: CauseFinder { CauseFinder { history.event(numbered: $0)?.event } }
@@ -77,7 +77,9 @@ package struct ReasonExplainer: Localizing {
             guard !candidates.contains(where: world(after: end).reachesMajority),
                 let start = history.lastEvent(
                     upTo: end, where: { $0.castsVote(at: candidates[0], in: term) }),
-                let cause = decisive(missingVotes(since: start.event, end), in: world(after: end))
+                let cause = decisive(
+                    missingVotes(since: start.event, end),
+                    in: world(after: end).quorum(of: candidates[0]))
             else { return nil }
             return Reason(sentence: say("why.reason.minority"), event: cause)
         case .fact(.election(.roleChanged(let change))) where change.reason == .electionTimeout:
@@ -190,7 +192,9 @@ package struct ReasonExplainer: Localizing {
     /// Points out that the user's code commits an entry later than a majority has acknowledged it.
     private func delay(ofCommitting index: LogIndex, at commit: Event) -> Reason? {
         let isAcknowledged = { (world: Simulation) -> Bool in
-            world.acknowledgers(of: index, at: commit.node).map { world.quorum.isReached(by: $0) }
+            world.acknowledgers(of: index, at: commit.node).map {
+                world.quorum(of: commit.node).isReached(by: $0)
+            }
                 == true
         }
         let end = move(of: commit)
@@ -210,22 +214,21 @@ package struct ReasonExplainer: Localizing {
             let term = world.node(node).map(NodeState.init)?.log?.term(at: index)
         else { return nil }
         let entry = Position(index: index, term: term)
-        let obstacles = world.quorum.voters.filter { !world.has(entry, at: $0) }.compactMap { id in
+        let quorum = world.quorum(of: world.leader(counting: entry, preferring: node)?.id ?? node)
+        let obstacles = quorum.voters.filter { !world.has(entry, at: $0) }.compactMap { id in
             obstacle(between: entry, and: id, upTo: history.moves).map { (node: id, event: $0) }
         }
         let nodes = l10n.series(NodeSet(obstacles.map { $0.node }))
         let sentence = say("why.reason.noMajority", ["index": index, "nodes": nodes])
-        return decisive(obstacles, in: world).map { Reason(sentence: sentence, event: $0) }
+        return decisive(obstacles, in: quorum).map { Reason(sentence: sentence, event: $0) }
     }
 
     /// The obstacle that left too few voters for a majority; nil if enough are left.
-    func decisive(_ obstacles: [(node: NodeID, event: Event)], in world: Simulation)
-        -> Event?
-    {
-        var reachable = world.quorum.voters
+    func decisive(_ obstacles: [(node: NodeID, event: Event)], in quorum: Quorum) -> Event? {
+        var reachable = quorum.voters
         for (id, event) in obstacles.sorted(by: { $0.event.onset < $1.event.onset }) {
             reachable.remove(id)
-            if !world.quorum.isReached(by: reachable) { return event }
+            if !quorum.isReached(by: reachable) { return event }
         }
         return nil
     }
@@ -293,12 +296,5 @@ extension History {
             }
         }
         return nil
-    }
-}
-
-extension Simulation {
-    func has(_ entry: Position, at id: NodeID) -> Bool {
-        guard let log = node(id).map(NodeState.init)?.log else { return false }
-        return log.matches(entry) || entry.index < log.base.index && fate(of: entry).isCommitted
     }
 }

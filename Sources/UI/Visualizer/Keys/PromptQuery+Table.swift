@@ -78,9 +78,9 @@ extension PromptQuery {
             return LinearNodePresenter(app.model).details(node)
         },
         PromptQuery("log [nN]", 0...1) { app, arguments in
-            if arguments.isEmpty { return LinearNodePresenter(app.model).logs() }
+            if arguments.isEmpty { return LinearLogPresenter(app.model).logs() }
             guard let node = app.node(arguments) else { return nil }
-            return LinearNodePresenter(app.model).log(of: node)
+            return LinearLogPresenter(app.model).log(of: node)
         },
         PromptQuery("messages", 0...0) { app, _ in LinearNetworkPresenter(app.model).messages() },
         PromptQuery("message mN", 1...1) { app, arguments in app.select(message: arguments[0]) },

@@ -16,7 +16,10 @@ struct LinearPresenter: ModelLocalizing {
         let states = world.states
         let term = states.compactMap(\.term).max()
         let leader =
-            world.leader.map { leadership(world.state(of: $0), highest: term) }
+            world.currentLeader.map { leadership(world.state(of: $0), highest: term) }
+            ?? world.leaders.first.map {
+                say("linear.onlyStale", ["node": $0.id, "term": term ?? 0])
+            }
             ?? term.map { say("linear.nobodyLeadsTheHighest", ["term": $0]) }
             ?? say("seen.nobodyLeads")
         let tip = model.history.tipStepCount
@@ -136,7 +139,7 @@ struct LinearPresenter: ModelLocalizing {
     func focusedPane() -> [String] {
         switch model.selection.focus {
         case .nodes: [paneTitle()] + LinearNodePresenter(model).nodes()
-        case .log: [paneTitle()] + LinearNodePresenter(model).logs()
+        case .log: [paneTitle()] + LinearLogPresenter(model).logs()
         case .messages: [paneTitle()] + sideView(model.selection.side)
         case .history: [paneTitle()] + LinearHistoryPresenter(model).history(count: 10)
         case .why: LinearHistoryPresenter(model).why()

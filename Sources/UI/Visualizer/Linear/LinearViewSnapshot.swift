@@ -99,9 +99,9 @@ extension LinearApp {
             let showsContents = new.isZoomed || new.focus == .why
             lines += showsContents ? presenter.focusedPane() : [presenter.paneTitle()]
         } else if new.logCursor != old.logCursor, let index = new.logCursor {
-            lines += LinearNodePresenter(model).lifecycle(index)
+            lines += LinearLogPresenter(model).lifecycle(index)
         } else if new.logOffset != old.logOffset {
-            lines += LinearNodePresenter(model).logs()
+            lines += LinearLogPresenter(model).logs()
         }
         if new.filter != old.filter { lines.append(presenter.filter()) }
         if model.preferences.layout != before.pinned {

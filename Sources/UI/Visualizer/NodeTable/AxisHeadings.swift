@@ -74,9 +74,11 @@ struct AxisHeadings {
         for column in axis.columns where column.isCell && column.indices.lowerBound > committed {
             let index = column.indices.lowerBound
             guard let term = leader.term(at: index),
+                !cluster.world.fate(of: Position(index: index, term: term)).isSuperseded,
                 let nodes = cluster.world.acknowledgers(of: index, at: leader.id)
             else { continue }
-            let boxes = QuorumFormatter(l10n).boxes(nodes, of: cluster.quorum, canvas.glyphs)
+            let boxes = QuorumFormatter(l10n).boxes(
+                nodes, of: cluster.world.quorum(of: leader.id), canvas.glyphs)
             guard canvas.width(boxes) <= column.end - column.x, column.width > 3 else { continue }
             canvas.center(boxes, column.x, column.end, y, .term(term))
             canvas.symbols.insert(.acknowledged)

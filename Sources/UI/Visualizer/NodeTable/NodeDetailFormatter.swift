@@ -43,26 +43,34 @@ struct NodeDetailFormatter: Localizing {
 
     /// Notes on a log: entries not yet on disk, compaction, and differences from the leader's log.
     func log(of status: NodeState, in world: Simulation) -> [String] {
-        guard let log = status.log, let stable = status.stable else { return [] }
+        guard let log = status.log, let standing = world.standing(of: status.id) else { return [] }
         var lines: [String] = []
-        if stable < log.lastIndex {
-            let entries = l10n.entries(stable + 1, log.lastIndex)
+        if let unwritten = standing.unwritten {
+            let entries = l10n.entries(unwritten)
             lines.append(say("nodePage.notOnDisk", ["entries": entries]))
         }
         if log.base.index > 0 {
             lines.append(say("nodePage.truncated", ["index": log.base.index]))
         }
-        guard let leader = world.leader, leader != status.id else { return lines }
-        let other = world.state(of: leader)
-        // Unlike `NodeLog.conflict`, this also reports differences from a stale leader.
-        if let first = NodeLog.firstDifference(status, other) {
-            let entries = l10n.entries(first, log.lastIndex)
-            lines.append(say("nodePage.conflicts", ["entries": entries, "leader": leader]))
-        } else if let last = other.log?.lastIndex, last > log.lastIndex {
-            let entries = l10n.entries(log.lastIndex + 1, last)
-            lines.append(say("nodePage.lacks", ["entries": entries, "leader": leader]))
-        }
         return lines
+            + [standing.conflict.map(conflict), standing.missing.map(gap)].compactMap(\.self)
+    }
+
+    private func conflict(_ difference: LogStanding.Difference) -> String {
+        let entries = l10n.entries(difference.entries)
+        return switch difference.reference {
+        case .leader(let leader):
+            say("nodePage.conflictsWithLeader", ["entries": entries, "leader": leader])
+        case .committed: say("nodePage.conflictsWithCommitted", ["entries": entries])
+        }
+    }
+
+    private func gap(_ difference: LogStanding.Difference) -> String {
+        let entries = l10n.entries(difference.entries)
+        return switch difference.reference {
+        case .leader(let leader): say("nodePage.lacks", ["entries": entries, "leader": leader])
+        case .committed: say("nodePage.lacksCommitted", ["entries": entries])
+        }
     }
 
     // MARK: What a leader knows
@@ -111,14 +119,19 @@ struct NodeDetailFormatter: Localizing {
 
     /// Why replication is paused: to any peer if `node` is a leader, otherwise to `node`.
     func replication(of node: Node, in world: Simulation) -> [String] {
-        let isLeader = NodeState(node).role == .leader
-        guard let leader = isLeader ? node : world.leader.flatMap(world.node) else { return [] }
-        let peers = peers(of: leader).filter { isLeader || $0.id == node.id }
-        var lines = peers.filter { $0.progress.state == .snapshot }.map {
-            say(
-                "nodePage.getsSnapshot",
-                ["leader": leader.id, "peer": $0.id, "index": $0.progress.pendingSnapshot])
+        let isLeader = world.leadership(of: node.id) != nil
+        var lines = world.incomingSnapshots.values
+            .filter { $0.sender == node.id || $0.receiver == node.id }
+            .sorted { $0.receiver < $1.receiver }
+            .map {
+                say(
+                    "nodePage.getsSnapshot",
+                    ["leader": $0.sender, "peer": $0.receiver, "index": $0.position.index])
+            }
+        guard let leader = isLeader ? node : world.currentLeader.flatMap(world.node) else {
+            return lines
         }
+        let peers = peers(of: leader).filter { isLeader || $0.id == node.id }
         let paused = peers.filter { $0.progress.state != .snapshot && $0.progress.isFlowPaused }
         if !paused.isEmpty {
             let nodes = l10n.names(paused.map { $0.id })

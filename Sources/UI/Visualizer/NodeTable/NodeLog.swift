@@ -8,7 +8,7 @@ enum EntryState: Hashable {
     case stored
     /// Not on this node's disk yet.
     case memory
-    /// It, or an entry before it, differs from the newest leader's or from a committed one.
+    /// It, or an entry before it, differs from the current leader's or from a committed one.
     case conflicting
 }
 
@@ -22,17 +22,12 @@ struct NodeLog {
     /// The last compacted index; 0 if there is none.
     let compacted: LogIndex
     let applied: LogIndex?
-    /// The first entry that differs from the newest leader's, or from a committed one.
-    let conflict: LogIndex?
-    /// Whether the newest leader's log is the one that it conflicts with.
-    let conflictsWithLeader: Bool
+    /// Nil if the log is unknown.
+    let standing: LogStanding?
 
-    /// - Parameter furthest: a node that has the entries up to `committed`.
-    init(
-        _ status: NodeState, _ node: borrowing Node, leader: NodeState?, furthest: NodeState?,
-        committed: LogIndex, superseded: LogIndex?
-    ) {
+    init(_ status: NodeState, _ node: borrowing Node, _ standing: LogStanding?) {
         self.status = status
+        self.standing = standing
         let last = status.lastIndex ?? 0
         var (base, applied) = (status.log?.base.index ?? 0, status.applied)
         // Applying and compacting are reported one step before the Raft module is told of them.
@@ -43,24 +38,13 @@ struct NodeLog {
         (compacted, self.applied) = (base, applied)
         let first = status.log != nil ? base + 1 : max(1, last)
         knownRange = first <= last ? first...last : nil
-        let commit = status.commit ?? 0
-        let withLeader = leader.flatMap { leader in
-            // A leader of an older term cannot replace newer or committed entries.
-            NodeLog.firstDifference(status, leader).flatMap { index -> LogIndex? in
-                guard let term = leader.term else { return nil }
-                let isOlder = status.last?.term ?? 0 <= term && index > commit
-                return term >= status.term ?? 0 || isOlder ? index : nil
-            }
-        }
-        conflictsWithLeader = withLeader != nil
-        let difference: LogIndex? =
-            withLeader
-            ?? furthest.flatMap { other in
-                NodeLog.firstDifference(status, other)
-                    .flatMap { $0 > commit && $0 <= max(committed, other.commit ?? 0) ? $0 : nil }
-            }
-        conflict = superseded.map { min($0, difference ?? $0) } ?? difference
     }
+
+    /// The first entry that differs from the current leader's, or from a committed one.
+    var conflict: LogIndex? { standing?.conflict?.entries.lowerBound }
+
+    /// The last entry that is not only in memory.
+    var lastWritten: LogIndex { standing?.unwritten.map { $0.lowerBound - 1 } ?? last }
 
     var last: LogIndex { knownRange?.upperBound ?? compacted }
 
@@ -70,13 +54,13 @@ struct NodeLog {
     /// - Precondition: `held` contains the index.
     func state(at index: LogIndex) -> EntryState {
         if let conflict, index >= conflict { return .conflicting }
-        if let stable = status.stable, index > stable { return .memory }
+        if index > lastWritten { return .memory }
         return index <= status.commit ?? 0 ? .committed : .stored
     }
 
     /// The indices after which the state of the entries changes.
     var stateEnds: [LogIndex] {
-        [status.commit ?? 0, applied ?? 0, status.stable ?? last, (conflict ?? 1) - 1]
+        [status.commit ?? 0, applied ?? 0, lastWritten, (conflict ?? 1) - 1]
     }
 
     /// The last index of each term but the newest, newest first and at most `limit` of them.
@@ -92,25 +76,5 @@ struct NodeLog {
             ends.append(index)
         }
         return ends
-    }
-
-    static func firstDifference(_ status: NodeState, _ reference: NodeState) -> LogIndex? {
-        guard let log = status.log, let other = reference.log else { return nil }
-        let first = max(log.base.index + 1, other.base.index)
-        let last = min(log.lastIndex, other.lastIndex)
-        guard first <= last,
-            log.digest(at: last) != other.digest(at: last)
-        else { return nil }
-        // Digests cover everything before an index, so they differ from some point on.
-        var index = (first..<last).partitioningIndex { log.digest(at: $0) != other.digest(at: $0) }
-        // Watched logs may have equal terms and different digests, and term 0 where it is unknown.
-        while index <= last {
-            let (own, theirs) = (log.term(at: index) ?? 0, other.term(at: index) ?? 0)
-            if own != theirs, own > 0, theirs > 0 { break }
-            index = (index + 1..<last + 1).partitioningIndex {
-                log.term(at: $0) != own || other.term(at: $0) != theirs
-            }
-        }
-        return index <= last ? index : nil
     }
 }

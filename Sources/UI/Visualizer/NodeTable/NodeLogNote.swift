@@ -39,7 +39,7 @@ struct NodeLogNote {
             (style, isUrgent) = (.noticeWarning, true)
         } else if let write = node.stalledWrite(in: cluster, l10n) {
             (forms, style) = (write, .noticeWarning)
-        } else if let leader = cluster.leaders.first, log.conflictsWithLeader {
+        } else if case .leader(let leader) = log.standing?.conflict?.reference {
             (forms, style) = (l10n.forms("rows.contradicts", ["leader": leader]), .logConflict)
         } else if log.conflict != nil {
             (forms, style) = (l10n.forms("rows.contradictsCommitted"), .logConflict)
@@ -99,7 +99,7 @@ extension Node {
     fileprivate func stalledWrite(in cluster: NodeTableViewModel, _ l10n: Localizer) -> [String]? {
         let status = cluster.status(of: id)
         guard cluster.groups.count > 1, status.role == .leader, let log = status.log,
-            log.lastIndex > max(log.base.index, status.commit ?? 0),
+            !log.isEmpty, cluster.world.fate(of: log.last) == .undecided,
             !cluster.world.reachesMajority(id),
             let command = CommandFormatter(l10n).shortPut(log[log.lastIndex].payload)
         else { return nil }

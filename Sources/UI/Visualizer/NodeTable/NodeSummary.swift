@@ -160,7 +160,7 @@ struct NodeSummary {
         draw(
             "\(isNext ? progress.next : progress.match)", slot, y, .term(leader.term ?? 0), [],
             on: &canvas)
-        guard isNext, slot.line == 2, cluster.leaders.count > 1 else { return }
+        guard isNext, slot.line == 2, cluster.hasOtherLeader else { return }
         let owner = l10n.say("grid.keptAt", ["leader": leader.id])
         canvas.put(canvas.fitting([owner], columns.grid - slot.end - 1), slot.end, y, .textDim)
     }

@@ -298,7 +298,7 @@ struct NodeTableView: ModelLocalizing {
         let voters = cluster.quorum.voters
         let name = " \(say("grid.partition")) "
         let end = canvas.put(name, 1, y, .linkCut, [.pale, .bold])
-        let sizes = cluster.groups.map { $0.intersection(voters).count }
+        let sizes = cluster.groups.map { cluster.world.side(of: $0).voters.count }
         let sides =
             sizes.count == 2
             ? say("rows.sides", ["above": sizes[0], "below": sizes[1], "voters": voters.count])

@@ -9,22 +9,18 @@ package struct NodeTableViewModel {
     private(set) var logs: [NodeLog]
     /// The messages in flight.
     let flights: [Flight]
-    /// Those that are a whole snapshot.
-    let snapshotFlights: [Flight]
-    /// Who leads, the highest term first.
+    /// The nodes that believe that they lead, the highest term first.
     let leaders: [NodeID]
+    package let currentLeader: NodeID?
     /// The sides of a partition; one group if there is none.
     package let groups: [NodeSet]
     package let members: Configuration
     let quorum: Quorum
     let term: Term
-    /// The snapshots that are being sent, by receiver.
-    private(set) var transfers: [NodeID: OutgoingSnapshot] = [:]
+    let incomingSnapshots: [NodeID: SnapshotProgress]
     let changes: StepChanges?
     /// The highest committed index. A leader may have crashed before it told anyone.
     let committed: LogIndex
-    /// A node that has all the committed entries.
-    private let furthest: NodeID?
 
     #if !hasFeature(Embedded)
         init(_ model: Model) { self.init(model.world, since: model.playback.changes) }
@@ -35,54 +31,35 @@ package struct NodeTableViewModel {
         self.world = world
         let statuses = world.states
         self.statuses = statuses
-        leaders = statuses.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }.map(
-            \.id)
-        let newest = leaders.first.map { statuses[$0.arrayIndex] }
-        let informed = statuses.max { $0.commit ?? -1 < $1.commit ?? -1 }
-        let (known, last) = (informed?.commit ?? 0, world.lastCommitted)
-        let holder =
-            last.index > known ? statuses.first(where: { $0.log?.matches(last) == true }) : nil
-        let (furthest, committed) = (holder ?? informed, holder == nil ? known : last.index)
-        self.furthest = furthest?.id
-        self.committed = committed
-        logs = statuses.map {
-            NodeLog(
-                $0, world.nodes[$0.id.arrayIndex], leader: newest, furthest: furthest,
-                committed: committed, superseded: world.firstSuperseded(in: $0))
-        }
+        leaders = world.leaders.map(\.id)
+        currentLeader = world.currentLeader
+        committed = world.committedIndex
+        logs = zip(statuses, world.standings).map { NodeLog($0, world.nodes[$0.id.arrayIndex], $1) }
         flights = world.network.flights
-        snapshotFlights = flights.filter { $0.carriesSnapshot && $0.isWholeMessage }
+        incomingSnapshots = world.incomingSnapshots
         groups = world.partitionGroups
-        members = world.configuration
-        quorum = world.quorum
+        members = world.clusterConfiguration
+        quorum = world.clusterQuorum
         term = statuses.compactMap(\.term).max() ?? 0
         self.changes = changes
-        for index in world.nodes.indices {
-            for transfer in world.nodes[index].outgoingSnapshots
-            where transfer.message.term >= transfers[transfer.to]?.message.term ?? 0 {
-                transfers[transfer.to] = transfer
-            }
-        }
     }
 
     /// Moves on to a later world in which only `nodes` have changed. The table is then valid for
     /// the columns of their rows.
     /// - Returns: false if the change can affect other rows. The table must then be made anew.
     package mutating func update(_ nodes: NodeSet, to world: Simulation) -> Bool {
-        guard world.configuration == members else { return false }
+        guard world.clusterConfiguration == members, world.currentLeader == currentLeader else {
+            return false
+        }
         _world = Shared(wrappedValue: world)
         for id in nodes {
             let (old, new) = (status(of: id), NodeState(world.nodes[id.arrayIndex]))
             let isSameLog =
                 new.log?.lastDigest == old.log?.lastDigest && new.log?.base == old.log?.base
-            guard new.role == old.role, new.role != .leader || isSameLog && new.term == old.term,
-                new.commit ?? 0 <= furthest.map(status)?.commit ?? 0 || id == leaders.first
+            guard new.role == old.role, new.role != .leader || isSameLog && new.term == old.term
             else { return false }
             statuses[id.arrayIndex] = new
-            logs[id.arrayIndex] = NodeLog(
-                new, world.nodes[id.arrayIndex], leader: leaders.first.map(status),
-                furthest: furthest.map(status), committed: committed,
-                superseded: world.firstSuperseded(in: world.state(of: id)))
+            logs[id.arrayIndex] = NodeLog(new, world.nodes[id.arrayIndex], world.standing(of: id))
         }
         return true
     }
@@ -93,8 +70,12 @@ package struct NodeTableViewModel {
 
     func status(of node: NodeID) -> NodeState { statuses[node.arrayIndex] }
 
-    /// The first entry of a node's log that conflicts with the leader's or with a committed one.
-    package func conflict(at node: NodeID) -> LogIndex? { logs[node.arrayIndex].conflict }
+    package var standings: [LogStanding?] { logs.map(\.standing) }
+
+    package func standing(of node: NodeID) -> LogStanding? { logs[node.arrayIndex].standing }
+
+    /// Whether "the leader" would be ambiguous, because a node other than the current one leads.
+    var hasOtherLeader: Bool { leaders.contains { $0 != currentLeader } }
 
     /// The last entry that a node has compacted.
     package func compacted(at node: NodeID) -> Position {
@@ -102,11 +83,14 @@ package struct NodeTableViewModel {
         return Position(index: log.compacted, term: log.term(at: log.compacted))
     }
 
+    package func leader(ofTerm term: Term?) -> NodeID? {
+        leaders.first { status(of: $0).term == term }
+    }
+
     /// What a leader knows of a node's log: the leader of the node's own term if there is one,
-    /// otherwise the newest. Nil for that leader itself, and if it is unknown.
+    /// otherwise the current one. Nil for that leader itself, and if it is unknown.
     func progress(of node: NodeID) -> (leader: NodeState, progress: FollowerIndexes)? {
-        let term = status(of: node).term
-        guard let id = leaders.first(where: { status(of: $0).term == term }) ?? leaders.first,
+        guard let id = leader(ofTerm: status(of: node).term) ?? currentLeader,
             id != node, let progress = world.indexes(of: node, at: id)
         else { return nil }
         return (status(of: id), progress)
@@ -147,35 +131,11 @@ extension Simulation {
     /// The groups of nodes between which no message can pass in either direction. All nodes form
     /// one group if there is no partition, or if it would need too many walls.
     var partitionGroups: [NodeSet] {
-        let all = NodeSet(first: nodes.count)
-        let groups = all.groups { !network[$0, $1].isCut || !network[$1, $0].isCut }
-        return groups.count - 1 <= Simulation.maxWalls ? groups : [all]
+        let groups = connectedGroups
+        return groups.count - 1 <= Simulation.maxWalls ? groups : [NodeSet(first: nodes.count)]
     }
 
-    var leaderReachesMajority: Bool { leader.map(reachesMajority) == true }
-}
-
-extension NodeSet {
-    /// Splits the nodes into groups that are connected, directly or through other nodes.
-    func groups(joined areJoined: (NodeID, NodeID) -> Bool) -> [NodeSet] {
-        var rest = self
-        var groups: [NodeSet] = []
-        while let start = rest.first {
-            var group: NodeSet = [start]
-            var frontier = group
-            rest.remove(start)
-            while let node = frontier.first {
-                frontier.remove(node)
-                for other in rest where areJoined(node, other) {
-                    rest.remove(other)
-                    group.insert(other)
-                    frontier.insert(other)
-                }
-            }
-            groups.append(group)
-        }
-        return groups
-    }
+    var leaderReachesMajority: Bool { currentLeader.map(reachesMajority) == true }
 }
 
 extension Duration {

@@ -91,7 +91,7 @@ struct PageNotes: Localizing {
             return [say("focus.voters", ["nodes": l10n.list(cluster.quorum.voters)])]
         }
         let sides = cluster.groups.compactMap { side in
-            halves { $0.voters.intersection(side).count >= $0.needed }.map {
+            halves { $0.isReached(by: cluster.world.side(of: side).runningVoters) }.map {
                 say("focus.majorityOf", ["nodes": l10n.list(side), "halves": $0])
             }
         }

@@ -3,17 +3,18 @@ import Narrators
 import TerminalUI
 
 /// A node's role in words. It says more than the role only if that matters.
-struct RoleLabel {
+package struct RoleLabel {
     /// The longest form first.
     let forms: [String]
     /// For a leader or candidate, the table uses the color of its term instead.
     let style: StyleRole
     /// The text for a screen reader, which cannot convey capitals or boxes.
-    let spoken: String
+    package let spoken: String
 
     var text: String { forms[0] }
 
-    init(_ node: Node, in cluster: NodeTableViewModel, _ l10n: Localizer, _ glyphs: Glyphs) {
+    package init(_ node: Node, in cluster: NodeTableViewModel, _ l10n: Localizer, _ glyphs: Glyphs)
+    {
         let status = cluster.status(of: node.id)
         guard node.isUp else {
             self.init([l10n.say("rows.crashed")], .roleDown)
@@ -24,12 +25,15 @@ struct RoleLabel {
             return
         }
         if node.isFrozen {
-            let both = l10n.say("grid.frozen", ["role": l10n.name(role)])
+            let name =
+                cluster.world.isDeposed(node.id)
+                ? l10n.say("rows.oldLeader").lowercased() : l10n.name(role)
+            let both = l10n.say("grid.frozen", ["role": name])
             self.init([both, l10n.say("nodes.frozen")], .rolePaused)
             return
         }
         switch role {
-        case .leader where status.term ?? .max < cluster.status(of: cluster.leaders[0]).term ?? 0:
+        case .leader where cluster.world.isDeposed(node.id):
             let forms = l10n.forms("rows.oldLeader")
             self.init(forms, .text, spoken: forms[0].lowercased())
         case .leader:
@@ -40,9 +44,10 @@ struct RoleLabel {
                 self.init([name], .text)
                 return
             }
+            let quorum = cluster.world.quorum(of: node.id)
             let format = QuorumFormatter(l10n)
-            let boxes = format.boxes(votes, of: cluster.quorum, glyphs)
-            let share = format.tally(votes, of: cluster.quorum)
+            let boxes = format.boxes(votes, of: quorum, glyphs)
+            let share = format.tally(votes, of: quorum)
             let spoken = l10n.say("rows.hasVotes", ["role": name, "share": share])
             self.init(["\(name) \(boxes)", name], .text, spoken: spoken)
         case .follower:
@@ -60,7 +65,9 @@ struct RoleLabel {
     ) -> ([String], StyleRole) {
         let (id, members) = (status.id, cluster.members)
         guard !status.isSimulated || members.members.contains(id) else {
-            let text = l10n.say(status.lastIndex == 0 ? "rows.newcomer" : "rows.removed")
+            let isNew =
+                status.lastIndex == 0 && !cluster.world.setup.configuration.members.contains(id)
+            let text = l10n.say(isNew ? "rows.newcomer" : "rows.removed")
             return ([text], .textDim)
         }
         if members.learners.contains(id), !members.outgoing.contains(id) {
@@ -72,9 +79,9 @@ struct RoleLabel {
         if members.isJoint, !members.outgoing.contains(id) {
             return (l10n.forms("rows.joining"), .text)
         }
-        // Name its leader only if there is more than one.
+        // Name its leader only if that may not be the current one.
         let follower = l10n.say("rows.follower")
-        guard cluster.leaders.count > 1, let leader = status.leader, leader != .none else {
+        guard cluster.hasOtherLeader, let leader = status.leader, leader != .none else {
             return ([follower], .text)
         }
         return ([l10n.say("rows.follows", ["leader": leader]), follower], .text)

@@ -8,25 +8,14 @@ struct SnapshotBar {
     let index: LogIndex
     /// The last index of the receiver's log.
     private let after: LogIndex
-    private let chunks: Int
-    private let received: Int
+    private let chunks: SnapshotProgress.Chunks?
 
     /// - Returns: nil if no snapshot is in flight to this node.
     init?(to log: NodeLog, in cluster: NodeTableViewModel) {
-        let node = log.status.id
-        guard log.status.isUp else { return nil }
-        let flights = cluster.snapshotFlights.filter { $0.message.to == node }
+        guard let snapshot = cluster.incomingSnapshots[log.status.id] else { return nil }
+        index = snapshot.position.index
         after = log.last
-        if let transfer = cluster.transfers[node] {
-            guard cluster.world.nodes[node.arrayIndex].awaits(transfer) else { return nil }
-            (index, chunks) = (transfer.position.index, transfer.count)
-            received = cluster.world.nodes[node.arrayIndex].received(of: transfer)
-        } else if let whole = flights.first?.message.snapshot {
-            (index, chunks, received) = (whole.position.index, 1, 0)
-        } else {
-            return nil
-        }
-        guard index > log.compacted else { return nil }
+        chunks = snapshot.chunks
     }
 
     /// - Returns: the part of the label that the bar is too short to hold.
@@ -36,8 +25,10 @@ struct SnapshotBar {
         let (x, end) = (axis.left(of: after + 1), axis.right(of: index))
         let range = (1...index).text(canvas.glyphs)
         let name = l10n.say("grid.snapshot", ["range": range])
-        let counts = l10n.forms("grid.chunks", ["received": received, "chunks": chunks])
-        let whole = counts.map { "\(name): \($0)" }
+        let counts =
+            chunks.map { l10n.forms("grid.chunks", ["received": $0.received, "chunks": $0.count]) }
+            ?? []
+        let whole = chunks == nil ? [name] : counts.map { "\(name): \($0)" }
         guard end > x else { return whole + counts }
         let labels =
             height > 1
@@ -49,7 +40,7 @@ struct SnapshotBar {
             let text = label.isEmpty ? "" : canvas.fitting([" \(label) ", label], end - x)
             canvas.center(text, x, end, y + line, .messageSnapshot, .bold)
         }
-        if labels[0].hasPrefix(name), !labels.contains("") { return [] }
+        if labels[0].hasPrefix(name), chunks == nil || !labels.contains("") { return [] }
         return labels.contains(where: counts.contains) ? [name] : whole + [name]
     }
 }

@@ -56,10 +56,10 @@ struct LargeHeadline: View {
             own = presentation.script.title.map(starts) ?? []
         }
         let state =
-            world.leader.map { l10n.say("rows.leads", ["node": $0]) }
+            world.currentLeader.map { l10n.say("rows.leads", ["node": $0]) }
             ?? l10n.say("rows.nobodyLeads")
         guard own.isEmpty else { return (own, state, .text) }
-        if world.states.count(where: { $0.role == .leader }) == 2 {
+        if world.leaders.count == 2, world.currentLeader != nil {
             return ([], l10n.say("rows.twoLead"), .roleLeader)
         }
         let news = (0...1).map { brevity in

@@ -32,25 +32,23 @@ struct StatusLine: View, ModelLocalizing {
     /// The parts on the left, each with its forms from long to short.
     private var left: [(forms: [String], style: StyleRole, modifiers: Modifiers)] {
         let world = model.world
-        let statuses = world.states
-        let leaders = statuses.filter { $0.role == .leader }.sorted { $0.term ?? 0 > $1.term ?? 0 }
+        let leaders = world.leaders.filter { !$0.isDeposed }
         var parts: [(forms: [String], style: StyleRole, modifiers: Modifiers)] = []
-        // Prefer the leader's term; a candidate's may be higher.
-        if let term = leaders.first?.term ?? statuses.compactMap(\.term).max() {
+        if let term = world.currentTerm {
             parts.append(([say("status.term", ["term": term])], .term(term), .bold))
         }
         // The table shows the leaders by itself.
         if !hasTable || leaders.isEmpty && model.focusedPage == nil {
             let names = leaders.map { say("rows.leads", ["node": $0.id]) }
-            parts.append(
-                ([names.isEmpty ? say("rows.nobodyLeads") : l10n.series(names)], .text, .bold))
+            let nobody = say(world.leaders.isEmpty ? "rows.nobodyLeads" : "rows.noCurrentLeader")
+            parts.append(([names.isEmpty ? nobody : l10n.series(names)], .text, .bold))
         }
         switch world.source {
         case .attached(let name): return parts + [([name], .textDim, [])]
         case .log: return parts
         case .simulated: guard model.shows(.quorum) else { return parts }
         }
-        let quorum = world.quorum
+        let quorum = world.clusterQuorum
         let majority =
             quorum.outgoing.map { old in
                 l10n.forms(

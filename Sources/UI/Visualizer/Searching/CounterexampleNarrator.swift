@@ -69,7 +69,10 @@ package struct CounterexampleNarrator: Localizing {
             sentences.append(
                 say(
                     "tale.majority",
-                    ["count": voters.count / 2 + 1, "voters": l10n.series(voters)]))
+                    [
+                        "count": Quorum(of: Configuration(voters: voters)).needed,
+                        "voters": l10n.series(voters),
+                    ]))
         }
         if options.rules != .default {
             sentences.append(say(.member(options.rules.rawValue, of: "tale.rules")))

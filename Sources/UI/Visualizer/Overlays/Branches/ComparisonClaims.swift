@@ -22,7 +22,7 @@ struct ComparisonClaims: Sendable {
                 case .found(let finding, _): finding.name
                 case .clear, .suspicious: nil
                 }
-            (fates, leader) = (run.summary.fates, run.end.leader)
+            (fates, leader) = (run.summary.fates, run.end.currentLeader)
             hasMajority = leader.map(run.end.reachesMajority) ?? false
             wins = run.summary.decisions.map(\.decision).filter {
                 if case .wins = $0 { true } else { false }

@@ -162,8 +162,8 @@ private struct ComparisonTable: Localizing {
     private func role(of state: NodeState, in world: Simulation) -> String {
         guard state.isUp else { return say("rows.crashed") }
         if world.node(state.id)?.isFrozen == true { return say("nodes.frozen") }
-        return state.role == .leader
-            ? say("rows.leader") : state.role.map(l10n.name) ?? "?"
+        if world.isDeposed(state.id) { return forms("rows.oldLeader").last ?? "" }
+        return state.role == .leader ? say("rows.leader") : state.role.map(l10n.name) ?? "?"
     }
 
     /// An entry's term and its command. The term is in parentheses until the node commits it.

@@ -203,10 +203,10 @@ struct RunSummary: Sendable {
         for offset in open {
             let (position, name) = (writes[offset].position, writes[offset].name)
             let fate = world.fate(of: position)
-            guard fate != .undecided else { continue }
+            guard fate.isSuperseded || position.index <= world.committedIndex else { continue }
             // Attached code may compact an entry as it commits it, which hides the entry's term.
             let term = terms[node]?[position.index] ?? position.term
-            let isCommitted = fate.isCommitted && term <= position.term
+            let isCommitted = !fate.isSuperseded && term <= position.term
             writes[offset].fate = isCommitted ? .committed(times: 1) : .lost
             made.append(isCommitted ? .commits(name) : .loses(name))
         }

@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// One message with every field, what its receiver does with each, and what has happened to it.
+/// One message with every field, what each one means, and what has happened to it.
 package struct MessageInspection: Hashable, Sendable {
     /// A line of the page.
     struct Row: Hashable, Sendable {
@@ -68,7 +68,7 @@ private struct InspectionBuilder: Localizing {
             case .message: contents(flight.message)
             case .chunk(let part):
                 chunk(part)
-                    + (part.number == 0 ? contents(flight.message, isPart: part.count > 1) : [])
+                    + (part.number == 0 ? contents(flight.message) : [])
             case .reply(let answer): reply(answer)
             }
         return cargo + transit(flight) + fate()
@@ -76,17 +76,16 @@ private struct InspectionBuilder: Localizing {
 
     // MARK: The message
 
-    /// - Parameter isPart: whether more chunks must arrive before Raft handles the message.
-    private func contents(_ message: Message, isPart: Bool = false) -> [Row] {
+    private func heading(_ interpreter: MessageInterpreter) -> String? {
+        interpreter.receiver.map {
+            say(history.end == nil ? "inspect.fieldsNow" : "inspect.fieldsOnArrival", ["id": $0.id])
+        }
+    }
+
+    private func contents(_ message: Message) -> [Row] {
         let interpreter = MessageInterpreter(history, message, l10n)
         let fields = MessageFieldFormatter(l10n)
-        let heading = say(
-            interpreter.isDown
-                ? "inspect.whatItSays"
-                : interpreter.wasLost
-                    ? "inspect.whatItSaysAnd"
-                    : isPart ? "inspect.whatItSaysLater" : "inspect.whatItSaysAndWhat")
-        var rows = [Row.heading(heading)]
+        var rows = [Row.heading(heading(interpreter) ?? say("inspect.whatItSays"))]
         let used = MessageField.used(by: message)
         rows += used.map { field in
             Row(
@@ -123,7 +122,8 @@ private struct InspectionBuilder: Localizing {
             Row.field("\(entry.position)", CommandFormatter(l10n).full(entry.payload), "")
         }
         let sent = say("inspect.atStep", ["number": history.sentStep])
-        return [.heading(say("seen.fields"))] + fields
+        let title = flight.completeMessage == nil ? nil : heading(interpreter)
+        return [.heading(title ?? say("seen.fields"))] + fields
             + (entries.isEmpty ? [] : [.heading(say("live.entries"))] + entries)
             + [
                 .heading(say("inspect.onTheWay")),

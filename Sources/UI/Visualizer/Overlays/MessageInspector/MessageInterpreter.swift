@@ -2,16 +2,13 @@ import Narrators
 import RaftCore
 import RaftSim
 
-/// Interprets a message from its receiver's point of view.
+/// Says what a message's fields mean, and which of the receiver's values they are compared with.
+/// What the receiver does with the message is left to the recorded events.
 struct MessageInterpreter: Localizing {
     let message: Message
     let l10n: Localizer
-    /// The receiver's state; nil while it is down, or if it is not simulated.
-    let raft: Raft?
-    let id: NodeID
-    let handling: MessageHandling
-    /// Whether the message never arrived.
-    let wasLost: Bool
+    /// Its state now, or when the message arrived. Nil if it is down or the message was lost.
+    let receiver: NodeState?
 
     init(_ history: MessageHistory, _ message: Message, _ l10n: Localizer) {
         self.init(
@@ -21,20 +18,17 @@ struct MessageInterpreter: Localizing {
 
     init(message: Message, world: Simulation, l10n: Localizer, wasLost: Bool = false) {
         self.message = message
-        self.wasLost = wasLost
         self.l10n = l10n
-        id = message.to
-        raft = world.node(message.to).flatMap { $0.isUp ? $0.simulatedPeer?.raft : nil }
-        handling = raft.map { MessageHandling(of: message, at: $0) } ?? .accepted
+        let node = wasLost ? nil : world.node(message.to)
+        receiver = node.flatMap { $0.isUp ? NodeState($0) : nil }
     }
 
-    var isDown: Bool { raft == nil }
+    private var id: NodeID { message.to }
 
     // MARK: Rules
 
     /// The rule by which the receiver checks a field; nil where it checks nothing.
     func rule(of field: MessageField) -> Rule? {
-        if exception(of: field) != nil { return handling.rule(of: field) }
         switch field {
         case .term: return termRule
         case .from: return message.kind.ruleOfSender
@@ -52,7 +46,7 @@ struct MessageInterpreter: Localizing {
     }
 
     private var termRule: Rule {
-        guard let own = raft?.term else { return .higherTermWins }
+        guard let own = receiver?.term else { return .higherTermWins }
         if message.kind == .preVote { return .preVote }
         return message.term < own ? .staleTermIgnored : .higherTermWins
     }
@@ -69,47 +63,122 @@ struct MessageInterpreter: Localizing {
 
     // MARK: Sentences
 
-    /// What the receiver does with a field, including its own value that it compares it with.
+    /// A field's meaning, and then the receiver's own value, if it has one to compare.
     func meaning(of field: MessageField) -> String {
-        if let exception = exception(of: field) { return exception }
+        [definition(of: field), ownValue(for: field)].compactMap(\.self).joined(separator: " ")
+    }
+
+    /// What the receiver has at the index of an entry.
+    func meaning(of entry: Entry) -> String {
+        message.kind == .proposal ? "" : ownEntry(at: entry.index) ?? ""
+    }
+
+    private func definition(of field: MessageField) -> String {
         switch field {
-        case .term: return termMeaning
-        case .from: return senderMeaning
+        case .term:
+            let isProposed =
+                message.kind == .preVote || message.kind == .preVoteResponse && !message.reject
+            return say(isProposed ? "inspect.theTermItWould" : "inspect.sendersTerm")
+        case .from: return senderDefinition
         case .to:
             return say(
                 message.kind == .proposal ? "inspect.whomTheSenderHolds" : "inspect.whoIsToRead")
-        case .index: return indexMeaning
-        case .logTerm: return logTermMeaning
-        case .entries: return entriesMeaning
-        case .commit: return commitMeaning
-        case .reject: return answerMeaning
-        case .rejectHint: return hintMeaning
-        case .snapshot:
-            guard let position = message.snapshot?.position, let raft else { return "" }
-            return TransferFormatter(l10n).effect(
-                TransferOutcome(of: position, in: raft.log), at: id)
+        case .index: return indexDefinition
+        case .logTerm: return logTermDefinition
+        case .entries:
+            return say(message.entries.isEmpty ? "inspect.nothingToAppendIt" : "inspect.entryCount")
+        case .commit:
+            return say(
+                message.kind == .heartbeat ? "inspect.cappedCommit" : "inspect.leadersCommit")
+        case .reject: return answerDefinition
+        case .rejectHint: return say("inspect.hint", ["from": message.from])
+        case .snapshot: return say("inspect.lastIncludedIndex")
         case .snapshotTerm: return say("inspect.lastIncludedTerm")
         case .members: return say("inspect.whoBelongsToThe")
         case .digest: return say("inspect.noPartOfRaft")
         }
     }
 
-    /// What happens to one entry at the receiver.
-    func meaning(of entry: Entry) -> String {
-        guard message.kind != .proposal, let raft else { return "" }
-        let log = raft.log
-        if entry.index <= log.entries.base.index {
-            let snapshot = raft.storedSnapshot?.position.index ?? 0
-            let isInSnapshot = entry.index <= snapshot
-            return say(isInSnapshot ? "inspect.hasItInIts" : "inspect.hasItTruncated", ["id": id])
+    private var senderDefinition: String {
+        switch message.kind {
+        case .append, .heartbeat, .snapshot: say("inspect.leaderOfTerm")
+        case .vote: say("inspect.theCandidate")
+        case .preVote: say("inspect.whoAsksAPromise", ["id": id])
+        case .appendResponse, .voteResponse, .preVoteResponse, .heartbeatResponse:
+            say("inspect.whoAnswersItCounts")
+        case .proposal: say("inspect.whoHandsOnA")
+        case .timeoutNow: say("inspect.whoHandsOver")
+        case .transferLeader: say("inspect.whoAsksForTransfer")
+        case .readIndex: say("inspect.whoWantsToRead")
+        case .readIndexResponse: say("inspect.whoAllowsTheRead")
         }
-        let term = log.entries.term(at: entry.index)
-        if term == entry.term { return say("inspect.hasItAlready", ["id": id]) }
-        guard handling == .accepted else { return say("inspect.entryNotTaken", ["id": id]) }
-        guard let term else { return say("inspect.lacksItAndAppends", ["id": id]) }
-        return say(
-            "inspect.hasThereAConflict",
-            ["id": id, "own": Position(index: entry.index, term: term)])
+    }
+
+    private var indexDefinition: String {
+        switch message.kind.indexMeaning {
+        case .last: say("inspect.howFarTheCandidates")
+        case .answered:
+            say(
+                message.reject ? "inspect.thePlaceAtWhich" : "inspect.holdsEverythingUpTo",
+                ["from": message.from])
+        case .previous:
+            say(message.index == 0 ? "inspect.theEntriesBeginWith" : "inspect.previousIndex")
+        case .readable: say("inspect.readIndex")
+        case .none: ""
+        }
+    }
+
+    private var logTermDefinition: String {
+        switch message.kind.indexMeaning {
+        case .last: say("inspect.theTermThereA")
+        case .answered: say("inspect.hintTerm")
+        case .previous where message.index == 0: say("inspect.beforeTheFirstEntry")
+        case .previous: say("inspect.theTermOfThat", ["id": id])
+        case .readable, .none: ""
+        }
+    }
+
+    private var answerDefinition: String {
+        if message.kind == .appendResponse {
+            return say(
+                message.reject ? "inspect.rejected" : "inspect.accepted", ["from": message.from])
+        }
+        if message.rejectsEarlierElection {
+            return say("inspect.rejectsEarlierRequest", ["from": message.from, "id": id])
+        }
+        return say(message.reject ? "inspect.rejected" : "inspect.granted", ["from": message.from])
+    }
+
+    // MARK: The receiver's values
+
+    private func ownValue(for field: MessageField) -> String? {
+        guard let receiver else { return nil }
+        switch (field, message.kind.indexMeaning) {
+        case (.term, _):
+            return receiver.term.map { say("inspect.ownTerm", ["id": id, "term": $0]) }
+        case (.from, _) where message.kind == .vote && receiver.term == message.term:
+            guard let vote = receiver.vote, vote != .none else { return nil }
+            return say("inspect.ownVote", ["id": id, "vote": vote])
+        case (.index, .last):
+            guard let last = receiver.last else { return nil }
+            return last == .zero
+                ? say("inspect.ownLogIsEmpty", ["id": id])
+                : say("inspect.ownLast", ["id": id, "place": l10n.entry(last)])
+        case (.index, .previous) where message.index > 0: return ownEntry(at: message.index)
+        case (.commit, _), (.snapshot, _):
+            return receiver.commit.map { say("inspect.ownCommit", ["id": id, "commit": $0]) }
+        default: return nil
+        }
+    }
+
+    private func ownEntry(at index: LogIndex) -> String? {
+        guard let log = receiver?.log else { return nil }
+        if index > log.lastIndex { return say("inspect.noOwnEntry", ["id": id, "index": index]) }
+        if let term = log.term(at: index), term > 0 {
+            return say("inspect.ownEntry", ["id": id, "index": index, "term": term])
+        }
+        return index <= log.base.index
+            ? say("inspect.ownEntryCompacted", ["id": id, "index": index]) : nil
     }
 }
 
@@ -152,61 +221,4 @@ extension MessageKind {
         case .readIndex, .readIndexResponse: .readConfirmedByQuorum
         }
     }
-}
-
-/// What a receiver does with a message as a whole, which decides what becomes of its fields.
-enum MessageHandling: Hashable {
-    /// The receiver acts on every field.
-    case accepted
-    case ignored(IgnoreReason)
-    /// The receiver ignores a vote request because its leader's lease still holds.
-    case lease(leader: NodeID)
-    /// The receiver denies a vote or pre-vote before comparing logs: the requested term is stale,
-    /// or (`leads`) it already knows a leader.
-    case staleTerm(own: Term)
-    case knowsLeader(leader: NodeID)
-    /// The message's contents do not match the receiver's log.
-    case rejected
-    /// An append that starts below the commit index: it is answered, but nothing is appended.
-    case behindCommit
-    /// A stale rejection, which the leader ignores.
-    case staleRejection
-
-    /// Determines the outcome by stepping a copy of the receiver with the message.
-    init(of message: Message, at raft: Raft) {
-        var copy = raft
-        copy.recordsFacts = true
-        copy.facts = []
-        copy.step(message)
-        self = copy.facts.lazy.compactMap { MessageHandling($0, own: raft.term) }.first ?? .accepted
-    }
-
-    private init?(_ fact: Fact, own: Term) {
-        switch fact {
-        case .messageIgnored(_, _, _, _, .contradictsCommitted),
-            .messageIgnored(_, _, _, _, .beyondLog), .follower(.appendRejected):
-            self = .rejected
-        case .messageIgnored(_, _, _, _, let reason): self = .ignored(reason)
-        case .election(.voteIgnored(_, _, let leader, _, _)): self = .lease(leader: leader)
-        case .election(.voteRefused(_, _, _, _, _, .staleTerm, _)): self = .staleTerm(own: own)
-        case .election(.voteRefused(_, _, _, _, let leader, .knowsLeader, _)):
-            self = .knowsLeader(leader: leader)
-        case .follower(.appendBelowCommit): self = .behindCommit
-        case .leader(.rejectionIgnored): self = .staleRejection
-        default: return nil
-        }
-    }
-
-    /// The rule by which the receiver treats a field; nil where another field decides.
-    func rule(of field: MessageField) -> Rule? {
-        switch self {
-        case .lease: field == .term ? .leaderLease : nil
-        case .ignored(.staleLeaderTold), .staleTerm: field == .term ? .staleLeaderIsTold : nil
-        case .knowsLeader: field == .from ? .leaderOfTermIsFollowed : nil
-        case .behindCommit: field == .entries ? .committedNeverTruncated : nil
-        case .staleRejection: field == .reject ? .staleRejectionIgnored : nil
-        case .accepted, .ignored, .rejected: nil
-        }
-    }
-
 }

@@ -84,27 +84,28 @@ struct InvariantFormatter: Localizing {
     }
 
     /// Says whether any node could reach a quorum, given the current links and crashes.
-    private func reach(in world: Simulation, _ quorum: Quorum) -> String {
-        guard let best = NetworkViewModel(world).bestConnected(in: quorum) else {
+    private func reach(in world: Simulation) -> String {
+        guard let node = world.bestConnectedVoter else {
             return say("screen.reachNobody")
         }
-        let (node, reach) = (best.node, best.reached.count)
+        let quorum = world.quorum(of: node)
+        let reach = world.reachable(from: node).intersection(quorum.voters).count
         let (voters, needed) = (quorum.voters.count, QuorumFormatter(l10n).needed(quorum))
         return say(
-            quorum.isReached(by: best.reached) ? "screen.reachQuorum" : "screen.reachTooFew",
+            world.reachesMajority(node) ? "screen.reachQuorum" : "screen.reachTooFew",
             ["node": node, "reach": reach, "voters": voters, "quorum": needed])
     }
 
     func totals(of world: Simulation) -> [String] {
         let network = world.network
-        let (voters, quorum, spare) = (
-            world.quorum.voters, QuorumFormatter(l10n).needed(world.quorum), world.quorum.spare
-        )
+        let voters = world.clusterQuorum.voters
+        let quorum = QuorumFormatter(l10n).needed(world.clusterQuorum)
+        let spare = world.clusterQuorum.spare
         let down = world.nodes.count { !$0.isUp && voters.contains($0.id) }
         let terms = world.states.compactMap(\.term).max() ?? 0
         return [
             say("screen.faultBudgetOfCrashes", ["down": down, "spare": spare, "quorum": quorum]),
-            reach(in: world, world.quorum),
+            reach(in: world),
             say(
                 "screen.messagesSentDeliveredLost",
                 [

@@ -72,22 +72,6 @@ struct NetworkViewModel {
         return link.faults == LinkFaults() ? .open : .faulty
     }
 
-    /// The running voter with two-way links to a quorum, counting itself; failing that (nobody can
-    /// lead then), the one linked to the most voters. Nil if no voter is running.
-    func bestConnected(in quorum: Quorum) -> (node: NodeID, reached: NodeSet)? {
-        let running = quorum.voters.filter { world.node($0)?.isRunning == true }
-        let candidates = running.map { node in
-            let peers = running.filter { peer in
-                peer == node || !world.network[node, peer].isCut && !world.network[peer, node].isCut
-            }
-            return (node: node, reached: NodeSet(peers))
-        }
-        func rank(_ nodes: NodeSet) -> (Int, Int) {
-            (quorum.isReached(by: nodes) ? 1 : 0, nodes.count)
-        }
-        return candidates.max { rank($0.reached) < rank($1.reached) }
-    }
-
     // MARK: Counters
 
     /// What became of one kind of messages, copies included.

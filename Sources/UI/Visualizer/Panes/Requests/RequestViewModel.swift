@@ -101,12 +101,12 @@ struct RequestViewModel: Localizing {
             let others = holders.subtracting([record.node])
             return others.isEmpty ? "" : say("request.detail.copied", ["others": l10n.list(others)])
         case .committed:
-            let held = holders.count
+            let held = holders.intersection(quorum.voters).count
             return held == 0
                 ? ""
                 : say(
                     "request.held", count: held,
-                    ["quorum": QuorumFormatter(l10n).needed(world.quorum)])
+                    ["quorum": QuorumFormatter(l10n).needed(quorum)])
         case .applied:
             if let earlier { return say("request.detail.repeated", ["place": earlier]) }
             return say(isDurable ? "request.detail.applied" : "request.detail.inMemory")
@@ -116,14 +116,11 @@ struct RequestViewModel: Localizing {
 
     /// The nodes whose disks hold the request's entry now, in the log or in a snapshot.
     var holders: NodeSet {
-        guard let entry = record.position, let access = world.access else { return record.holders }
-        let isCommitted = world.fate(of: entry).isCommitted
-        let nodes = world.nodes.filter { node in
-            let log = node.peer(access).disk.raft.durable.entries
-            return log.matches(entry) || isCommitted && entry.index <= log.base.index
-        }
-        return NodeSet(nodes.map(\.id))
+        record.position.map { world.copies(of: $0).stored } ?? record.holders
     }
+
+    /// The quorum of the node that has the request.
+    private var quorum: Quorum { world.quorum(of: record.node) }
 
     private var isDurable: Bool { world.options.machine == .durable }
 
@@ -172,7 +169,10 @@ struct RequestViewModel: Localizing {
                 return CommitExplainer(l10n).line(.superseded(entry, by: other))
             case .committed where record.committedAt == nil:
                 return CommitExplainer(l10n).line(.committed(entry, unaware: node))
-            case .committed, .undecided: break
+            case .undecided where world.leadership(of: node)?.term != entry.term:
+                // Counting its copies would suggest that a majority of them commits it.
+                return say("request.termIsOver", ["node": node, "term": entry.term])
+            case .committed, .undecided, .unknown: break
             }
         }
         if server.isFrozen { return say("request.nodeIsFrozen", ["node": node]) }
@@ -205,7 +205,6 @@ struct RequestViewModel: Localizing {
 
     /// Which nodes have the entry, and which can still complete the quorum.
     private var missing: String {
-        let quorum = world.quorum
         let voters = quorum.voters
         let held = holders.intersection(voters)
         let short = quorum.missing(from: held)

@@ -59,12 +59,16 @@ struct SnapshotRowView: Localizing {
         second.right(speed.isEmpty ? progress : speed, second.remaining, .textDim, on: &buffer)
     }
 
-    /// Detail lines: what the snapshot will change at its receiver, and its chunk and byte counts.
+    /// Detail lines: what the receiver has, and the chunk and byte counts.
     private func details(columns: Int, _ glyphs: Glyphs) -> [StyledLine] {
         var lines: [StyledLine] = []
-        if let outcome = row.outcome, let peer = row.peer {
-            let sentence = TransferFormatter(l10n).effect(outcome, at: peer)
-            let forms = [say("snapshots.after", ["outcome": sentence]), sentence]
+        if let receiver = row.receiver, let last = receiver.lastIndex, let commit = receiver.commit
+        {
+            let forms =
+                receiver.isUp
+                ? forms(
+                    "snapshots.receiverHas", ["node": receiver.id, "last": last, "commit": commit])
+                : forms("snapshots.receiverIsDown", ["node": receiver.id])
             let text = TextMetrics.fitting(forms, columns: columns, glyphs: glyphs)
             lines.append(StyledLine(text, .logSnapshot))
         }

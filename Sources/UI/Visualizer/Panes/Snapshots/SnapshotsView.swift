@@ -63,8 +63,7 @@ struct SnapshotRow {
     /// The size in bytes, if known.
     var size: Int?
     let state: State
-    /// What it will change at its receiver.
-    var outcome: TransferOutcome?
+    var receiver: NodeState?
 
     /// The rows for all running nodes, transfers first.
     static func all(in world: Simulation) -> [SnapshotRow] {
@@ -75,9 +74,7 @@ struct SnapshotRow {
                 SnapshotRow(
                     node: node.id, peer: transfer.to, position: transfer.position,
                     size: transfer.size, state: .sending(TransferViewModel(transfer, node, world)),
-                    outcome: world.node(transfer.to).map {
-                        TransferOutcome(of: transfer.position, at: $0, access)
-                    })
+                    receiver: world.node(transfer.to).map(NodeState.init))
             }
         }
         return transfers + up.compactMap { task(of: $0, world, access) }

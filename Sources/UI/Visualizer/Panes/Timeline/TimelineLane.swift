@@ -83,15 +83,14 @@ struct TimelineLane {
         let all = roles.phases(of: node)
         let phases = all.prefix(all.partitioningIndex { $0.moves > scale.lastMove })
         let founders = NodeSet(first: model.world.setup.nodeCount)
+        let firstQuorum = Quorum(of: model.world.setup.configuration)
         let added = NodeSet(first: model.world.nodes.count).subtracting(founders)
         func slice(_ phase: RoleHistory.Phase) -> Slice {
             let present = added.filter { roles.addition(of: $0) ?? 0 <= phase.moves }
             let others = founders.union(NodeSet(present)).subtracting([node])
             let reached = others.subtracting(phase.cutTo).subtracting(phase.cutFrom)
-            let voters = phase.voters ?? founders
-            let hasMajority =
-                reached == others
-                || 2 * reached.union([node]).intersection(voters).count > voters.count
+            let quorum = phase.quorum ?? firstQuorum
+            let hasMajority = reached == others || quorum.isReached(by: reached.union([node]))
             return Slice(
                 role: phase.isUp ? phase.role : nil, term: phase.term,
                 reach: hasMajority ? .majority : reached.isEmpty ? .nobody : .minority)

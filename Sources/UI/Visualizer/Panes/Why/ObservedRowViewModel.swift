@@ -64,7 +64,9 @@ struct ObservedRowViewModel: Sendable {
             case .network(.delivered(let number, _, _)): describe(number, isReply: false)
             case .network(.sent(let number, _, _)): describe(number, isReply: true)
             case .fact(let fact):
-                let step = DecisionExplainer(l10n, node: event.node, quorum: world.quorum).step(
+                let step = DecisionExplainer(
+                    l10n, node: event.node, quorum: world.quorum(ofEventAt: event.node)
+                ).step(
                     fact)
                 guard !step.operands.isEmpty || step.outcome != sentence else { continue }
                 explanations.append(step.text)

@@ -7,17 +7,17 @@ extension WhyQuestion {
     /// Nil if none applies.
     static func missing(in model: Model) -> WhyQuestion? {
         let world = model.world
-        let commit = world.committedAnywhere
+        let commit = world.committedIndex
         if let campaign = model.selectedCampaign { return .win(campaign.candidate) }
         if model.selection.focus == .log, let index = model.selection.logCursor {
             return world.isCommitted(index, on: model.target)
                 ? .commit(index) : .entry(index, model.target)
         }
-        if let node = model.selectedNode, world.leader != node {
-            let pending = world.leader == nil ? nil : world.firstPending(on: node)
+        if let node = model.selectedNode, world.currentLeader != node {
+            let pending = world.leaders.isEmpty ? nil : world.firstPending(on: node)
             return pending.map { .entry($0, node) } ?? .win(node)
         }
-        guard let leader = world.leader else { return .leader }
+        guard let leader = world.currentLeader else { return .leader }
         if let pending = world.firstPending(on: leader) { return .entry(pending, leader) }
         // The others have given up on this leader, so what is missing is its successor.
         let term = world.state(of: leader).term ?? .max
@@ -68,19 +68,20 @@ struct WhyResolver: Localizing {
             let lines = waiting.map(commits.line)
             return .page(TextPage(title: say("why.whatIsWaiting"), lines: lines))
         }
-        if let leader = world.leader, world.node(leader)?.isRunning == true,
+        if let leader = world.currentLeader, world.node(leader)?.isRunning == true,
             !world.reachesMajority(leader), request?.isOpen != true
         {
             return .notice(Notice(say("why.leaderIsCutOff", ["node": leader])))
         }
-        if let raft = world.leader.flatMap(world.node)?.simulatedPeer?.raft,
+        if let raft = world.currentLeader.flatMap(world.node)?.simulatedPeer?.raft,
             !raft.configuration.electors.contains(raft.id)
         {
             return .notice(Notice(HeadlineFormatter(l10n).leadsWithoutVote(raft)))
         }
         // A request that was just sent may not have reached a log yet.
         guard let record = request, record.isOpen else {
-            let leader = ElectionOutlook(world)?.whyNoVictory(of: world.leader ?? .none).first
+            let leader = ElectionOutlook(world)?.whyNoVictory(of: world.currentLeader ?? .none)
+                .first
             // The leader may be frozen or stale.
             let allIsWell = say("why.nothingIsMissingThere")
             if case .leads(_, _, []) = leader { return .notice(Notice(allIsWell)) }
@@ -116,11 +117,11 @@ struct WhyResolver: Localizing {
     /// Why something has not happened; nil or empty if too little is known about the cluster.
     private func page(answering question: WhyQuestion) -> TextPage? {
         switch question {
-        case .leader: world.leader == nil ? elections.whyNoLeader(in: world) : nil
+        case .leader: world.currentLeader == nil ? elections.whyNoLeader(in: world) : nil
         case .node(let node), .win(let node): elections.whyNoVictory(of: node, in: world)
         case _ where !world.isExplainable, .steppedDown, .message: nil
         case .vote(let node, _): elections.whyNoVote(of: node, in: world)
-        case .commit(let index) where index <= world.committedAnywhere:
+        case .commit(let index) where index <= world.committedIndex:
             TextPage(
                 title: say("why.commitOf2", ["index": index]),
                 lines: [say("why.entryWasCommittedBefore", ["index": index])])
@@ -141,7 +142,7 @@ struct WhyResolver: Localizing {
             }
             let end = step.map { history.branch.moves(atStep: $0) }
             return history.lastEvent(upTo: end) { $0.node == node && $0.isVote }
-        case .commit(let index) where index <= world.committedAnywhere || world.isObserved:
+        case .commit(let index) where index <= world.committedIndex || world.isObserved:
             return history.lastEvent(upTo: history.move(of: .committed(index))) { event in
                 switch event.kind {
                 case .observed(.committed(let last)): index <= last
@@ -151,7 +152,7 @@ struct WhyResolver: Localizing {
                 }
             }
         case .leader:
-            guard let leader = world.leader else { return nil }
+            guard let leader = world.currentLeader else { return nil }
             return history.lastEvent { $0.node == leader && $0.newRole == .leader }
         case .steppedDown(let node):
             return (node.map { [$0] } ?? world.nodes.map(\.id)).compactMap(endOfLeadership).max {
@@ -226,22 +227,14 @@ extension Event {
 }
 
 extension Simulation {
-    fileprivate var committedAnywhere: LogIndex {
-        max(lastCommitted.index, states.compactMap(\.commit).max() ?? 0)
-    }
-
     /// Whether a node's entry at `index` is committed. If it has none there, whether any node has
     /// committed that index.
     fileprivate func isCommitted(_ index: LogIndex, on id: NodeID) -> Bool {
-        let own = node(id).flatMap { NodeState($0).log?.term(at: index) }
-        if index <= lastCommitted.index {
-            return own.map { fate(of: Position(index: index, term: $0)).isCommitted } ?? true
+        guard let term = node(id).flatMap({ NodeState($0).log?.term(at: index) }) else {
+            return index <= committedIndex
         }
-        return states.contains { state in
-            guard let commit = state.commit, commit >= index else { return false }
-            guard let own, let term = state.log?.term(at: index) else { return true }
-            return own == term
-        }
+        let fate = fate(of: Position(index: index, term: term))
+        return fate == .unknown ? index <= committedIndex : fate.isCommitted
     }
 
     /// The first entry in a node's log that no node has committed. Nil if there is none, and for a

@@ -101,7 +101,8 @@ struct WhyView: View, ModelLocalizing {
         var steps = viewModel.steps[...]
         if case .fact(let fact) = viewModel.subject.kind {
             let own = DecisionExplainer(
-                l10n, node: viewModel.subject.node, quorum: model.world.quorum
+                l10n, node: viewModel.subject.node,
+                quorum: model.world.quorum(ofEventAt: viewModel.subject.node)
             ).step(fact)
             if let index = steps.firstIndex(of: own) { steps = steps[...index] }
             // A victory only restates the count before it.

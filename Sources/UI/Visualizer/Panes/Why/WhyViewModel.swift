@@ -58,7 +58,7 @@ struct WhyViewModel: Sendable {
         let decisions = facts.map {
             DecisionExplainer(
                 l10n, node: $0.node,
-                quorum: world.node($0.node) == nil ? world.quorum : world.quorum(of: $0.node)
+                quorum: world.quorum(ofEventAt: $0.node)
             ).step($0.fact)
         }
         // Leave out a decision that only repeats the row's own sentence.

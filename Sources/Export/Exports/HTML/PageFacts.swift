@@ -1,0 +1,118 @@
+import Narrators
+import RaftSim
+import Visualizer
+
+/// The facts about the whole cluster that a page draws. Its JavaScript derives none of them.
+struct PageFacts: Equatable {
+    private let leader: NodeID?
+    /// The deposed leaders, the highest term first.
+    private let stale: [NodeID]
+    private let term: Term?
+    /// Nil if no node reports its commitIndex.
+    private let committed: LogIndex?
+    private let quorum: Quorum
+    private let sides: [PartitionSide]
+    private let snapshots: [Transfer]
+    /// Nil without a current leader, or if a voter's log is unknown.
+    private let copies: [ReplicaCount]?
+    /// Without a current leader: the newest running campaign, or else who is next to time out.
+    private var election: Election?
+    private var nextTimeout: [NodeID] = []
+
+    private struct Transfer: Equatable {
+        let from: NodeID
+        let to: NodeID
+    }
+
+    private struct Election: Equatable {
+        /// The candidate's own, which may differ from the cluster's.
+        let quorum: Quorum
+        let hasVote: Bool
+    }
+
+    init(_ world: Simulation, _ table: NodeTableViewModel) {
+        leader = table.currentLeader
+        stale = world.leaders.filter(\.isDeposed).map(\.id)
+        term = world.currentTerm
+        committed = world.reportedFields.contains(.commit) ? world.committedIndex : nil
+        quorum = world.clusterQuorum
+        sides = table.groups.map { world.side(of: $0) }
+        snapshots = world.incomingSnapshots.values.map {
+            Transfer(from: $0.sender, to: $0.receiver)
+        }.sorted { $0.to < $1.to }
+        copies = leader == nil ? nil : ReplicaCount.all(table.standings, in: quorum)
+        guard leader == nil else { return }
+        let running = world.campaigns.all.filter { $0.outcome == .running }
+        if let newest = running.last {
+            election = Election(
+                quorum: newest.quorum, hasVote: running.contains { !$0.votes.granted.isEmpty })
+        } else {
+            nextTimeout = world.nextTimeout?.nodes ?? []
+        }
+    }
+
+    /// The facts that differ from earlier ones, as JSON; nil if none does.
+    func difference(from old: PageFacts?) -> String? {
+        guard self != old else { return nil }
+        func changed<Value: Equatable>(_ fact: (PageFacts) -> Value) -> Bool {
+            old.map { fact($0) != fact(self) } ?? true
+        }
+        return JSONText.object { json in
+            if changed(\.leader) { json.field("leader", Int(leader?.rawValue ?? 0)) }
+            if changed(\.stale) { write(stale, as: "stale", to: &json) }
+            if changed(\.term) { json.field("term", term ?? -1) }
+            if changed(\.committed) { json.field("committed", committed ?? -1) }
+            if changed(\.quorum) { json.object("quorum") { write(quorum, to: &$0) } }
+            if changed(\.sides) { json.array("sides", of: sides) { write($1, to: &$0) } }
+            if changed(\.snapshots) {
+                json.array("snapshots", of: snapshots) { write($1, to: &$0) }
+            }
+            if changed(\.copies) { writeCopies(to: &json) }
+            if changed(\.election) { writeElection(to: &json) }
+            if changed(\.nextTimeout) { write(nextTimeout, as: "nextTimeout", to: &json) }
+        }
+    }
+
+    private func write(_ nodes: [NodeID], as key: String, to json: inout JSONText) {
+        json.array(key, of: nodes) { $0.value(Int($1.rawValue)) }
+    }
+
+    private func write(_ quorum: Quorum, to json: inout JSONText) {
+        json.field("voters", quorum.voters.count)
+        json.field("needed", quorum.needed)
+        json.field("spare", quorum.spare)
+        json.field("isJoint", quorum.outgoing != nil)
+    }
+
+    private func write(_ side: PartitionSide, to json: inout JSONText) {
+        json.object { json in
+            write(Array(side.nodes), as: "nodes", to: &json)
+            json.field("voters", side.voters.count)
+            json.field("running", side.runningVoters.count)
+            json.field("hasQuorum", side.hasQuorum)
+        }
+    }
+
+    private func write(_ transfer: Transfer, to json: inout JSONText) {
+        json.object { json in
+            json.field("from", Int(transfer.from.rawValue))
+            json.field("to", Int(transfer.to.rawValue))
+        }
+    }
+
+    /// They change with most writes, so each is a short array.
+    private func writeCopies(to json: inout JSONText) {
+        guard let copies else { return json.field("copies", raw: "null") }
+        json.array("copies", of: copies) { json, count in
+            json.value(raw: "[\(count.lastIndex),\(count.voters),\(count.isQuorum ? 1 : 0)]")
+        }
+    }
+
+    private func writeElection(to json: inout JSONText) {
+        guard let election else { return json.field("election", raw: "null") }
+        json.object("election") { json in
+            write(election.quorum, to: &json)
+            json.field("hasVote", election.hasVote)
+        }
+    }
+}
