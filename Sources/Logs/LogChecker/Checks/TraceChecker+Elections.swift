@@ -201,32 +201,73 @@ extension TraceChecker {
 
     // MARK: Timers
 
-    /// Checks what a server heard from its leader before it started an election.
+    /// The thresholds of the checks on election timers. Logs have their own units of time, so the
+    /// times are shares of the waits that the log shows.
+    private enum TimerThreshold {
+        /// A wait below this share of the shortest known one is too short for a random timeout.
+        static let tooSoon = 0.3
+        /// A silence above this share of the average wait is long enough to explain a timeout.
+        static let nearlyATimeout = 0.8
+        /// A leader that was still active this share of the average wait after its last
+        /// AppendEntries had the chance to send a heartbeat.
+        static let heartbeatDue = 0.5
+        /// A busy machine upsets a timer once or twice. This many times suggest a bug.
+        static let repetitions = 3
+    }
+
+    /// Checks what a server heard from its leader before it started the election of a term.
     mutating func checkSilence(before server: ServerID, in term: Int) {
-        guard let wait = shortestWait, let time = location.time else { return }
-        if let heard = servers[server].heard, let last = heard.location.time,
-            heard.term == term - 1, time - last < wait * 0.3
-        {
-            servers[server].earlyCampaigns.append(location)
-            if servers[server].earlyCampaigns.count == 3 {
-                addViolation(
-                    .term(.campaignedDespiteLeader(leader: heard.leader, term: term - 1)), server,
-                    at: servers[server].earlyCampaigns[0])
-            }
-        }
-        guard let leader = leaders[term - 1]?.server, leader != server,
-            servers[leader].state.role == .leader, servers[leader].state.term == term - 1,
-            seen.contains(.sentRequests), !isFreeText, let usual = electionWaits.averageWait,
-            // The server may have been removed from the cluster without knowing it.
-            servers[leader].state.isVoter(server),
-            servers[leader].state.members != nil || !membersChanged,
-            let sent = (servers[leader].lastAppend[server] ?? leaders[term - 1]?.location)?.time,
-            time - sent > usual * 0.8,
-            // A leader that did nothing else either may have been frozen.
-            let lastActive = servers[leader].lastActive, lastActive - sent > usual * 0.5
+        guard let shortestWait, let time = location.time else { return }
+        checkEarlyCampaign(of: server, leaving: term - 1, at: time, shortestWait: shortestWait)
+        checkSilentLeader(of: term - 1, toward: server, at: time)
+    }
+
+    /// Reports a server that keeps campaigning right after it has heard from its leader.
+    private mutating func checkEarlyCampaign(
+        of server: ServerID, leaving term: Int, at time: Double, shortestWait: Double
+    ) {
+        guard let heard = servers[server].heard, heard.term == term else { return }
+        guard let heardAt = heard.location.time else { return }
+        guard time - heardAt < shortestWait * TimerThreshold.tooSoon else { return }
+        servers[server].earlyCampaigns.append(location)
+        guard servers[server].earlyCampaigns.count == TimerThreshold.repetitions else { return }
+        addViolation(
+            .term(.campaignedDespiteLeader(leader: heard.leader, term: term)), server,
+            at: servers[server].earlyCampaigns[0])
+    }
+
+    /// Suspects a leader that was running, yet sent a follower nothing until it timed out.
+    private mutating func checkSilentLeader(of term: Int, toward server: ServerID, at time: Double)
+    {
+        let logsEveryRequest = seen.contains(.sentRequests) && !isFreeText
+        guard logsEveryRequest, let averageWait = electionWaits.averageWait else { return }
+        guard let leader = sittingLeader(of: term), leader != server else { return }
+        guard !mayHaveBeenRemoved(server, by: leader) else { return }
+
+        // A leader that has sent the server nothing has been silent since its election.
+        let lastContact: LogLocation? =
+            servers[leader].lastAppend[server] ?? leaders[term]?.location
+        guard let silentSince = lastContact?.time, let lastActive = servers[leader].lastActive
         else { return }
+        let isNearlyATimeout = time - silentSince > averageWait * TimerThreshold.nearlyATimeout
+        // A leader that did nothing else either may have been frozen.
+        let wasRunning = lastActive - silentSince > averageWait * TimerThreshold.heartbeatDue
+        guard isNearlyATimeout, wasRunning else { return }
         // Reported at the leader's next line, unless that is a restart: then it was down.
         servers[leader].silence = (server, location)
+    }
+
+    /// The winner of a term, if it still considers itself the leader of that term.
+    private func sittingLeader(of term: Int) -> ServerID? {
+        guard let winner = leaders[term]?.server else { return nil }
+        let stillLeads = servers[winner].state.role == .leader && servers[winner].state.term == term
+        return stillLeads ? winner : nil
+    }
+
+    /// Whether a server may no longer be a voter. It may not know that, and campaign anyway.
+    private func mayHaveBeenRemoved(_ server: ServerID, by leader: ServerID) -> Bool {
+        let isConfigurationUnknown = membersChanged && servers[leader].state.members == nil
+        return isConfigurationUnknown || !servers[leader].state.isVoter(server)
     }
 
     /// Notes a silent leader. A busy machine causes that now and then; a bug does so in every term.
@@ -240,7 +281,7 @@ extension TraceChecker {
         guard !isKnown else { return }
         silences.append(
             finding(.term(.leaderWasSilent(term: term, follower: follower)), leader, at: location))
-        guard silences.count == 3 else { return }
+        guard silences.count == TimerThreshold.repetitions else { return }
         silences[0].isDoubtful = true
         add(silences[0])
     }
