@@ -1,3 +1,63 @@
+/// Thresholds in seconds. They allow for how lines are logged, whatever the cluster's settings.
+private enum Seconds {
+    /// Two times this close are the same instant, apart from rounding.
+    static let rounding = 0.01
+    /// A member logs the lines of one state change within this time.
+    static let oneStateChange = 0.05
+    /// The other side of a leadership transfer may log it this much later.
+    static let transferDelay = 0.1
+    /// With more slack than this, a timestamp is too vague to report fractions of a second.
+    static let coarseSlack = 0.15
+    /// An absence may be dated this long before the win of the leader that it removes.
+    static let absenceBeforeWin = 0.2
+    /// An absence and the end of a tenure are dated from different lines, up to this far apart.
+    static let absenceNearEnd = 0.3
+    /// The error of a timestamp that has whole seconds only.
+    static let coarseTimestamp = 1.0
+    /// The votes for a new leader, and the planned exit of the old one, are this near to the win.
+    static let aroundWin = 1.0
+    /// An operator who stops a whole cluster gets to every member within this time.
+    static let shutdown = 30.0
+    /// Losses of contact within five minutes of each other count as one recurring problem.
+    static let flapping = 300.0
+}
+
+/// Thresholds in election timeouts.
+private enum Timeouts {
+    /// A leader that follows another this soon after it met the new term missed the election.
+    static let missedElection = 0.25
+    /// A leadership transfer waits for no timeout, so one that works is over well before that.
+    static let smoothTransfer = 0.5
+    /// Absences that overlap for less than this don't hold up an election.
+    static let overlap = 0.5
+    /// A stall can cause a timeout although it is a bit shorter: the last heartbeat came earlier.
+    static let harmfulStall = 0.9
+    /// A randomized timeout may take twice as long as the shortest one.
+    static let longestWait = 2.0
+    /// The longest wait, and the election that follows it.
+    static let oneElection = 3.0
+    /// Two of the longest waits. A longer gap has had an election that failed.
+    static let twoElections = 4.0
+    /// The members of a new cluster don't start together, so its first election may take longer.
+    static let startup = 5.0
+    /// Connections time out much later than leaders do, so their errors may come this late.
+    static let connectionError = 10.0
+}
+
+/// Thresholds that count members, absences or lines.
+private enum Counts {
+    /// Unless a log lists the voters, assume at least the smallest cluster that survives a fault.
+    static let assumedVoters = 3
+    /// Two losses of contact may be a coincidence.
+    static let flaps = 3
+    /// Absences are compared in pairs, so this limit for each member bounds the time.
+    static let absencesPerMember = 20
+    /// A candidate repeats itself, so its first lines name every peer that doesn't answer.
+    static let candidateLines = 1_000
+    /// Two lines show that an error repeats. More would bury the other clues.
+    static let repeatedClues = 2
+}
+
 /// Finds the periods without a leader, and their causes.
 extension IncidentBuilder {
     typealias Gap = Incident.Gap
@@ -32,11 +92,14 @@ extension IncidentBuilder {
     private var firstGap: Gap? {
         let next = tenures.first
         let asks = records.between(start, next?.start ?? end).filter(\.kind.isCandidacy)
-        guard let first = asks.first,
-            asks.count > 1 || next == nil && first.source.group == nil
-                || ids.contains(where: { absences[$0] != nil }),
-            next?.start ?? .infinity > first.time + 5 * election
-        else { return nil }
+        guard let first = asks.first else { return nil }
+        // A single candidacy is normal, unless something else shows that it failed.
+        let isRepeated = asks.count > 1
+        let isNeverWon = next == nil && first.source.group == nil
+        let hasAbsentMember = ids.contains { absences[$0] != nil }
+        guard isRepeated || isNeverWon || hasAbsentMember else { return nil }
+        let outlastsStartup = next?.start ?? .infinity > first.time + Timeouts.startup * election
+        guard outlastsStartup else { return nil }
         let until = next?.start ?? end
         let cause =
             missingMajority(from: first.time, to: until, seen: first)
@@ -49,63 +112,92 @@ extension IncidentBuilder {
     /// Whether members whose logs are missing may have elected a leader earlier.
     private func isUnseen(_ next: LeaderTenure?, since start: Double) -> Bool {
         let until = next?.start ?? end
-        guard byWriter.keys.contains(where: { hasLog($0, at: start) && hasLog($0, at: until) })
-        else { return true }
+        let isCovered = byWriter.keys.contains { hasLog($0, at: start) && hasLog($0, at: until) }
+        guard isCovered else { return true }
         guard let next else {
-            return 2 * logCount(at: end) <= max(3, membership(at: end).voters.count)
+            let voters = max(Counts.assumedVoters, membership(at: end).voters.count)
+            return logCount(at: end) < quorum(of: voters)
         }
-        return next.isInferred
-            && !recordsLogged(about: next.leader ?? "", next.start - 1, next.start).has(.votes)
+        guard next.isInferred else { return false }
+        let beforeWin = recordsLogged(
+            about: next.leader ?? "", next.start - Seconds.aroundWin, next.start)
+        return !beforeWin.has(.votes)
     }
 
+    private func quorum(of voters: Int) -> Int { voters / 2 + 1 }
+
+    /// The gap between two tenures; nil if the logs show no outage there.
     private func gap(after tenure: LeaderTenure, before next: LeaderTenure?) -> Gap? {
         guard tenure.end.isFinite else { return nil }
         let until = next?.start ?? end
-        let tolerance = tenure.record.slack > 0 ? 1 : 0.0
         let around = records.between(
-            tenure.end - election - tolerance, tenure.end + 0.1 + tolerance)
+            tenure.end - election - tenure.tolerance,
+            tenure.end + Seconds.transferDelay + tenure.tolerance)
         let handover = around.first {
             $0.kind == .handsOver && $0.writer == tenure.leader
                 || $0.kind == .takesOver && $0.peer == tenure.leader
         }
-        if handover != nil, until - tenure.end <= election / 2 + tolerance { return nil }
-        // No gap: the successor's log is missing, and no member is seen to start an election.
-        if handover != nil, next?.isInferred != false,
-            !records.between(tenure.end, tenure.end + 3 * election).contains(
-                where: \.kind.isCandidacy)
-        {
-            return nil
-        }
-        if absences(of: tenure.leader ?? "", until, until + 1).first?.kind == .leaves { return nil }
-        if tenure.leader == nil, !around.contains(where: \.kind.isCandidacy) { return nil }
-        if next == nil, isShutDown(at: tenure.end) { return nil }
-        let absence = tenure.leader.flatMap { leader in
-            absences(of: leader, tenure.end - 0.3 - tolerance, tenure.end + 0.3).first {
-                // An absence that began after the election did not cause it.
-                ($0.start >= tenure.start - 0.2 || tenure.isInferred)
-                    && ($0.isEstimated || $0.start <= until + (next?.record.slack ?? 0))
-            }
-        }
-        // If only one of many stores' logs is read, leaders come and go unseen.
-        if tenure.leader == nil
-            || next != nil && next?.leader == nil && tenure.stepDown?.kind != .lostMajority,
-            absence == nil, until - tenure.end < (tenure.leader == nil ? election : 0.05)
-        {
-            return nil
-        }
+        if handover != nil, isSmoothTransfer(from: tenure, to: next) { return nil }
+
+        let laterAbsence = absences(of: tenure.leader ?? "", until, until + Seconds.aroundWin).first
+        let leftOnPurpose = laterAbsence?.kind == .leaves
+        let isUnwitnessed = tenure.leader == nil && !around.contains(where: \.kind.isCandidacy)
+        let endsInShutdown = next == nil && isShutDown(at: tenure.end)
+        if leftOnPurpose || isUnwitnessed || endsInShutdown { return nil }
+
+        let absence = absence(ending: tenure, before: next)
+        if absence == nil, isQuickUnseenChange(from: tenure, to: next) { return nil }
         return gap(after: tenure, before: next, absence, handover: handover)
     }
 
+    /// Whether a leadership transfer worked, as far as the logs show.
+    private func isSmoothTransfer(from tenure: LeaderTenure, to next: LeaderTenure?) -> Bool {
+        let duration = (next?.start ?? end) - tenure.end
+        if duration <= Timeouts.smoothTransfer * election + tenure.tolerance { return true }
+        // Without the successor's log, only an election would show that the transfer failed.
+        let isWinLogged = next?.isInferred == false
+        let afterwards = records.between(tenure.end, tenure.end + Timeouts.oneElection * election)
+        return !isWinLogged && !afterwards.contains(where: \.kind.isCandidacy)
+    }
+
+    /// Whether one of two leaders is unknown, and the change was too quick for an outage. If only
+    /// one of many stores' logs is read, leaders come and go unseen.
+    private func isQuickUnseenChange(from tenure: LeaderTenure, to next: LeaderTenure?) -> Bool {
+        let duration = (next?.start ?? end) - tenure.end
+        if tenure.leader == nil { return duration < election }
+        guard let next, next.leader == nil else { return false }
+        return tenure.stepDown?.kind != .lostMajority && duration < Seconds.oneStateChange
+    }
+
+    /// The absence of the leader that ended its tenure, if there is one.
+    private func absence(ending tenure: LeaderTenure, before next: LeaderTenure?) -> MemberAbsence?
+    {
+        guard let leader = tenure.leader else { return nil }
+        let latestWin = (next?.start ?? end) + (next?.record.slack ?? 0)
+        let nearEnd = absences(
+            of: leader, tenure.end - Seconds.absenceNearEnd - tenure.tolerance,
+            tenure.end + Seconds.absenceNearEnd)
+        return nearEnd.first { absence in
+            let mayFollowOwnWin =
+                tenure.isInferred || absence.start >= tenure.start - Seconds.absenceBeforeWin
+            // An absence that began after the election did not cause it.
+            let mayPrecedeNextWin = absence.isEstimated || absence.start <= latestWin
+            return mayFollowOwnWin && mayPrecedeNextWin
+        }
+    }
+
+    /// Dates a gap that is known to exist, and finds its cause.
     private func gap(
         after tenure: LeaderTenure, before next: LeaderTenure?, _ absence: MemberAbsence?,
         handover: TimedLogRecord?
     ) -> Gap {
         let until = next?.start ?? end
-        var start = min(tenure.end, absence?.start ?? tenure.end)
+        let firstSign = min(tenure.end, absence?.start ?? tenure.end)
+        // If a follower's timeout is the first sign, the leader fell silent some time before it.
         let timeout = timeout(ending: tenure).flatMap {
-            $0.time - $0.slack <= start + 0.01 ? $0 : nil
+            $0.time - $0.slack <= firstSign + Seconds.rounding ? $0 : nil
         }
-        start = max(tenure.start, timeout.map(silence(before:)) ?? start)
+        var start = max(tenure.start, timeout.map(silence(before:)) ?? firstSign)
         let witness =
             tenure.stepDown.flatMap { $0.time <= until ? $0 : nil } ?? tenure.leaderLost
             ?? tenure.record
@@ -148,7 +240,8 @@ extension IncidentBuilder {
         return Gap(
             start: start, end: next?.start, lastWrite: lastWrite,
             isUpperBound: isUnseen(next, since: tenure.end), isLowerBound: isUndated, cause: cause,
-            leader: tenure.leader.map(names.name), isCoarse: next?.record.slack ?? 0 > 0.15)
+            leader: tenure.leader.map(names.name),
+            isCoarse: next?.record.slack ?? 0 > Seconds.coarseSlack)
     }
 
     /// The line in which a follower times out, if the leader's own log does not show the end.
@@ -158,17 +251,22 @@ extension IncidentBuilder {
     }
 
     func isTimeout(_ record: TimedLogRecord) -> Bool {
-        record.kind == .misses
-            && (settings.system == .hashicorp
-                || recordsLogged(by: record.writer, record.time - 0.05, record.time + 0.05)
-                    .contains(where: \.kind.isCandidacy))
+        guard record.kind == .misses else { return false }
+        if settings.system == .hashicorp { return true }
+        // Other systems also log the loss of a leader when a higher term arrives.
+        let sameChange = recordsLogged(
+            by: record.writer, record.time - Seconds.oneStateChange,
+            record.time + Seconds.oneStateChange)
+        return sameChange.contains(where: \.kind.isCandidacy)
     }
 
     /// Whether the cluster was stopped on purpose, so that no member is left waiting for a leader.
     private func isShutDown(at time: Double) -> Bool {
-        let last = byWriter.keys.map { absences[$0]?.last.flatMap { $0.end.isInfinite ? $0 : nil } }
-        return last.allSatisfy { $0?.start ?? .infinity < time + 30 }
-            && last.max { $0?.start ?? 0 < $1?.start ?? 0 }??.kind == .stopped
+        let exits: [MemberAbsence] = byWriter.keys.compactMap { absences[$0]?.last }.filter {
+            $0.end.isInfinite && $0.start < time + Seconds.shutdown
+        }
+        guard exits.count == byWriter.count else { return false }
+        return exits.max { $0.start < $1.start }?.kind == .stopped
     }
 
     // MARK: Causes
@@ -177,17 +275,21 @@ extension IncidentBuilder {
     private func missingMajority(from start: Double, to end: Double, seen: TimedLogRecord) -> Event?
     {
         let members = membership(at: start)
-        let count = members.isListed ? members.voters.count : max(3, members.voters.count)
+        let count =
+            members.isListed
+            ? members.voters.count : max(Counts.assumedVoters, members.voters.count)
         // A member that came back before the last election is not missing now.
         let elected = tenure(at: start).flatMap { $0.isInferred ? nil : $0.start } ?? -.infinity
         let all = members.voters.flatMap {
-            absences(of: $0, max(start - election, min(elected, start)), end).prefix(20)
+            absences(of: $0, max(start - election, min(elected, start)), end).prefix(
+                Counts.absencesPerMember)
         }
         for last in all.sorted(by: { $0.start < $1.start }) where count > 1 {
-            let away = all.filter { $0.start <= last.start && $0.end > last.start + election / 2 }
-            guard 2 * (count - away.count) <= count, last.start < end || last.start <= start else {
-                continue
-            }
+            let overlapEnd = last.start + Timeouts.overlap * election
+            let away = all.filter { $0.start <= last.start && $0.end > overlapEnd }
+            let lacksQuorum = count - away.count < quorum(of: count)
+            let beganInTime = last.start < end || last.start <= start
+            guard lacksQuorum, beganInTime else { continue }
             let isNew = last.kind == .notStarted
             var event = event(
                 isNew ? .joinedTooSoon : .majorityAway, last.record,
@@ -195,13 +297,15 @@ extension IncidentBuilder {
                 clues: away.flatMap { [$0.record] + $0.clues }
                     + (seen.kind == .leader ? [] : [seen]))
             (event.time, event.isEstimated) = (last.start, last.isEstimated)
-            event.count = isNew ? count / 2 + 1 : count
+            event.count = isNew ? quorum(of: count) : count
             event.parts = away.map(self.event(for:))
             return event
         }
         return nil
     }
 
+    /// Why a tenure ended. The first explanation that fits wins.
+    /// - Parameter record: the line that shows its end.
     private func cause(
         of tenure: LeaderTenure, _ absence: MemberAbsence?, _ record: TimedLogRecord, until: Double
     ) -> Event {
@@ -215,38 +319,28 @@ extension IncidentBuilder {
         let near = records.between(tenure.end - election, min(until, tenure.end + election))
         let higher =
             record.kind == .meetsHigherTerm ? record : near.earliest(.meetsHigherTerm)
-        if let higher, let other = higher.peer,
-            let away = absences(of: other, higher.time - 3 * election, higher.time).last
-        {
-            return flapping(away)
-                ?? event(.returns, higher, who: [other], other: [leader], clues: [away.record])
+        if let higher, let cause = cause(ofHigherTerm: higher, deposing: leader, in: tenure) {
+            return cause
         }
-        if let higher, let other = higher.peer, tenure.end < tenure.start + election,
-            let asked = recordsLogged(by: other, tenure.start - 2 * election, tenure.start).last(
-                where: \.kind.isRole), asked.kind == .candidate
-        {
-            return event(.raisedTerm, higher, who: [other], other: [leader], clues: [asked])
-        }
-        // An election caused by a stall may reach the leader a little later.
-        let stall = absences(of: leader, max(tenure.start, tenure.end - 2 * election), tenure.end)
-            .last { $0.state == .standsStill && $0.end - $0.start > 0.9 * election }
-        if let stall, higher != nil { return event(for: stall) }
         let refusal = near.first {
             $0.kind == .refusesOld && $0.writer == leader && $0.time >= tenure.end
         }
         let next = self.tenure(at: until).flatMap { $0.start == until ? $0 : nil }
-        // The winner's vote request may arrive after its first entry.
-        if let refusal, let other = refusal.peer, higher?.peer ?? other == other,
-            next?.leader != other || until > refusal.time
-        {
-            return event(.olderCandidate, refusal, who: [other], other: [leader], clues: [record])
+        if let refusal, let candidate = refusal.peer {
+            let mayHaveRaisedTerm = higher?.peer == nil || higher?.peer == candidate
+            // The winner's vote request may arrive after its first entry.
+            let hadAlreadyWon = next?.leader == candidate && until <= refusal.time
+            if mayHaveRaisedTerm, !hadAlreadyWon {
+                return event(
+                    .olderCandidate, refusal, who: [candidate], other: [leader], clues: [record])
+            }
         }
         guard record.kind == .meetsHigherTerm else { return event(.unknown, record, who: [leader]) }
-        if let next, next.record.kind == .follows, record.peer != nil,
-            until - record.time < election / 4,
-            !recordsLogged(by: leader, record.time, until).has(.votes)
-        {
-            return event(.replaced, record, who: [leader], clues: [next.record])
+        if let next, next.record.kind == .follows, record.peer != nil {
+            let followsAtOnce = until - record.time < Timeouts.missedElection * election
+            if followsAtOnce, !recordsLogged(by: leader, record.time, until).has(.votes) {
+                return event(.replaced, record, who: [leader], clues: [next.record])
+            }
         }
         // A member that did not answer the leader's last request may be the one not hearing it.
         let others =
@@ -257,19 +351,50 @@ extension IncidentBuilder {
             : event(.unheard, record, who: others, other: [leader])
     }
 
+    /// Where the higher term that deposed a leader came from: a member that returned, a rival from
+    /// the leader's own election, or an election while the leader stalled. Nil for none of these.
+    private func cause(
+        ofHigherTerm higher: TimedLogRecord, deposing leader: String, in tenure: LeaderTenure
+    ) -> Event? {
+        let longestWait = Timeouts.longestWait * election
+        if let sender = higher.peer {
+            let lately = higher.time - Timeouts.oneElection * election
+            if let away = absences(of: sender, lately, higher.time).last {
+                return flapping(away)
+                    ?? event(.returns, higher, who: [sender], other: [leader], clues: [away.record])
+            }
+            let wasJustElected = tenure.end < tenure.start + election
+            let beforeWin = recordsLogged(by: sender, tenure.start - longestWait, tenure.start)
+            if wasJustElected, let role = beforeWin.last(where: \.kind.isRole),
+                role.kind == .candidate
+            {
+                return event(.raisedTerm, higher, who: [sender], other: [leader], clues: [role])
+            }
+        }
+        // An election caused by a stall may reach the leader a little later.
+        let recent = absences(of: leader, max(tenure.start, tenure.end - longestWait), tenure.end)
+        let stall = recent.last {
+            $0.state == .standsStill && $0.length > Timeouts.harmfulStall * election
+        }
+        return stall.map(event(for:))
+    }
+
     /// The cause when a leader stepped down and no member is known to have been absent.
     private func lostContact(_ record: TimedLogRecord, until: Double) -> Event {
         let losses = recordsLogged(
-            by: record.writer, record.time - 2 * election, min(until, record.time + 10 * election)
+            by: record.writer, record.time - Timeouts.longestWait * election,
+            min(until, record.time + Timeouts.connectionError * election)
         ).filter(\.kind.isLoss)
         let silent = Set(losses.compactMap(\.peer))
-        // All peers fell silent at once, no connection failed, and the next election went well.
-        let isPause =
-            silent.count > 1 && losses.allSatisfy { $0.kind == .hearsNothing }
-            && until - record.time < 3 * election && tenure(at: until)?.start == until
+        let noConnectionFailed = losses.allSatisfy { $0.kind == .hearsNothing }
+        let nextElectionWentWell =
+            until - record.time < Timeouts.oneElection * election
+            && tenure(at: until)?.start == until
+        // If several peers fall silent at once on a working network, the leader itself paused.
+        let isPause = silent.count > 1 && noConnectionFailed && nextElectionWentWell
         var event = event(
             isPause ? .pause : .lostContact, record, who: [record.writer], other: Array(silent),
-            clues: Array(losses.prefix(2)))
+            clues: Array(losses.prefix(Counts.repeatedClues)))
         event.seconds = losses.compactMap(\.content.seconds).max()
         return event
     }
@@ -277,18 +402,21 @@ extension IncidentBuilder {
     /// The event for a member that loses contact three or more times within minutes.
     private func flapping(_ absence: MemberAbsence) -> Event? {
         let kinds: [Event.Kind] = [.cutOff, .unreachable]
-        let near = absences(of: absence.id, absence.start - 300, absence.start + 300).filter {
+        let near = absences(
+            of: absence.id, absence.start - Seconds.flapping, absence.start + Seconds.flapping
+        ).filter {
             kinds.contains($0.kind)
         }
-        guard kinds.contains(absence.kind), near.count > 2 else { return nil }
+        guard kinds.contains(absence.kind), near.count >= Counts.flaps else { return nil }
         var event = event(
-            .flapping, absence.record, who: [absence.id], clues: near.prefix(3).map(\.record))
+            .flapping, absence.record, who: [absence.id],
+            clues: near.prefix(Counts.flaps).map(\.record))
         event.count = near.count
         return event
     }
 
     private func unanswered(_ records: ArraySlice<TimedLogRecord>) -> [String] {
-        let records = records.prefix(1_000)
+        let records = records.prefix(Counts.candidateLines)
         let asked = Set(records.filter { $0.kind == .asks || $0.kind.isLoss }.compactMap(\.peer))
         return Array(
             asked.subtracting(records.all(.isAnswered).compactMap(\.peer)))
@@ -303,7 +431,7 @@ extension IncidentBuilder {
         }
         let silent = unanswered(logged).sorted()
         let errors = silent.compactMap { id in
-            logged.prefix(1_000).first { $0.peer == id && $0.kind.isLoss }
+            logged.prefix(Counts.candidateLines).first { $0.peer == id && $0.kind.isLoss }
         }
         return event(.unanswered, first, who: [candidate], other: silent, clues: errors)
     }
@@ -326,34 +454,36 @@ extension IncidentBuilder {
         // These causes only say that a member got no answers.
         let isSymptom = [.unanswered, .lostContact].contains(cause.kind) || cause.isOneSided
         // Losing a leader explains one election, but not why the next ones fail too.
-        let isLong = until - gap.start > 4 * election && cause.kind != .majorityAway
+        let isLong =
+            until - gap.start > Timeouts.twoElections * election && cause.kind != .majorityAway
         let during = records.between(gap.lastWrite - election, until)
         let refusals = during.all(.distrusts)
+        let refusalsPersist = refusals.last?.time ?? 0 > gap.start + Timeouts.longestWait * election
         if let first = refusals.first(where: { $0.peer != nil }) ?? refusals.first,
-            isSymptom || isLong && refusals.last?.time ?? 0 > gap.start + 2 * election
+            isSymptom || (isLong && refusalsPersist)
         {
             let own = refusals.filter { $0.writer == first.writer }
             let expiry = during.all(.hasExpired).prefix(1)
             return event(
                 .distrusted, first, who: [first.writer], other: Array(Set(own.compactMap(\.peer))),
-                clues: Array(own.prefix(2) + expiry))
+                clues: Array(own.prefix(Counts.repeatedClues) + expiry))
         }
         // After a stall, a member's randomized timeout may take twice as long as the shortest one.
-        let since = gap.lastWrite - (cause.kind == .unanswered ? 2 : 1) * election
+        let since =
+            gap.lastWrite - (cause.kind == .unanswered ? Timeouts.longestWait : 1) * election
         let stalls = ids.flatMap { absences(of: $0, since, until) }.filter {
-            $0.kind == .waitedForDisk && $0.end - $0.start >= election
+            $0.kind == .waitedForDisk && $0.length >= election
         }
         let isOfDisks =
             cause.parts.contains { $0.kind == .waitedForDisk }
             && cause.parts.allSatisfy { $0.kind == .waitedForDisk || $0.kind == .unreachable }
-        if let longest = stalls.max(by: { $0.end - $0.start < $1.end - $1.start }),
-            isSymptom || isOfDisks
-                || isLong && cause.kind != .waitedForDisk
-                    && 2 * (longest.end - longest.start) > until - gap.start
-        {
+        let longest: MemberAbsence? = stalls.max { $0.length < $1.length }
+        let fillsMostOfGap = longest?.length ?? 0 > (until - gap.start) / 2
+        let prolongsGap = isLong && cause.kind != .waitedForDisk && fillsMostOfGap
+        if let longest, isSymptom || isOfDisks || prolongsGap {
             let who = Array(Set(stalls.map(\.id)))
             var event = event(.slowDisk, longest.record, who: who, clues: stalls.map(\.record))
-            event.seconds = longest.end - longest.start
+            event.seconds = longest.length
             return event
         }
         guard cause.kind == .unanswered else { return nil }
@@ -372,4 +502,13 @@ extension IncidentBuilder {
         }
         return event(.refounded, first, who: starts.map(\.writer), clues: starts)
     }
+}
+
+extension LeaderTenure {
+    /// The seconds by which its times may be wrong, because its log has whole seconds only.
+    fileprivate var tolerance: Double { record.slack > 0 ? Seconds.coarseTimestamp : 0 }
+}
+
+extension MemberAbsence {
+    fileprivate var length: Double { end - start }
 }
