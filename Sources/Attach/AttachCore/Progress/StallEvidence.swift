@@ -12,6 +12,29 @@ struct StallEvidence {
     private static let causeLimit = 3
     /// The milliseconds in which a leader has missed two heartbeats, at the lab's ten a second.
     private static let longSilence = 250
+    /// The milliseconds between two heartbeats at that rate.
+    private static let labHeartbeatInterval = 100
+    /// A healthy group may replace its leader once after the faults end, which makes two terms.
+    private static let maxHealthyTerms = 2
+    /// Random timeouts tie now and then, but not this often and in this share of all elections.
+    private static let suspiciousTies = (count: 3, share: 0.75)
+    /// Our own proposals move prevLogIndex too, but at most four times before the deadline.
+    private static let minCrawlIndexes = 5
+    /// A leader that has backed up through more indexes may now go forward through the same ones.
+    private static let longCrawlIndexes = 50
+
+    /// How many of the last ticks each question looks at. The messages at the start of a wait are
+    /// still a reaction to the faults, so only its end shows where the nodes are stuck.
+    private enum Lookback {
+        /// Short, because a node that sent AppendEntries earlier may have stepped down since.
+        static let actingLeader = AttachedCluster.patience / 20
+        /// Short enough that the request's leaderCommit is up to date.
+        static let leaderCommit = AttachedCluster.patience / 8
+        /// Long enough for several round trips between the leader and a follower.
+        static let exchange = AttachedCluster.patience / 5
+        /// The end of that exchange. Without a request in it, the leader has stopped trying.
+        static let lastRequests = exchange * 3 / 4
+    }
 
     init(_ cluster: AttachedCluster, group: NodeSet, leader: NodeID?) {
         (self.cluster, self.group, self.leader) = (cluster, group, leader)
@@ -24,11 +47,8 @@ struct StallEvidence {
         let requests = recent(ticks).filter(\.isFromLeader)
         let terms = Set(requests.compactMap(\.flight.message.term)).union(termsWon(in: ticks))
         let isDeposed = stall.goal == .promptAgreement && !termsWon(in: ticks).isEmpty
-        if leader == nil,
-            let last = recent(AttachedCluster.patience / 20).last(where: \.isFromLeader),
-            cluster.checker.leaders.isEmpty
-        {
-            causes.append(.leadsUnannounced(last.flight.from))
+        if let unannouncedLeader {
+            causes.append(.leadsUnannounced(unannouncedLeader))
         } else if stall.goal == .applying, let node = stall.behind.first {
             causes.append(
                 .notApplied(
@@ -36,11 +56,13 @@ struct StallEvidence {
                     applied: cluster.applied(at: node)))
         } else if isDeposed, let timeoutCause {
             causes.append(timeoutCause)
-        } else if terms.count > 2 {
+        } else if terms.count > Self.maxHealthyTerms {
             causes.append(.leadersChanged(count: terms.count))
+            // Messages of unknown kinds may have been heartbeats.
+            let sentNoHeartbeats = requests.isEmpty && !traffic.contains(where: \.isOfUnknownKind)
             if let timeoutCause {
                 causes.append(timeoutCause)
-            } else if requests.isEmpty, !traffic.contains(where: \.isOfUnknownKind),
+            } else if sentNoHeartbeats,
                 let last = terms.max().flatMap({ cluster.checker.leaders[$0] })
             {
                 causes.append(.noHeartbeats(lastLeader: last))
@@ -51,6 +73,12 @@ struct StallEvidence {
             causes += electionCauses
         }
         return Array(causes.prefix(StallEvidence.causeLimit))
+    }
+
+    /// A node that sends a leader's requests, although none has ever reported that it leads.
+    private var unannouncedLeader: NodeID? {
+        guard leader == nil, cluster.checker.leaders.isEmpty else { return nil }
+        return recent(Lookback.actingLeader).last(where: \.isFromLeader)?.flight.from
     }
 
     private func recent(_ ticks: Int) -> ArraySlice<SentMessage> {
@@ -102,8 +130,10 @@ struct StallEvidence {
                 cluster.checker.leaders[$0] == nil
             }
             let elections = Set(own.map(\.flight.message.term)).count
-            // Random timeouts tie now and then, but not in three elections out of four.
-            if ties > 2, 4 * ties >= 3 * elections { causes.append(.splitVotes(terms: ties)) }
+            let areMostTied = Double(ties) >= Self.suspiciousTies.share * Double(elections)
+            if ties >= Self.suspiciousTies.count, areMostTied {
+                causes.append(.splitVotes(terms: ties))
+            }
             let times = refusals.count { $0.flight.from == last.flight.from }
             let refusal = Stall.Refusal(
                 candidate: candidate, voter: last.flight.from, request: request, state: last.sender,
@@ -163,7 +193,8 @@ struct StallEvidence {
         guard let (ticks, last) = timeouts.max(by: { $0.ticks < $1.ticks }) else { return nil }
         let time = ticks * cluster.greeting.tick
         // With no second request to compare with, only the lab's rate of heartbeats can tell.
-        let isPunctual = interval > 0 ? ticks <= interval : cluster.greeting.isMITLab && time <= 100
+        let isWithinLabRate = cluster.greeting.isMITLab && time <= Self.labHeartbeatInterval
+        let isPunctual = interval > 0 ? ticks <= interval : isWithinLabRate
         return isPunctual && time < StallEvidence.longSilence
             ? .impatient(
                 follower: last.to, leader: last.from, milliseconds: time + cluster.greeting.tick)
@@ -208,17 +239,18 @@ struct StallEvidence {
         followers.contains { crawl(toward: $0, in: ticks) != nil }
     }
 
+    /// That the leader is moving through a follower's log in small steps, rather than in circles.
     private func crawl(toward follower: NodeID, in ticks: Int) -> Stall.Cause? {
         let latest = requests(to: follower, in: recent(ticks)).compactMap(\.message.index)
         let sent = requests(to: follower, in: traffic).map(\.message).filter { $0.index != nil }
         let all = sent.compactMap(\.index)
         let inTerm = sent.filter { $0.term == sent.last?.term }.compactMap(\.signed.index)
         let earlier = Set(all.dropLast(latest.count))
-        // Our own proposals move the index too, but at most four times before the deadline. A
-        // leader that has been at 50 indexes may be on its way forward through the same ones.
-        guard let leader, let first = inTerm.first, let last = inTerm.last,
-            Set(latest).count >= 5, !Set(latest).isSubset(of: earlier) || Set(all).count > 50
-        else { return nil }
+        let isMoving = Set(latest).count >= Self.minCrawlIndexes
+        let reachesNewIndexes = !Set(latest).isSubset(of: earlier)
+        let mayBeGoingForwardAgain = Set(all).count > Self.longCrawlIndexes
+        guard isMoving, reachesNewIndexes || mayBeGoingForwardAgain else { return nil }
+        guard let leader, let first = inTerm.first, let last = inTerm.last else { return nil }
         return .crawled(
             leader: leader, follower: follower, from: first, to: last, requests: inTerm.count)
     }
@@ -250,33 +282,36 @@ struct StallEvidence {
             return [.storedButNotApplied(leader: leader, index: log.lastIndex, holders: holders)]
         }
         if let follower = waiting.subtracting(holders).first {
-            // An earlier request may have arrived before the follower took its snapshot.
-            let append = requests(to: follower, in: recent(AttachedCluster.patience / 5))
-                .last { $0.message.kind == .append }
-            if let base = cluster[follower].state?.log?.base, let previous = append?.message.index,
-                previous < base, previous >= log.base
-            {
-                return exchange(with: follower)
-                    + [
-                        .compacted(
-                            follower: follower, base: base,
-                            previous: append?.message.signed.index ?? previous)
-                    ]
-            }
-            guard let own = cluster[follower].state?.log else { return exchange(with: follower) }
-            let shared = own.lastCommonIndex(with: log)
-            let position = Stall.Cause.behind(
-                follower: follower, own: own.lastIndex,
-                conflict: shared < min(own.lastIndex, log.lastIndex) ? shared + 1 : nil,
-                last: log.lastIndex, next: state.nextIndex(of: follower))
-            return exchange(with: follower) + [position]
+            let position: Stall.Cause? = logCause(of: follower, leader: state)
+            return exchange(with: follower) + [position].compactMap(\.self)
         }
-        if cluster.proposals.count >= firstCommand, !log.commands.isEmpty || log.lastIndex == 0,
-            !log.commands.contains(where: { $0 >= firstCommand }), behind.contains(leader)
-        {
+        let wasProposed = cluster.proposals.count >= firstCommand
+        let areCommandsKnown = !log.commands.isEmpty || log.lastIndex == 0
+        let isAppended = log.commands.contains { $0 >= firstCommand }
+        if wasProposed, areCommandsKnown, !isAppended, behind.contains(leader) {
             return [.notAppended(leader: leader)]
         }
         return Array(behind.compactMap { applyCause(of: $0, leader: state) }.prefix(1))
+    }
+
+    /// How the log of a follower that lacks entries relates to the leader's; nil if it is unknown.
+    private func logCause(of follower: NodeID, leader: ReportedState) -> Stall.Cause? {
+        guard let log = leader.log, let own = cluster[follower].state?.log else { return nil }
+        // An earlier request may have arrived before the follower took its snapshot.
+        let append: NodeMessage? = requests(to: follower, in: recent(Lookback.exchange))
+            .last { $0.message.kind == .append }?.message
+        if let append, let previous = append.index {
+            let isCompactedOnlyOnFollower = previous < own.base && previous >= log.base
+            if isCompactedOnlyOnFollower {
+                return .compacted(
+                    follower: follower, base: own.base, previous: append.signed.index ?? previous)
+            }
+        }
+        let shared = own.lastCommonIndex(with: log)
+        let hasConflict = shared < min(own.lastIndex, log.lastIndex)
+        return .behind(
+            follower: follower, own: own.lastIndex, conflict: hasConflict ? shared + 1 : nil,
+            last: log.lastIndex, next: leader.nextIndex(of: follower))
     }
 
     /// Why a node that has all entries has not applied them.
@@ -286,7 +321,7 @@ struct StallEvidence {
             return .notApplied(node, commit: commit, applied: cluster.applied(at: node))
         }
         guard let actual = leader.commit, commit < actual else { return nil }
-        guard let last = requests(to: node, in: recent(AttachedCluster.patience / 8)).last else {
+        guard let last = requests(to: node, in: recent(Lookback.leaderCommit)).last else {
             return exchange(with: node).first
         }
         return .commitNotLearned(
@@ -297,13 +332,12 @@ struct StallEvidence {
     /// What has lately gone on between the leader and a follower.
     private func exchange(with follower: NodeID) -> [Stall.Cause] {
         guard let leader, leader != follower else { return [] }
-        let window = AttachedCluster.patience / 5
-        if let crawl = crawl(toward: follower, in: window) { return [crawl] }
+        if let crawl = crawl(toward: follower, in: Lookback.exchange) { return [crawl] }
         let all = requests(to: follower, in: traffic)
-        let latest = requests(to: follower, in: recent(window * 3 / 4))
+        let latest = requests(to: follower, in: recent(Lookback.lastRequests))
         guard let request = latest.last(where: { $0.message.kind != .heartbeat }) ?? latest.last
         else {
-            let start = traffic.first?.flight.sentAtTick ?? cluster.ticks - window
+            let start = traffic.first?.flight.sentAtTick ?? cluster.ticks - Lookback.exchange
             return [silence(toward: follower, since: start)].compactMap(\.self)
         }
         // A snapshot and an AppendEntries can take turns, and the bug can be in handling either.
