@@ -131,7 +131,7 @@ let package = Package(
             "UI/Visualizer",
             uses: [
                 "Narrators", "RaftSim", "RaftStore", "RaftCore", "LogEvents", "TerminalUI",
-                "Localization", "HelpSearch", "RaftTrials",
+                "Localization", "HelpSearch", "RaftTrials", "AttachCore",
             ]),
         module(
             "UI/IncidentUI",

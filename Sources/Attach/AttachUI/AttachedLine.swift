@@ -23,7 +23,7 @@ enum AttachedLine {
             _ = try parser.command()
         }
         let script = try? SessionParser().parseLine(String(text))
-        if let script, prefersScript, ["step", "run", "propose"].contains(script.command.name) {
+        if let script, prefersScript, script.command.doesMoreInScripts {
             self = .script(script)
             return
         }
@@ -60,6 +60,16 @@ enum AttachedLine {
                 $0 == "first" ? "step" : String($0)
             } ?? ""
         case .script(let line): line.command.name
+        }
+    }
+}
+
+extension Command {
+    /// Whether attached code has a simpler command of the same name.
+    fileprivate var doesMoreInScripts: Bool {
+        switch self {
+        case .step, .run, .runUntil, .propose: true
+        default: false
         }
     }
 }

@@ -251,7 +251,9 @@ extension MessageCatalog {
 extension Localizer {
     /// A script line for a reader: without defaults, message IDs, or the notation for filler.
     func readable(_ line: String) -> String {
-        let words = withDisplayNames(line.withoutDefaults).split(
+        let command: Command? = (try? SessionParser().parseLine(line))?.command
+        let brief: Command? = command?.withoutDefaults
+        let words = withDisplayNames(brief == command ? line : brief?.description ?? line).split(
             separator: " ", omittingEmptySubsequences: false)
         return words.enumerated().map { index, word in
             let rest = word.dropFirst()

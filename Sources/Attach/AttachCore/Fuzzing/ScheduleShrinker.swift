@@ -167,9 +167,13 @@ package struct ScheduleShrinker {
         func kind(_ command: ClusterCommand) -> String? {
             switch command {
             case .pause(_, let point): point
-            case .restart, .compact, .partition, .propose, .message(.hold, _), .message(.drop, _),
-                .message(.duplicate, _):
-                String(command.description.prefix { $0 != " " })
+            case .restart: "restart"
+            case .compact: "compact"
+            case .partition: "partition"
+            case .propose: "propose"
+            case .message(.hold, _): "hold"
+            case .message(.drop, _): "drop"
+            case .message(.duplicate, _): "duplicate"
             default: nil
             }
         }

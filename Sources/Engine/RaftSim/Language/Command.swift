@@ -76,7 +76,60 @@ public enum Command: Hashable, Sendable {
     public static let patience = Duration.seconds(60)
 
     /// The command's keyword, which is the name of its row in `Grammar.table`.
-    public var name: String { String(description.prefix { $0 != " " }) }
+    public var name: String {
+        switch self {
+        case .format: "raftarium"
+        case .cluster: "cluster"
+        case .observe: "observe"
+        case .set: "set"
+        case .step: "step"
+        case .run, .runUntil: "run"
+        case .goOn: "continue"
+        case .stopWhen, .stopOff: "stop"
+        case .propose: "propose"
+        case .client: "client"
+        case .workload: "workload"
+        case .disk: "disk"
+        case .campaign: "campaign"
+        case .tick: "tick"
+        case .beat: "beat"
+        case .timers: "timers"
+        case .add: "add"
+        case .change: "change"
+        case .transfer: "transfer"
+        case .read: "read"
+        case .forget: "forget"
+        case .crash: "crash"
+        case .restart: "restart"
+        case .wipe: "wipe"
+        case .sync: "sync"
+        case .clock: "clock"
+        case .freeze: "freeze"
+        case .thaw: "thaw"
+        case .partition: "partition"
+        case .cut: "cut"
+        case .isolate: "isolate"
+        case .heal, .rejoin: "heal"
+        case .link: "link"
+        case .message(_, .deliver): "deliver"
+        case .message(_, .drop): "drop"
+        case .message(_, .duplicate): "duplicate"
+        case .message(_, .delay): "delay"
+        case .message(_, .hold): "hold"
+        case .message(_, .release): "release"
+        case .snapshot: "snapshot"
+        case .compact: "compact"
+        case .unreachable: "unreachable"
+        case .report: "report"
+        case .breakRule: "break"
+        case .mendRule: "mend"
+        case .narration(let narration): narration.name
+        case .branch(.branch): "branch"
+        case .branch(.switchBranch): "switch"
+        case .branch(.renameBranch): "rename"
+        case .branch(.pruneBranch): "prune"
+        }
+    }
 
     /// Whether the command is narration, an exercise or an assertion. These change neither the
     /// world nor its clock, so they can be attached to any point of a branch.
@@ -93,6 +146,42 @@ public enum Command: Hashable, Sendable {
             .isolate, .heal, .rejoin, .link, .message, .snapshot, .compact, .unreachable, .report,
             .breakRule, .mendRule, .branch:
             true
+        }
+    }
+
+    /// The same command, addressed to `leader` by its role if it is addressed to that node. On
+    /// another branch, it then goes to whichever node leads there.
+    package func aimed(atLeader leader: NodeID) -> Command {
+        func aim(_ node: NodeReference) -> NodeReference { node == .node(leader) ? .leader : node }
+        return switch self {
+        case .propose(let node, let command, let header):
+            .propose(aim(node), command, header: header)
+        case .change(let node, let change, let epoch): .change(aim(node), change, epoch: epoch)
+        case .transfer(let node, let next): .transfer(aim(node), to: next)
+        case .read(let node, let context): .read(aim(node), context)
+        case .campaign(let node): .campaign(aim(node))
+        case .tick(let node, let count): .tick(aim(node), count: count)
+        case .beat(let node): .beat(aim(node))
+        case .forget(let node): .forget(aim(node))
+        case .crash(let node, let keep, let isTorn): .crash(aim(node), keep: keep, isTorn: isTorn)
+        case .restart(let node): .restart(aim(node))
+        case .wipe(let node, let start): .wipe(aim(node), from: start)
+        case .sync(let node): .sync(aim(node))
+        case .disk(let node, let faults): .disk(aim(node), faults)
+        case .clock(let node, let rate): .clock(aim(node), rate: rate)
+        case .freeze(let node): .freeze(aim(node))
+        case .thaw(let node): .thaw(aim(node))
+        case .isolate(let node): .isolate(aim(node))
+        case .rejoin(let node): .rejoin(aim(node))
+        case .snapshot(let node, let peer): .snapshot(aim(node), to: peer)
+        case .compact(let node, let index): .compact(aim(node), index)
+        case .unreachable(let node, let peer): .unreachable(aim(node), peer: peer)
+        case .report(let node, let peer, let outcome): .report(aim(node), peer: peer, outcome)
+        // These are about something other than one node, even if they name some.
+        case .format, .cluster, .observe, .set, .step, .run, .runUntil, .goOn, .stopWhen, .stopOff,
+            .client, .workload, .timers, .add, .partition, .cut, .heal, .link, .message, .breakRule,
+            .mendRule, .narration, .branch:
+            self
         }
     }
 }

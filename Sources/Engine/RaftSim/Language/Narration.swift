@@ -22,7 +22,23 @@ public enum Narration: Hashable, Sendable {
     case check(WorldDigest)
 
     /// The command's keyword.
-    public var name: String { String(description.prefix { $0 != " " }) }
+    public var name: String {
+        switch self {
+        case .title: "title"
+        case .teaches: "teaches"
+        case .say: "say"
+        case .mark: "mark"
+        case .wait: "wait"
+        case .ask: "ask"
+        case .unsay: "unsay"
+        case .look(.focus): "focus"
+        case .look: "look"
+        case .goal: "goal"
+        case .forbid: "forbid"
+        case .expect: "expect"
+        case .check: "check"
+        }
+    }
 
     /// The text by which `unsay` can refer to this line.
     package var removableText: String? {

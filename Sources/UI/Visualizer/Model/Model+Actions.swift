@@ -120,14 +120,14 @@ extension Model {
         case .alignTimers:
             let origin = history.moves
             player.deliverMessagesThatResetTimers()
-            perform("timers align")
+            perform(.timers(.align))
             player.extendLastStep(backTo: origin)
         case .addNode:
             let new = world.nextNode
             if let new { perform(.add(new)) }
             if let new, world.node(new) != nil { selectedNode = new }
         default:
-            if let command = action.command(in: self) { performAimed("\(command)") }
+            if let command = action.command(in: self) { performAimed(command) }
         }
     }
 
@@ -135,10 +135,15 @@ extension Model {
     private mutating func proposeTen(at node: NodeID) {
         let (keys, start) = (nextBatchKeys, player.checkpoint)
         // An attached store takes only short values.
-        let (value, size) = world.attachedStore == nil ? ("@1KiB", 1_024) : ("1", 1)
-        for key in keys { performAimed("propose \(node) put \(key) \(value)") }
+        let value: ProposedValue =
+            world.attachedStore == nil ? .filler(size: 1_024) : .bytes(Array("1".utf8))
+        for key in keys {
+            let put: ProposedOperation = .put(key: Array(key.utf8), value: value)
+            performAimed(.propose(.node(node), .operation(put)))
+        }
         player.joinSteps(since: start)
         if input.notice?.isError == false {
+            let size: Int = value.bytes.count
             showNotice(
                 l10n.say(
                     "notice.proposedTen",

@@ -59,14 +59,17 @@ extension Model {
     /// Runs one script line, and reports the result.
     /// - Parameter echo: what the notice calls the line.
     package mutating func perform(_ text: String, echo: String? = nil) {
+        perform(text, meaning: (try? SessionParser().parseLine(text))?.command, echo: echo)
+    }
+
+    /// - Parameter command: nil if the line is not in the script language.
+    private mutating func perform(_ text: String, meaning command: Command?, echo: String?) {
         if backend.perform(text, in: &self) { return }
         let (branch, parent) = (history.current, history.branch.name)
         let (options, requestCount) = (world.options, world.requests.count)
         let echo = l10n.withDisplayNames(echo ?? text)
         guard let outcome = player.run(text, with: commands) else { return }
-        if world.requests.count > requestCount,
-            case .propose = (try? SessionParser().parseLine(text))?.command
-        {
+        if world.requests.count > requestCount, case .propose = command {
             why.request = world.requests.count
         }
         applyOptions(changedFrom: options)
@@ -85,11 +88,31 @@ extension Model {
         updateForecast()
     }
 
-    /// Runs the command of a key or a menu item.
+    /// Runs a command, and reports the result.
     mutating func perform(_ command: Command) {
+        var echo: String?
         // A key's crash always loses the unsynced writes, so its echo need not say so.
-        guard case .crash(let node, 0, _) = command else { return perform("\(command)") }
-        perform("\(command)", echo: l10n.say("status.crash", ["target": node]))
+        if case .crash(let node, keep: 0, _) = command {
+            echo = l10n.say("status.crash", ["target": node])
+        }
+        perform(command.description, meaning: command, echo: echo)
+    }
+
+    /// Runs the command of a key or a menu item. If the user meant the leader rather than a
+    /// particular node, the recording says `leader`.
+    mutating func performAimed(_ command: Command) {
+        let isChosenByRole = selectedNode == nil || selection.isLeaderChosen
+        var aimed = command
+        if let leader = world.leader, isChosenByRole || command.isMeantForLeader {
+            aimed = command.aimed(atLeader: leader)
+        }
+        perform(aimed.description, meaning: aimed, echo: command.withoutDefaults.description)
+    }
+
+    /// Proposes what the user typed. It stays text, because attached code takes any words.
+    mutating func propose(_ typed: String, at node: NodeID) {
+        let target: NodeReference = node == world.leader ? .leader : .node(node)
+        perform("propose \(target) \(typed)", echo: "propose \(node) \(typed)")
     }
 
     private mutating func restart(_ plan: ClusterPlan, typedAs text: String) {
@@ -308,5 +331,13 @@ extension Model {
         if input.notice == nil {
             showNotice(l10n.say("shorten.opened", ["key": l10n.key(.nextStop)]))
         }
+    }
+}
+
+extension Command {
+    /// Whether only a leader can serve it, so that the user means the role and not the node.
+    fileprivate var isMeantForLeader: Bool {
+        if case .transfer = self { return true }
+        return kind.asksForEntry
     }
 }

@@ -110,7 +110,7 @@ extension Model {
             findNext(forward: false)
         case .propose(let node):
             guard !text.isEmpty else { return }
-            performAimed("propose \(node) \(text)")
+            propose(text, at: node)
             // Keep a mistyped command for correction.
             if (try? SessionParser().parseLine("propose \(node) \(text)")) == nil {
                 input.prompt = prompt

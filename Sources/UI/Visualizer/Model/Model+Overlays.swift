@@ -316,7 +316,7 @@ extension Model {
         closeMenu()
         switch item.effect {
         case .action(let action): update(action)
-        case .command(let command): performAimed("\(command)")
+        case .command(let command): performAimed(command)
         case .commands(let commands):
             let start = player.checkpoint
             for command in commands { perform(command) }

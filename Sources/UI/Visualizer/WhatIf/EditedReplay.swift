@@ -33,7 +33,7 @@ struct EditedReplay: Sendable {
     ///   - time: when `line` is given; nil is right after the preceding move.
     /// - Throws: if there is no room for a branch, or if `line` does not apply.
     init(
-        replacing moves: Range<Int>, with line: String?, at time: VirtualTime?,
+        replacing moves: Range<Int>, with line: ActionCommand?, at time: VirtualTime?,
         in session: SessionRunner, _ commands: CommandRunner
     ) throws(Notice) {
         let (fork, errors) = (moves.lowerBound - 1, ErrorFormatter(commands.l10n))
@@ -48,7 +48,7 @@ struct EditedReplay: Sendable {
         intent.edit = BranchEdit(old: old?.resolved, new: line, count: moves.count)
         guard let line else { return }
         if let time { self.session.history?.moveClock(to: time) }
-        let outcome = commands.run(line, in: &self.session)
+        let outcome = commands.run(line.description, in: &self.session)
         if let new = self.history.action(atMove: fork + 1) {
             intent.follow(old, editedTo: new)
             return

@@ -25,7 +25,9 @@ struct IntentKeeper: Localizing, Sendable {
     /// - Parameter old: nil if the action was inserted.
     mutating func follow(_ old: PastAction?, editedTo new: PastAction) {
         isUnchanged = old?.resolved == new.resolved
-        if let repair = old?.command?.repair { repairs[repair] = new.command?.repair }
+        if let repair = old?.resolved.script?.repair {
+            repairs[repair] = new.resolved.script?.repair
+        }
     }
 
     mutating func replay(_ item: Narrated, at time: VirtualTime, in session: inout SessionRunner) {
@@ -51,13 +53,15 @@ struct IntentKeeper: Localizing, Sendable {
         guard let before = session.history?.world, let moves = session.history?.moves else {
             return
         }
-        let (command, time) = (action.command, l10n.time(time))
-        let (line, objection) = aim(action.line, command, from: old, at: before)
-        let problem = objection ?? commands.run(line, in: &session)?.problem
+        let command: Command? = action.resolved.script
+        let time: String = l10n.time(time)
+        let (line, objection) = aim(action, from: old, at: before)
+        let problem = objection ?? commands.run(line.description, in: &session)?.problem
         let new = session.history?.action(atMove: moves + 1)
-        if let repair = command?.repair { repairs[repair] = new?.command?.repair }
+        if let repair = command?.repair { repairs[repair] = new?.resolved.script?.repair }
         // One note is enough for a burst of proposals.
-        let isInBurst = action.name == "propose" && source.action(atMove: move)?.name == "propose"
+        let isInBurst =
+            action.resolved.isPropose && source.action(atMove: move)?.resolved.isPropose == true
         let earlier = skipped.take().flatMap { isInBurst && $0.problem == problem ? $0 : nil }
         guard let new, let history = session.history else {
             let (first, count) = (earlier?.first ?? l10n.quoted(line), earlier?.count ?? 0)
@@ -72,7 +76,7 @@ struct IntentKeeper: Localizing, Sendable {
                 say(
                     "whatIf.redirected",
                     [
-                        "time": time, "line": l10n.quoted(action.line),
+                        "time": time, "line": l10n.quoted(action.given),
                         "new": l10n.quoted(new.resolved),
                     ]))
         }
@@ -92,28 +96,28 @@ struct IntentKeeper: Localizing, Sendable {
     }
 
     /// The line that means in the new cluster what this one meant in the old, or why none does.
-    private mutating func aim(
-        _ line: String, _ command: Command?, from old: Simulation, at new: Simulation
-    )
-        -> (line: String, objection: String?)
+    private mutating func aim(_ action: PastAction, from old: Simulation, at new: Simulation)
+        -> (line: ActionCommand, objection: String?)
     {
+        let line: ActionCommand = action.given
         // Message numbers differ between branches, so find the message by its contents.
-        if case .message(let number, let order)? = (try? SessionParser().parseLine(line))?.command {
+        if case .message(let number, let order)? = line.script {
             let twin = old.network.flight(number).flatMap(new.network.twin)
             hasMissedMessage = hasMissedMessage || twin == nil
             return (
-                "\(Command.message(twin ?? number, order))",
+                ActionCommand(.message(twin ?? number, order)),
                 twin == nil ? say("whatIf.notInFlight") : nil
             )
         }
-        guard let command else { return (line, nil) }
+        guard let command = action.resolved.script else { return (line, nil) }
         if let repair = repairs.removeValue(forKey: command) {
-            return (repair == command && old.leader == new.leader ? line : "\(repair)", nil)
+            let meansTheSame = repair == command && old.leader == new.leader
+            return (meansTheSame ? line : ActionCommand(repair), nil)
         }
         switch command {
         case .wipe(let node, let start):
             guard case .restart(let now) = repairs[.restart(node)] else { break }
-            return ("\(Command.wipe(now, from: start))", nil)
+            return (ActionCommand(.wipe(now, from: start)), nil)
         case .restart where repairs.values.contains(command),
             .thaw where repairs.values.contains(command):
             return (line, say("whatIf.otherFault"))

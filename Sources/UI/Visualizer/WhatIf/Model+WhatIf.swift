@@ -104,33 +104,37 @@ extension Model {
             of: "\(new ?? item.narration)")
     }
 
-    private mutating func startWhatIf(_ entry: PastEntry?, _ line: String?) throws(Notice) {
-        let word = line?.split(separator: " ").first.map(String.init) ?? ""
-        let isNarration = (try? SessionParser().parseLine(line ?? ""))?.command.isNarration == true
-        let others = [
-            "", "cluster", "rebuild", "run", "step", "stop", "branch", "switch", "rename", "prune",
-            "say", "ask", "mark",
-        ]
-        if line != nil, others.contains(word) || word.hasPrefix("@") || isNarration {
+    /// Reads the line that the user typed as a new action, or in place of an old one.
+    private func command(typed line: String, replacing old: PastAction?) throws(Notice)
+        -> ActionCommand
+    {
+        let command = ActionCommand(parsing: line, isAttached: world.source.isAttached)
+        let hasOwnMoment = line.hasPrefix("@")
+        let isCaption = Narration(unquoted: line) != nil
+        guard !line.isEmpty, !hasOwnMoment, !isCaption, command.isInsertable else {
             throw .error(l10n.say("whatIf.noAction"))
         }
+        // The editor hides the `keep=0` of a key's crash.
+        if case .crash(_, keep: 0, _) = old?.resolved.script,
+            case .crash(let node, keep: nil, let isTorn) = command.script
+        {
+            return ActionCommand(.crash(node, keep: 0, isTorn: isTorn))
+        }
+        return command
+    }
+
+    private mutating func startWhatIf(_ entry: PastEntry?, _ line: String?) throws(Notice) {
         let old = entry.flatMap { history.action(atMove: $0.move) }
+        var new: ActionCommand?
+        if let line { new = try command(typed: line, replacing: old) }
         let isAtCursor = entry == nil && selectedRow == nil && selection.entry == nil
         let first = entry?.move ?? insertionMove + 1
         // A row may stand for several proposals. All of them are removed, but only one is edited.
         let end = entry.map { line == nil ? $0.moves.upperBound + 1 : first + 1 } ?? first
-        var line = line
-        // The editor hides the `keep=0` of a key's crash.
-        if case .crash(_, 0, _) = old?.command,
-            case .crash(let node, nil, let isTorn) = (try? SessionParser().parseLine(line ?? ""))?
-                .command
-        {
-            line = "\(Command.crash(node, keep: 0, isTorn: isTorn))"
-        }
         // The copy continues the recording, so no line may be waiting in both.
         recording.keep(player.takeRecord(isFinal: false))
         let whatIf = try EditedReplay(
-            replacing: first..<end, with: line, at: isAtCursor ? world.now : old?.time, in: runner,
+            replacing: first..<end, with: new, at: isAtCursor ? world.now : old?.time, in: runner,
             commands)
         searches.start(whatIf)
         advanceSearch()
@@ -157,27 +161,5 @@ extension Model {
         updateForecast()
         clearNotice()
         compare(history.current, original.branch, madeBy: edit)
-    }
-
-    /// Runs the line of a key or a menu item. If the user meant the leader rather than a particular
-    /// node, the recording says `leader`.
-    mutating func performAimed(_ text: String) {
-        var words = text.split(separator: " ", maxSplits: 2).map(String.init)
-        let echo = text.withoutDefaults
-        let isForLeader = ["propose", "transfer", "change"].contains(words[0])
-        let isByRole = selectedNode == nil || selection.isLeaderChosen
-        guard words.count > 1, words[1] == world.leader?.description, isForLeader || isByRole else {
-            return perform(text, echo: echo)
-        }
-        words[1] = "\(NodeReference.leader)"
-        perform(words.joined(separator: " "), echo: echo)
-    }
-}
-
-extension String {
-    /// A command as a sentence quotes it. A key's crash always loses the unsynced writes, so it
-    /// need not say so.
-    package var withoutDefaults: String {
-        hasPrefix("crash ") ? replacing(" keep=0", with: "") : self
     }
 }

@@ -10,20 +10,14 @@ package struct PastEntry: Hashable, Sendable {
     var move: Int { moves.lowerBound }
 }
 
-/// An action of a branch, as script lines.
+/// An action of a branch.
 struct PastAction: Equatable {
     /// As it was given, such as `crash leader`.
-    let line: String
-    /// As it was carried out, such as `crash n1`.
-    let resolved: String
+    let given: ActionCommand
+    /// As it was run, such as `crash n1`.
+    let resolved: ActionCommand
     /// Nil for attached code, whose actions follow the previous step at once.
     var time: VirtualTime?
-
-    /// The command's keyword.
-    var name: Substring { resolved.prefix { $0 != " " } }
-
-    /// `resolved` as a command; nil if only attached code has that command.
-    var command: Command? { (try? SessionParser().parseLine(resolved))?.command }
 }
 
 extension History {
@@ -31,21 +25,37 @@ extension History {
     func action(atMove move: Int) -> PastAction? {
         guard move > 0, move <= tipMoves else { return nil }
         let step = branch.steps(atMove: move)
-        if step == branch.steps(atMove: move - 1) {
-            let entry = journal[move - step - 1]
-            let line = branch.intents[move - step - 1] ?? "\(entry.input)"
-            let resolved = line.hasPrefix("set ") ? line : "\(entry.input)"
-            return PastAction(line: line, resolved: resolved, time: entry.time)
+        let isInput = step == branch.steps(atMove: move - 1)
+        return isInput ? action(ofInput: move - step - 1) : attachedAction(ofStep: step)
+    }
+
+    private func action(ofInput offset: Int) -> PastAction {
+        let entry = journal[offset]
+        let intent = branch.intents[offset].map { ActionCommand(parsing: $0, isAttached: false) }
+        let resolved: ActionCommand
+        if case .setOptions = entry.input {
+            // The input has all options. Only the intent says which of them were set.
+            resolved = intent ?? ActionCommand(parsing: entry.input.description, isAttached: false)
+        } else {
+            resolved = ActionCommand(Command(entry.input))
         }
+        return PastAction(given: intent ?? resolved, resolved: resolved, time: entry.time)
+    }
+
+    private func attachedAction(ofStep step: Int) -> PastAction? {
         let parts = branch.attachedParts(ofStep: step)
-        guard case .action(let command) = parts.first else { return nil }
-        for case .intent(let line) in parts { return PastAction(line: line, resolved: command) }
-        return PastAction(line: command, resolved: command)
+        guard case .action(let text) = parts.first else { return nil }
+        let resolved = ActionCommand(parsing: text, isAttached: true)
+        for case .intent(let line) in parts {
+            let given = ActionCommand(parsing: line, isAttached: true)
+            return PastAction(given: given, resolved: resolved)
+        }
+        return PastAction(given: resolved, resolved: resolved)
     }
 
     /// The actions of one row, as a sentence names them.
     func quote(_ moves: [Int], _ l10n: Localizer) -> String {
-        let line = l10n.quoted(action(atMove: moves[0])?.resolved ?? "")
+        let line = action(atMove: moves[0]).map { l10n.quoted($0.resolved) } ?? ""
         return l10n.say(
             "why.check.action", count: moves.count, ["line": line, "more": moves.count - 1])
     }
@@ -56,7 +66,7 @@ extension History {
         func proposes(_ move: Int) -> Bool {
             let step = branch.steps(atMove: move)
             if step > branch.steps(atMove: move - 1) {
-                return action(atMove: move)?.name == "propose"
+                return action(atMove: move)?.resolved.isPropose == true
             }
             return if case .propose = journal[move - step - 1].input { true } else { false }
         }
@@ -127,7 +137,8 @@ extension Model {
             return "\(question) answer \(answer)"
         }
         return entry.narrated?.narration.removableText
-            ?? l10n.withDisplayNames(history.action(atMove: entry.move)?.line.withoutDefaults ?? "")
+            ?? l10n.withDisplayNames(
+                history.action(atMove: entry.move)?.given.briefDescription ?? "")
     }
 
     /// An entry as a list shows it.
@@ -157,11 +168,9 @@ extension Model {
     }
 
     /// The keys and values of the proposals before the cursor, newest first.
-    private var proposals: [(key: Substring, value: Substring)] {
+    private var proposals: [(key: String, value: String)] {
         history.actionMoves.filter { $0 <= history.moves }.suffix(200).reversed().compactMap {
-            let line = history.action(atMove: $0)?.line.prefix(80) ?? ""
-            let words = line.replacing(" put ", with: " ").split { $0 == " " || $0 == "=" }
-            return words.count > 3 && words[0] == "propose" ? (words[2], words[3]) : nil
+            history.action(atMove: $0)?.given.proposedPut
         }
     }
 
@@ -178,12 +187,5 @@ extension Model {
         }
         let suffix = numbers.max().map { "\(Int($0) + 1)" } ?? ""
         return "abcdefghij".map { "\($0)\(suffix)" }
-    }
-}
-
-extension Localizer {
-    /// A command, short enough for a sentence.
-    func quoted(_ line: String) -> String {
-        String(withDisplayNames(line.withoutDefaults).prefix(60))
     }
 }

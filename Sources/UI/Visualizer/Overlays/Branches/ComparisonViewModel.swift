@@ -50,28 +50,40 @@ package struct ComparisonViewModel: Hashable, Sendable {
         if left.parent == second, let edit { (self.edit, notes) = (edit, edit.notes) }
     }
 
+    /// What makes an action of one run the same as an action of the other.
+    private struct Occurrence: Hashable {
+        let command: ActionCommand
+        let time: VirtualTime
+
+        init(_ timed: (action: PastAction, time: VirtualTime)) {
+            command = timed.action.given
+            time = timed.time
+        }
+    }
+
     private mutating func findChange(isChild: Bool) {
         let all = runs.map(\.summary.actions)
         let own = [0, 1].map { side in
-            var others = Dictionary(grouping: all[1 - side]) { "\($0.time) \($0.action.line)" }
-            return all[side].filter { others["\($0.time) \($0.action.line)"]?.popLast() == nil }
+            var others = Dictionary(grouping: all[1 - side], by: Occurrence.init)
+            return all[side].filter { others[Occurrence($0)]?.popLast() == nil }
         }
         guard let time = own.compactMap(\.first?.time).min() else { return }
         change = (time, own.map { $0.first?.time == time ? $0.first?.action : nil })
         if isChild, own.allSatisfy({ $0.count <= 1 && $0.first?.time ?? time == time }) {
-            edit = BranchEdit(old: own[1].first?.action.resolved, new: own[0].first?.action.line)
+            edit = BranchEdit(old: own[1].first?.action.resolved, new: own[0].first?.action.given)
         } else if isChild, !one.commands.canRun(in: one.end) {
             // Without the code, no replay can find the reasons again.
             let l10n = one.commands.l10n
-            notes = own[1].filter { old in !all[0].contains { $0.action.line == old.action.line } }
-                .map {
-                    l10n.say(
-                        "whatIf.onlyOn",
-                        [
-                            "time": l10n.time($0.time), "line": l10n.quoted($0.action.line),
-                            "name": other.name,
-                        ])
-                }
+            notes = own[1].filter { old in !all[0].contains { $0.action.given == old.action.given }
+            }
+            .map {
+                l10n.say(
+                    "whatIf.onlyOn",
+                    [
+                        "time": l10n.time($0.time), "line": l10n.quoted($0.action.given),
+                        "name": other.name,
+                    ])
+            }
         }
     }
 
@@ -162,8 +174,8 @@ package struct ComparisonViewModel: Hashable, Sendable {
 /// How what-if made a branch from its parent.
 package struct BranchEdit: Sendable {
     /// The action that was removed, and the one that was inserted.
-    var old: String?
-    var new: String?
+    var old: ActionCommand?
+    var new: ActionCommand?
     /// How many actions were removed. A burst of proposals is removed as a whole.
     var count = 1
     /// A sentence for each line that did not happen again as it was.
@@ -183,8 +195,8 @@ extension BranchEdit {
         let (old, new) = (
             parent.actionRows(splitAfter: []).first { $0.move == move }, child.action(atMove: move)
         )
-        var edits: [(count: Int, line: String?)] = old.map { [($0.moves.count, nil)] } ?? []
-        if let new { edits += (old == nil ? [0] : [0, 1]).map { ($0, new.line) } }
+        var edits: [(count: Int, line: ActionCommand?)] = old.map { [($0.moves.count, nil)] } ?? []
+        if let new { edits += (old == nil ? [0] : [0, 1]).map { ($0, new.given) } }
         func actions(_ run: History) -> [PastAction?] { run.actionMoves.map(run.action) }
         for (count, line) in edits {
             var replay = try? EditedReplay(

@@ -82,13 +82,13 @@ package struct OutcomeFormatter: Localizing {
                 say("comparison.on", ["name": sides.other.name])
             )
         }
-        var old = noun(edit.old ?? "")
+        var old = edit.old.map(noun) ?? ""
         if edit.count > 1 {
             old =
-                edit.old?.hasPrefix("propose") == true
+                edit.old?.isPropose == true
                 ? say("comparison.proposals", ["count": edit.count]) : andMore(old)
         }
-        let new = noun(edit.new ?? "")
+        let new = edit.new.map(noun) ?? ""
         let changed: String =
             switch (edit.old, edit.new) {
             case (_, nil): say("whatIf.without", ["old": old])
@@ -98,13 +98,13 @@ package struct OutcomeFormatter: Localizing {
         return (changed.capitalizedFirst, say("comparison.original"))
     }
 
-    private func noun(_ line: String) -> String {
-        switch (try? SessionParser().parseLine(line))?.command {
+    private func noun(_ command: ActionCommand) -> String {
+        switch command.script {
         case .isolate(.node(let node)): say("comparison.isolation", ["node": node])
         case .crash(.node(let node), nil, false), .crash(.node(let node), 0, false):
             say("comparison.crash", ["node": node])
         case .partition where sides.edit?.new == nil: say("comparison.partition")
-        default: "\"\(name(l10n.quoted(line)))\""
+        default: "\"\(name(l10n.quoted(command)))\""
         }
     }
 

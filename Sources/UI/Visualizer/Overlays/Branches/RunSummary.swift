@@ -64,7 +64,7 @@ struct RunSummary: Sendable {
     /// logs at the fork may have been compacted.
     init(of history: History, fork: Int, _ commands: CommandRunner) {
         let first = history.actionMoves.first {
-            ["propose", "client", "change"].contains(history.action(atMove: $0)?.name)
+            history.action(atMove: $0)?.resolved.kind?.asksForEntry == true
         }
         (self.fork, self.commands) = (fork, commands)
         moves = max(0, min(fork - 200, (first ?? fork) - 1))

@@ -42,10 +42,6 @@ struct CauseCheck: Sendable {
     private var slicesLeft = 256
 
     private static let maxFaults = 8
-    private static let faults: Set<Substring> = [
-        "crash", "freeze", "wipe", "isolate", "partition", "cut", "link", "drop", "hold", "delay",
-        "disk", "clock", "set", "break", "pause", "campaign", "timeout", "transfer", "change",
-    ]
 
     /// - Parameter end: the last link of the effect's chain.
     init(of effect: WhyEffect, endingAt end: WhyLink, in history: History) {
@@ -59,12 +55,12 @@ struct CauseCheck: Sendable {
         )
         window = effect.window(after: action.isEmpty ? .start : origin.time)
         let actions = history.actionMoves
-        func line(_ move: Int) -> String { history.action(atMove: move)?.resolved ?? "" }
+        func command(_ move: Int) -> ActionCommand? { history.action(atMove: move)?.resolved }
         // Without its election, `elect` would wait for seconds. Time passes in a replay anyway.
-        omitted = Set(actions.filter { $0 > effect.moves || line($0) == "elect" })
+        omitted = Set(actions.filter { $0 > effect.moves || command($0)?.awaitsElection == true })
         let faults = actions.filter {
             $0 <= effect.moves && end.action?.contains($0) != true
-                && Self.faults.contains(line($0).prefix { $0 != " " })
+                && command($0)?.kind?.isDisruptive == true
         }
         let recent: [[Int]] = faults.suffix(Self.maxFaults).reversed().map { [$0] }
         suspects =

@@ -18,9 +18,26 @@ struct WhyEffect: Sendable {
     /// The nodes from which the event's node was cut off in both directions.
     private let otherSide: [NodeID]
 
+    /// What kind of event it is, as far as that is the same in every run.
+    private enum Kind: Equatable {
+        case becomes(Role)
+        case stepDown, vote
+        case refusal(VoteRefusal)
+        case append, rejection, conflictDeleted
+        /// A leader commits, a follower learns of that, or attached code reports either.
+        case commit, commitLearned, commitReported
+        case apply
+        case snapshotSent, snapshotInstalled
+        case lost(MessageKind)
+        case violation(Rule)
+        case finding(name: String)
+        /// Any other event, by the name and the non-numeric operands of its descriptor.
+        case other(name: String, words: [String])
+    }
+
     /// An event without the numbers that differ between runs.
     private struct Signature {
-        var kind: String
+        var kind: Kind
         /// The node that it is about.
         var subject = NodeID.none
         /// The nodes that take part in it only because of their roles.
@@ -55,7 +72,7 @@ struct WhyEffect: Sendable {
         guard !isNarrowed, signature.entries == nil else { return }
         switch event.kind {
         case .network(.delivered(_, .appendResponse, cause.node))
-        where Self.signature(of: cause).kind == "append": break
+        where Self.signature(of: cause).kind == .append: break
         // Nodes write and send all the time, so such a step stands for the decision behind it.
         case .loop where cause.node == event.node && cause.kind.isFact: break
         default: return
@@ -105,52 +122,59 @@ struct WhyEffect: Sendable {
     private static func signature(of event: Event) -> Signature {
         let node = event.node
         if let peer = event.kind.snapshotReceiver {
-            return Signature(kind: "snapshot", subject: peer)
+            return Signature(kind: .snapshotSent, subject: peer)
         }
         switch event.kind {
         case .fact(.election(.roleChanged(let change))):
             return Signature(
-                kind: change.isStepDown ? "stepDown" : change.to.word, others: [node],
+                kind: change.isStepDown ? .stepDown : .becomes(change.to), others: [node],
                 isElection: change.to != .follower)
         case .fact(.election(.voteGranted(_, _, _, let candidate, _))):
-            return Signature(kind: "vote", others: [candidate], isElection: true)
+            return Signature(kind: .vote, others: [candidate], isElection: true)
         case .fact(.election(.voteRefused(_, _, _, let candidate, _, let reason, _))):
             return Signature(
-                kind: "\(reason)", subject: candidate, isElection: reason != .logBehind)
+                kind: .refusal(reason), subject: candidate, isElection: reason != .logBehind)
         case .fact(.leader(.commitAdvanced(let from, let to, _, _))) where from < to.index:
-            return Signature(kind: "commit", entries: from + 1...to.index)
+            return Signature(kind: .commit, entries: from + 1...to.index)
         case .fact(.follower(.commitLearned(let from, let to, _, _, _, _))) where from < to:
-            return Signature(kind: "learn", others: [node], entries: from + 1...to)
+            return Signature(kind: .commitLearned, others: [node], entries: from + 1...to)
         case .fact(.follower(.appendAccepted(_, let last, let count, _, _))) where count > 0,
             .observed(.logGrew(let last, let count)) where count > 0:
             return Signature(
-                kind: "append", others: [node], entries: last.index - count + 1...last.index)
+                kind: .append, others: [node], entries: last.index - count + 1...last.index)
         case .observed(.committed(let last)) where last > 0,
             .observed(.applied(let last, _)) where last > 0:
-            return Signature(kind: "committed", others: [node], entries: 1...last)
+            return Signature(kind: .commitReported, others: [node], entries: 1...last)
         case .loop(.applied(let first, let last)) where first <= last:
-            return Signature(kind: "apply", others: [node], entries: first...last)
-        case .fact(.follower(.appendRejected)): return Signature(kind: "reject", subject: node)
-        case .fact(.follower(.conflictTruncated)): return Signature(kind: "delete", subject: node)
-        case .fact(.snapshot(.snapshotRestored)): return Signature(kind: "install", subject: node)
+            return Signature(kind: .apply, others: [node], entries: first...last)
+        case .fact(.follower(.appendRejected)): return Signature(kind: .rejection, subject: node)
+        case .fact(.follower(.conflictTruncated)):
+            return Signature(kind: .conflictDeleted, subject: node)
+        case .fact(.snapshot(.snapshotRestored)):
+            return Signature(kind: .snapshotInstalled, subject: node)
         case .network(.lost(_, let kind, let from, let to, _)):
-            return Signature(kind: "lost \(kind.word)", others: [from, to])
-        case .violated(let violation): return Signature(kind: violation.rule.name)
-        case .observed(.misstep(let finding)): return Signature(kind: finding.name)
-        default:
-            let descriptor = event.kind.descriptor
-            var signature = Signature(kind: descriptor.name, others: [node])
-            for operand in descriptor.operands {
-                switch operand.value {
-                case .kind(let kind): signature.kind += kind.word
-                case .word(let word), .one(let word, _): signature.kind += word
-                case .node(let id): signature.others.append(id)
-                default: break
-                }
-            }
-            signature.isElection = event.kind.isElectionTimeout
-            return signature
+            return Signature(kind: .lost(kind), others: [from, to])
+        case .violated(let violation): return Signature(kind: .violation(violation.rule))
+        case .observed(.misstep(let finding)): return Signature(kind: .finding(name: finding.name))
+        default: return signature(fromDescriptorOf: event)
         }
+    }
+
+    private static func signature(fromDescriptorOf event: Event) -> Signature {
+        let descriptor = event.kind.descriptor
+        var words: [String] = []
+        var nodes: [NodeID] = [event.node]
+        for operand in descriptor.operands {
+            switch operand.value {
+            case .kind(let kind): words.append(kind.word)
+            case .word(let word), .one(let word, _): words.append(word)
+            case .node(let id): nodes.append(id)
+            default: break
+            }
+        }
+        return Signature(
+            kind: .other(name: descriptor.name, words: words), others: nodes,
+            isElection: event.kind.isElectionTimeout)
     }
 }
 

@@ -16,11 +16,6 @@ struct WhyLink {
     /// Says who did it, in case no other event did.
     let author: String
 
-    /// The commands for attached code that only let the cluster run.
-    private static let waits: Set<Substring> = [
-        "step", "tick", "run", "elect", "settle", "idle", "recover", "stabilize", "first",
-    ]
-
     init(_ index: Int, in model: Model) {
         let (history, l10n) = (model.history, model.l10n)
         let around = model.why.context(ofRow: index, in: model.player)
@@ -83,8 +78,11 @@ struct WhyLink {
         guard let command = history.command(ofStep: history.branch.steps(atMove: moves.lowerBound))
         else { return history.action(atMove: moves.lowerBound) == nil ? nil : moves }
         let first = history.branch.moves(atStep: command.step, inputs: 0)
-        let isWait = waits.contains(command.text.prefix { $0 != " " })
-        return isWait || history.action(atMove: first) == nil ? nil : first...first
+        // A command that only lets the cluster run causes nothing.
+        guard let action = history.action(atMove: first), action.resolved.kind != .time else {
+            return nil
+        }
+        return first...first
     }
 }
 
