@@ -65,7 +65,7 @@ final class AttachedScreen {
     var text: String { model.screenText }
     var notice: String { model.input.notice?.text ?? "" }
     var page: String {
-        if case .page(let page, _) = model.input.overlay {
+        if let page = model.input.page {
             page.lines.joined(separator: "\n")
         } else {
             ""

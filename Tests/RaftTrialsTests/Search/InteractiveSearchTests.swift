@@ -49,7 +49,7 @@ struct InteractiveSearchTests {
         for _ in 0..<3 { model.advanceSearch() }
         model.handle(.character("s"))
         model.handle(.escape)
-        guard case .page(let page, _) = model.input.overlay else {
+        guard let page = model.input.page else {
             return #expect(Bool(false), "no page")
         }
         #expect(page.lines.first?.hasPrefix("inconclusive: not found within 3 steps") == true)

@@ -88,7 +88,7 @@ struct SearchSoundnessTests {
         arguments: ["campaign", "deliver", "set", "branch"])
     func exercise(forbidden: String) {
         let model = model(after: "forbid \(forbidden)", "can leader == n3")
-        guard case .page(let page, _) = model.input.overlay else {
+        guard let page = model.input.page else {
             return #expect(Bool(false), "no page: \(model.input.notice?.text ?? "")")
         }
         #expect(page.lines[0].hasPrefix("yes") && page.lines[1].contains(forbidden))

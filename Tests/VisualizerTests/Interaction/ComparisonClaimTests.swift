@@ -84,7 +84,7 @@ struct ComparisonClaimTests {
         let removed = actions[random.next(below: actions.count)]
         model.change(PastEntry(moves: removed.move...removed.move), to: nil)
         while model.isSearching { model.advanceSearch() }
-        guard case .comparison(let sides, _) = model.input.overlay else {
+        guard let sides = (model.input.overlay as? ComparisonOverlay)?.sides else {
             Issue.record("no comparison")
             return
         }

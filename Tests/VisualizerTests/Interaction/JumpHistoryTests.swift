@@ -238,7 +238,7 @@ struct JumpHistoryTests {
         model.perform("crash n1")
         let short = model.world.now
         press(":compare main\n", on: &model)
-        guard case .comparison(let sides, _) = model.input.overlay else {
+        guard let sides = (model.input.overlay as? ComparisonOverlay)?.sides else {
             return #expect(Bool(false))
         }
         #expect(sides.time >= end && sides.one.world.now == sides.time)
@@ -274,7 +274,7 @@ struct JumpHistoryTests {
         #expect(model.world.nodes.allSatisfy { $0.peer.raft.role == .candidate })
         #expect(model.world.possibleWinners.isEmpty)
         press("W", on: &model)
-        guard case .page(let page, _) = model.input.overlay else { return #expect(Bool(false)) }
+        guard let page = model.input.page else { return #expect(Bool(false)) }
         #expect(page.lines.contains { $0.contains("none of them can still get 3 votes") })
     }
 }

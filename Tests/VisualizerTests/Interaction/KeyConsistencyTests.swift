@@ -27,7 +27,7 @@ struct KeyConsistencyTests {
     func promptBar(key: String, width: Int) {
         var model = led("", width, 24)
         press(key, on: &model)
-        _ = model.input.prompt?.field.insert(String(repeating: "long ", count: 30))
+        model.handle(.paste(String(repeating: "long ", count: 30)))
         #expect(row(2, of: model).contains("esc"))
         let buffer = screen(of: model)
         #expect(
@@ -41,11 +41,12 @@ struct KeyConsistencyTests {
         var model = led()
         model.offer(lessons: [LessonGroup(name: "group", summary: "", lessons: [])])
         press(opening, on: &model)
-        let (prompt, overlay) = (model.input.prompt, model.input.overlay)
-        #expect(prompt != nil || overlay != nil)
+        let before = screen(of: model)
+        #expect(!model.input.modes.all.isEmpty)
         model.handle(.function(9))
         #expect(screen(of: model).text.contains("f9"))
-        #expect(model.input.prompt == prompt && model.input.overlay == overlay)
+        model.clearNotice()
+        #expect(screen(of: model) == before)
     }
 
     @Test(

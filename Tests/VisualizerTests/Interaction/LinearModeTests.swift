@@ -348,7 +348,7 @@ struct LinearModeTests {
         _ = app.answer("menu")
         #expect(app.answer("\(Int.min)").joined().contains("\(Int.min)"))
         #expect(app.answer("event 1 \(Int.min)") == app.answer("event 1 999"))
-        app.model.input.prompt = Prompt(.goToMark, text: "")
+        app.model.open(Prompt(.goToMark, text: ""))
         #expect(app.answer("\(Int.min)").joined().contains("\(Int.min)"))
     }
 

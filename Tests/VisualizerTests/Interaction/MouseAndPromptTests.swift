@@ -67,7 +67,7 @@ struct MouseAndPromptTests {
         #expect(screen(model).text.contains("put x 1"))
         #expect(RootView(model).cursor(in: Rect(model.size)) != nil)
         model.handle(.enter)
-        guard case .page(let page, _)? = model.input.overlay else {
+        guard let page = model.input.page else {
             Issue.record("enter opened no page")
             return
         }
@@ -249,7 +249,7 @@ struct MouseAndPromptTests {
         #expect(model.selectedNode == model.world.leader)
         type("g", into: &model)
         model.handle(.escape)
-        #expect(model.input.pendingKey == nil)
+        #expect(model.input.modes.all.isEmpty)
     }
 
     @Test("y copies the focused pane to the terminal's clipboard once")

@@ -360,6 +360,6 @@ struct WhatIfTests {
 
 extension Model {
     fileprivate var comparisonNotes: [String]? {
-        if case .comparison(let sides, _) = input.overlay { sides.notes } else { nil }
+        if let sides = (input.overlay as? ComparisonOverlay)?.sides { sides.notes } else { nil }
     }
 }

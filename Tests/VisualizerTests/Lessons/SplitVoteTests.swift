@@ -110,7 +110,7 @@ struct SplitVoteTests {
         #expect(model.world.possibleWinners.isEmpty)
         model.selectedNode = NodeID(1)
         press("W", on: &model)
-        guard case .page(let page, _) = model.input.overlay else { return #expect(Bool(false)) }
+        guard let page = model.input.page else { return #expect(Bool(false)) }
         let text = page.lines.joined(separator: "\n")
         #expect(text.contains("could get 2"))
         #expect(text.contains("n3 never got the request: m2 was lost"))

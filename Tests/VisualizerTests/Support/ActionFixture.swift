@@ -69,7 +69,7 @@ struct ActionFixture: Sendable {
 
     // MARK: Every action
 
-    /// The fixture for an action. A new action does not compile until it has a case here.
+    /// The fixture for an action. Unless it opens an overlay, its tests fail without a case here.
     static func of(_ action: Action) -> ActionFixture {
         switch action {
         case .playOrPause:
@@ -176,7 +176,7 @@ struct ActionFixture: Sendable {
         case .inspectMessage:
             ActionFixture(
                 session: "run until leader",
-                holds: { if case .message? = $1.input.overlay { true } else { false } },
+                holds: { $1.input.overlay is MessageOverlay },
                 disabled: Disabled(reason: "no message is in flight"))
         case .deliver: message { $1.world.network.flight($0.selection.message ?? 0) == nil }
         case .duplicate: message { $1.world.network.inFlightCount > $0.world.network.inFlightCount }
@@ -235,8 +235,6 @@ struct ActionFixture: Sendable {
             )
         case .reveal:
             ActionFixture(holds: { $0.playback.isForecastShown != $1.playback.isForecastShown })
-        case .branchTree:
-            ActionFixture(holds: { $1.input.overlay == .branches(selected: $0.history.current) })
         case .whatIf:
             ActionFixture(
                 session: proposed, holds: { $0.selectedEntry == nil && $1.selectedEntry != nil },
@@ -292,9 +290,6 @@ struct ActionFixture: Sendable {
                 session: leader, before: keys("/votes\n"),
                 holds: { ($1.selectedRow ?? 0) < ($0.selectedRow ?? 0) },
                 disabled: Disabled(reason: "you have not searched yet"))
-        case .lessons:
-            ActionFixture(holds: { $1.input.overlay == .lessons(selected: 0, filter: "") })
-        case .help: ActionFixture(holds: { $1.input.overlay == .help(offset: 0, filter: "") })
         case .why:
             ActionFixture(
                 session: leader, holds: { $0.selection.focus != .why && $1.selection.focus == .why }
@@ -313,15 +308,8 @@ struct ActionFixture: Sendable {
             ActionFixture(holds: {
                 $0.preferences.usesMouse == true && $1.preferences.usesMouse == false
             })
-        case .theme:
-            ActionFixture(holds: {
-                $1.input.overlay == .themes(before: $0.preferences.themes.chosen)
-            }
-            )
         case .whyNot:
             ActionFixture(session: leader, before: keys("2"), holds: { $1.input.overlay != nil })
-        case .menu:
-            ActionFixture(before: keys("2"), holds: { $1.input.overlay == .menu(selected: 0) })
         case .filter:
             ActionFixture(
                 session: leader, typed: "n2 votes",
@@ -348,6 +336,15 @@ struct ActionFixture: Sendable {
             ActionFixture(before: keys("3"), holds: { $0.selectedNode != $1.selectedNode })
         case .suspend: ActionFixture(holds: { $1.wantsSuspend && !$0.wantsSuspend })
         case .quit: ActionFixture(holds: { $1.hasQuit && !$0.hasQuit })
+        default:
+            ActionFixture(
+                session: leader,
+                holds: { _, after in
+                    guard let overlay = after.input.overlay as? any KeyedOverlay else {
+                        return false
+                    }
+                    return type(of: overlay).action == action
+                })
         }
     }
 
@@ -370,7 +367,7 @@ struct ActionFixture: Sendable {
     }
 
     private static func isInspected(_ before: Model, _ after: Model) -> Bool {
-        guard case .message(let page, _)? = after.input.overlay else { return false }
+        guard let page = (after.input.overlay as? MessageOverlay)?.page else { return false }
         return page.number == before.selection.message
     }
 
@@ -394,8 +391,12 @@ struct ActionFixture: Sendable {
 }
 
 /// Stands in for attached code, and shows the lines that it gets.
-private final class EchoingCluster: ClusterBackend, AttachedNodes {
+final class EchoingCluster: ClusterBackend, AttachedNodes {
     let hasFailed = false
+    let isBuilding: Bool
+
+    init(isBuilding: Bool = false) { self.isBuilding = isBuilding }
+
     func run(until condition: Condition, in model: inout Model) {}
     func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? { nil }
     var nodes: (any AttachedNodes)? { self }
@@ -408,8 +409,7 @@ private final class EchoingCluster: ClusterBackend, AttachedNodes {
     func step(to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model) {}
     func extend(_ runner: inout SessionRunner, until end: VirtualTime?) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
-    let isBuilding = false
-    func cancelBuild(in model: inout Model) {}
+    func cancelBuild(in model: inout Model) { model.backend = EchoingCluster() }
 
     func perform(_ line: String, in model: inout Model) -> Bool {
         model.showNotice(line)
@@ -418,9 +418,12 @@ private final class EchoingCluster: ClusterBackend, AttachedNodes {
 }
 
 /// Shows the name of each of its own actions as a notice.
-private final class EchoingSource: SourcePane {
-    let isOpen = false
+final class EchoingSource: SourcePane {
+    let isOpen: Bool
     let longTask = LongTask()
+
+    init(isOpen: Bool = false) { self.isOpen = isOpen }
+
     func toggleBreakpoint(_ name: String?, in model: inout Model) {}
     func stopsPlayback(in model: inout Model) -> Bool { false }
     func listing(in model: Model) -> SourceListing { SourceListing(note: "No lines.") }
@@ -428,6 +431,10 @@ private final class EchoingSource: SourcePane {
     func fields(ofMessage number: Int, in model: Model) -> [(name: String, value: String)] { [] }
 
     func perform(_ action: Action, in model: inout Model) -> Bool {
+        if isOpen, action == .back {
+            model.source = EchoingSource()
+            return true
+        }
         guard [.source, .breakpoint, .editor].contains(action) else { return false }
         model.showNotice("\(action)")
         return true

@@ -12,7 +12,7 @@ struct ComparisonViewTests {
     }
 
     private func sides(_ model: Model) -> ComparisonViewModel? {
-        guard case .comparison(let sides, _) = model.input.overlay else { return nil }
+        guard let sides = (model.input.overlay as? ComparisonOverlay)?.sides else { return nil }
         return sides
     }
 

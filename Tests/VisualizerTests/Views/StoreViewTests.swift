@@ -177,7 +177,7 @@ struct StoreViewTests {
             var model = Model(size: Size(width: width, height: 24))
             for key in ":help \(topic.rawValue)" { model.handle(.character(key)) }
             model.handle(.enter)
-            guard case .page(let page, 0) = model.input.overlay else {
+            guard let page = model.input.page else {
                 Issue.record("no page about \(topic)")
                 continue
             }

@@ -76,8 +76,8 @@ struct WhyEntryTests {
         model.perform("run 200ms")
         let story = try #require(EntryLifecycle(2, on: NodeID(1), in: model.history))
         #expect(story.replaced?.leader == NodeID(2) && story.replaced?.newTerm == 2)
-        model.openLifecycle(ofEntry: 2, on: NodeID(1))
-        guard case .page(let page, _) = model.input.overlay else {
+        model.acceptCommand("entry 2 n1")
+        guard let page = model.input.page else {
             Issue.record("no page")
             return
         }

@@ -17,7 +17,7 @@ struct WhyNavigationTests {
     }
 
     private func page(_ model: Model) -> String {
-        guard case .page(let page, _) = model.input.overlay else { return "" }
+        guard let page = model.input.page else { return "" }
         return ([page.title] + page.lines).joined(separator: "\n")
     }
 

@@ -11,7 +11,7 @@ struct WhyProtocolTests {
     private func ask(_ text: String, _ model: inout Model) -> String {
         for key in ":\(text)" { model.handle(.character(key)) }
         model.handle(.enter)
-        guard case .page(let page, _) = model.input.overlay else { return "" }
+        guard let page = model.input.page else { return "" }
         return ([page.title] + page.lines).joined(separator: "\n")
     }
 

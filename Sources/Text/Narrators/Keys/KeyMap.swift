@@ -127,6 +127,9 @@ package struct KeyMap: Equatable, Sendable {
     /// Whether a key is bound, on its own or as the first key of a pair.
     package func isBound(_ key: Key) -> Bool { actions[key] != nil || startsPair(key) }
 
+    /// The key itself if it is bound, and otherwise the key in its place on a Latin keyboard.
+    package func boundForm(of key: Key) -> Key { isBound(key) ? key : key.onLatinKeyboard }
+
     /// Whether another key must follow.
     package func startsPair(_ key: Key) -> Bool { !continuations(of: key).isEmpty }
 

@@ -68,15 +68,7 @@ private struct Availability: ModelLocalizing {
         case .whatIf, .remove, .edit, .insert: return reasonToEdit
         case .source, .breakpoint, .editor:
             return model.source == nil ? say("live.notAttached") : nil
-        case .lessons:
-            return model.lessonState.catalog.groups.isEmpty ? say("disabled.noLessons") : nil
         case .selectLeader: return world.leader == nil ? say("disabled.nobodyLeads") : nil
-        case .rebuild, .slower, .faster, .detail, .isolate, .partition, .healAll, .alignTimers,
-            .spreadTimers, .nextPane, .previousPane, .nextView, .previousView, .zoom, .up, .down,
-            .left, .right, .pageUp, .pageDown, .command, .search, .help, .why, .whyNot, .back,
-            .suspend, .quit, .theme, .setMark, .reveal, .branchTree, .menu, .filter,
-            .halfPageUp, .halfPageDown, .logStart, .nextStop, .previousStop, .resetScene:
-            return nil
         case .previousMark, .nextMark, .goToMark, .visitedBack, .visitedForward, .nameBranch,
             .present:
             return reasonToTravel
@@ -84,6 +76,7 @@ private struct Availability: ModelLocalizing {
             .select4,
             .select5, .select6, .select7, .select8, .select9:
             return reasonToFind
+        default: return action.overlay?.disabledReason(in: model)
         }
     }
 

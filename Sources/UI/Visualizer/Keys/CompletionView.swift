@@ -5,13 +5,13 @@ import TerminalUI
 /// word is complete, it also shows the command's usage.
 struct CompletionView: View, ModelLocalizing {
     @Shared var model: Model
+    let prompt: Prompt
 
     private static let maxRows = 10
     /// The minimum width. Most lists fit in it, so the box seldom changes width during typing.
     private static let minColumns = 78
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        guard let prompt = model.input.prompt, prompt.kind == .command else { return }
         // The prompt's bar takes the last row.
         let rect = rect.dropLast(rows: 1)
         let completions = Prompt.completions(

@@ -4,26 +4,34 @@ import TerminalUI
 
 /// What the user is typing, and the notices and overlays that the program responds with.
 package struct InputState: Sendable {
-    package internal(set) var overlay: Overlay?
-    package internal(set) var prompt: Prompt?
+    var modes = ModeStack()
     /// The text that is searched for in the history.
     package internal(set) var search = ""
     /// The notice in the last row, until the next key.
     package internal(set) var notice: Notice?
     /// Whether a key has been pressed. Until then the screen shows a hint on how to begin.
     var hasReceivedKey = false
-    /// The first key of a two-key binding.
-    var pendingKey: Key?
     var commandHistory: [String] = []
     /// The node that the last key or click chose; nil once something else was done.
     var chosenNode: NodeID?
-    /// Whether playback resumes when the menu closes. It is paused while the user chooses.
-    var resumesAfterMenu = false
     /// Text that goes to the clipboard with the next frame.
     package internal(set) var clipboard: String?
     private var noticeCount = 0
 
+    package var prompt: Prompt? { modes.top(of: .prompt).flatMap { $0 as? Prompt } }
+    var overlay: (any Overlay)? { modes.top(of: .overlay).flatMap { $0 as? any Overlay } }
+    /// The page of text that is open, if any.
+    package var page: TextPage? { (overlay as? PageOverlay)?.page }
+    /// Whether History lists only actions and captions.
+    var isActionListOpen: Bool { modes.top(of: .actionList) != nil }
     var hasError: Bool { notice?.isError == true }
+
+    /// Clears what lasts only until the next key.
+    mutating func noteKey() {
+        hasReceivedKey = true
+        notice = nil
+        clipboard = nil
+    }
 
     mutating func show(_ notice: Notice) {
         noticeCount += 1
@@ -50,19 +58,4 @@ package struct Notice: Hashable, Error {
     }
 
     static func error(_ text: String) -> Notice { Notice(text, isError: true) }
-}
-
-/// A page or list that is shown on top of the screen.
-package enum Overlay: Hashable, Sendable {
-    case help(offset: Int, filter: String)
-    case page(TextPage, offset: Int)
-    case branches(selected: BranchID)
-    case comparison(ComparisonViewModel, offset: Int)
-    /// The menu of actions for the selection.
-    case menu(selected: Int)
-    /// The list of lessons: the selected one, and the search text.
-    case lessons(selected: Int, filter: String)
-    /// The theme list, with the theme that was shown before it opened.
-    case themes(before: Int)
-    case message(MessageInspection, offset: Int)
 }

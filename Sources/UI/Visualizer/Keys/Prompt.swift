@@ -3,7 +3,7 @@ import RaftSim
 import TerminalUI
 
 /// The line that the user types, with editing, command history, completion and paste.
-package struct Prompt: Hashable, Sendable {
+package struct Prompt: Mode, Hashable, Sendable {
     package enum Kind: Hashable, Sendable {
         case command, search
         case propose(NodeID)
@@ -21,15 +21,6 @@ package struct Prompt: Hashable, Sendable {
         case edit(PastEntry?)
     }
 
-    /// What a key did.
-    enum Outcome {
-        case edited, canceled, accepted
-        /// The key means nothing in this prompt.
-        case rejected
-        /// The key chose the node that an action is for.
-        case chose(NodeID, for: Action)
-    }
-
     package private(set) var kind: Kind
     package var field: TextField
     /// How far back in the command history the line is; nil for the line being typed.
@@ -40,37 +31,42 @@ package struct Prompt: Hashable, Sendable {
         field = TextField(text)
     }
 
-    /// - Parameters:
-    ///   - history: the earlier command lines, oldest first.
-    ///   - marks: the names of the marks, for completion.
-    ///   - themes: the themes, for completion.
-    mutating func handle(
-        _ key: Key, nodeCount: Int, history: [String], marks: @autoclosure () -> [String],
-        themes: ThemeChoices
-    ) -> Outcome {
+    var layer: ModeLayer { .prompt }
+
+    mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
+        let nodeCount = model.world.nodes.count
         if case .node(let action) = kind {
-            if [.escape, .control("c"), .backspace].contains(key) { return .canceled }
-            return key.node(among: nodeCount).map { .chose($0, for: action) } ?? .rejected
+            if [.escape, .control("c"), .backspace].contains(key) { return [.close] }
+            return key.node(among: nodeCount).map { [.close, .triggerAt($0, action)] }
         }
         switch key {
-        case .escape, .control("c"): return .canceled
-        case .backspace where field.isEmpty: return .canceled
-        case .enter: return .accepted
-        case .up, .control("p"): recall(from: history, by: 1)
-        case .down, .control("n"): recall(from: history, by: -1)
-        case .tab:
-            if kind == .command { completeCommand(themes) }
-            if case .edit(let entry) = kind, entry?.narrated == nil { completeCommand(themes) }
-            if kind == .goToMark { completeMark(among: marks()) }
+        case .escape, .control("c"): return [.close]
+        case .backspace where field.isEmpty: return [.close]
+        case .enter: return [.close, .accept(self)]
+        case .up, .control("p"): recall(from: model.input.commandHistory, by: 1)
+        case .down, .control("n"): recall(from: model.input.commandHistory, by: -1)
+        case .tab: complete(in: model)
         default:
-            guard case .partition(var side) = kind else {
-                return field.handle(key) ? .edited : .rejected
-            }
-            guard let node = key.node(among: nodeCount) else { return .rejected }
+            guard case .partition(var side) = kind else { return field.handle(key) ? [] : nil }
+            guard let node = key.node(among: nodeCount) else { return nil }
             if side.contains(node) { side.remove(node) } else { side.insert(node) }
             kind = .partition(side)
         }
-        return .edited
+        return []
+    }
+
+    /// A click on a node answers a prompt that asks for a node. Other prompts ignore the mouse.
+    func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? {
+        guard case .node(let action) = kind, event.kind == .click,
+            case .node(let node)? = RootView(model).target(at: event.point)
+        else { return [] }
+        return [.close, .triggerAt(node, action)]
+    }
+
+    /// Draws the completions, unless they would cover an overlay. `BottomLine` draws the line.
+    func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {
+        guard kind == .command, model.input.overlay == nil else { return }
+        CompletionView(model: model, prompt: self).render(in: screen.dropLast(rows: 1), on: &buffer)
     }
 
     private mutating func recall(from history: [String], by change: Int) {
@@ -90,6 +86,16 @@ package struct Prompt: Hashable, Sendable {
             Grammar.completions(of: line) + PromptQuery.completions(of: line)
             + themes.completions(of: line)
         return found.uniqued()
+    }
+
+    private mutating func complete(in model: Model) {
+        switch kind {
+        case .command: completeCommand(model.preferences.themes)
+        case .edit(let entry) where entry?.narrated == nil:
+            completeCommand(model.preferences.themes)
+        case .goToMark: completeMark(among: model.marksHere.map(\.name))
+        case .edit, .search, .propose, .node, .partition, .mark, .rename, .filter: break
+        }
     }
 
     private mutating func completeCommand(_ themes: ThemeChoices) {
@@ -114,11 +120,13 @@ package struct Prompt: Hashable, Sendable {
 
     /// Inserts pasted text. A trailing line break is dropped, so that the user can review the text
     /// before pressing enter. Only the command prompt keeps several lines.
-    /// - Returns: the number of characters that did not fit.
-    mutating func paste(_ text: String) -> Int {
+    mutating func handle(paste text: String, in model: Model) -> [Effect]? {
+        if case .partition = kind { return text.filter(\.isNumber).map { .resend(.character($0)) } }
         let last = text.lastIndex { !$0.isNewline && $0 != " " }
         let trimmed = last.map { String(text[...$0]) } ?? ""
-        return field.insert(kind == .command ? trimmed : trimmed.replacing("\n", with: " "))
+        let excess = field.insert(kind == .command ? trimmed : trimmed.replacing("\n", with: " "))
+        guard excess > 0 else { return [] }
+        return [.show(.error(model.l10n.say("notice.pasteTooLong", count: excess)))]
     }
 
     /// Whether a line starts like a command, a query or a comment.

@@ -32,8 +32,12 @@ extension PromptQuery {
             return true
         },
         PromptQuery("retake", example: "retake") { $0.retake($1.words) },
-        PromptQuery("branches", example: "branches") { $0.openBranches($1.words) },
-        PromptQuery("marks", example: "marks") { $0.openMarks($1.words) },
+        PromptQuery.withEffects("branches", example: "branches") { model, words in
+            words.isEmpty ? [.open(BranchTree(in: model))] : nil
+        },
+        PromptQuery.withEffects("marks", example: "marks") { model, words in
+            words.isEmpty ? [.open(PageOverlay(model.player.marksPage(model.l10n)))] : nil
+        },
         PromptQuery(WhyQuestion.usage, example: "why vote n4") { $0.askWhy($1.words) },
         PromptQuery(
             "can CONDITION [BOUND=N]…", example: "can n2.role == leader depth=8",
@@ -44,8 +48,12 @@ extension PromptQuery {
         ) {
             $0.runShortest($1.words)
         },
-        PromptQuery("entry INDEX [nN]", example: "entry 41") { $0.openEntry($1.words) },
-        PromptQuery("inspect mN", example: "inspect m12") { $0.inspect($1.words) },
+        PromptQuery.withEffects("entry INDEX [nN]", example: "entry 41") { model, words in
+            Inspector(model: model).open(entryNamed: words)
+        },
+        PromptQuery.withEffects("inspect mN", example: "inspect m12") { model, words in
+            Inspector(model: model).open(named: words)
+        },
         PromptQuery("present [off]", example: "present", offers: ["off"]) {
             $0.present($1.words)
         },
@@ -65,7 +73,9 @@ extension PromptQuery {
             "rules [\(ruleSetNames.joined(separator: " | "))]", example: "rules paper",
             offers: ruleSetNames
         ) { $0.runRules($1.words) },
-        PromptQuery("theme [NAME]", example: "theme cvd-dark") { $0.runTheme($1.words) },
+        PromptQuery.withEffects("theme [NAME]", example: "theme cvd-dark") { model, words in
+            ThemePicker.choose(named: words, in: model)
+        },
     ]
 
     // MARK: The cluster
@@ -135,8 +145,11 @@ extension PromptQuery {
         PromptQuery("event STEP [NUMBER]", 1...2) { app, arguments in app.select(event: arguments)
         },
         PromptQuery("forecast", 0...0) { app, _ in LinearHistoryPresenter(app.model).forecast() },
-        PromptQuery("compare [[BRANCH] BRANCH]", example: "compare main") { $0.compare($1.words) }
-            .linear(0...2) { app, arguments in app.compare(arguments) },
+        PromptQuery.withEffects("compare [[BRANCH] BRANCH]", example: "compare main") {
+            model, words in
+            words.count <= 2 ? ComparisonOverlay.compare(named: words, in: model) : nil
+        }
+        .linear(0...2) { app, arguments in app.compare(arguments) },
         PromptQuery("caption", 0...0) { app, _ in
             let lines = app.model.captions.map { app.format.caption($0, app.model.glyphs) }
             guard lines.isEmpty else { return lines }

@@ -31,6 +31,19 @@ struct PromptQuery: Sendable {
         (self.usage, example, linearAnswer) = (usage, usage, (count, answer))
     }
 
+    /// A query that works like a mode: it reads the model and its arguments, and returns effects,
+    /// or nil if the arguments are invalid.
+    static func withEffects(
+        _ usage: String, example: String,
+        _ effects: @escaping @Sendable (Model, [String]) -> [Effect]?
+    ) -> PromptQuery {
+        PromptQuery(usage, example: example) { model, arguments in
+            guard let effects = effects(model, arguments.words) else { return false }
+            model.apply(effects)
+            return true
+        }
+    }
+
     /// The same query with an answer of its own in linear mode.
     func linear(_ count: ClosedRange<Int>, answer: @escaping LinearHandler) -> PromptQuery {
         var query = self

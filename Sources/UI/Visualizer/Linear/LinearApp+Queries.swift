@@ -82,6 +82,7 @@ extension LinearApp {
             return hasMoved ? presenter.sideBySide(sides) : []
         }
         // The comparison that this opens is then reported like any overlay.
-        return model.compare(names) ? [] : nil
+        model.apply(ComparisonOverlay.compare(named: names, in: model))
+        return []
     }
 }

@@ -137,7 +137,7 @@ package struct LinearApp: Sendable {
             guard choice.isDraft else {
                 return choice.line.split(separator: "\n").flatMap { execute(String($0)) }
             }
-            model.input.prompt = Prompt(.command, text: choice.line)
+            model.open(Prompt(.command, text: choice.line))
             return []
         }
         let compared = isComparing ? comparison : nil
@@ -207,7 +207,7 @@ package struct LinearApp: Sendable {
         let word = text.split(separator: " ").first.map(String.init) ?? ""
         if ["run", "step"].contains(word) { repeatedLine = text }
         let wasPlaying = model.playback.isPlaying
-        model.input.prompt = Prompt(.command, text: text)
+        model.open(Prompt(.command, text: text))
         model.handle(.enter)
         return settle(wasPlaying: wasPlaying)
     }
@@ -233,26 +233,26 @@ package struct LinearApp: Sendable {
         switch open.kind {
         case .partition:
             guard let side = nodes(in: text) else {
-                model.input.prompt = nil
+                model.close(.prompt)
                 return [format.noSuchNodes(text, count: model.world.nodes.count)]
             }
-            model.input.prompt = Prompt(.partition(side))
+            model.open(Prompt(.partition(side)))
         case .node(let action):
             guard let chosen = nodes(in: text), chosen.count == 1, let node = chosen.first else {
                 return [format.noSuchNodes(text, count: model.world.nodes.count)]
             }
-            model.trigger(action, at: node)
+            model.apply([.close, .triggerAt(node, action)])
             return settle(wasPlaying: wasPlaying)
         case .propose, .rename, .edit:
-            if !text.isEmpty { model.input.prompt = Prompt(open.kind, text: text) }
+            if !text.isEmpty { model.open(Prompt(open.kind, text: text)) }
         case .goToMark:
             let marks = model.runner.marks
             let number = max(0, Int(text) ?? 0) - 1
             let isNumber = marks.indices.contains(number) && !marks.contains { $0.name == text }
-            model.input.prompt = Prompt(open.kind, text: isNumber ? marks[number].name : text)
+            model.open(Prompt(open.kind, text: isNumber ? marks[number].name : text))
         case .command:
-            model.input.prompt = Prompt(.command, text: text.completing(open.field.text))
-        case .search, .mark, .filter: model.input.prompt = Prompt(open.kind, text: text)
+            model.open(Prompt(.command, text: text.completing(open.field.text)))
+        case .search, .mark, .filter: model.open(Prompt(open.kind, text: text))
         }
         model.handle(.enter)
         return settle(wasPlaying: wasPlaying)

@@ -116,20 +116,7 @@ extension LinearApp {
     /// Prints the open overlay as lines, and closes it.
     private mutating func overlayLines() -> [String] {
         guard let overlay = model.input.overlay else { return [] }
-        if case .menu = overlay { model.closeMenu() } else { model.input.overlay = nil }
-        switch overlay {
-        case .help(_, let filter):
-            return filter.isEmpty
-                ? LinearHelp(l10n).overview() : LinearHelp(l10n).answer(on: filter, in: model)
-        case .page(let page, _): return format.page(page)
-        case .branches: return offerBranches()
-        case .comparison(let comparison, _):
-            (self.comparison, isComparing) = (comparison, true)
-            return LinearHistoryPresenter(model).comparison(comparison)
-        case .lessons(_, let filter): return offerLessons(filter)
-        case .themes: return offerThemes()
-        case .menu: return offerActions()
-        case .message(let page, _): return format.inspection(page)
-        }
+        model.close(.overlay)
+        return overlay.spoken(in: &self)
     }
 }

@@ -17,26 +17,73 @@ extension Model {
 
     /// Performs an action on the node that the user chose for it.
     mutating func trigger(_ action: Action, at node: NodeID) {
-        input.prompt = nil
         (selectedNode, input.chosenNode) = (node, node)
         trigger(action)
     }
 
     /// Performs an action without checking whether it is enabled.
     package mutating func update(_ action: Action) {
-        if action.lacksNode(in: self) { return input.prompt = Prompt(.node(action)) }
+        if action.lacksNode(in: self) { return open(Prompt(.node(action))) }
         countingForTour(action) { model in
-            switch action.row.group {
-            case .time: model.performTimeAction(action)
-            case .cluster: model.performClusterAction(action)
-            case .looking: model.performViewAction(action)
-            case .program: model.performProgramAction(action)
-            case .travel: model.performTravelAction(action)
-            case .presenting: model.performPresentationAction(action)
-            }
+            model.dispatch(action)
             model.synchronize()
         }
         updateForecast()
+    }
+
+    /// Gives an action to the mode that claims it, or else to the part that performs it.
+    mutating func dispatch(_ action: Action) {
+        if offerToModes({ mode, model in mode.handle(action: action, in: model) }) { return }
+        if let overlay = action.overlay { return open(overlay.init(in: self)) }
+        switch action.row.group {
+        case .time: performTimeAction(action)
+        case .cluster: performClusterAction(action)
+        case .looking: performViewAction(action)
+        case .program: performProgramAction(action)
+        case .travel: performTravelAction(action)
+        case .presenting: performPresentationAction(action)
+        }
+    }
+
+    mutating func perform(_ item: MenuItem) {
+        switch item.effect {
+        case .action(let action): update(action)
+        case .command(let command): performAimed(command)
+        case .commands(let commands):
+            let start = player.checkpoint
+            for command in commands { perform(command) }
+            player.joinSteps(since: start)
+        case .draft(let text): open(Prompt(.command, text: text))
+        }
+    }
+
+    mutating func click(_ target: PointerTarget?) {
+        input.chosenNode = nil
+        switch target {
+        case .action(let action): return trigger(action)
+        case nil: return
+        case .pane(let pane), .tab(let pane): selection.focus(on: pane, in: world)
+        case .moment(let moves, let time):
+            jump(toMove: moves, clock: time)
+            showPosition()
+        case .node(let node): (selectedNode, input.chosenNode) = (node, node)
+        case .entry(let node, let index):
+            selection.focus = .log
+            selectedNode = node
+            selection.logCursor = index
+        case .ballot(let node, let campaign):
+            selectedNode = node
+            selection.select(campaign: campaign)
+        case .message(let number):
+            selection.focus = .messages
+            selection.message = number
+        case .row(let row):
+            selection.focus = .history
+            selectedRow = row
+        case .pastEntry(let entry):
+            selection.focus = .history
+            select(entry)
+        }
     }
 
     private mutating func performTimeAction(_ action: Action) {
@@ -83,19 +130,18 @@ extension Model {
         switch action {
         case .previousMark: if let mark = player.previousMark { jump(to: mark) }
         case .nextMark: if let mark = player.nextMark { jump(to: mark) }
-        case .setMark: input.prompt = Prompt(.mark)
-        case .goToMark: input.prompt = Prompt(.goToMark)
+        case .setMark: open(Prompt(.mark))
+        case .goToMark: open(Prompt(.goToMark))
         case .visitedBack, .visitedForward: revisit(forward: action == .visitedForward)
         case .reveal: playback.isForecastShown.toggle()
-        case .branchTree: input.overlay = .branches(selected: history.current)
         case .nameBranch:
-            input.prompt = Prompt(.rename(history.branch.name), text: history.branch.name)
+            open(Prompt(.rename(history.branch.name), text: history.branch.name))
         case .whatIf: listEntries()
         case .remove: if let entry = selectedEntry { change(entry, to: nil) }
         case .edit, .insert:
             pause()
             let entry = action == .edit ? entryToEdit : nil
-            input.prompt = Prompt(.edit(entry), text: entry.map(text) ?? "")
+            open(Prompt(.edit(entry), text: entry.map(text) ?? ""))
         default: break
         }
     }
@@ -104,19 +150,15 @@ extension Model {
         switch action {
         case .propose:
             guard let node = proposalTarget else { return }
-            input.prompt = Prompt(.propose(node), text: nextProposal)
+            open(Prompt(.propose(node), text: nextProposal))
         case .proposeTen: if let node = proposalTarget { proposeTen(at: node) }
-        case .partition: input.prompt = Prompt(.partition([]))
+        case .partition: open(Prompt(.partition([])))
         case .members:
             let change = world.suggestedChange(for: selectedNode)
             let isReady = selectedNode != nil || world.configuration.isJoint
-            input.prompt = Prompt(
-                .command, text: "change leader " + (isReady ? "\(change) " : ""))
-        case .menu:
-            // Pause, so that the menu's items do not change while the user chooses.
-            input.resumesAfterMenu = playback.isPlaying
-            playback.isPlaying = false
-            input.overlay = .menu(selected: 0)
+            open(
+                Prompt(
+                    .command, text: "change leader " + (isReady ? "\(change) " : "")))
         case .alignTimers:
             let origin = history.moves
             player.deliverMessagesThatResetTimers()
@@ -153,12 +195,9 @@ extension Model {
 
     private mutating func performProgramAction(_ action: Action) {
         switch action {
-        case .command: input.prompt = Prompt(.command)
-        case .help: openHelp()
-        case .lessons: input.overlay = .lessons(selected: 0, filter: "")
+        case .command: open(Prompt(.command))
         case .rebuild: perform("rebuild")
         case .back: stepOut()
-        case .theme: input.overlay = .themes(before: preferences.themes.chosen)
         case .hints:
             preferences.showsHints.toggle()
             guard !preferences.showsHints else { return }
@@ -205,29 +244,28 @@ extension Model {
             let isHidden = layout?.rect(of: .messages) == nil
             selection.cycleSide(by: action == .nextView ? 1 : -1, isHidden: isHidden, in: world)
         case .zoom: selection.isZoomed.toggle()
-        case .up: moveSelection(by: -1)
-        case .down: moveSelection(by: 1)
-        case .pageUp, .pageDown:
-            if selection.focus == .nodes, turnPage(forward: action == .pageDown) { return }
-            moveSelection(by: action == .pageUp ? -page : page)
-        case .halfPageUp: moveSelection(by: -max(1, page / 2))
-        case .halfPageDown: moveSelection(by: max(1, page / 2))
+        case .up, .down, .pageUp, .pageDown, .halfPageUp, .halfPageDown:
+            let turnsPages = selection.focus == .nodes && [.pageUp, .pageDown].contains(action)
+            if turnsPages, turnPage(forward: action == .pageDown) { return }
+            if let rows = rowsMoved(by: action) { moveSelection(in: selection.focus, by: rows) }
         case .left: selection.moveInLog(by: -1, in: world)
         case .right: selection.moveInLog(by: 1, in: world)
         case .logStart: selection.toggleLogStart(in: world)
         case .selectLeader: (selectedNode, selection.isLeaderChosen) = (world.leader, true)
         case .filter:
             // The trailing space lets the user type another word right away.
-            input.prompt = Prompt(
-                .filter, text: filter.isEmpty ? "" : filter.text(l10n) + " ")
+            open(
+                Prompt(
+                    .filter, text: filter.isEmpty ? "" : filter.text(l10n) + " "))
         case .copy: copyFocusedPane()
         case .why: followCause()
         case .whyNot: whyNot()
-        case .inspect: inspectSelection()
+        case .inspect: apply(Inspector(model: self).openSelection())
         case .inspectMessage:
             pause()
-            if let nextMessageToInspect { inspect(nextMessageToInspect) }
-        case .search: input.prompt = Prompt(.search)
+            guard let message = nextMessageToInspect else { return }
+            apply(Inspector(model: self).open(message: message))
+        case .search: open(Prompt(.search))
         case .searchNext: findNext(forward: true)
         case .searchPrevious: findNext(forward: false)
         default: break
@@ -239,10 +277,24 @@ extension Model {
         max(1, (inside(of: selection.focus)?.height ?? 10) - 2)
     }
 
-    mutating func moveSelection(by change: Int) {
-        switch selection.focus {
+    /// How many rows down an action moves in the focused pane; nil if it is not such a move.
+    func rowsMoved(by action: Action) -> Int? {
+        switch action {
+        case .up: -1
+        case .down: 1
+        case .pageUp: -page
+        case .pageDown: page
+        case .halfPageUp: -max(1, page / 2)
+        case .halfPageDown: max(1, page / 2)
+        default: nil
+        }
+    }
+
+    mutating func moveSelection(in pane: PaneName, by change: Int) {
+        switch pane {
         case .nodes, .log: selection.moveNode(by: change, in: world)
         case .messages: selection.side.pane(in: world).move(&self, by: change)
+        case .history where abs(change) == 1: moveLine(by: change)
         case .history, .why, .time: moveRow(by: change)
         case .snapshots:
             selection.snapshotsOffset = scrolled(
@@ -251,16 +303,20 @@ extension Model {
         }
     }
 
+    /// Selects the neighboring line of History, which may be an entry between two rows.
+    private mutating func moveLine(by change: Int) {
+        switch HistoryLine.neighbor(in: self, by: change) {
+        case .entry(let entry):
+            select(entry)
+            // Without the focus, History has no lines for entries.
+            if selection.focus != .history { selection.entry = nil }
+        case .row(let row): selectedRow = row
+        case nil: selectedRow = nil
+        }
+    }
+
     /// Selects another row. Moving past the newest one goes back to following the newest.
     private mutating func moveRow(by change: Int) {
-        if selection.focus == .history, selection.listsEntries || abs(change) == 1 {
-            switch HistoryLine.neighbor(in: self, by: change) {
-            case .entry(let entry): select(entry)
-            case .row(let row): selectedRow = row
-            case nil: selectedRow = nil
-            }
-            return
-        }
         let rows = visibleRows
         guard !rows.isEmpty else { return }
         let next = (selectedRow.flatMap(rows.offset) ?? rows.count) + change
@@ -317,22 +373,27 @@ extension Model {
     }
 
     /// Selects the next or previous history row that contains the search text.
-    mutating func findNext(forward: Bool) {
+    private mutating func findNext(forward: Bool) {
         scanWholeBranch()
         let rows = visibleRows
         let here = selectedRow ?? story.rows.endIndex
         let needle = input.search.lowercased()
         let ordered = forward ? rows.filter { $0 > here } : rows.filter { $0 < here }.reversed()
         for row in ordered
-        where !selection.listsEntries
-            && headline(of: story.rows[row]).lowercased().containsSubstring(needle)
-        {
+        where headline(of: story.rows[row]).lowercased().containsSubstring(needle) {
             selectedRow = row
             selection.focus = .history
             return
         }
-        if findEntry(forward: forward) { return }
-        showError(
+        guard let entry = nextMatch(among: pastEntries(withActions: false), forward: forward) else {
+            return showNotice(noMatch(forward: forward))
+        }
+        selection.focus = .history
+        select(entry)
+    }
+
+    func noMatch(forward: Bool) -> Notice {
+        .error(
             l10n.say(
                 forward ? "notice.noLaterRowSays" : "notice.noEarlierRowSays",
                 ["search": input.search]))

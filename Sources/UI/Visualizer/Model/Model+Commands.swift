@@ -5,6 +5,55 @@ import TerminalUI
 
 /// Runs typed lines: script commands, queries and searches.
 extension Model {
+    /// Acts on what the user has entered at a prompt.
+    mutating func accept(_ prompt: Prompt) {
+        let text = prompt.field.text
+        switch prompt.kind {
+        case .command: acceptLines(withBareNames(l10n.withNodeIDs(text)))
+        case .search:
+            input.search = text
+            dispatch(.searchPrevious)
+        case .propose(let node):
+            guard !text.isEmpty else { return }
+            propose(text, at: node)
+            // Keep a mistyped command for correction.
+            if (try? SessionParser().parseLine("propose \(node) \(text)")) == nil {
+                open(prompt)
+            }
+        case .edit(let entry): change(entry, to: text)
+        case .node: break
+        case .mark: setMark(text)
+        case .filter: filter(by: l10n.withNodeIDs(text))
+        case .goToMark: if !text.isEmpty { goToMark(text) }
+        case .rename(let name): rename(name, to: text)
+        case .partition(let side):
+            let rest = NodeSet(first: world.nodes.count).subtracting(side)
+            guard !side.isEmpty, !rest.isEmpty else {
+                return showError(l10n.say("notice.partitionNeedsBoth"))
+            }
+            perform(.partition([NodeSetReference(side), NodeSetReference(rest)]))
+        }
+        synchronize()
+        updateForecast()
+    }
+
+    /// Reads `d` as the node `(d)` where that turns an invalid line into a command.
+    private func withBareNames(_ line: String) -> String {
+        var words = line.split(separator: " ").map(String.init)
+        var isCommand: Bool {
+            (try? SessionParser().parseLine(words.joined(separator: " "))) != nil
+        }
+        guard !l10n.names.isEmpty, !isCommand,
+            !["say", "ask", "mark", "title"].contains(words.first)
+        else { return line }
+        for index in words.indices {
+            guard let node = l10n.names.firstIndex(of: "(\(words[index]))") else { continue }
+            words[index] = NodeID(node + 1).description
+            if isCommand { return words.joined(separator: " ") }
+        }
+        return line
+    }
+
     /// Runs the lines of a paste in order. It stops at the first line that fails, and puts
     /// that line and the remaining ones back into the prompt.
     mutating func acceptLines(_ text: String) {
@@ -13,14 +62,14 @@ extension Model {
             acceptCommand(line)
             guard !input.hasError else {
                 guard text.containsSubstring("\n") else { return }
-                return input.prompt = Prompt(.command, text: rest.joined(separator: "\n"))
+                return open(Prompt(.command, text: rest.joined(separator: "\n")))
             }
             rest = rest.dropFirst()
             if hasQuit || input.overlay != nil || input.prompt != nil { break }
         }
         guard !rest.isEmpty, !hasQuit, input.prompt == nil else { return }
         // A line opened a page: the remaining lines wait in the prompt while the user reads it.
-        input.prompt = Prompt(.command, text: rest.joined(separator: "\n"))
+        open(Prompt(.command, text: rest.joined(separator: "\n")))
     }
 
     /// Runs one typed line; extra leading colons are skipped, as in vi.
@@ -227,6 +276,26 @@ extension Model {
         showNotice(l10n.say("notice.renamed", ["name": name, "new": new]))
     }
 
+    mutating func prune(_ name: String) {
+        guard runOrShowError(.branch(.pruneBranch(name))) else { return }
+        showNotice(l10n.say("notice.branchGone", ["name": name]))
+    }
+
+    /// Shows help on a topic or a script keyword, or else searches help for the word.
+    private mutating func showHelp(about word: String) {
+        if let topic = HelpTopic(rawValue: word) {
+            let title = word.prefix(1).uppercased() + word.dropFirst()
+            open(PageOverlay(TextPage(title: title, lines: topic.lines(glyphs, l10n))))
+        } else if !preferences.helpExplains(word, l10n),
+            let found = HelpFormatter(l10n).help(about: word)
+        {
+            let lines = found.split(separator: "\n", omittingEmptySubsequences: false)
+            open(PageOverlay(TextPage(title: word, lines: lines.map(String.init))))
+        } else {
+            open(HelpOverlay(question: word))
+        }
+    }
+
     mutating func layOut(_ words: [String]) -> Bool {
         guard words.count == 1 else { return false }
         guard let choice = words[0] == "auto" ? .rows : Arrangement(rawValue: words[0]) else {
@@ -248,7 +317,7 @@ extension Model {
     /// `:rules`, and `:rules NAME`, which keeps only the cluster's size and seed.
     mutating func runRules(_ words: [String]) -> Bool {
         guard let name = words.first else {
-            input.overlay = .page(RuleSetFormatter(l10n).page(running: world.ruleSet), offset: 0)
+            open(PageOverlay(RuleSetFormatter(l10n).page(running: world.ruleSet)))
             return true
         }
         guard words.count == 1, let rules = RuleSet(rawValue: name) else { return false }
@@ -312,7 +381,7 @@ extension Model {
         case .whatIf(let whatIf): adopt(whatIf)
         case .page(let page):
             clearNotice()
-            input.overlay = .page(page, offset: 0)
+            open(PageOverlay(page))
         case .path(let session, let start, let stops, let answer):
             runner = session
             lessonState.presentation?.pause()

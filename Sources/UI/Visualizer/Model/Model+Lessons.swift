@@ -131,7 +131,7 @@ extension Model {
     /// Applies a script's `look` command.
     package mutating func look(at target: LookTarget) {
         if case .branches = target {
-            _ = compare([])
+            apply(ComparisonOverlay.compare(named: [], in: self))
         } else if case .focus(let focus) = target {
             let page = FocusedPage(focus: focus, before: lessonState.lastFocus?.nodes)
             lessonState.lastFocus = (page, history.place, StepChanges(before: world))
@@ -174,7 +174,7 @@ extension Model {
     /// Opens a lesson. The user's cluster is paused meanwhile, and so is its recording: the lesson
     /// has its own. A second lesson replaces the one that is open.
     mutating func open(_ lesson: Lesson) {
-        input.overlay = nil
+        close(.overlay)
         guard
             var model = Model(
                 lesson, tour: lessonState.offeredTour, size: size, isRecorded: runner.isRecorded)
@@ -225,7 +225,7 @@ extension Model {
             if isInLesson { leaveLesson() } else { showNotice(self.l10n.say("lessons.none")) }
         case let name?:
             guard words.count == 1, let lesson = lessonState.catalog.named(name) else {
-                input.overlay = .lessons(selected: 0, filter: words.joined(separator: " "))
+                open(LessonList(filter: words.joined(separator: " ")))
                 return true
             }
             open(lesson)

@@ -83,7 +83,7 @@ extension Model {
     /// selected node's and skipping heartbeats. If nothing is in flight, the last one sent.
     var nextMessageToInspect: Int? {
         let flights = world.network.flightsInOrder
-        if case .message(let page, _) = input.overlay {
+        if let page = (input.overlay as? MessageOverlay)?.page {
             return (flights.first { $0.number > page.number } ?? flights.first)?.number
         }
         let own = flights.filter { $0.ends.peer == selectedNode }

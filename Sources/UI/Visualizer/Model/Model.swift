@@ -5,15 +5,17 @@ import TerminalUI
 
 /// The state of the whole program: everything that the screen shows and the keys change.
 ///
-/// The parts own their logic. `Model` composes them: it routes keys (`handle`), actions (`update`)
-/// and commands (`perform`) to them, and applies the effects that cross from one part to another.
+/// The parts own their logic. `Model` composes them: it routes input to the modes (`handle`) and
+/// applies their effects, and it routes actions (`update`) and commands (`perform`) to the parts.
 /// After any change, `synchronize` brings the dependent parts up to date.
 ///
 /// Every pane has a copy, so copying is cheap: copies share the storage of each part.
 package struct Model: Sendable {
     var player: Player
     @Versioned package internal(set) var l10n: Localizer
-    @Versioned package internal(set) var selection = Selection()
+    @Versioned package internal(set) var selection = Selection() {
+        didSet { if selection.focus != .history, input.isActionListOpen { close(.actionList) } }
+    }
     @Versioned package var lessonState = LessonState()
     @Versioned var why = WhyState()
     @Versioned package internal(set) var input = InputState()

@@ -4,7 +4,7 @@ import RaftSim
 /// What the user has selected, focused and scrolled to.
 package struct Selection: Equatable, Sendable {
     package internal(set) var focus = PaneName.nodes {
-        didSet { if focus != .history { (entry, listsEntries) = (nil, false) } }
+        didSet { if focus != .history { entry = nil } }
     }
     package internal(set) var isZoomed = false
     /// What the pane beside the nodes shows.
@@ -26,8 +26,6 @@ package struct Selection: Equatable, Sendable {
     var rowKey: RowKey?
     /// The selected action or caption, if it is a line of its own after `row`.
     var entry: PastEntry?
-    /// Whether the history lists only actions and captions.
-    var listsEntries = false
     var filter = HistoryFilter()
     /// How many entries the log grid is scrolled back from the end, if it has to fold the logs.
     package internal(set) var logOffset = 0

@@ -11,12 +11,26 @@ struct BottomLine: View, ModelLocalizing {
             PromptView(model: model, prompt: prompt).render(in: rect, on: &buffer)
         } else if let notice = model.input.notice {
             render(notice, in: rect, on: &buffer)
-        } else if case .comparison = model.input.overlay {
-            buffer.write(" \(say("comparison.keys"))", .hint, in: rect)
         } else if isFirstScreen {
             renderInvitation(in: rect, on: &buffer)
         } else {
-            let spans: [StyledLine.Span] = shownHints(columns: rect.width).flatMap {
+            render(hints, in: rect, on: &buffer)
+        }
+    }
+
+    /// The hints of the highest mode that has some.
+    private var hints: Hints {
+        for mode in model.activeModes {
+            if let hints = mode.hints(in: model) { return hints }
+        }
+        return .actions([])
+    }
+
+    private func render(_ hints: Hints, in rect: Rect, on buffer: inout ScreenBuffer) {
+        switch hints {
+        case .text(let text): buffer.write(" \(text)", .hint, in: rect)
+        case .actions:
+            let spans: [StyledLine.Span] = fitting(hints, columns: rect.width).flatMap {
                 [StyledLine.Span($0.key, .hintKey, .bold), StyledLine.Span($0.words, .hint)]
             }
             StyledLine(spans).render(in: rect, on: &buffer)
@@ -79,12 +93,17 @@ struct BottomLine: View, ModelLocalizing {
     }
 
     /// The hints that fit in `columns`. None is cut short.
-    private func shownHints(columns: Int) -> [(action: Action, key: String, words: String)] {
+    private func fitting(_ hints: Hints, columns: Int) -> [(
+        action: Action, key: String, words: String
+    )] {
+        guard model.preferences.showsKeys, case .actions(let actions, let labels) = hints else {
+            return []
+        }
         var used = 0
         var result: [(action: Action, key: String, words: String)] = []
-        for action in offers where action.disabledReason(in: model) == nil {
+        for action in actions where action.disabledReason(in: model) == nil {
             guard let key = model.preferences.keyMap.bindings(to: action).first else { continue }
-            let hint = hint(for: action)
+            let hint = labels[action] ?? hint(for: action)
             used += TextMetrics.width(" \(key.name) \(hint) ", glyphs: model.glyphs)
             guard used <= columns else { break }
             result.append((action, " \(key.name)", " \(hint) "))
@@ -98,86 +117,18 @@ struct BottomLine: View, ModelLocalizing {
             return nil
         }
         var x = rect.x
-        for hint in shownHints(columns: rect.width) {
+        for hint in fitting(hints, columns: rect.width) {
             x += TextMetrics.width(hint.key + hint.words, glyphs: model.glyphs)
             if point.x < x { return hint.action }
         }
         return nil
     }
 
-    /// The actions to show hints for. Going back from an answer or a lesson comes first.
-    private var offers: [Action] {
-        guard model.preferences.showsKeys else { return [] }
-        // Most keys mean something else in a window, which names its own keys.
-        if case .message = model.input.overlay { return [.back, .inspectMessage] }
-        if model.input.overlay != nil { return [.back] }
-        if model.source?.isOpen == true { return BottomLine.inSource }
-        if let step = model.lessonState.tour?.step {
-            return ((step.actions.isEmpty ? [.playOrPause] : step.actions) + [.back, .help, .quit])
-                .uniqued()
-        }
-        let edits: [Action] = model.selectedEntry == nil ? [] : [.remove, .edit, .insert]
-        if model.selection.listsEntries { return edits + [.back, .help] }
-        let usual: [Action] =
-            if model.isExperimenting {
-                [.nextStop, .overrule, .visitedBack, .playOrPause, .stepForward, .tick]
-                    + everyday
-            } else if model.isPresenting {
-                model.focusedPage == nil
-                    ? Self.presenting + everyday.dropLast(4)
-                    : [.nextStop, .previousStop, .help]
-            } else {
-                everyday.filter { $0 != .propose || !prefersWhatIf }
-            }
-        let first: [Action] =
-            edits + (model.stepBeforeAnswer == nil && !model.canLeaveLesson ? [] : [.back])
-            + (model.world.stoppingFinding == nil ? [] : [.source, .rebuild])
-            + (model.isAtLessonEnd ? [.nextStop, .lessons] : [])
-        let canUndo = model.playback.jumps.undoes(on: model.history.current)
-        return (first + usual).uniqued().filter { $0 != .visitedBack || canUndo }
-    }
-
-    private static let inSource: [Action] = [
-        .down, .right, .why, .inspect, .nextPane, .breakpoint, .editor, .source, .rebuild, .help,
-    ]
-
-    /// Without a leader a proposal goes nowhere, so its hint makes room for the what-if key.
-    private var prefersWhatIf: Bool {
-        model.world.leader == nil && Action.whatIf.disabledReason(in: model) == nil
-    }
-
-    private static let presenting: [Action] = [
-        .nextStop, .previousStop, .resetScene, .reveal, .present,
-    ]
-
-    /// While there is a fault, the key that repairs it comes before the keys that cause more.
-    private var everyday: [Action] {
-        let canRestart = !model.isAmongMessages && Action.undo.disabledReason(in: model) == nil
-        let repairs: [Action] =
-            (model.world.partitionGroups.count > 1 ? [.healAll] : []) + (canRestart ? [.undo] : [])
-        let rest: [Action] = [
-            .visitedBack, .help, .quit, .whatIf, .fault, .partition, .inspect, .inspectMessage,
-            .undo, .detail, .isolate, .campaign, .why, .menu, .command, .search, .filter, .zoom,
-            .nextPane,
-        ]
-        return [.overrule, .playOrPause, .stepForward, .stepBack, .propose]
-            + (repairs.isEmpty || model.isAmongMessages ? [.fault] : repairs) + rest
-    }
-
     /// What an action would do now, in a word or two.
     private func hint(for action: Action) -> String {
         switch action {
-        case .down, .right, .why, .inspect, .nextPane, .source:
-            guard model.source?.isOpen == true, model.input.overlay == nil else { break }
-            return say(.member(action.rawValue, of: "source.hint"))
-        default: break
-        }
-        switch action {
         case .playOrPause where model.playback.isPlaying: return say("status.pause")
         case .propose, .fault, .undo, .isolate: return targetedHint(for: action)
-        case .inspectMessage where model.input.overlay != nil: return say("status.nextInFlight")
-        case .back where model.input.overlay != nil || model.selection.listsEntries:
-            return say("status.close")
         case .back where model.lessonState.tour != nil:
             let isAtTop = model.selection.focus == .nodes && model.selectedNode == nil
             let leaves = isAtTop || model.lessonState.tour?.isAtEnd == true

@@ -61,6 +61,7 @@ struct ScreenCacheKey: Equatable {
     /// The pane that the tab row highlights.
     private let focus: PaneName?
     private let search: String
+    private let isActionListOpen: Bool
     private let isRecorded: Bool
     private let picture: Revision
     private let runner: Revision
@@ -79,6 +80,7 @@ struct ScreenCacheKey: Equatable {
         legend = layout.legend
         focus = layout.tabs.isEmpty ? nil : model.selection.focus
         search = model.input.search
+        isActionListOpen = model.input.isActionListOpen
         picture = model.pictured.player.$runner
         isRecorded = model.recording.problem == nil
         (runner, latest, timeline) = (

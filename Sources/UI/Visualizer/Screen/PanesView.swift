@@ -127,7 +127,7 @@ struct PanesView: ModelLocalizing {
 
     /// Level of detail, filter, and whether the newest row is followed.
     private var historyNote: String {
-        if model.selection.listsEntries { return say("whatIf.listNote") }
+        if model.input.isActionListOpen { return say("whatIf.listNote") }
         // Only mention settings that differ from the default.
         var parts = model.playback.detail == .story ? [] : [model.playback.detail.name(l10n)]
         if !model.filter.isEmpty {

@@ -3,7 +3,7 @@ import RaftSim
 import TerminalUI
 
 /// The whole screen for one frame, as a function of the model. The layout decides the positions;
-/// this view draws the captions, the bottom line and any open overlay on top of the panes.
+/// this view draws the captions, the bottom line and the open modes on top of the panes.
 package struct RootView: View {
     @Shared var model: Model
 
@@ -29,34 +29,8 @@ package struct RootView: View {
         }
         if model.focusedPage != nil { NodeTableView(model.pictured, layout)?.recede(on: &buffer) }
         SourceView(model: model).render(layout, on: &buffer)
-        renderOverlay(in: rect, on: &buffer)
+        for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
         BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
-    }
-
-    private func renderOverlay(in rect: Rect, on buffer: inout ScreenBuffer) {
-        switch model.input.overlay {
-        case .help(let offset, let filter):
-            HelpView(model: model, offset: offset, filter: filter).render(in: rect, on: &buffer)
-        case .page(let page, let offset):
-            PageView(page: page, offset: offset, l10n: model.l10n).render(in: rect, on: &buffer)
-        case .branches(let selected):
-            BranchesView(model: model, selected: selected).render(in: rect, on: &buffer)
-        case .comparison(let sides, let offset):
-            ComparisonView(sides: sides, model: model, offset: offset)
-                .render(in: rect, on: &buffer)
-        case .menu(let selected):
-            ActionMenu(model: model, selected: selected).render(in: rect, on: &buffer)
-        case .lessons(let selected, let filter):
-            LessonListView(model: model, selected: selected, filter: filter)
-                .render(in: rect, on: &buffer)
-        case .themes: ThemePickerView(model: model).render(in: rect, on: &buffer)
-        case .message(let page, let offset):
-            InspectorView(inspection: page, offset: offset, l10n: model.l10n)
-                .render(in: rect, on: &buffer)
-        case nil:
-            KeyChordPopup(model: model).render(in: rect.dropLast(rows: 1), on: &buffer)
-            CompletionView(model: model).render(in: rect.dropLast(rows: 1), on: &buffer)
-        }
     }
 
     private func renderTooSmall(in rect: Rect, on buffer: inout ScreenBuffer) {

@@ -19,7 +19,7 @@ extension Model {
             return
         }
         select(first)
-        selection.listsEntries = true
+        open(ActionList())
     }
 
     mutating func select(_ entry: PastEntry) {
@@ -29,19 +29,13 @@ extension Model {
         selection.entry = entry
     }
 
-    /// Selects the next entry that has the search text, and wraps around at the ends.
-    /// - Returns: false if there is none.
-    mutating func findEntry(forward: Bool) -> Bool {
-        var entries = pastEntries(withActions: selection.listsEntries)
-        if !forward { entries.reverse() }
+    /// The next entry that has the search text. The search wraps around at the ends.
+    func nextMatch(among all: [PastEntry], forward: Bool) -> PastEntry? {
+        let entries: [PastEntry] = forward ? all : all.reversed()
         let next = selection.entry.flatMap(entries.firstIndex).map { $0 + 1 } ?? 0
-        let found = (entries[next...] + entries[..<next]).first {
+        return (entries[next...] + entries[..<next]).first {
             label(of: $0).lowercased().containsSubstring(input.search.lowercased())
         }
-        guard let found else { return false }
-        selection.focus = .history
-        select(found)
-        return true
     }
 
     /// Goes to the next or the previous caption.
@@ -76,7 +70,7 @@ extension Model {
             try startWhatIf(entry, text.map { l10n.withNodeIDs($0.trimmed) })
         } catch {
             showNotice(error)
-            if let text { input.prompt = Prompt(.edit(entry), text: text) }
+            if let text { open(Prompt(.edit(entry), text: text)) }
         }
     }
 
@@ -160,6 +154,6 @@ extension Model {
         synchronize()
         updateForecast()
         clearNotice()
-        compare(history.current, original.branch, madeBy: edit)
+        apply(ComparisonOverlay.compare(history.current, original.branch, madeBy: edit, in: self))
     }
 }

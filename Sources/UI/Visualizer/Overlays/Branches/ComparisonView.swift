@@ -8,6 +8,8 @@ struct ComparisonView: View, ModelLocalizing {
     @Shared var model: Model
     /// 0 shows only the picture. Scrolling down opens the details over it.
     let offset: Int
+    /// The answer to `w`, which replaces the details.
+    let explanation: [String]?
 
     private var formatter: ComparisonFormatter { ComparisonFormatter(l10n) }
     private var outcome: OutcomeFormatter { OutcomeFormatter(sides, l10n) }
@@ -16,7 +18,7 @@ struct ComparisonView: View, ModelLocalizing {
     var details: PageView {
         let lines = outcome.sentences + outcome.caveats + sides.notes
         let page =
-            sides.explanation.map { TextPage(title: say("comparison.why"), lines: $0) }
+            explanation.map { TextPage(title: say("comparison.why"), lines: $0) }
             ?? TextPage(
                 title: say("comparison.whatDiffersAtThis"),
                 lines: lines + [""] + formatter.details(sides))

@@ -3,7 +3,7 @@ import Narrators
 import RaftSim
 
 /// Two branches of one history at the same virtual time. Both run on to their outcomes, on copies.
-package struct ComparisonViewModel: Hashable, Sendable {
+package struct ComparisonViewModel: Sendable {
     /// The changed branch, and then the original.
     package private(set) var runs: [ComparedRun]
     @Shared private(set) var claims: ComparisonClaims
@@ -13,10 +13,6 @@ package struct ComparisonViewModel: Hashable, Sendable {
     package private(set) var notes: [String] = []
     /// When the actions first differ, and each run's action then.
     private(set) var change: (time: VirtualTime, actions: [PastAction?])?
-    /// Whether closing it goes back to the tree of branches, where it was opened.
-    var returnsToTree = false
-    /// The answer to `w`, while it is shown instead of the details.
-    var explanation: [String]?
     /// The time that both sides show, unless a branch ends earlier.
     package private(set) var time: VirtualTime
     /// From the last move that the branches share to the outcome.
@@ -162,13 +158,6 @@ package struct ComparisonViewModel: Hashable, Sendable {
         time = min(max(wanted, span.lowerBound), span.upperBound)
         for side in runs.indices { runs[side].go(to: time) }
     }
-
-    package static func == (left: Self, right: Self) -> Bool {
-        left.time == right.time && left.explanation == right.explanation
-            && left.runs.map(\.history.place) == right.runs.map(\.history.place)
-    }
-
-    package func hash(into hasher: inout Hasher) { hasher.combine(time) }
 }
 
 /// How what-if made a branch from its parent.

@@ -30,7 +30,7 @@ struct HistoryView: View {
     private func parts(in rect: Rect) -> (ladder: LadderView?, past: Rect, future: Rect) {
         let isAsked = model.selection.focus == .history || model.playback.detail > .story
         let hasLadder =
-            isAsked && !model.selection.listsEntries
+            isAsked && !model.input.isActionListOpen
             && (model.arrangement != .small || model.selection.isZoomed)
         let future = futureRows(in: rect.height)
         return (
@@ -49,7 +49,7 @@ struct HistoryView: View {
     /// The number of rows below *now*: the same whether playing or paused, so that nothing jumps.
     /// If there are several, the first is a dividing line.
     private func futureRows(in height: Int) -> Int {
-        guard model.playback.isForecastShown, height >= 4, !model.selection.listsEntries else {
+        guard model.playback.isForecastShown, height >= 4, !model.input.isActionListOpen else {
             return 0
         }
         return height >= 9 ? min(1 + HistoryView.maxForecastRows, max(2, height / 4)) : 1
@@ -57,7 +57,7 @@ struct HistoryView: View {
 
     private func renderPast(_ ladder: LadderView?, in body: Rect, on buffer: inout ScreenBuffer) {
         let rows = model.visibleRows
-        guard !rows.isEmpty || model.selection.listsEntries else {
+        guard !rows.isEmpty || model.input.isActionListOpen else {
             let text =
                 model.filter.isEmpty
                 ? model.l10n.say("screen.nothingHasHappenedYet")
@@ -250,16 +250,16 @@ enum HistoryLine: Hashable {
         let here = model.selectedRow.flatMap(rows.offset) ?? rows.count
         let lines = lines(
             max(0, here - 1)..<min(rows.count, here + 2), of: rows, model, hasEntries: true,
-            isFocused: model.selection.focus == .history)
+            isFocused: true)
         let next = max(0, (selected(in: model).flatMap(lines.lastIndex) ?? lines.count) + change)
-        return next < lines.count ? lines[next] : model.selection.listsEntries ? lines.last : nil
+        return next < lines.count ? lines[next] : nil
     }
 
     private static func lines(
         _ range: Range<Int>, of rows: VisibleRows, _ model: Model, hasEntries: Bool,
         isFocused: Bool
     ) -> [HistoryLine] {
-        if model.selection.listsEntries { return model.pastEntries().map(HistoryLine.entry) }
+        if model.input.isActionListOpen { return model.pastEntries().map(HistoryLine.entry) }
         let listsAll = isFocused && model.filter.isEmpty
         let entries = (hasEntries ? model.pastEntries(withActions: listsAll) : []).filter {
             guard case .mark(let name)? = $0.narrated?.narration else { return listsAll }

@@ -1,0 +1,66 @@
+import Narrators
+import TerminalUI
+
+/// A state of the UI in which input has a meaning of its own, such as a prompt or an overlay.
+///
+/// A mode owns its state, its keys and its hints. It reads the model, and changes it only through
+/// the effects that it returns. Input goes to the top mode first, and nil means "not mine": the
+/// mode below is asked next, except that a modal layer lets no key through.
+protocol Mode: Sendable {
+    var layer: ModeLayer { get }
+
+    mutating func handle(_ key: Key, in model: Model) -> [Effect]?
+    mutating func handle(mouse event: MouseEvent, in model: Model) -> [Effect]?
+    mutating func handle(paste text: String, in model: Model) -> [Effect]?
+    /// Gives an action another meaning, whether it comes from a key, a click or linear mode.
+    mutating func handle(action: Action, in model: Model) -> [Effect]?
+    /// Answers a key that is neither a modal mode's own nor global.
+    func reject(_ key: Key, _ l10n: Localizer) -> [Effect]
+
+    /// What the bottom line offers; nil leaves that to the mode below.
+    func hints(in model: Model) -> Hints?
+    /// Draws over the panes. This happens in every frame, so no cache needs to know about it.
+    func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer)
+
+    var effectsOfOpening: [Effect] { get }
+    var effectsOfClosing: [Effect] { get }
+}
+
+extension Mode {
+    mutating func handle(_ key: Key, in model: Model) -> [Effect]? { nil }
+    mutating func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? { nil }
+    mutating func handle(paste text: String, in model: Model) -> [Effect]? { nil }
+    mutating func handle(action: Action, in model: Model) -> [Effect]? { nil }
+
+    func reject(_ key: Key, _ l10n: Localizer) -> [Effect] {
+        [.show(.error(l10n.say("notice.unusedKey", ["key": key.name])))]
+    }
+
+    func hints(in model: Model) -> Hints? { nil }
+    func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {}
+
+    var effectsOfOpening: [Effect] { [] }
+    var effectsOfClosing: [Effect] { [] }
+}
+
+/// Where a mode is in the stack, from the bottom to the top.
+enum ModeLayer: Comparable {
+    case panes, actionList, source, chord, overlay, prompt, build, search
+
+    /// Whether keys stop here, even those that the mode has no use for.
+    var isModal: Bool {
+        switch self {
+        case .chord, .overlay, .prompt, .search: true
+        case .panes, .actionList, .source, .build: false
+        }
+    }
+}
+
+/// What a mode puts in the bottom line.
+enum Hints {
+    /// The keys of these actions, as far as they are enabled and fit.
+    /// - Parameter labels: for the actions that don't have their usual meaning.
+    case actions([Action], labels: [Action: String] = [:])
+    /// A fixed line, for keys that are not actions.
+    case text(String)
+}

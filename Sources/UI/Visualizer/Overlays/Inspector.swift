@@ -1,0 +1,108 @@
+import Narrators
+import RaftSim
+
+/// Finds the page about a node, a message, a ballot or an entry. Each function returns the effects
+/// that open the page, or that say why there is none.
+struct Inspector: ModelLocalizing {
+    let model: Model
+
+    private var world: Simulation { model.world }
+    private var history: History { model.history }
+
+    /// Opens what is selected: a ballot, the entry under the log cursor, a message or a node.
+    func openSelection() -> [Effect] {
+        if let campaign = model.selectedCampaign {
+            return open(ballotOf: model.target, in: campaign)
+        }
+        if model.selection.focus == .log, let index = model.selection.logCursor {
+            return open(entry: index, on: model.target)
+        }
+        if let message = model.messageToInspect { return open(message: message) }
+        return model.nodeToInspect.map(open(node:)) ?? []
+    }
+
+    /// `:inspect m87` and `:inspect n2`. Without a name, opens the selection.
+    /// - Returns: nil if the arguments are not valid.
+    func open(named names: [String]) -> [Effect]? {
+        guard let name = names.first else {
+            let hasSelection = model.messageToInspect != nil || model.nodeToInspect != nil
+            return hasSelection ? openSelection() : nil
+        }
+        guard names.count == 1 else { return nil }
+        if let node = world.nodeID(named: name) { return open(node: node) }
+        guard name.hasPrefix("m"), let number = Int(name.dropFirst()) else { return nil }
+        return open(message: number)
+    }
+
+    /// `:entry INDEX [nN]`.
+    /// - Returns: nil if the arguments are not valid.
+    func open(entryNamed words: [String]) -> [Effect]? {
+        guard let index = words.first.flatMap(Int.init), index > 0, words.count <= 2 else {
+            return nil
+        }
+        let node: NodeID? = words.count == 2 ? world.nodeID(named: words[1]) : model.target
+        return node.map { open(entry: index, on: $0) }
+    }
+
+    func open(message: Int) -> [Effect] {
+        do {
+            let events = try MessageHistory(of: message, in: history)
+            guard events.flight != nil || world.source != .log else {
+                return [.show(.error(say("seen.messageIsGone")))]
+            }
+            return [.open(MessageOverlay(model.withOwnFields(MessageInspection(events, l10n))))]
+        } catch {
+            return [.show(.error(error.message(message, l10n)))]
+        }
+    }
+
+    /// Opens a node's page, and makes that node the one that keys act on.
+    func open(node: NodeID) -> [Effect] {
+        var model = model
+        if model.commandTarget != node { model.selectedNode = node }
+        if model.isAmongMessages { model.selection.focus = .nodes }
+        var page = NodeDetailFormatter(l10n).page(of: model.facts(of: node))
+        page.lines = ObservedNarrator(l10n).caveats(on: node, in: world) + page.lines
+        for field in model.ownFields(of: node) { page.add(field, under: say("source.ownFields")) }
+        return [.setSelection(model.selection)] + PageOverlay.pausing(for: page)
+    }
+
+    /// Opens a vote request and its reply on one page. A cell without messages opens its column.
+    private func open(ballotOf voter: NodeID, in campaign: Campaign) -> [Effect] {
+        let pages = [campaign[voter].request, campaign[voter].reply].compactMap { message in
+            message.flatMap { try? MessageHistory(of: $0.number, in: history) }
+        }.map { model.withOwnFields(MessageInspection($0, l10n)) }
+        let format = BallotFormatter(campaign, in: world, l10n)
+        guard var page = pages.first else {
+            let lines: [String] = world.nodes.map { format.line(of: $0.id) }
+            return PageOverlay.pausing(for: TextPage(title: format.summary, lines: lines))
+        }
+        page.rows.insert(.note(format.line(of: voter)), at: 0)
+        for reply in pages.dropFirst() {
+            page.title = say("ballot.withReply", ["request": page.title, "number": reply.number])
+            page.rows += [.heading(reply.title)] + reply.rows
+        }
+        return [.pause, .open(MessageOverlay(page))]
+    }
+
+    /// Opens the story of an entry. Events that are no longer in memory are recreated by replay.
+    private func open(entry index: LogIndex, on node: NodeID) -> [Effect] {
+        if world.isObserved {
+            let lines = ObservedNarrator(l10n).entries(index, in: world)
+            guard !lines.isEmpty else { return [.show(.error(say("seen.noEntry")))] }
+            let title = say("story.theStoryOfEntry", ["index": index])
+            return PageOverlay.pausing(for: TextPage(title: title, lines: lines))
+        }
+        guard var story = EntryLifecycle(index, on: node, in: history) else {
+            return [.show(.error(CommitExplainer(l10n).noEntry(index, in: world)))]
+        }
+        if story.appended == nil,
+            let first = history.move(of: .proposed(index, term: story.position.term)),
+            let whole = EntryLifecycle(
+                index, on: node, in: history, events: history.pastEvents(from: first - 1))
+        {
+            story = whole
+        }
+        return PageOverlay.pausing(for: EntryNarrator(l10n, story: story).page(in: world))
+    }
+}

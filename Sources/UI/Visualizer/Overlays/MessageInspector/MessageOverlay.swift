@@ -1,0 +1,45 @@
+import Narrators
+import TerminalUI
+
+/// The page of one message, from which keys lead to the other messages.
+struct MessageOverlay: Overlay {
+    let page: MessageInspection
+    private var offset = 0
+
+    init(_ page: MessageInspection) { self.page = page }
+
+    mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
+        let inspector = Inspector(model: model)
+        switch key {
+        case .left, .character("h"): return inspector.open(message: page.number - 1)
+        case .right, .character("l"): return inspector.open(message: page.number + 1)
+        // The page stays open, so that the action continues from this message.
+        case _ where model.preferences.keyMap.action(of: key) == .inspectMessage:
+            return [.trigger(.inspectMessage)]
+        default:
+            guard let new = PageKeys.offset(offset, after: key, on: model.size) else {
+                return PageKeys.leave(by: key, about: page.number, in: model)
+            }
+            offset = min(new, view(model).lastOffset(on: model.size, model.glyphs))
+            return []
+        }
+    }
+
+    func hints(in model: Model) -> Hints? {
+        let labels: [Action: String] = [
+            .back: model.l10n.say("status.close"),
+            .inspectMessage: model.l10n.say("status.nextInFlight"),
+        ]
+        return .actions([.back, .inspectMessage], labels: labels)
+    }
+
+    func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {
+        view(model).render(in: screen, on: &buffer)
+    }
+
+    func spoken(in app: inout LinearApp) -> [String] { app.format.inspection(page) }
+
+    private func view(_ model: Model) -> InspectorView {
+        InspectorView(inspection: page, offset: offset, l10n: model.l10n)
+    }
+}

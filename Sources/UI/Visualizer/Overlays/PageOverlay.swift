@@ -1,0 +1,76 @@
+import Narrators
+import TerminalUI
+
+/// A page of text that scrolls.
+struct PageOverlay: Overlay {
+    let page: TextPage
+    private var offset = 0
+
+    init(_ page: TextPage) { self.page = page }
+
+    /// Opens a page about the current moment, and pauses so that the page stays true.
+    static func pausing(for page: TextPage) -> [Effect] { [.pause, .open(PageOverlay(page))] }
+
+    mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
+        let last = view(model).lastOffset(on: model.size, model.glyphs)
+        let isReadToEnd = offset >= last
+        if page.isWelcome, isReadToEnd, key == .character(" ") {
+            return [.close, .trigger(.playOrPause)]
+        }
+        guard let new = PageKeys.offset(offset, after: key, on: model.size) else {
+            return PageKeys.leave(by: key, in: model)
+        }
+        offset = min(new, last)
+        return []
+    }
+
+    func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {
+        view(model).render(in: screen, on: &buffer)
+    }
+
+    func spoken(in app: inout LinearApp) -> [String] { app.format.page(page) }
+
+    private func view(_ model: Model) -> PageView {
+        PageView(page: page, offset: offset, l10n: model.l10n)
+    }
+}
+
+/// The keys that all pages share.
+enum PageKeys {
+    private static let closing: [Key] = [
+        .escape, .enter, .control("c"), .character("q"), .character("?"),
+    ]
+    private static let messageActions: [Action] = [.fault, .undo, .deliver, .duplicate, .menu]
+
+    /// The scroll offset after a key, which may be past the end; nil if the key does not scroll.
+    static func offset(_ offset: Int, after key: Key, on size: Size) -> Int? {
+        switch key {
+        case .up, .character("k"): max(0, offset - 1)
+        case .down, .character("j"): offset + 1
+        case .pageUp, .control("u"): max(0, offset - size.height / 2)
+        case .pageDown, .character(" "), .control("d"): offset + size.height / 2
+        case .home: 0
+        case .end, .character("G"): .max
+        default: nil
+        }
+    }
+
+    /// Closes a page and lets the key do what it usually does. If that is not possible now, the
+    /// page stays open and a notice says why.
+    /// - Parameter message: the page's subject, for the keys that can act on a message.
+    static func leave(by key: Key, about message: Int? = nil, in model: Model) -> [Effect]? {
+        if closing.contains(key) { return [.close] }
+        let action = model.preferences.keyMap.action(of: key, isPresenting: model.isPresenting)
+        guard let action, !action.onlyMoves else { return nil }
+        var model = model
+        var effects: [Effect] = []
+        if let message, messageActions.contains(action) {
+            model.selection.focus = .messages
+            model.selection.side = .messages
+            model.selection.message = message
+            effects.append(.setSelection(model.selection))
+        }
+        if action.disabledReason(in: model) == nil { effects.append(.close) }
+        return effects + [.trigger(action)]
+    }
+}
