@@ -287,8 +287,8 @@ def test_seeking_gives_the_same_states_as_playing(page):
     assert page.run(
         """(() => {
           const state = emptyState();
-          return data.stops.every(([, , , change], stop) => {
-            apply(state, change);
+          return data.stops.every(([, , , ...change], stop) => {
+            apply(state, ...change);
             return JSON.stringify(state) === JSON.stringify(stateAt(stop));
           });
         })()"""
@@ -405,11 +405,20 @@ def test_article_shows_tallies_and_refusals(page, program, module_folder):
     assert "no to n1: voted n4" in page.text("#states")
 
 
-def test_article_names_timers_that_expire_together(page):
-    page.visit()
-    assert SIMULTANEOUS_TIMEOUT in page.run(
-        "nextTimeoutOf([9, 7, 7].map((timer, n) => ({ name: `n${n + 1}`, timer, votes: 1 })))"
-    )
+def test_article_names_timers_that_expire_together(page, program, module_folder):
+    file = module_folder / "tie.html"
+    script = 'raftarium 1\ncluster nodes=3\ncrash n1\ntimers align\nsay "A tie."\n'
+    program.output("export", "-", "--html", file, input=script)
+    page.open(f"file://{file}")
+    assert SIMULTANEOUS_TIMEOUT in page.text("#said")
+
+
+def test_the_end_of_joint_consensus_is_not_drawn_as_a_no_op(page, program, module_folder):
+    file = module_folder / "joint.html"
+    script = "raftarium 1\ncluster nodes=5\ncampaign n1\nrun 60ms\nchange n1 r4 r5\nrun 90ms\n"
+    program.output("export", "-", "--html", file, input=script + "mark end\n")
+    page.open(f"file://{file}#mark=end")
+    assert "C-new" in page.text("#log tbody")
 
 
 def test_scrolling_visits_every_caption(page):

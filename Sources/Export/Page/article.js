@@ -163,8 +163,8 @@ function newsOf(frame, flights = []) {
     return [say('leadsToo', { node: leader.name, other: stale.name }),
       joint || snapshotNote(frame.nodes) || say('leadsTooWhy', frame.quorum)];
   }
-  const leads = say('leads', { node: leader.name, term: leader.term });
-  return [[leads, ...troublesOf(frame)].join('; '), joint || legendOf(frame, leader, flights)];
+  const headline = [leadership(frame), ...troublesOf(frame)].join('; ');
+  return [headline, joint || legendOf(frame, leader, flights)];
 }
 
 function electionNewsOf({ election, quorum, nextTimeout }) {

@@ -108,7 +108,7 @@ function showStatus(state, time) {
   const bold = (text) => element('b', {}, text);
   $('status').replaceChildren(
     `${say('step')} `, bold(names[player.stop]), '  ·  ', bold(seconds(time)), '  ·  ',
-    leader ? say('leads', { node: nameOf(leader), term: told(term) })
+    leader ? leadership(state.facts)
       : `${stale.length ? say('noCurrentLeader') : say('nobody')}  ·  ${say('term', { term: told(term) })}`,
     `  ·  ${say('committed')} `, bold(told(committed)),
     data.ruleSet ? `  ·  ${say('ruleSet', { name: data.ruleSet })}` : '');

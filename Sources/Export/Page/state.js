@@ -105,6 +105,10 @@ function stateAt(stop) {
 
 const leaderOf = (state) => state.nodes[state.facts.leader - 1];
 
+// Says who leads. After a violation, one term can have several leaders.
+const leadership = ({ current, term }) => current.map(
+  (id) => say('leads', { node: nameOf(id), term: told(term) })).join('; ');
+
 function lastIndex(node) { return Math.max(node.b[0], node.log.length - 1); }
 
 // The CSS class that gives an element a term's color: eight in turn, and gray for term 0.

@@ -55,6 +55,15 @@ extension Simulation {
         return unreachable > 1 ? nil : leader
     }
 
+    /// Whether a leader's ready loop is held up for so long that it misses a heartbeat.
+    func missesHeartbeats(_ leader: NodeID) -> Bool {
+        let node = nodes[leader.arrayIndex]
+        let interval = options.tick * options.heartbeat
+        let isInSlowPhase =
+            node.phaseEndsAt > now && node.phaseEndsAt - node.phaseStartedAt > interval
+        return node.lacksRoom || isInSlowPhase
+    }
+
     /// Whether a leader's message, or a denied vote, is about to reset a timer.
     package var hasMessageForTimers: Bool {
         network.flights.contains { flight in

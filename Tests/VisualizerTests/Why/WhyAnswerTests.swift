@@ -48,6 +48,7 @@ struct WhyAnswerTests {
 
     static let questions =
         votes + membersOfThatTime + hopeless + timers + requests + promises + rules + causes
+        + oddSituations
 
     // MARK: Votes
 

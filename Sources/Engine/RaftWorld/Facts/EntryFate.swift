@@ -47,6 +47,15 @@ extension Simulation {
         return recorded
     }
 
+    /// The leader whose commitIndex has passed an entry that is not committed yet. Under TinyKV's
+    /// rules, the only voter counts its own copy before the write, which a crash can still undo.
+    package func leader(anticipatingCommitOf entry: Position) -> NodeID? {
+        guard fate(of: entry) == .undecided, let leader = leader(counting: entry)?.id else {
+            return nil
+        }
+        return state(of: leader).commit ?? 0 >= entry.index ? leader : nil
+    }
+
     /// The nodes whose commitIndex has reached an index.
     package func nodesAware(ofCommitAt index: LogIndex) -> NodeSet {
         NodeSet(states.filter { $0.commit ?? 0 >= index }.map(\.id))

@@ -5,6 +5,8 @@ import Visualizer
 /// The facts about the whole cluster that a page draws. Its JavaScript derives none of them.
 struct PageFacts: Equatable {
     private let leader: NodeID?
+    /// `leader`, and any other leader of its term.
+    private let current: [NodeID]
     /// The deposed leaders, the highest term first.
     private let stale: [NodeID]
     private let term: Term?
@@ -32,7 +34,9 @@ struct PageFacts: Equatable {
 
     init(_ world: Simulation, _ table: NodeTableViewModel) {
         leader = table.currentLeader
-        stale = world.leaders.filter(\.isDeposed).map(\.id)
+        let leaders = world.leaders
+        current = leaders.filter { !$0.isDeposed && $0.term == leaders[0].term }.map(\.id)
+        stale = leaders.filter(\.isDeposed).map(\.id)
         term = world.currentTerm
         committed = world.reportedFields.contains(.commit) ? world.committedIndex : nil
         quorum = world.clusterQuorum
@@ -59,6 +63,7 @@ struct PageFacts: Equatable {
         }
         return JSONText.object { json in
             if changed(\.leader) { json.field("leader", Int(leader?.rawValue ?? 0)) }
+            if changed(\.current) { write(current, as: "current", to: &json) }
             if changed(\.stale) { write(stale, as: "stale", to: &json) }
             if changed(\.term) { json.field("term", term ?? -1) }
             if changed(\.committed) { json.field("committed", committed ?? -1) }

@@ -203,7 +203,7 @@ struct PageState {
     private static func letter(_ node: Node, _ status: NodeState, _ l10n: Localizer) -> String {
         guard let role = status.role else { return status.isUp ? "?" : "X" }
         if node.isFrozen { return "=" }
-        if status.configuration.learners.contains(status.id) { return "N" }
+        if role == .follower, status.configuration.learners.contains(status.id) { return "N" }
         return l10n.letter(role)
     }
 
@@ -264,7 +264,7 @@ struct PageStringTable {
     }
 
     mutating func number(of entry: Entry) -> Int {
-        let key = EntryKey(term: entry.term, payload: entry.payload)
+        let key = EntryKey(term: entry.term, payload: entry.displayPayload)
         if let known = entryNumbers[key] { return known }
         entryNumbers[key] = entries.count
         entries.append(entry)

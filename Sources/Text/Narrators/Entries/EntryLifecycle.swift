@@ -171,7 +171,8 @@ package struct EntryLifecycle: Sendable {
         case .leader(.commitAdvanced(let from, let to, let term, _))
         where from < index && index <= to.index && heldEntry(event):
             // A leader that is the only voter decides before its write, which a crash may undo.
-            if committed == nil, isCommitted {
+            guard isCommitted else { return }
+            if committed == nil {
                 committed = Moment(event)
                 committedWith = to.term > position.term ? to : nil
                 isCommittedAgainstRule = to.term != term

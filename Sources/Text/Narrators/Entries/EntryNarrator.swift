@@ -82,6 +82,7 @@ package struct EntryNarrator: Localizing {
                 ]), "",
         ]
         lines += lifecycle.isCommitted ? commitSentences(in: world) : uncommittedSentences
+        lines += CommitExplainer(l10n).anticipation(of: lifecycle.position, in: world)
         if let appended = lifecycle.appended {
             lines.append(
                 say("story.appendedByLeader", ["appended": moment(appended)]) + clientClause(world)

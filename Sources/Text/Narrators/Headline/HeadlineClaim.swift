@@ -192,7 +192,8 @@ package enum HeadlineClaim: Sendable {
         }
         return .leader(
             leader.id, FollowerLag(behind: leader.id, in: world),
-            reachesAll: reachesAll && world.nodes.count > 1)
+            reachesAll: reachesAll && leader.configuration.electors.count > 1
+                && !world.missesHeartbeats(leader.id))
     }
 
     /// - Returns: nil unless a leader is deposed, or has members in a later term.

@@ -294,15 +294,21 @@ package struct HeadlineFormatter: Localizing {
             range.count == 1 && first.change == nil
             ? CommandFormatter(l10n).shortPut(first.payload) : nil
         let what = put.map { say("headline.oneCommand", ["command": $0]) } ?? subject(of: range)
+        // Another entry is committed at the same index, so say whose entries are meant.
+        let own =
+            put == nil
+            ? say(
+                "headline.ownSubject", count: range.count,
+                ["node": leader, "entries": l10n.entries(range)]) : what
         var more: String
         switch wait {
         case .superseded(let rival) where !rival.isFinal:
             return Headline(
-                text: say("headline.conflicting", ["what": what]),
+                text: say("headline.conflicting", ["what": own]),
                 more: say("headline.conflictingMore", ["place": l10n.entry(rival.entry)]))
         case .superseded(let rival):
             return Headline(
-                text: say("headline.neverCommitted", ["what": what]),
+                text: say("headline.neverCommitted", ["what": own]),
                 more: say(
                     "headline.superseded", ["node": leader, "place": l10n.entry(rival.entry)]))
         case .ownTerm: more = say("headline.olderTerm", ["term": term])

@@ -32,12 +32,20 @@ package struct CommitExplainer: Localizing {
         switch claim {
         case .copies(let entry, _, _) where entry.change != nil && world.options.rules == .paper:
             [say("why.changeNotInForce")]
+        case .copies(let entry, _, _): anticipation(of: entry.position, in: world)
         case .acknowledged(_, let leader, let nodes)
         where world.node(leader)?.bugs.contains(.figure8) == true
             && world.quorum(of: leader).isReached(by: nodes):
             [say("why.countsLater", ["node": leader])]
         default: []
         }
+    }
+
+    /// Explains a commitIndex that has passed an uncommitted entry; empty if none has.
+    func anticipation(of entry: Position, in world: Simulation) -> [String] {
+        world.leader(anticipatingCommitOf: entry).map {
+            [say("why.commitAwaitsWrite", ["node": $0])]
+        } ?? []
     }
 
     /// Says that nobody has committed the index only if that is so.

@@ -51,7 +51,8 @@ package enum ElectionClaim: Sendable {
         case hopeless([Obstacle])
     }
 
-    /// Whether a follower gets its leader's heartbeats. Attached code may not send any.
+    /// Whether a follower gets its leader's heartbeats. Attached code may not send any, and a
+    /// slow disk may hold them up.
     package enum Contact: Sendable { case cut, frozen, possible, resetsTimer, withoutTimer }
 
     /// Why a voter does not vote for a candidate.

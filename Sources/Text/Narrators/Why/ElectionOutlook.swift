@@ -250,6 +250,7 @@ package struct ElectionOutlook {
         else { return nil }
         var contact: ElectionClaim.Contact =
             raft(of: id).map { $0.isPromotable ? .resetsTimer : .withoutTimer } ?? .possible
+        if world.missesHeartbeats(leader) { contact = .possible }
         if world.node(leader)?.isFrozen == true { contact = .frozen }
         return .follows(id, leader: leader, term, world.network[leader, id].isCut ? .cut : contact)
     }

@@ -47,7 +47,8 @@ struct LeaderSilence: Localizing {
     }
 
     private var summary: String {
-        let isResetLastContact = wasFollowed && !isResetByAction && lastChunk == nil
+        let isResetLastContact =
+            wasFollowed && !isResetByAction && lastChunk == nil && lastMessage == nil
         return say(
             isResetLastContact ? "why.reason.silence" : "why.reason.unheard",
             ["node": node, "leader": leader, "step": reset.step])
@@ -121,6 +122,14 @@ struct LeaderSilence: Localizing {
     }
 
     // MARK: Lookups
+
+    /// The last arrival of a message from the leader since the reset. It left the timer alone.
+    private var lastMessage: Event? {
+        lastSinceReset { event in
+            guard case .network(.delivered(_, _, leader)) = event.kind else { return false }
+            return event.node == node
+        }
+    }
 
     private var stillLeads: Bool {
         world.runningNodes.contains(leader) && world.leadership(of: leader) != nil

@@ -15,8 +15,12 @@ struct LinearPresenter: ModelLocalizing {
         let world = model.world
         let states = world.states
         let term = states.compactMap(\.term).max()
+        // After a violation, one term can have several leaders.
+        let current = world.leaders.filter { !$0.isDeposed }.map {
+            leadership(world.state(of: $0.id), highest: term)
+        }
         let leader =
-            world.currentLeader.map { leadership(world.state(of: $0), highest: term) }
+            (current.isEmpty ? nil : current.joined(separator: ". "))
             ?? world.leaders.first.map {
                 say("linear.onlyStale", ["node": $0.id, "term": term ?? 0])
             }

@@ -11,13 +11,15 @@ struct EntryCell {
     var modifiers: Modifiers = []
     /// Whether its column is so narrow that the term is a bare number.
     var isNarrow = false
+    /// Whether it is only in memory, which `state` hides for a conflicting entry.
+    var isUnwritten = false
 
     private var style: StyleRole { .term(term) }
     private var number: String { term > 0 ? "\(term)" : "?" }
 
     private var attributes: Modifiers {
         if state == .committed { return modifiers.union(.solid) }
-        return state == .memory ? modifiers : modifiers.union(.pale)
+        return state == .memory || isUnwritten ? modifiers : modifiers.union(.pale)
     }
 
     /// The brackets that show the state where the background cannot.
@@ -27,6 +29,7 @@ struct EntryCell {
         case .committed: nil
         case .memory: ("(", ")")
         case .stored: isPlain ? ("[", "]") : nil
+        case .conflicting where isUnwritten: ("(", "!")
         case .conflicting: (isPlain && !isNarrow ? "[" : " ", "!")
         }
     }

@@ -106,6 +106,7 @@ struct LogGrid {
 
     private func cell(at index: LogIndex, _ log: NodeLog, on canvas: inout Canvas) -> EntryCell {
         var cell = EntryCell(term: log.term(at: index), state: log.state(at: index))
+        cell.isUnwritten = index > log.lastWritten
         if lines == 1, page?.shows(.commit) != false, let applied = log.applied, index <= applied {
             cell.modifiers = .underlined
             canvas.symbols.insert(.underlinedApplied)

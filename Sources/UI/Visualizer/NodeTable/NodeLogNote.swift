@@ -76,6 +76,9 @@ struct NodeLogNote {
         if peer.raft.transferee != .none {
             return l10n.forms("grid.transfersTo", ["node": peer.raft.transferee])
         }
+        if peer.raft.role == .leader, !cluster.world.quorum(of: node.id).voters.contains(node.id) {
+            return l10n.forms("ballot.notVoter")
+        }
         // Links to a leader are on the wires, and a partition has its wall.
         let cut =
             cluster.leaders.contains(node.id)
@@ -127,6 +130,8 @@ extension StepChanges {
         guard first <= last, old.digest(at: last) != new.digest(at: last) else {
             return nil
         }
+        // A snapshot that the log does not match replaces all of it.
+        if new.base.index > old.base.index, !old.matches(new.base) { return old.firstIndex...last }
         let index = (first..<last).partitioningIndex {
             old.digest(at: $0) != new.digest(at: $0)
         }

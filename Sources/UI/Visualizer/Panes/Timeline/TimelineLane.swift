@@ -91,9 +91,10 @@ struct TimelineLane {
             let reached = others.subtracting(phase.cutTo).subtracting(phase.cutFrom)
             let quorum = phase.quorum ?? firstQuorum
             let hasMajority = reached == others || quorum.isReached(by: reached.union([node]))
+            let isIsolated = others.subtracting(phase.cutTo.intersection(phase.cutFrom)).isEmpty
             return Slice(
                 role: phase.isUp ? phase.role : nil, term: phase.term,
-                reach: hasMajority ? .majority : reached.isEmpty ? .nobody : .minority)
+                reach: hasMajority ? .majority : isIsolated ? .nobody : .minority)
         }
         var current =
             roles.addition(of: node) != nil

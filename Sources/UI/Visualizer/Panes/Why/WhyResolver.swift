@@ -83,9 +83,12 @@ struct WhyResolver: Localizing {
             let leader = ElectionOutlook(world)?.whyNoVictory(of: world.currentLeader ?? .none)
                 .first
             // The leader may be frozen or stale.
-            let allIsWell = say("why.nothingIsMissingThere")
-            if case .leads(_, _, []) = leader { return .notice(Notice(allIsWell)) }
-            return .notice(Notice(leader.map(elections.line) ?? allIsWell))
+            let summary =
+                world.verdict.isStopped
+                ? HeadlineFormatter(l10n).headline(of: world, history.events).text
+                : say("why.nothingIsMissingThere")
+            if case .leads(_, _, []) = leader { return .notice(Notice(summary)) }
+            return .notice(Notice(leader.map(elections.line) ?? summary))
         }
         let progress = RequestViewModel(record, in: world, l10n)
         return .notice(Notice("\(progress.title): \(progress.statusSentence)"))
