@@ -27,7 +27,7 @@ struct CommandKindTests {
     @Test(
         "the commands that only attached code has are classified too",
         arguments: [
-            ("timeout n1", CommandKind.fault), ("drop n1 -> n2", .fault), ("resume", .repair),
+            ("pause n1 lock", CommandKind.fault), ("drop n1 -> n2", .fault), ("resume", .repair),
             ("burst leader 3", .proposal), ("first 2 of elect", .time),
         ])
     func attachedLines(line: String, kind: CommandKind) {
