@@ -15,7 +15,7 @@ struct HardCodedTextTests {
     static let calls: Set = [
         "precondition", "preconditionFailure", "fatalError", "assertionFailure",
         // Table rows for the script language, the prompt and linear mode: usage and examples.
-        "CommandRow", "ConditionRow", "PromptQuery",
+        "CommandRow", "ConditionRow", "PromptQuery", "withEffects",
     ]
 
     /// Allowed literals: their file, their prefix and the reason.

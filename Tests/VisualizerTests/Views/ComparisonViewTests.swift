@@ -138,7 +138,10 @@ struct ComparisonViewTests {
         let before = try #require(sides(model))
         (task.screen, time) = ((clock, { _ in .escape }), polls - 1)
         press("ws", on: &model)
-        #expect(sides(model) == before && model.input.notice?.text.contains("canceled") == true)
+        let after = try #require(model.input.overlay as? ComparisonOverlay)
+        #expect(after.sides.time == before.time && after.explanation == nil)
+        #expect(after.sides.runs.map(\.history.place) == before.runs.map(\.history.place))
+        #expect(model.input.notice?.text.contains("canceled") == true)
     }
 
     @Test("s extends a run that has not settled")

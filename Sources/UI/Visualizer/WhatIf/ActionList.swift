@@ -21,7 +21,7 @@ struct ActionList: Mode {
         }
     }
 
-    /// Why and the timeline scroll by History's selection, so the wheel moves in the list there too.
+    /// Why and the timeline follow History's selection, so the wheel moves the list there too.
     func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? {
         guard let rows = event.scrolledRows else { return nil }
         let pane = model.layout?.slot(at: event.point)?.pane
