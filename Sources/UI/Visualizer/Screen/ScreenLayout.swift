@@ -99,62 +99,102 @@ package struct ScreenLayout: Sendable {
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
 
-    /// The minimum useful height of a pane, including its title.
-    private static let minPaneHeight = 4
+    /// Thresholds in rows.
+    private enum Rows {
+        /// The minimum useful height of a pane, including its title.
+        static let pane = 4
+        /// What the pane that the user asked for keeps before the legend and the timeline get any.
+        static let askedPane = 10
+        /// The timeline's lanes must leave History its title and two rows.
+        static let historyBelowLanes = 3
+        /// The lanes are a luxury, so they must leave a pane that was asked for much more.
+        static let askedPaneBelowLanes = 14
+        /// The headline keeps this many even if it is short, so that the table doesn't jump.
+        static let headline = 2
+        static let fullLegend = 2
+        /// The timeline without its lanes.
+        static let timeline = 1
+        /// A shorter screen needs all its rows for the table, and has no headline.
+        static let screenWithHeadline = 16
+        /// From this height on, the large letters, the table and a pane all fit.
+        static let screenWithLettersAndPane = 30
+    }
 
+    /// Thresholds in columns.
+    private enum Columns {
+        /// On a narrower screen, the cells of a log are too narrow to show their commands.
+        static let tallNodes = 100
+        /// A lesson's logs are short, so their commands fit on a narrower screen.
+        static let tallNodesInLesson = 80
+        /// On a narrower screen, the timeline is too coarse to be worth a lane for each node.
+        static let lanes = 100
+        /// In the `rows` arrangement, History gives up columns to Why only if it has plenty.
+        static let whyBesideHistory = 160
+    }
+
+    /// The most lines of a node that doesn't show the commands of its log.
+    private static let compactNodeLines = 2
+
+    /// Places, from the top: large letters, captions, the status line, tabs, the table, whatever
+    /// fits below the table, and the bottom line.
     /// - Returns: nil where the screen is too small for anything.
     init?(_ rect: Rect, wish: Arrangement, needs: Needs) {
         guard let arrangement = Arrangement.fitting(rect.size, wish: wish) else { return nil }
         self.arrangement = arrangement
-        // On a short screen, the large letters make room for a pane below the table.
-        let hasRoom =
-            needs.focus == .nodes || needs.lesson != nil && (needs.isZoomed || needs.focus == .why)
-        let hasLetters = arrangement == .hall && (hasRoom || rect.height >= 30)
-        let letters = hasLetters ? LargeHeadline.rows(on: rect.size) : 0
-        let top = letters + max(needs.captionRows, rect.height < 16 ? 0 : 2)
-        status = rect.row(top)
+        reachable = Self.order(arrangement)
+        parts = Self.tableParts(arrangement, needs)
+
+        let letterRows = arrangement == .hall ? Self.largeLetterRows(on: rect.size, needs) : 0
+        let headlineRows = rect.height >= Rows.screenWithHeadline ? Rows.headline : 0
+        let statusRow = letterRows + max(needs.captionRows, headlineRows)
+        let hasTabs = arrangement == .onePane
+        largeHeadline = rect.prefix(rows: letterRows)
+        captions = rect.prefix(rows: statusRow).dropFirst(rows: letterRows)
+        status = rect.row(statusRow)
+        tabs = hasTabs ? rect.row(statusRow + 1) : rect.prefix(rows: 0)
         bottom = rect.row(rect.height - 1)
-        let isOne = arrangement == .onePane
-        tabs = isOne ? rect.row(top + 1) : rect.prefix(rows: 0)
-        let body = rect.dropFirst(rows: top + (isOne ? 2 : 1)).dropLast(rows: 1)
-        (self.largeHeadline, captions) = (
-            rect.prefix(rows: letters), rect.prefix(rows: top).dropFirst(rows: letters)
-        )
-        badge = needs.captionRows > 0 || captions.isEmpty ? status : captions.row(0)
         legend = rect.prefix(rows: 0)
-        reachable = ScreenLayout.order(arrangement)
-        let isAlone = needs.isZoomed || isOne
-        let showsLog = needs.focus == .log
-        parts =
-            switch (isOne, showsLog) {
-            case (true, true): .namesAndGrid
-            case (true, false): .withoutGrid
-            case (false, true) where needs.isZoomed: .withoutWires
-            case (false, _): .all
-            }
-        // The history and Why may be on the screen anyway; moving the focus there changes nothing.
-        let isWide = arrangement == .medium || arrangement == .rows && rect.width >= 160
-        let isUsual =
-            needs.isTableFocused || arrangement == .large && needs.focus != .time
-            || needs.focus == .why && isWide
-            || needs.focus == .history
-        // A lesson's logs get a line for their commands even on a narrow screen.
-        let isTall =
-            needs.lesson.map { $0.longestLog > 0 && rect.width >= 80 } ?? (rect.width >= 100)
+        let showsHeadline = needs.captionRows == 0 && !captions.isEmpty
+        badge = showsHeadline ? captions.row(0) : status
+
+        let body = rect.dropFirst(rows: statusRow + (hasTabs ? 2 : 1)).dropLast(rows: 1)
+        let paneReplacesTable = !needs.isTableFocused && (needs.isZoomed || hasTabs)
+        let needsPaneBelowTable = !needs.isTableFocused && !paneReplacesTable
+        let hasTallNodes = Self.hasTallNodes(columns: rect.width, needs)
         metrics = NodeTableMetrics(
             nodes: needs.nodes, walls: needs.groups - 1, rows: body.height,
             isAlone: needs.isZoomed || arrangement == .hall,
-            maxLines: isTall ? arrangement.maxLines : 2,
-            reserved: isAlone || needs.isTableFocused ? 0 : ScreenLayout.minPaneHeight)
-        if isAlone, !needs.isTableFocused {
+            maxLines: hasTallNodes ? arrangement.maxLines : Self.compactNodeLines,
+            reserved: needsPaneBelowTable ? Rows.pane : 0)
+        if paneReplacesTable {
             slots = [Slot(pane: needs.focus, rect: body)]
         } else {
             slots = [Slot(pane: .nodes, rect: body.prefix(rows: metrics.height))]
-            let rest = body.dropFirst(rows: metrics.height)
-            let isCramped = rest.height < ScreenLayout.minPaneHeight + 2 || arrangement == .hall
-            let isAsked = !isUsual || isCramped && !needs.isTableFocused
-            placeBelowTable(in: rest, needs, isAsked: isAsked, isWide: isWide)
+            placeBelowTable(in: body.dropFirst(rows: metrics.height), needs)
         }
+    }
+
+    /// On a short screen, the large letters make room for a pane below the table. A lesson keeps
+    /// them while it zooms or explains, because they are what the class reads.
+    private static func largeLetterRows(on size: Size, _ needs: Needs) -> Int {
+        let showsOnlyTable = needs.focus == .nodes
+        let lessonKeepsThem = needs.lesson != nil && (needs.isZoomed || needs.focus == .why)
+        let hasRoomForAll = size.height >= Rows.screenWithLettersAndPane
+        return showsOnlyTable || lessonKeepsThem || hasRoomForAll ? LargeHeadline.rows(on: size) : 0
+    }
+
+    private static func tableParts(_ arrangement: Arrangement, _ needs: Needs)
+        -> NodeTableView.Parts
+    {
+        let isLogFocused = needs.focus == .log
+        if arrangement == .onePane { return isLogFocused ? .namesAndGrid : .withoutGrid }
+        return isLogFocused && needs.isZoomed ? .withoutWires : .all
+    }
+
+    /// Whether the nodes may take extra lines, such as one for the commands in their logs.
+    private static func hasTallNodes(columns: Int, _ needs: Needs) -> Bool {
+        guard let lesson = needs.lesson else { return columns >= Columns.tallNodes }
+        return lesson.longestLog > 0 && columns >= Columns.tallNodesInLesson
     }
 
     private static func order(_ arrangement: Arrangement) -> [PaneName] {
@@ -192,64 +232,109 @@ package struct ScreenLayout: Sendable {
 
     /// Places the legend, the timeline and the panes. A pane that the user has asked for has
     /// priority; otherwise the history is dropped first, then the legend, then the timeline.
-    private mutating func placeBelowTable(
-        in rect: Rect, _ needs: Needs, isAsked: Bool, isWide: Bool
-    ) {
-        var rest = rect
-        let spare = rest.height - (isAsked ? 10 : 0)
-        let hasPanes = !needs.isZoomed && (arrangement != .hall || needs.focus != .nodes)
-        let room =
-            spare >= (hasPanes && needs.lesson == nil ? 7 : hasPanes ? 6 : 2)
-            ? 2 : spare >= (hasPanes ? 2 : 1) ? 1 : 0
-        let legendRows = needs.hasLegend ? room : 0
-        legend = rest.prefix(rows: legendRows)
-        let hasFootnotes =
-            needs.lesson?.fields.isDisjoint(with: [.ballots, .client, .config]) != true
-        if needs.hasTallies, legendRows > (hasFootnotes ? 0 : 1), let table {
-            let rect = Rect(x: table.x, y: table.y, width: table.width, height: table.height + 1)
-            (slots[0], legend) = (Slot(pane: .nodes, rect: rect), legend.dropFirst(rows: 1))
+    private mutating func placeBelowTable(in rect: Rect, _ needs: Needs) {
+        let isPaneAsked = isPaneAsked(for: needs, in: rect)
+        let spareRows = rect.height - (isPaneAsked ? Rows.askedPane : 0)
+        let isTableAlone = needs.isZoomed || (arrangement == .hall && needs.focus == .nodes)
+        let legendRows = Self.legendRows(among: spareRows, isTableAlone: isTableAlone, needs)
+        placeLegend(in: rect.prefix(rows: legendRows), needs)
+
+        var rest = rect.dropFirst(rows: legendRows)
+        guard !rest.isEmpty else { return }
+        if isTableAlone {
+            if needs.wantsTimeline == true { place(.time, in: rest.prefix(rows: Rows.timeline)) }
+            return
         }
-        rest = rest.dropFirst(rows: legendRows)
-        if needs.wantsTimeline == true, !hasPanes, !rest.isEmpty {
-            slots.append(Slot(pane: .time, rect: rest.prefix(rows: 1)))
+        if needs.focus == .time { return place(.time, in: rest) }
+
+        let laneRows = Rows.timeline + needs.nodes
+        let rowsBelowLanes = isPaneAsked ? Rows.askedPaneBelowLanes : Rows.historyBelowLanes
+        let allowsTimeline = arrangement != .hall && needs.wantsTimeline != false
+        if allowsLanes(for: needs), rest.height >= laneRows + rowsBelowLanes {
+            place(.time, in: rest.prefix(rows: laneRows))
+            rest = rest.dropFirst(rows: laneRows)
+        } else if allowsTimeline, spareRows >= legendRows + Rows.timeline {
+            place(.time, in: rest.suffix(rows: Rows.timeline))
+            rest = rest.dropLast(rows: Rows.timeline)
         }
-        guard hasPanes, !rest.isEmpty else { return }
-        if needs.focus == .time { return slots.append(Slot(pane: .time, rect: rest)) }
-        let lanes = needs.nodes + 1
-        let hasTimeline = arrangement != .hall && needs.wantsTimeline != false
-        let hasLanes =
-            needs.lesson == nil && rect.width >= 100
-            && [.rows, .medium, .large].contains(arrangement)
-        if hasLanes, rest.height >= lanes + (isAsked ? 14 : 3) {
-            slots.append(Slot(pane: .time, rect: rest.prefix(rows: lanes)))
-            rest = rest.dropFirst(rows: lanes)
-        } else if hasTimeline, spare > legendRows {
-            slots.append(Slot(pane: .time, rect: rest.suffix(rows: 1)))
-            rest = rest.dropLast(rows: 1)
-        }
-        if rest.height > 1 {
-            placePanes(in: rest, needs.isTableFocused ? .history : needs.focus, isWide: isWide)
-        }
+        let fitsMoreThanTitle = rest.height > 1
+        if fitsMoreThanTitle { placePanes(in: rest, needs.isTableFocused ? .history : needs.focus) }
+    }
+
+    private mutating func place(_ pane: PaneName, in rect: Rect) {
+        slots.append(Slot(pane: pane, rect: rect))
+    }
+
+    private var hasWhyBesideHistory: Bool {
+        arrangement == .medium || (arrangement == .rows && status.width >= Columns.whyBesideHistory)
+    }
+
+    private func allowsLanes(for needs: Needs) -> Bool {
+        let isRoomy = [.rows, .medium, .large].contains(arrangement)
+        return isRoomy && status.width >= Columns.lanes && needs.lesson == nil
+    }
+
+    /// Whether the focus is on a pane that would not be readable without it. Moving the focus to a
+    /// pane that is shown anyway must not rearrange the screen.
+    private func isPaneAsked(for needs: Needs, in rect: Rect) -> Bool {
+        guard !needs.isTableFocused else { return false }
+        let isCramped = arrangement == .hall || rect.height < Rows.pane + Rows.fullLegend
+        let isShownAnyway: Bool =
+            switch needs.focus {
+            case .nodes, .log, .history: true
+            case .why: arrangement == .large || hasWhyBesideHistory
+            case .messages, .snapshots, .invariants: arrangement == .large
+            case .time: false
+            }
+        return isCramped || !isShownAnyway
+    }
+
+    /// The legend's first row must leave room for the timeline, and its second for a pane too.
+    private static func legendRows(among spareRows: Int, isTableAlone: Bool, _ needs: Needs) -> Int
+    {
+        guard needs.hasLegend, spareRows > 0 else { return 0 }
+        if isTableAlone { return min(spareRows, Rows.fullLegend) }
+        // A lesson's readers need the whole legend more than they need one more row below it.
+        let rowsBelow = needs.lesson == nil ? Rows.pane + Rows.timeline : Rows.pane
+        if spareRows >= Rows.fullLegend + rowsBelow { return Rows.fullLegend }
+        return spareRows > Rows.timeline ? 1 : 0
+    }
+
+    /// Places the legend, and gives its first row to the table if that has tallies or a footnote.
+    private mutating func placeLegend(in rect: Rect, _ needs: Needs) {
+        legend = rect
+        let isLessonWithoutFootnotes =
+            needs.lesson?.fields.isDisjoint(with: [.ballots, .client, .config]) == true
+        let rowsToKeep = isLessonWithoutFootnotes ? 1 : 0
+        guard needs.hasTallies, rect.height > rowsToKeep, let table else { return }
+        let taller = Rect(x: table.x, y: table.y, width: table.width, height: table.height + 1)
+        slots[0] = Slot(pane: .nodes, rect: taller)
+        legend = rect.dropFirst(rows: 1)
     }
 
     /// Places the history or the focused pane, with others beside it as the arrangement says.
-    private mutating func placePanes(in rect: Rect, _ pane: PaneName, isWide: Bool) {
-        if arrangement == .large, rect.height >= 2 * ScreenLayout.minPaneHeight {
-            let columns = rect.columns([36, 36, 28], gap: 1)
-            let right = columns[2].rows([55, 45])
+    private mutating func placePanes(in rect: Rect, _ pane: PaneName) {
+        // In percent. History and the messages have the longest lines, and Why has the most.
+        let threeColumns: [Int] = [36, 36, 28]
+        let whyOverInvariants: [Int] = [55, 45]
+        let twoColumns: [Int] = [62, 38]
+        let fitsStackedPanes = rect.height >= 2 * Rows.pane
+        if arrangement == .large, fitsStackedPanes {
+            let columns = rect.columns(threeColumns, gap: 1)
+            let right = columns[2].rows(whyOverInvariants)
             slots += [
                 Slot(pane: .history, rect: columns[0]),
                 Slot(pane: pane == .snapshots ? pane : .messages, rect: columns[1]),
                 Slot(pane: .why, rect: right[0]), Slot(pane: .invariants, rect: right[1]),
             ]
-        } else if isWide {
-            let columns = rect.columns([62, 38], gap: 1)
+        } else if hasWhyBesideHistory {
+            let columns = rect.columns(twoColumns, gap: 1)
             slots += [
                 Slot(pane: pane == .why ? .history : pane, rect: columns[0]),
                 Slot(pane: .why, rect: columns[1]),
             ]
         } else {
-            slots.append(Slot(pane: pane, rect: rect))
+            place(pane, in: rect)
         }
     }
 }
