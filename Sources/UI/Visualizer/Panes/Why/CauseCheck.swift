@@ -18,6 +18,15 @@ struct CauseCheck: Sendable {
         case noSingleCause
     }
 
+    /// One replay for a suspect.
+    private struct Trial {
+        let removesSuspect: Bool
+        /// Selects other random numbers; 0 keeps those of the original run.
+        let shift: Int
+
+        var keepsRandomNumbers: Bool { shift == 0 }
+    }
+
     /// Nil while the check is running.
     var verdict: Verdict?
     private let effect: WhyEffect
@@ -32,16 +41,24 @@ struct CauseCheck: Sendable {
     /// The sets of actions that are still to be tried.
     private var suspects: [[Int]]
     /// The replays for each suspect, and for those that are done, whether the effect happened.
-    private let plan: [(isRemoved: Bool, shift: Int)]
+    private let plan: [Trial]
     private var results: [Bool] = []
     private var replay: EditedReplay?
     /// The verdict if none of the remaining suspects is confirmed.
     private var fallback = Verdict.noSingleCause
     /// What took the place of the event in the replay without the action.
     private var recurrence: Event?
-    private var slicesLeft = 256
+    private var slicesLeft = CauseCheck.maxSlices
 
+    /// Each slice takes a few hundredths of a second, so the check gives up within seconds.
+    private static let maxSlices = 256
+    /// Each suspect costs several replays, so only the latest faults are tried.
     private static let maxFaults = 8
+    /// How often to replay without a suspect, and with it. "Never without it" is the stronger
+    /// claim, so it gets more replays.
+    private static let trialCounts = (without: 8, with: 5)
+    /// With the chain's own action, the effect must happen in most replays: three of the five.
+    private static let maxMisses = 2
 
     /// - Parameter end: the last link of the effect's chain.
     init(of effect: WhyEffect, endingAt end: WhyLink, in history: History) {
@@ -65,61 +82,114 @@ struct CauseCheck: Sendable {
         let recent: [[Int]] = faults.suffix(Self.maxFaults).reversed().map { [$0] }
         suspects =
             action.isEmpty ? recent : [action] + recent + recent.map { [action] in $0 + action }
-        let (without, with) = history.world.canShiftRandomNumbers ? (8, 5) : (1, 1)
-        plan = (0..<without).map { (true, $0) } + (0..<with).map { (false, $0) }
+        let (without, with) = history.world.canShiftRandomNumbers ? Self.trialCounts : (1, 1)
+        plan =
+            (0..<without).map { Trial(removesSuspect: true, shift: $0) }
+            + (0..<with).map { Trial(removesSuspect: false, shift: $0) }
     }
 
-    /// Replays for a few hundredths of a second.
+    /// Runs the current trial for a few hundredths of a second, and judges it if it is over.
     mutating func advance(in history: History, _ commands: CommandRunner) {
-        guard let suspect = suspects.first else { return verdict = fallback }
+        guard let suspect = suspects.first else {
+            verdict = fallback
+            return
+        }
         guard slicesLeft > 0, commands.canRun(in: history.world) else {
-            return verdict = .unchecked
+            verdict = .unchecked
+            return
         }
         slicesLeft -= 1
-        let (isRemoved, shift) = plan[results.count]
-        if replay == nil { replayedLeader = origin.leader }
-        var trial =
-            replay.take()
-            ?? EditedReplay(
-                trialOf: history, from: suspect.min() ?? 1,
-                without: isRemoved ? omitted.union(suspect) : omitted, shift: shift,
-                until: window.upperBound, commands)
-        // Under other random numbers, another node may win the election that the action causes.
-        let isLoose =
-            !suspect.contains(where: action.contains) || !isRemoved && effect.followsTimeout
-        var isSeen = false
-        trial.advance { event, world in
-            if event.time < origin.time { replayedLeader = world.leader }
-            guard !isSeen, window.contains(event.time) else { return }
-            isSeen = effect.matches(event, in: world, loosely: isLoose)
-            if isSeen, suspect == action, results.isEmpty, !effect.isAbsence { recurrence = event }
+        let trial = plan[results.count]
+        var running = replay.take() ?? start(trial, of: suspect, in: history, commands)
+        let match: Event? = searchNextSlice(of: &running, for: trial, of: suspect)
+        if match == nil, !running.isDone {
+            replay = running
+        } else if match == nil, running.isCutShort {
+            // A replay that ends early does not show that the effect stays away.
+            dismiss(as: .unchecked)
+        } else {
+            finish(trial, of: suspect, match: match, in: history)
         }
-        guard isSeen || trial.isDone else { return replay = trial }
-        // A replay that ends early does not show that the effect stays away.
-        guard isSeen || !trial.isCutShort else { return dismiss(as: .unchecked) }
-        // A fault that only decided who leads has changed what the later actions mean.
-        let isComparable =
-            suspect == action || origin.leader == nil || replayedLeader == origin.leader
-        guard isComparable || shift != 0 else { return dismiss(as: .chance) }
-        // If the random numbers have done that, a missing effect says nothing against the fault.
-        results.append(isSeen != effect.isAbsence || !isRemoved && !isComparable)
-        judge(suspect, in: history)
     }
 
-    private mutating func judge(_ suspect: [Int], in history: History) {
-        let (isRemoved, shift) = plan[results.count - 1]
-        if isRemoved, results.last == true {
-            return dismiss(as: shift == 0 ? .noSingleCause : .chance)
+    private mutating func start(
+        _ trial: Trial, of suspect: [Int], in history: History, _ commands: CommandRunner
+    ) -> EditedReplay {
+        replayedLeader = origin.leader
+        return EditedReplay(
+            trialOf: history, from: suspect.min() ?? 1,
+            without: trial.removesSuspect ? omitted.union(suspect) : omitted, shift: trial.shift,
+            until: window.upperBound, commands)
+    }
+
+    /// Advances a replay, and returns its first event that counts as the effect's event.
+    private mutating func searchNextSlice(
+        of running: inout EditedReplay, for trial: Trial, of suspect: [Int]
+    ) -> Event? {
+        let isOnlyAnotherFault = !suspect.contains(where: action.contains)
+        // Under other random numbers, another node may win the election that the action causes.
+        let mayElectAnotherNode = !trial.removesSuspect && effect.followsTimeout
+        let rolesMayDiffer = isOnlyAnotherFault || mayElectAnotherNode
+        var match: Event?
+        running.advance { event, world in
+            if event.time < origin.time { replayedLeader = world.leader }
+            guard match == nil, window.contains(event.time) else { return }
+            if effect.matches(event, in: world, loosely: rolesMayDiffer) { match = event }
         }
-        if !isRemoved, shift == 0, results.last == false { return dismiss(as: .unchecked) }
-        // Removing any action prevents a rare event. No chain speaks for a fault that is only a
-        // suspect, so with that fault, the effect must happen every time.
-        let misses = results.dropFirst(plan.count { $0.isRemoved }).count { !$0 }
-        // If the chain's action is needed, another fault can only have decided the details.
-        if suspect == action, misses > 2 { return verdict = .chance }
-        guard suspect == action || misses == 0 else { return dismiss(as: .chance) }
-        guard results.count == plan.count else { return }
-        guard suspect != action else { return verdict = .confirmed }
+        return match
+    }
+
+    /// Records whether the effect happened in a trial.
+    private mutating func finish(
+        _ trial: Trial, of suspect: [Int], match: Event?, in history: History
+    ) {
+        let isOwnAction = suspect == action
+        let differsOnlyByAction = isOwnAction && trial.removesSuspect && trial.keepsRandomNumbers
+        if differsOnlyByAction, !effect.isAbsence { recurrence = match }
+
+        // With another leader, the later actions mean something else.
+        let hasOtherLeader = !isOwnAction && origin.leader != nil && replayedLeader != origin.leader
+        // The fault has then only decided who leads, which chance could have done too.
+        if hasOtherLeader, trial.keepsRandomNumbers { return dismiss(as: .chance) }
+        // If the random numbers chose that leader, a missing effect says nothing against the fault.
+        let isExcused = hasOtherLeader && !trial.removesSuspect
+        let hasEffect = effect.isAbsence ? match == nil : match != nil
+        results.append(hasEffect || isExcused)
+        judge(suspect, after: trial, in: history)
+    }
+
+    /// Dismisses or confirms a suspect, as soon as the results allow it.
+    private mutating func judge(_ suspect: [Int], after trial: Trial, in history: History) {
+        let hasEffect = results.last == true
+        if trial.removesSuspect, hasEffect {
+            return dismiss(as: trial.keepsRandomNumbers ? .noSingleCause : .chance)
+        }
+        // If even an unchanged replay lacks the effect, the replays prove nothing.
+        let isUnchanged = !trial.removesSuspect && trial.keepsRandomNumbers
+        if isUnchanged, !hasEffect { return dismiss(as: .unchecked) }
+
+        let misses = zip(plan, results).count { trial, hasEffect in
+            !trial.removesSuspect && !hasEffect
+        }
+        let isLastTrial = results.count == plan.count
+        if suspect == action {
+            // The chain's action is needed, so another fault can only have decided the details.
+            if misses > Self.maxMisses {
+                verdict = .chance
+            } else if isLastTrial {
+                verdict = .confirmed
+            }
+        } else if misses > 0 {
+            // Removing any action prevents a rare event. No chain speaks for a fault that is only a
+            // suspect, so with that fault, the effect must happen every time.
+            dismiss(as: .chance)
+        } else if isLastTrial {
+            blame(suspect, in: history)
+        }
+    }
+
+    /// Ends the check with a fault other than the chain's action, or with both.
+    private mutating func blame(_ suspect: [Int], in history: History) {
         history.forEachMove(of: history.current, from: suspect[0] - 1) { events in
             let fault = events.first.map { History.FoundEvent(event: $0, moves: suspect[0]) }
             verdict =
@@ -128,6 +198,8 @@ struct CauseCheck: Sendable {
         }
     }
 
+    /// Moves on to the next suspect. The reason counts only for the chain's own action: it is the
+    /// verdict unless a later suspect is confirmed.
     private mutating func dismiss(as reason: Verdict) {
         results = []
         guard suspects.removeFirst() == action else { return }
@@ -152,7 +224,9 @@ struct CauseCheck: Sendable {
             } ?? l10n.say("why.check.stillStalls")
         switch verdict {
         case .confirmed:
-            let (action, replays) = (history.quote(suspects[0], l10n), plan.count { $0.isRemoved })
+            let (action, replays) = (
+                history.quote(suspects[0], l10n), plan.count { $0.removesSuspect }
+            )
             // An action only exposes a bug.
             return (effect.isViolation ? l10n.say("why.check.exposed") : author) + " "
                 + l10n.say(
