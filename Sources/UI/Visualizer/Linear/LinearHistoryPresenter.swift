@@ -21,10 +21,9 @@ struct LinearHistoryPresenter: ModelLocalizing {
 
     /// Explains the selected event: its cause, its decisions with both operands, their rules, and
     /// its effects.
-    /// - Parameter isBrief: whether to give only the event, its cause and its rule.
-    func why(isBrief: Bool = false) -> [String] {
+    func why() -> [String] {
         var lines: [String] = []
-        if case .violated(let violation) = model.world.verdict, !isBrief {
+        if case .violated(let violation) = model.world.verdict {
             let summary = ViolationNarrator(l10n, violation: violation).summary()
             lines = [format.line(.why, summary), format.rule(violation.rule)]
         }
@@ -36,13 +35,12 @@ struct LinearHistoryPresenter: ModelLocalizing {
         if let viewModel = ObservedRowViewModel(index, in: model) {
             return ["\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)"]
                 + (viewModel.rule.map { [format.rule($0)] } ?? [])
-                + viewModel.explanations.prefix(isBrief ? 1 : .max).map { format.line(.why, $0) }
+                + viewModel.explanations.map { format.line(.why, $0) }
         }
         let viewModel = WhyViewModel(index, in: model)
         lines.append("\(time) \(format.punctuated(viewModel.sentence).capitalizedFirst)")
         lines += viewModel.bugs.map { format.line(.why, RuleFormatter(l10n).injectedBug($0)) }
         lines.append(format.line(.why, viewModel.causeSentence))
-        if isBrief { return lines + viewModel.rules.prefix(1).map(format.rule) }
         lines += viewModel.steps.map { format.line(.why, $0.text) }
         if !viewModel.holders.isEmpty {
             let holders = viewModel.holders.joined(separator: "; ")

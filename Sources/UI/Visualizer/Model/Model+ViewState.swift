@@ -131,7 +131,7 @@ extension Model {
     /// The number of the row that the Why pane explains.
     var explainedRowNumber: Int? {
         if let selectedRow, story.rows.indices.contains(selectedRow) { return selectedRow }
-        return story.lastRow(at: playback.detail) ?? story.rows.indices.last
+        return player.newestRow
     }
 
     var explainedRow: EventRow? { explainedRowNumber.map { story.rows[$0] } }

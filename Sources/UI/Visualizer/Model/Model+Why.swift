@@ -51,8 +51,7 @@ extension Model {
         if found.moves != history.moves { jump(toMove: found.moves) }
         pause()
         player.updateRows(l10n)
-        let index = history.lastMove.last { history.events[$0] == found.event }
-        if let row = index.flatMap({ player.row(ofEvent: $0) }) { select(row: row) }
+        if let row = player.row(ofLatest: found.event) { select(row: row) }
         focusWhy()
         showPosition(subject, at: found.event)
         if let step = stepBeforeAnswer, let notice = input.notice {
@@ -61,25 +60,6 @@ extension Model {
                     world.source.phrases.answerElsewhere,
                     ["place": notice.text, "key": l10n.key(.back), "step": step]))
         }
-    }
-
-    /// Explains an event, and follows its causes to the end of the chain.
-    mutating func explanation(of found: History.FoundEvent, _ commands: CommandRunner) -> [String] {
-        show(found, "")
-        var lines = LinearHistoryPresenter(self).why(isBrief: true)
-        for link in 0..<12 {
-            let (row, place) = (explainedRowNumber, history.place)
-            followCause()
-            while isCheckingCause, commands.proceeds { advanceCauseCheck(with: commands) }
-            guard commands.proceeds else { break }
-            let next = LinearHistoryPresenter(self).why(isBrief: true)
-            guard row != explainedRowNumber || place != history.place else {
-                return lines + (link == 0 || chainStep?.check != nil ? [] : next.dropFirst())
-            }
-            // An action comes with the result of its check.
-            lines += chainStep?.check == nil ? next.prefix(1) : next[...]
-        }
-        return lines
     }
 
     /// The step that esc returns to; nil if the user is not at an answer.
@@ -116,34 +96,16 @@ extension Model {
                 let found = reason.event.flatMap({ history.event(numbered: $0.number) })
             else { return whyNot() }
             let effect = WhyEffect(uncommitted: index, on: node, in: history)
-            return go(to: found, of: effect, after: nil, jumping: reason.sentence)
+            return take(CauseStep(cause: found, effect: effect), jumping: reason.sentence)
         }
         guard selection.focus == .why else { return focusWhy() }
-        guard let explained = explainedRowNumber else {
+        guard let row = explainedRowNumber else {
             return showNotice(WhyExplainer(l10n).noCause)
         }
         pause()
-        let link = WhyLink(explained, in: self)
-        var effect =
-            chainStep?.effect
-            ?? WhyEffect(
-                link.subject, moves: moves(ofRow: explained).upperBound,
-                in: player.world(ofRow: explained))
-        effect.narrow(to: link.subject, in: player.world(ofRow: explained))
-        if story.events[story.rows[explained].events.lowerBound].kind.isElectionTimeout {
-            effect.followsTimeout = true
-        }
-        if var check = chainStep?.check, case .otherFault(let fault)? = check.verdict {
-            go(to: fault, of: effect, after: nil)
-            check.verdict = .confirmed
-            why.path.updateLast { $0.check = check }
-        } else if let found = link.cause.event.flatMap({ history.event(numbered: $0.number) }) {
-            go(to: found, of: effect, after: link.subject)
-        } else if chainStep == nil, link.needsFault(in: world) {
-            go(
-                to: History.FoundEvent(event: link.subject, moves: effect.moves), of: effect,
-                after: nil)
-        } else if link.action != nil, Action.remove.disabledReason(in: self) == nil {
+        if let step = explain(row: row).nextStep() { return take(step) }
+        let endsAtAction = WhyLink(explain(row: row)).action != nil
+        if endsAtAction, Action.remove.disabledReason(in: self) == nil {
             showNotice(l10n.say("whatIf.chainEnds", ["key": l10n.key(.remove)]))
         } else {
             showNotice(WhyExplainer(l10n).noCause)
@@ -152,57 +114,64 @@ extension Model {
 
     /// Selects the next row of a chain, and starts the check if the chain ends there.
     /// - Parameter subject: if given, the cursor jumps to the cause with this notice.
-    private mutating func go(
-        to cause: History.FoundEvent, of effect: WhyEffect, after previous: Event?,
-        jumping subject: String? = nil
-    ) {
+    private mutating func take(_ step: CauseStep, jumping subject: String? = nil) {
         let (from, detail, filter) = (selectedRow, playback.detail, filter)
         var picture: Player?
-        if subject == nil, let row = player.row(ofEventNumbered: cause.event.number),
-            row != explainedRowNumber || previous == nil
-        {
+        if subject == nil, let row = step.row(in: player, comingFrom: explainedRowNumber) {
             select(row: row)
             picture = player
             picture?.goBack(toMove: moves(ofRow: row).upperBound, l10n)
             picture?.updateRows(l10n)
         } else {
-            // The story may no longer have a row for the cause.
-            show(cause, subject ?? l10n.say("why.itsCause"))
+            show(step.cause, subject ?? l10n.say("why.itsCause"))
         }
         followSelectedRow()
         guard let row = selectedRow else { return }
         why.path.add(
             WhyPath.Step(
-                from: from, detail: detail, filter: filter, to: row, causeEvent: cause.event.number,
-                previous: previous, effect: effect, place: history.place, picture: picture))
-        let link = WhyLink(row, in: self)
-        let isEnd = link.action != nil || link.needsFault(in: world)
-        let check = isEnd ? CauseCheck(of: effect, endingAt: link, in: history) : nil
-        why.path.updateLast { ($0.reason, $0.check) = (link.reason, check) }
+                from: from, detail: detail, filter: filter, to: row, arrival: step,
+                place: history.place, picture: picture))
+        guard let examined = explain(row: row).examinedStep() else { return }
+        why.path.updateLast { $0.arrival = examined }
+    }
+
+    /// A row as the user sees it, which depends on the chain that has led there.
+    func explain(row: Int) -> ExplainedRow {
+        let step: WhyPath.Step? = row == selectedRow ? pathStep : nil
+        // A row stays about the cause that it was reached for, even after the user has moved on.
+        let lastArrival: CauseStep? = why.path.last?.to == row ? why.path.last?.arrival : nil
+        return ExplainedRow(
+            number: row, player: player,
+            around: player.context(ofRow: row, cached: why.replayedEvents), l10n: l10n,
+            step: step?.arrival, focusedEvent: lastArrival?.cause.event.number,
+            knownWorld: step?.picture?.world, script: lessonState.scriptExtent,
+            findsReason: !playback.isPlaying || selectedRow != nil)
     }
 
     /// The step of a chain that led to the selected row; nil once the user has moved on.
-    var chainStep: WhyPath.Step? {
+    var chainStep: CauseStep? { pathStep?.arrival }
+
+    private var pathStep: WhyPath.Step? {
         why.path.last.flatMap { $0.to == selectedRow && $0.place == history.place ? $0 : nil }
     }
 
     /// The model that the cluster is drawn from. Along a chain, it shows the moment of the cause.
     var pictured: Model {
-        guard selection.focus == .why, let picture = chainStep?.picture else { return self }
+        guard selection.focus == .why, let picture = pathStep?.picture else { return self }
         var model = self
         model.player = picture
         return model
     }
 
-    var isCheckingCause: Bool { chainStep?.check.map { $0.verdict == nil } == true }
+    var isCheckingCause: Bool { chainStep?.isChecking == true }
 
     package var hasConfirmedCause: Bool {
         if case .confirmed? = chainStep?.check?.verdict { true } else { false }
     }
 
-    mutating func advanceCauseCheck(with runner: CommandRunner? = nil) {
-        let (history, commands) = (history, runner ?? commands)
-        why.path.updateLast { $0.check?.advance(in: history, commands) }
+    mutating func advanceCauseCheck() {
+        let (history, commands) = (history, commands)
+        why.path.updateLast { $0.arrival.check?.advance(in: history, commands) }
     }
 
     /// Goes to a node's answer or, without one, to the last thing that happened to the request.

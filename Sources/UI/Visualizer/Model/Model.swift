@@ -158,7 +158,9 @@ package struct Model: Sendable {
         {
             (selectedRow, selection.entry) = (player.row(selectedKey), selection.entry)
         }
-        let recollection = explainedRowNumber.flatMap { why.replayedEvents(ofRow: $0, in: player) }
+        let recollection = explainedRowNumber.flatMap {
+            player.replayedEvents(ofRow: $0, cached: why.replayedEvents)
+        }
         if recollection?.key != why.replayedEvents?.key
             || recollection?.branch != why.replayedEvents?.branch
         {

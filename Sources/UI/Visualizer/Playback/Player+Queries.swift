@@ -60,6 +60,31 @@ extension Player {
             .flatMap { latest.rows[$0].events.contains(event) ? $0 : nil }
     }
 
+    /// The row of an event of the last move.
+    func row(ofLatest event: Event) -> Int? {
+        history.lastMove.last { history.events[$0] == event }.flatMap(row(ofEvent:))
+    }
+
+    /// The last row that the level of detail shows, or else the last of all.
+    var newestRow: Int? { story.lastRow(at: playback.detail) ?? story.rows.indices.last }
+
+    /// A row together with the rows and events around it.
+    func context(ofRow number: Int, cached: ReplayedEvents? = nil) -> EventRowContext {
+        guard number < story.rows.firstLatest else {
+            return EventRowContext(
+                events: history.events, rows: latest.rows, place: number, reachNow: true)
+        }
+        return replayedEvents(ofRow: number, cached: cached)?.context
+            ?? EventRowContext(alone: story.rows[number], of: story.events)
+    }
+
+    /// The surroundings of an earlier row: the cached ones, or else rebuilt by replaying the moves.
+    func replayedEvents(ofRow number: Int, cached: ReplayedEvents?) -> ReplayedEvents? {
+        guard number < story.rows.firstLatest, let key = key(ofRow: number) else { return nil }
+        if let cached, cached.key == key, cached.branch == history.current { return cached }
+        return ReplayedEvents(of: key, in: history)
+    }
+
     /// The row that contains the event with this serial number.
     func row(ofEventNumbered event: Int) -> Int? {
         let (rows, events) = (story.rows, story.events)

@@ -5,6 +5,9 @@ import RaftSim
 package struct ComparisonFormatter: Localizing {
     package let l10n: Localizer
 
+    /// How many causes of each run are followed. Two longer chains would be too much for one page.
+    private static let maxCauses = 12
+
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
     /// Each difference with both values.
@@ -46,13 +49,13 @@ package struct ComparisonFormatter: Localizing {
             let (run, claims) = (sides.runs[side], sides.claims)
             let made = claims.votes.dropFirst(side).first ?? claims.departures[side]
             let isAsked = [sides.span.upperBound, made?.found.event.time].contains(sides.time)
-            guard let found = (isAsked ? made?.found : nil) ?? run.latest else {
+            guard let found = (isAsked ? made?.found : nil) ?? run.latest,
+                var chain = CauseChain(from: found, in: run.history, run.commands, l10n)
+            else {
                 return ["\(run.name): \(say("comparison.nothingYet"))."]
             }
-            var model = Model(
-                runner: SessionRunner(history: run.history), otherwise: ClusterSetup())
-            model.l10n = l10n
-            return ["\(run.name):"] + model.explanation(of: found, run.commands)
+            while chain.links.count <= Self.maxCauses, chain.extend() {}
+            return ["\(run.name):"] + CauseChainFormatter(l10n: l10n).lines(of: chain)
         }
     }
 

@@ -14,14 +14,21 @@ struct ObservedRowViewModel: Sendable {
     /// - Returns: nil for a simulated cluster, whose rows have a `WhyViewModel`.
     init?(_ index: Int, in model: Model) {
         guard model.world.isObserved else { return nil }
-        let around = model.why.context(ofRow: index, in: model.player)
-        let link = model.world.source.isAttached ? WhyLink(index, in: model) : nil
-        let viewModel = EventRowViewModel(link?.row ?? around.row, of: around.events, model.l10n)
+        self.init(model.explain(row: index))
+    }
+
+    init?(_ explained: ExplainedRow) {
+        let present = explained.player.world
+        guard present.isObserved else { return nil }
+        let around = explained.around
+        let link = present.source.isAttached ? WhyLink(explained) : nil
+        let viewModel = EventRowViewModel(
+            link?.row ?? around.row, of: around.events, explained.l10n)
         (sentence, rule) = (viewModel.sentence, viewModel.rule)
         if let link {
-            explain(link, around.events, model.player.world(ofRow: index), model.l10n)
+            explain(link, around.events, explained.world, explained.l10n)
         } else {
-            quoteLog(around, in: model)
+            quoteLog(around, in: present, explained.l10n)
         }
     }
 
@@ -79,8 +86,10 @@ struct ObservedRowViewModel: Sendable {
     }
 
     /// For a log: the message that the node received just before, and the row's line.
-    private mutating func quoteLog(_ around: EventRowContext, in model: Model) {
-        let (row, events, world, l10n) = (around.row, around.events, model.world, model.l10n)
+    private mutating func quoteLog(
+        _ around: EventRowContext, in world: Simulation, _ l10n: Localizer
+    ) {
+        let (row, events) = (around.row, around.events)
         let headline = events[row.headline]
         let finding = headline.kind.finding
         let line: (number: Int, text: String)? =

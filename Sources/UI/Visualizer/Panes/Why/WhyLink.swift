@@ -16,14 +16,15 @@ struct WhyLink {
     /// Says who did it, in case no other event did.
     let author: String
 
-    init(_ index: Int, in model: Model) {
-        let (history, l10n) = (model.history, model.l10n)
-        let around = model.why.context(ofRow: index, in: model.player)
-        let step = index == model.selectedRow ? model.chainStep : nil
+    init(_ explained: ExplainedRow) {
+        let history = explained.player.history
+        let l10n = explained.l10n
+        let around = explained.around
+        let step = explained.step
         // A step of attached code is explained as a whole, whichever event led to it.
         var row = around.row
-        if !model.world.source.isAttached {
-            row = model.why.explainedRow(index, in: around)
+        if !history.world.source.isAttached {
+            row = row.focused(onEventNumbered: explained.focusedEvent, in: around.events)
         } else if let previous = step?.previous,
             around.events[row.headline].isIncidental(to: previous)
         {
@@ -42,16 +43,15 @@ struct WhyLink {
         }
         subject = around.events[row.headline]
         cause = finder.cause(of: row, in: around.events)
-        // Finding a reason replays the past, and while playing there is no time for that.
-        if !model.playback.isPlaying || model.selectedRow != nil {
+        if explained.findsReason {
             reason =
                 step?.reason
                 ?? ReasonExplainer(history, l10n).reason(for: subject, leadingTo: step?.previous)
         }
         if let reason { cause.event = reason.event }
         if step?.check != nil { cause.event = nil }
-        if cause.event == nil { action = Self.action(in: model.moves(ofRow: index), history) }
-        let script = model.lessonState.scriptExtent
+        if cause.event == nil { action = Self.action(in: explained.moves, history) }
+        let script = explained.script
         author =
             switch (around.events[row.events.lowerBound].kind, action?.lowerBound) {
             case (.termLost, _): l10n.say("why.theVotesWereSplit")

@@ -25,36 +25,6 @@ struct WhyState: Sendable {
     }
 
     mutating func forgetPath() { (path, origin) = (WhyPath(), nil) }
-
-    /// An event row together with the rows and events around it.
-    func context(ofRow number: Int, in player: Player) -> EventRowContext {
-        guard number < player.story.rows.firstLatest else {
-            return EventRowContext(
-                events: player.history.events, rows: player.latest.rows, place: number,
-                reachNow: true)
-        }
-        return replayedEvents(ofRow: number, in: player)?.context
-            ?? EventRowContext(alone: player.story.rows[number], of: player.story.events)
-    }
-
-    /// The row to explain. If the user followed a cause to it, it is about that cause.
-    func explainedRow(_ number: Int, in around: EventRowContext) -> EventRow {
-        let cause = path.last?.to == number ? path.last?.causeEvent : nil
-        return around.row.focused(onEventNumbered: cause, in: around.events)
-    }
-
-    /// The surroundings of an earlier row: cached, or else rebuilt by replaying the moves.
-    func replayedEvents(ofRow number: Int, in player: Player) -> ReplayedEvents? {
-        guard number < player.story.rows.firstLatest, let key = player.key(ofRow: number) else {
-            return nil
-        }
-        if let replayedEvents, replayedEvents.key == key,
-            replayedEvents.branch == player.history.current
-        {
-            return replayedEvents
-        }
-        return ReplayedEvents(of: key, in: player.history)
-    }
 }
 
 /// Where the user was before jumping to the answer to a question. Esc returns there.
@@ -94,19 +64,12 @@ struct WhyPath: Sendable {
         let detail: Detail
         let filter: HistoryFilter
         let to: Int
-        /// The number of the event in row `to` that is the cause.
-        let causeEvent: Int
-        /// The event that it has caused, and the one at the start of the chain.
-        let previous: Event?
-        let effect: WhyEffect
+        /// How the chain arrives at row `to`.
+        var arrival: CauseStep
         /// Where the cursor is.
         let place: Place
         /// The session at row `to`; nil if the cursor has jumped there.
         let picture: Player?
-        /// The reason for row `to`, which may have taken a replay to find.
-        var reason: ReasonExplainer.Reason?
-        /// Nil unless the chain ends here.
-        var check: CauseCheck?
     }
 
     var last: Step? { steps.last }

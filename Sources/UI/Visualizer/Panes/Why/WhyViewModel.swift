@@ -28,20 +28,21 @@ struct WhyViewModel: Sendable {
     let message: Int?
 
     /// - Parameter index: the row's index in the model's event list.
-    init(_ index: Int, in model: Model) {
-        let around = model.why.context(ofRow: index, in: model.player)
+    init(_ index: Int, in model: Model) { self.init(model.explain(row: index)) }
+
+    init(_ explained: ExplainedRow) {
+        let player = explained.player
+        let around = explained.around
         let events = around.events
-        let link = WhyLink(index, in: model)
+        let link = WhyLink(explained)
         let row = link.row.narrowedToLoss(in: events)
-        let l10n = model.l10n
+        let l10n = explained.l10n
         let viewModel = EventRowViewModel(row.withoutViolation(in: events), of: events, l10n)
-        let world =
-            (index == model.selectedRow ? model.chainStep?.picture?.world : nil)
-            ?? model.player.world(ofRow: index)
+        let world = explained.world
         let race = ElectionRace(row, of: events, in: world)
         subject = events[row.withoutViolation(in: events).headline]
         if subject.kind.changesSettings, let moves = link.action {
-            sentence = "\(viewModel.sentence): \(model.history.quote(Array(moves), l10n))"
+            sentence = "\(viewModel.sentence): \(player.history.quote(Array(moves), l10n))"
         } else if row.headline != around.row.headline {
             sentence = WhyViewModel.sentence(ofCause: subject, l10n)
         } else {
@@ -79,12 +80,12 @@ struct WhyViewModel: Sendable {
         ]
         let others = decided.filter { $0 != .campaignAfterSilence && !retry.contains($0) }
         rules = race?.lostTerm == nil ? decided : retry + others
-        effects = Self.effects(of: row, around, in: model).map(WhyExplainer(l10n).effect)
+        effects = Self.effects(of: row, in: explained).map(WhyExplainer(l10n).effect)
         bugs = WhyViewModel.bugs(behind: row, events, world)
         let sent = events[row.events].compactMap { event -> Int? in
             if case .network(.sent(let number, _, _)) = event.kind { number } else { nil }
         }
-        message = sent.first { model.world.network.flight($0) != nil }
+        message = sent.first { player.world.network.flight($0) != nil }
     }
 
     /// Describes an event inside a row. It names no local message: a no-op is not proposed.
@@ -193,18 +194,20 @@ extension WhyViewModel {
     private static let limit = 120
 
     /// A row's first consequence, and its first at the story level, in the past or the forecast.
-    private static func effects(of row: EventRow, _ around: EventRowContext, in model: Model)
+    private static func effects(of row: EventRow, in explained: ExplainedRow)
         -> [String]
     {
+        let around = explained.around
+        let playback = explained.player.playback
         let (index, rows, events) = (around.rowIndex, around.rows, around.events)
         var all = Window<Event>()
         all.restart(at: rows[index].events.lowerBound)
         var later = Array(rows[(index + 1)...].prefix(limit))
         let end = later.last?.events.upperBound ?? events.endIndex
         for event in events[rows[index].events.lowerBound..<end] { all.append(event) }
-        if end == events.endIndex, around.reachesPresent, !model.playback.isPlaying,
-            model.playback.isForecastShown,
-            let forecast = model.playback.forecast
+        if end == events.endIndex, around.reachesPresent, !playback.isPlaying,
+            playback.isForecastShown,
+            let forecast = playback.forecast
         {
             for event in forecast.events { all.append(event) }
             // Rows that the current level of detail hides can be links in the chain too.
@@ -215,7 +218,7 @@ extension WhyViewModel {
                 return row
             }
         }
-        return sentences(of: row, among: later, all, model.l10n)
+        return sentences(of: row, among: later, all, explained.l10n)
     }
 
     private static func sentences(
