@@ -12,6 +12,10 @@ package struct ComparedRun: Sendable {
     let tip: VirtualTime
     let commands: CommandRunner
 
+    /// Nodes that agree are checked again at least this often in an election timeout, but at most
+    /// once a tick. A lesson's timeout may have a thousand ticks.
+    private static let rechecksPerTimeout = 25
+
     package var name: String { history.branch.name }
     package var world: Simulation { history.world }
     /// The latest story-level event between the fork and the cursor.
@@ -37,27 +41,50 @@ package struct ComparedRun: Sendable {
     /// Runs on until the nodes agree and that lasts longer than any election timer.
     /// - Returns: when they began to agree, or else when `patience` ran out.
     mutating func settle() -> VirtualTime {
-        var (time, since, agreement) = (tip, tip, world.agreement)
-        while canGoOn, commands.proceeds,
-            agreement == nil ? time < tip + patience : time <= since + timeout * 2
-        {
-            guard !world.verdict.isStopped else { return world.now }
-            time = time + end.options.tick
-            extend(until: time)
-            if world.agreement != agreement { (since, agreement) = (time, world.agreement) }
-            if since > tip + patience { break }
+        guard canGoOn else { return tip }
+        let tick: Duration = end.options.tick
+        let deadline: VirtualTime = tip + patience
+        let longestTimer: Duration = timeout * 2
+        let recheckInterval: Duration =
+            tick * max(1, timeout.microseconds / tick.microseconds / Self.rechecksPerTimeout)
+        var time = tip
+        var since = tip
+        var agreement: Position? = world.agreement
+        // One session for the whole wait: each new one would copy the recent events.
+        var session = sessionAtTip()
+        defer { history = session.history ?? history }
+        while canGoOn, commands.proceeds, since <= deadline {
+            let isOver = agreement == nil ? time >= deadline : time > since + longestTimer
+            if isOver { break }
+            if let world = session.history?.world, world.verdict.isStopped { return world.now }
+            time = time + (agreement == nil ? tick : recheckInterval)
+            extend(&session, until: time)
+            let current: Position? = session.history?.world.agreement
+            if current != agreement {
+                agreement = current
+                since = time
+            }
         }
         return agreement == nil ? time : since
     }
 
     /// Makes the branch reach a time, and leaves the cursor at its tip.
     mutating func extend(until time: VirtualTime) {
-        history.go(toMove: history.tipMoves)
+        var session = sessionAtTip()
         guard canGoOn, time >= world.now else { return }
-        var session = SessionRunner(history: history)
-        while commands.proceeds, commands.extend(&session, until: time) {}
+        extend(&session, until: time)
         history = session.history ?? history
-        if canGoOn, commands.proceeds, !world.verdict.isStopped { history.moveClock(to: time) }
+    }
+
+    private mutating func sessionAtTip() -> SessionRunner {
+        history.go(toMove: history.tipMoves)
+        return SessionRunner(history: history)
+    }
+
+    private func extend(_ session: inout SessionRunner, until time: VirtualTime) {
+        while commands.proceeds, commands.extend(&session, until: time) {}
+        let isStopped = session.history?.world.verdict.isStopped == true
+        if canGoOn, commands.proceeds, !isStopped { session.history?.moveClock(to: time) }
     }
 
     /// Takes the state at a time as the outcome. A run that is far behind that time ends earlier.
