@@ -227,6 +227,16 @@ struct LinearModeTests {
         #expect(!said.unicodeScalars.contains("\u{1B}") && !said.contains("\u{202E}"))
     }
 
+    @Test(
+        "an answer that moves both the selection and the focus is read out once",
+        arguments: [":why vote n2", ":why commit 1", ":why m1"])
+    func answeredOnce(question: String) {
+        var app = LinearApp(model: ActionFixture.model("campaign n1\nrun 100ms", nodes: 3))
+        let said = app.answer(question)
+        #expect(said.contains { $0.hasPrefix("Why:") })
+        #expect(said == said.uniqued())
+    }
+
     // MARK: Every action
 
     /// The response to a line, and to the follow-up input if the line opens a prompt.

@@ -70,47 +70,49 @@ extension LinearApp {
     /// Reports changes to the selection, the panes and their scroll positions.
     private func selectionChanges(since before: LinearViewSnapshot) -> [String] {
         let (new, old) = (model.selection, before.selection)
-        var lines: [String] = []
         if let campaign = model.selectedCampaign, new != old {
             return [
                 format.line(
                     .selected, LinearNodePresenter(model).ballots(of: [model.target], in: campaign))
             ]
         }
+        var passages: [[String]] = []
         if model.selectedNode != before.selectedNode {
-            lines.append(LinearNodePresenter(model).selection(of: model.selectedNode))
+            passages.append([LinearNodePresenter(model).selection(of: model.selectedNode)])
         }
         if new.message != old.message, let flight = new.message.flatMap(model.world.network.flight)
         {
-            lines.append(format.line(.selected, LinearNetworkPresenter(model).summary(flight)))
+            passages.append([format.line(.selected, LinearNetworkPresenter(model).summary(flight))])
         } else if new.message == nil, old.message != nil {
-            lines.append(format.line(.selected, l10n.say("linear.noMessage")))
+            passages.append([format.line(.selected, l10n.say("linear.noMessage"))])
         }
         if let entry = new.entry, entry != old.entry {
-            lines.append(format.line(.selected, model.label(of: entry)))
+            passages.append([format.line(.selected, model.label(of: entry))])
         } else if new.row != old.row {
-            lines += new.row == nil ? [format.newestRow] : LinearHistoryPresenter(model).why()
+            passages.append(
+                new.row == nil ? [format.newestRow] : LinearHistoryPresenter(model).why())
         }
-        if new.request != old.request { lines += LinearNetworkPresenter(model).request() }
+        if new.request != old.request { passages.append(LinearNetworkPresenter(model).request()) }
         let presenter = LinearPresenter(model)
         if new.side != old.side || new.sideOffset != old.sideOffset {
-            lines += presenter.sideView(new.side)
+            passages.append(presenter.sideView(new.side))
         } else if new.focus != old.focus || new.isZoomed != old.isZoomed {
             let showsContents = new.isZoomed || new.focus == .why
-            lines += showsContents ? presenter.focusedPane() : [presenter.paneTitle()]
+            passages.append(showsContents ? presenter.focusedPane() : [presenter.paneTitle()])
         } else if new.logCursor != old.logCursor, let index = new.logCursor {
-            lines += LinearNodePresenter(model).lifecycle(index)
+            passages.append(LinearNodePresenter(model).lifecycle(index))
         } else if new.logOffset != old.logOffset {
-            lines += LinearNodePresenter(model).logs()
+            passages.append(LinearNodePresenter(model).logs())
         }
-        if new.filter != old.filter { lines.append(presenter.filter()) }
+        if new.filter != old.filter { passages.append([presenter.filter()]) }
         if model.preferences.layout != before.pinned {
-            lines.append(format.layoutChange(model.preferences.layout))
+            passages.append([format.layoutChange(model.preferences.layout)])
         }
         if model.isPresenting != before.isPresenting, model.input.notice == nil {
-            lines.append(presenter.presentation())
+            passages.append([presenter.presentation()])
         }
-        return lines
+        // Two changes can call for the same passage, as a new row and the focus on Why do.
+        return passages.uniqued().flatMap(\.self)
     }
 
     /// Prints the open overlay as lines, and closes it.
