@@ -34,7 +34,6 @@ extension Model {
             perform(.partition([NodeSetReference(side), NodeSetReference(rest)]))
         }
         synchronize()
-        updateForecast()
     }
 
     /// Reads `d` as the node `(d)` where that turns an invalid line into a command.
@@ -393,6 +392,7 @@ extension Model {
                 l10n.say("explore.onBranch", ["answer": answer, "branch": branch, "key": key]))
         case nil: break
         }
+        updateForecast()
     }
 
     private mutating func open(story text: String) {

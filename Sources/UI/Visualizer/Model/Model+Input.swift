@@ -7,19 +7,17 @@ extension Model {
     /// Handles a key, a paste, a mouse event or a change of the terminal.
     package mutating func handle(_ key: Key) {
         switch key {
-        case .resize(let new):
-            size = new
-            updateForecast()
+        case .resize(let new): size = new
         case .background(let kind): apply(ThemePicker.follow(background: kind, in: self))
         case .endOfInput: hasQuit = true
         case .burst(let text): for key in keys(inBurst: text) { handle(key) }
         default:
             let onlyDismissesNotice = isOnNotice(key)
-            let hadOverlay = input.overlay != nil
             input.noteKey()
             if !onlyDismissesNotice { route(key) }
-            if hadOverlay { updateForecast() }
         }
+        // Any input may have moved the cursor or paused playback.
+        updateForecast()
     }
 
     /// The modes that get input, from the top to the bottom. Besides those that the user has
