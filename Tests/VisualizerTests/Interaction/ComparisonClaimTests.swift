@@ -14,6 +14,10 @@ struct ComparisonClaimTests {
         var grants: Set<RunSummary.Decision> = []
         var holders: [String: Set<NodeID>] = [:]
         var committed: Set<String> = []
+        /// How many snapshots each node has installed.
+        var installs: [NodeID: Int] = [:]
+        /// The commitIndex of each running node after the previous move.
+        private var commits: [NodeID: LogIndex] = [:]
 
         init(_ setup: ClusterSetup, _ lines: [String], until end: VirtualTime) throws {
             var runner = SessionRunner(history: History(setup: setup))
@@ -26,6 +30,11 @@ struct ComparisonClaimTests {
 
         mutating func look() {
             for node in history.world.nodes.map(NodeStatus.init) {
+                // A node compacts only what it has committed, so only a snapshot gets it further.
+                if let commit = commits[node.id], node.log.base.index > commit {
+                    installs[node.id, default: 0] += 1
+                }
+                commits[node.id] = history.world.node(node.id)?.isUp == true ? node.commit : nil
                 if node.role == .leader { wins.insert(.wins(node.id, node.term)) }
                 grants.insert(.votes(node.id, for: node.vote, node.term, isGranted: true))
                 for entry in node.log.entries(from: node.log.firstIndex) {
@@ -71,23 +80,61 @@ struct ComparisonClaimTests {
         var random = Random(seed: UInt64(seed))
         let setup = ClusterSetup(
             nodeCount: 3 + seed % 3, seed: UInt64(seed), options: Options(rules: rules))
+        let script = script(nodes: setup.nodeCount, &random)
+        try compare(script, setup) { actions in random.next(below: actions.count) }
+    }
+
+    @Test(
+        "the claims also hold after a node has fallen behind a compaction",
+        arguments: RuleSet.allCases,
+        requestedSeeds("COMPARISON_SEEDS") ?? Array(1...tiered(fast: 2, extended: 200)))
+    func claimsWithSnapshots(rules: RuleSet, seed: Int) throws {
+        var random = Random(seed: UInt64(seed))
+        let setup = ClusterSetup(nodeCount: 3, seed: UInt64(seed), options: Options(rules: rules))
+        // What-if repeats actions at their times, so the script must not wait for a condition.
+        let script = Self.fallingBehind + script(nodes: 3, &random).dropFirst()
+        let sides = try compare(script, setup) { actions in random.next(below: actions.count) }
+        let firstBase = Simulation(setup).states[0].log?.base
+        #expect(sides.other.end.states.contains { $0.log?.base != firstBase })
+    }
+
+    @Test("a snapshot that both branches send is not said to be needed on only one")
+    func interruptedSnapshot() throws {
+        let setup = ClusterSetup(nodeCount: 3, seed: 1, options: Options(rules: .paper))
+        let script =
+            Self.fallingBehind
+            + ["run until transfers == 1", "cut n1 -> n3", "run 40ms", "crash n3", "run 20ms"]
+        let sides = try compare(script, setup) { $0.firstIndex(of: "cut n1 -> n3") }
+        let sentence = OutcomeFormatter(sides, sides.one.commands.l10n).sentences[1]
+        #expect(sentence == "But n3 installs a snapshot only on \(sides.one.name).")
+    }
+
+    /// n3 restarts after the others have compacted the entries that it lacks.
+    private static let fallingBehind: [String] =
+        ["set gc-limit=4 latency=5ms", "campaign n1", "run 60ms", "crash n3"]
+        + (1...6).map { "propose n1 put early\($0) 1" } + ["run 200ms", "restart n3"]
+
+    /// Removes one action from a script, and checks the comparison against independent runs.
+    /// - Parameter choose: gets the actions that ran, and returns the index of one.
+    @discardableResult
+    private func compare(
+        _ script: [String], _ setup: ClusterSetup, removing choose: ([String]) -> Int?
+    ) throws -> ComparisonViewModel {
         var model = Model(setup: setup)
         model.runner.beginRecord()
         var (lines, actions): ([String], [(line: Int, move: Int)]) = ([], [])
-        for line in script(nodes: setup.nodeCount, &random) {
+        for line in script {
             let count = model.history.journal.count
             _ = model.commands.run(line, in: &model.runner)
             let isAction = model.history.journal.count > count
             if isAction { actions.append((lines.count, model.history.moves)) }
             if isAction || line.hasPrefix("run") { lines.append(line) }
         }
-        let removed = actions[random.next(below: actions.count)]
+        let chosen: Int? = choose(actions.map { lines[$0.line] })
+        let removed = actions[try #require(chosen)]
         model.change(PastEntry(moves: removed.move...removed.move), to: nil)
         while model.isSearching { model.advanceSearch() }
-        guard let sides = (model.input.overlay as? ComparisonOverlay)?.sides else {
-            Issue.record("no comparison")
-            return
-        }
+        let sides = try #require(model.input.overlay as? ComparisonOverlay).sides
         var edited = lines
         edited.remove(at: removed.line)
         let witnesses = try [edited, lines].map { try Witness(setup, $0, until: sides.time) }
@@ -107,6 +154,7 @@ struct ComparisonClaimTests {
         model.hasQuit = true
         let recording = try Session(script: model.takeRecord().joined(separator: "\n"))
         #expect(try Walkthrough(recording).tidied() != nil)
+        return sides
     }
 
     private func check(
@@ -116,6 +164,8 @@ struct ComparisonClaimTests {
         let world = witness.history.world
         #expect(run.end.digest == world.digest && outcome.leader == world.leader)
         #expect(Set(outcome.wins) == witness.wins.subtracting(start.wins))
+        let receivers = witness.installs.filter { $0.value > start.installs[$0.key] ?? 0 }.keys
+        #expect(Set(run.summary.snapshotReceivers) == Set(receivers))
         if let vote = sides.claims.votes.dropFirst(side).first,
             case .votes(let voter, let node, let term, let isGranted) = vote.decision
         {

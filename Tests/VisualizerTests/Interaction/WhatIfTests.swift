@@ -310,7 +310,7 @@ struct WhatIfTests {
     @Test(
         "compaction is part of the outcome",
         arguments: [
-            ("n1", "But n3 needs a snapshot only on main"),
+            ("n1", "But n3 installs a snapshot only on main"),
             ("n2", "n2's log starts at index 1 instead of 3"),
         ])
     func compaction(node: String, text: String) throws {
