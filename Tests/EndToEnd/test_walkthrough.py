@@ -1,4 +1,4 @@
-"""The first change in Contributing.md type-checks against the modules of the debug build."""
+"""The examples in Contributing.md type-check against the modules of the debug build."""
 
 import re
 import shutil
@@ -31,12 +31,20 @@ def make_the_change(folder):
     return [folder / name for name in steps]
 
 
-def test_the_first_change_compiles(folder):
+def add_the_overlay(folder):
+    """Writes the example overlay. It borrows an action, because `Action` is in another module."""
+    code = re.search(r"CrashList.swift`:\n\n```swift\n(.*?)```", GUIDE.read_text(), re.S)[1]
+    path = folder / "CrashList.swift"
+    path.write_text(code.replace("Action.crashList", "Action.help"))
+    return path
+
+
+def test_the_examples_compile(folder):
     require("swiftc")
     if not (BUILD / "Modules").exists():
         unavailable("there is no debug build: run swift build")
     module = shutil.copytree(ROOT / "Sources/UI/Visualizer", folder / "Visualizer")
-    edited = make_the_change(module / "NodeTable")
+    edited = [*make_the_change(module / "NodeTable"), add_the_overlay(module / "Overlays")]
     # SwiftPM derives the package's name from its folder.
     plan = (ROOT / ".build/debug.yaml").read_text()
     package = re.search(r'"-module-name","Visualizer".*"-package-name","(.*?)"', plan)[1]
