@@ -1,0 +1,50 @@
+"""Audits the sessions of some seeds."""
+
+import tempfile
+from collections.abc import Iterable
+from pathlib import Path
+
+from . import pictures
+from .catalog import Catalog
+from .episodes import play
+from .history import History
+from .predicates import judge
+from .program import Program
+from .report import Report, Statement
+from .session import Session
+from .situations import SITUATIONS
+from .transcript import ask
+from .truth import Truth
+
+
+def audit(executable: Path, seeds: Iterable[int]) -> Report:
+    report = Report()
+    with tempfile.TemporaryDirectory() as folder:
+        program = Program(executable, Path(folder))
+        catalog = Catalog(program.output("--print-language"))
+        for seed in seeds:
+            try:
+                audit_session(program, catalog, play(program, seed), report)
+            except Exception as error:
+                error.add_note(f"in the session of seed {seed}")
+                raise
+    return report
+
+
+def audit_session(program: Program, catalog: Catalog, session: Session, report: Report) -> None:
+    history = History(program, session)
+    truths = [Truth(history, moment) for moment in session.moments]
+    answers = list(ask(program, catalog, session))
+    for answer in answers:
+        for sentence in answer.sentences:
+            text = sentence.line.text
+            statement = Statement(sentence.key, session, answer.moment, answer.question, text)
+            report.add(statement, judge(sentence, truths[answer.moment.number]))
+    for statement, verdict in pictures.judge(program, session, truths):
+        report.add(statement, verdict)
+
+    # A situation counts only if the user asked all the questions in it.
+    examined = [truths[answer.moment.number] for answer in answers if answer.question == "log"]
+    report.sessions += 1
+    for name, recognize in SITUATIONS.items():
+        report.situations[name] += any(map(recognize, examined))

@@ -1,0 +1,194 @@
+"""The state of a cluster, as `run --json --disk` reports it."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any, NamedTuple, Self
+
+# An object of a report, such as an event or a message.
+Record = dict[str, Any]
+# The sender and the receiver.
+Link = tuple[int, int]
+# How many nodes count, and how many are needed, in each half of a configuration.
+Tally = list[tuple[int, int]]
+
+
+def matching(records: Iterable[Record], **fields: object) -> list[Record]:
+    """The records with these values. Write `from_` for the field `from`."""
+    wanted = [(name.rstrip("_"), value) for name, value in fields.items()]
+    return [record for record in records if all(record.get(k) == v for k, v in wanted)]
+
+
+def majority_of(voters: frozenset[int]) -> int:
+    return len(voters) // 2 + 1
+
+
+def required_part(tally: Tally) -> Tally:
+    """A candidate with four votes may be said to have "3 of 3 required votes"."""
+    return [(min(count, needed), needed) for count, needed in tally]
+
+
+def same_tally(shown: Tally, true: Tally) -> bool:
+    return shown in (true, required_part(true))
+
+
+class Entry(NamedTuple):
+    index: int
+    term: int
+
+    def is_more_up_to_date_than(self, other: Self) -> bool:
+        """Compares two logs by their last entries (§5.4.1)."""
+        return (self.term, self.index) > (other.term, other.index)
+
+
+@dataclass(frozen=True)
+class Configuration:
+    """`old` is empty outside joint consensus."""
+
+    new: frozenset[int]
+    old: frozenset[int]
+    learners: frozenset[int]
+
+    @classmethod
+    def from_report(cls, report: Record) -> Self:
+        return cls(*(frozenset(report[name]) for name in ("voters", "outgoing", "learners")))
+
+    @property
+    def is_joint(self) -> bool:
+        return bool(self.old)
+
+    @property
+    def halves(self) -> list[frozenset[int]]:
+        return [self.new, self.old] if self.is_joint else [self.new]
+
+    @property
+    def voters(self) -> frozenset[int]:
+        return self.new | self.old
+
+    @property
+    def members(self) -> frozenset[int]:
+        return self.voters | self.learners
+
+    @property
+    def majorities(self) -> list[int]:
+        return [majority_of(half) for half in self.halves]
+
+    def tally(self, nodes: set[int]) -> Tally:
+        return [(len(half & nodes), majority_of(half)) for half in self.halves]
+
+    def is_quorum(self, nodes: set[int]) -> bool:
+        return all(count >= needed for count, needed in self.tally(nodes))
+
+
+@dataclass(frozen=True)
+class Node:
+    """A crashed node has the role "down", and the state that is on its disk."""
+
+    id: int
+    role: str
+    term: int
+    vote: int
+    leader: int
+    commit: int
+    applied: int
+    compacted: int
+    log: dict[Entry, str]
+    last: Entry
+    last_on_disk: Entry
+    configuration: Configuration
+    progress: dict[int, Record]
+
+    @classmethod
+    def from_report(cls, report: Record) -> Self:
+        memory = report["memory"]
+        log = {
+            Entry(index, term): f"change {change[0]}" if change else command or "no-op"
+            for index, term, command, *change in report["log"]
+        }
+        last_on_disk = Entry(*report["disk"]["raft"]["last"])
+        return cls(
+            id=report["id"],
+            role=report["role"],
+            term=report["term"],
+            vote=report["vote"],
+            leader=report["lead"],
+            commit=report["commit"],
+            # Raft learns that an entry is applied one step after the state machine has applied it.
+            applied=max(report["applied"], memory["machine"][0] if memory else 0),
+            compacted=report["firstIndex"] - 1,
+            log=log,
+            last=Entry(*memory["last"]) if memory else last_on_disk,
+            last_on_disk=last_on_disk,
+            configuration=Configuration.from_report(report["conf"]),
+            progress={peer["id"]: peer for peer in report["progress"]},
+        )
+
+    @property
+    def is_up(self) -> bool:
+        return self.role != "down"
+
+    @property
+    def is_leader(self) -> bool:
+        return self.role == "leader"
+
+    @property
+    def is_campaigning(self) -> bool:
+        return self.role in ("candidate", "precandidate")
+
+    @property
+    def is_voter(self) -> bool:
+        """Whether it is a voter in its own configuration."""
+        return self.id in self.configuration.voters
+
+    def acknowledgments(self, index: int) -> set[int]:
+        """The voters whose matchIndex at this leader has reached an index."""
+        peers = {id for id, peer in self.progress.items() if peer["match"] >= index}
+        # Under TinyKV's rules, a leader's own matchIndex runs ahead of its disk.
+        if self.last_on_disk.index < index:
+            peers.discard(self.id)
+        return peers & self.configuration.voters
+
+
+@dataclass(frozen=True)
+class Moment:
+    """The cluster after one command, with the events that the command caused."""
+
+    number: int
+    command: str
+    step: int
+    time_ms: float
+    nodes: dict[int, Node]
+    messages: list[Record]
+    events: list[Record]
+    cuts: frozenset[Link]
+    frozen: frozenset[int]
+
+    @property
+    def leaders(self) -> list[Node]:
+        """The live nodes that act as leaders, whether or not they are deposed."""
+        return [node for node in self.nodes.values() if node.is_leader]
+
+    @property
+    def leader(self) -> Node | None:
+        """The node that a script calls `leader`."""
+        return max(self.leaders, key=lambda node: node.term, default=None)
+
+    @property
+    def running(self) -> set[int]:
+        return {id for id, node in self.nodes.items() if node.is_up} - self.frozen
+
+    def is_cut(self, sender: int, receiver: int) -> bool:
+        return (sender, receiver) in self.cuts
+
+    def is_partitioned(self, one: int, other: int) -> bool:
+        return self.is_cut(one, other) and self.is_cut(other, one)
+
+    def reachable(self, id: int) -> set[int]:
+        """The running nodes that can both hear and answer a node."""
+        return {
+            other
+            for other in self.running
+            if not self.is_cut(id, other) and not self.is_cut(other, id)
+        }
+
+    def in_flight(self, **fields: object) -> list[Record]:
+        return matching(self.messages, **fields)

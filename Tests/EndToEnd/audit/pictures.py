@@ -1,0 +1,189 @@
+"""Judges what a frame of the screen and the data of a web page show."""
+
+import json
+import random
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from .cluster import Node, Record, majority_of, matching, required_part
+from .program import Program
+from .report import Statement
+from .sentence import counts
+from .session import Session
+from .truth import Truth
+
+FRAMES_PER_SESSION = 2
+NODE_ROW = re.compile(r"^. n(\d) (.*?) +(?:term |t)(\d+) +commit +(\d+)", re.M)
+TITLE = re.compile(r"^─ term (\d+) ─.*?(?:majority|joint consensus): ([^─]*)", re.M)
+LETTERS = {"follower": "F", "candidate": "C", "precandidate": "P", "leader": "L", "down": "X"}
+
+
+class Comparison(NamedTuple):
+    name: str
+    shown: object
+    true: object
+    node: int | None = None
+
+    def __str__(self) -> str:
+        subject = f" for n{self.node}" if self.node else ""
+        return f"shows {self.shown}{subject}, and the truth is {self.true}"
+
+
+def judge(
+    program: Program, session: Session, truths: list[Truth]
+) -> Iterator[tuple[Statement, bool]]:
+    for view, compare in (("frame", _frames), ("html", _page)):
+        for truth, comparison in compare(program, session, truths):
+            key = f"{view}-{comparison.name}"
+            statement = Statement(key, session, truth.now, f"export --{view}", str(comparison))
+            yield statement, comparison.shown == comparison.true
+
+
+def _current_term(truth: Truth) -> int:
+    return truth.leader.term if truth.leader else truth.highest_term
+
+
+# The screen
+
+
+def _frames(
+    program: Program, session: Session, truths: list[Truth]
+) -> Iterator[tuple[Truth, Comparison]]:
+    highlights = [truths[number] for number in session.highlights]
+    random.Random(session.seed).shuffle(highlights)
+    for truth in highlights[:FRAMES_PER_SESSION]:
+        script = session.script(truth.now)
+        frame = program.output("export", "-", "--frame", "-", "--size", "160x60", input=script)
+        for comparison in _frame(frame, truth):
+            yield truth, comparison
+
+
+def _frame(frame: str, truth: Truth) -> Iterator[Comparison]:
+    title = TITLE.search(frame)
+    yield Comparison("term", title and int(title[1]), _current_term(truth))
+    old_then_new = reversed(truth.configuration.halves)
+    sizes = [size for half in old_then_new for size in (majority_of(half), len(half))]
+    yield Comparison("majority", title and counts(title[2]), sizes)
+    rows = NODE_ROW.findall(frame)
+    yield Comparison("nodes", {int(id) for id, *_ in rows}, set(truth.nodes))
+    for id, role, term, commit in rows:
+        node = truth.nodes[int(id)]
+        if node.id in truth.now.running:
+            yield Comparison("state", (int(term), int(commit)), (node.term, node.commit), node.id)
+            yield Comparison("stale", "stale" in role, node.id in truth.deposed, node.id)
+
+
+# The web page
+
+
+def _page(
+    program: Program, session: Session, truths: list[Truth]
+) -> Iterator[tuple[Truth, Comparison]]:
+    html = program.output("export", "-", "--html", "-", input=session.script(session.moments[-1]))
+    data = json.loads(html.partition('id="data">')[2].partition("</script>")[0])
+    # Several commands can share a step, so compare the state after the last of them.
+    states = dict(_states(data))
+    for step, truth in {truth.now.step: truth for truth in truths}.items():
+        if step not in states:
+            continue
+        rows, facts = states[step]
+        comparisons = list(_cluster_facts(facts, truth))
+        for id, node in truth.nodes.items():
+            comparisons += _row(rows[id], node, truth)
+            comparisons += _notes(rows[id], data["texts"], node, truth)
+        for comparison in comparisons:
+            yield truth, comparison
+
+
+def _states(data: Record) -> Iterator[tuple[int, tuple[dict[int, Record], Record]]]:
+    """Each stop's step, with the nodes' rows and the cluster's facts. A stop holds only changes."""
+    rows: dict[int, Record] = {}
+    facts: Record = {}
+    for step, _time, _branch, *changes in data["stops"]:
+        changed_rows, changed_facts, *_ = [*changes, {}, {}]
+        rows = rows | {int(id): rows.get(int(id), {}) | row for id, row in changed_rows.items()}
+        facts = facts | changed_facts
+        yield step, (rows, facts)
+
+
+def _cluster_facts(facts: Record, truth: Truth) -> Iterator[Comparison]:
+    configuration = truth.configuration
+    yield Comparison("leader", facts["leader"], truth.leader.id if truth.leader else 0)
+    yield Comparison("stale", set(facts["stale"]), truth.deposed)
+    yield Comparison("term", facts["term"], _current_term(truth))
+    yield Comparison("committed", facts["committed"], truth.last_committed.index)
+    quorum = facts["quorum"]
+    yield Comparison("joint", quorum["isJoint"], configuration.is_joint)
+    if not configuration.is_joint:
+        sizes = (majority_of(configuration.voters), len(configuration.voters))
+        yield Comparison("majority", (quorum["needed"], quorum["voters"]), sizes)
+    for side in facts["sides"]:
+        voters = set(side["nodes"]) & configuration.voters
+        running = voters & truth.now.running
+        shown = (side["voters"], side["running"], side["hasQuorum"])
+        true = (len(voters), len(running), configuration.is_quorum(running))
+        yield Comparison("side", shown, true, min(side["nodes"]))
+    for arrow in facts["snapshots"]:
+        transfer = _newest_transfer(arrow["to"], truth)
+        yield Comparison("sender", arrow["from"], transfer and transfer["node"], arrow["to"])
+    if truth.leader:
+        yield from _copies(facts["copies"] or [], truth.leader, truth)
+
+
+def _copies(runs: list[list[int]], leader: Node, truth: Truth) -> Iterator[Comparison]:
+    """A run of entries has its last index, its number of copies, and whether that is a quorum."""
+    for entry in leader.log:
+        covering = (run for run in sorted(runs) if entry.index <= run[0])
+        _, copies, is_quorum = next(covering, (entry.index, 0, False))
+        disks = truth.disks(entry) & leader.configuration.voters
+        true = (entry, len(disks), leader.configuration.is_quorum(disks))
+        yield Comparison("copies", (entry, copies, bool(is_quorum)), true)
+
+
+def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
+    id = node.id
+    yield Comparison("role", row["r"], _letter(node, truth), id)
+    cut = {other for other in truth.nodes if truth.now.is_cut(id, other)}
+    yield Comparison("links", set(row.get("x", [])), cut, id)
+    conflicts = [
+        entry.index
+        for entry in node.log
+        if truth.is_lost(entry) or truth.conflicts_with_leader(entry)
+    ]
+    yield Comparison("conflict", row.get("k", 0), min(conflicts, default=0), id)
+    if node.is_up:
+        shown = (row["term"], row["commit"], row["last"])
+        yield Comparison("state", shown, (node.term, node.commit, node.last.index), id)
+        marked = [entry.index for entry in node.log if entry.index > row["s"]]
+        unwritten = [entry.index for entry in node.log if not truth.has_on_disk(id, entry)]
+        yield Comparison("unwritten", marked, unwritten, id)
+
+
+def _notes(row: Record, texts: list[str], node: Node, truth: Truth) -> Iterator[Comparison]:
+    def text(field: str) -> str:
+        """A row refers to texts by numbers that count down from -2."""
+        return texts[-2 - row[field]] if row.get(field) else ""
+
+    if progress := counts(text("p")):
+        transfer = _newest_transfer(node.id, truth)
+        true = transfer and [truth.chunks_received(transfer), transfer["chunks"]]
+        yield Comparison("chunks", progress, true, node.id)
+    if votes := counts(text("w")):
+        tally = required_part(list(zip(votes[::2], votes[1::2])))
+        yield Comparison("votes", tally, required_part(truth.vote_tally(node.id)), node.id)
+    if match := re.search(r"(\d+) votes?, needs (\d+) more", text("o")):
+        has, lacks = map(int, match.groups())
+        yield Comparison("ballot", [(has, has + lacks)], truth.vote_tally(node.id), node.id)
+
+
+def _letter(node: Node, truth: Truth) -> str:
+    if node.id in truth.now.frozen:
+        return "="
+    is_learner = node.role == "follower" and node.id in node.configuration.learners
+    return "N" if is_learner else LETTERS[node.role]
+
+
+def _newest_transfer(receiver: int, truth: Truth) -> Record | None:
+    transfers = matching(truth.transfers, to=receiver)
+    return transfers[-1] if transfers else None

@@ -1,0 +1,212 @@
+"""The ballot of a campaign: its tally, and what became of each vote."""
+
+import re
+
+from ..cluster import Record, matching
+from ..sentence import NoContext, Sentence
+from ..truth import Truth
+from .registry import claim
+
+HEADING = re.compile(r"Campaign: .*?(?P<term>\d+), (?P<pre>would )?vote for n(?P<candidate>\d+)")
+
+
+def _later_rounds(s: Sentence, heading: re.Match[str]) -> int:
+    """How many campaigns of the same node for the same term the following lines describe."""
+    lines = s.answer.lines
+    rounds = 0
+    for line in lines[lines.index(s.line) + 1 :]:
+        other = HEADING.match(line.text)
+        if other and other.groups() == heading.groups():
+            several = line.find("ballot.preVotes")
+            rounds += several[0]["rounds"] if several else 1
+    return rounds
+
+
+class Ballot:
+    """The campaign that a line describes. Of several rounds, a line describes the last."""
+
+    def __init__(self, s: Sentence, truth: Truth) -> None:
+        heading = HEADING.match(s.line.text)
+        if heading is None:
+            raise NoContext
+        self.sentence = s
+        self.truth = truth
+        self.candidate = int(heading["candidate"])
+        self.term = int(heading["term"])
+        self.is_pre_vote = bool(heading["pre"])
+        rounds = truth.campaigns(self.candidate, self.term, self.is_pre_vote)
+        self.start = rounds[-1 - _later_rounds(s, heading)]
+        self.request = "MsgPreVote" if self.is_pre_vote else "MsgVote"
+        self.reply = f"{self.request}Resp"
+        self.grants = truth.grants(self.start)
+        self.configuration = truth.history.configuration_at(self.start)
+        self.tally = self.configuration.tally(self.grants)
+
+    @property
+    def voter(self) -> int:
+        return self.sentence.context("ballot.line")["node"]
+
+    def events(self, kind: str, **fields: object) -> list[Record]:
+        """The events since the campaign started."""
+        events = self.truth.past(kind, **fields)
+        return [event for event in events if event["event"] > self.start["event"]]
+
+    def decisions(self, kind: str, **fields: object) -> list[Record]:
+        return self.events(
+            kind,
+            node=self.voter,
+            candidate=self.candidate,
+            term=self.term,
+            preVote=self.is_pre_vote,
+            **fields,
+        )
+
+    def lost_requests(self, **fields: object) -> list[Record]:
+        return self.events("lost", type=self.request, from_=self.candidate, to=self.voter, **fields)
+
+    def lost_replies(self, **fields: object) -> list[Record]:
+        return self.events("lost", type=self.reply, from_=self.voter, to=self.candidate, **fields)
+
+    def has_lost_a_message(self, reason: str) -> bool:
+        return bool(self.lost_requests(reason=reason) or self.lost_replies(reason=reason))
+
+
+# The tally
+
+
+@claim("ballot.won", "ballot.passed", "ballot.hopeless")
+def has_votes(s: Sentence, truth: Truth) -> bool:
+    return len(Ballot(s, truth).grants) == s.count
+
+
+@claim("ballot.won", "ballot.passed")
+def has_a_quorum(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    return ballot.configuration.is_quorum(ballot.grants)
+
+
+@claim("ballot.needs")
+def needs_more(s: Sentence, truth: Truth) -> bool:
+    return Ballot(s, truth).tally == [(s.count, s.count + s["more"])]
+
+
+@claim("ballot.ended")
+def ended_with(s: Sentence, truth: Truth) -> bool:
+    return Ballot(s, truth).tally == [(s["votes"], s["needed"])]
+
+
+@claim("ballot.joint")
+def has_votes_in_both_halves(s: Sentence, truth: Truth) -> bool:
+    return Ballot(s, truth).tally == [(s["new"], s["needed"]), (s["old"], s["oldNeeded"])]
+
+
+@claim("ballot.hopeless", "ballot.jointLost")
+def cannot_win(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    hindsight = Truth(truth.history, truth.history.session.moments[-1])
+    return not ballot.configuration.is_quorum(hindsight.grants(ballot.start))
+
+
+# A voter's decision
+
+
+@claim("ballot.notVoter")
+def is_not_a_voter(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    return ballot.voter not in ballot.configuration.voters
+
+
+@claim("ballot.ownVote", "ballot.itself")
+def is_the_candidate(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    return ballot.voter == ballot.candidate
+
+
+@claim("rows.yes", "ballot.would")
+def granted(s: Sentence, truth: Truth) -> bool:
+    return bool(Ballot(s, truth).decisions("voteGranted"))
+
+
+@claim("ballot.no")
+def refused(s: Sentence, truth: Truth) -> bool:
+    return bool(Ballot(s, truth).decisions("voteRefused"))
+
+
+@claim("ballot.voted")
+def had_voted(s: Sentence, truth: Truth) -> bool:
+    return bool(Ballot(s, truth).decisions("voteRefused", votedFor=s["node"]))
+
+
+@claim("ballot.logBehind")
+def log_is_behind(s: Sentence, truth: Truth) -> bool:
+    voter = truth.nodes[Ballot(s, truth).voter]
+    return voter.last.is_more_up_to_date_than(truth.nodes[s["node"]].last)
+
+
+@claim("ballot.counted")
+def is_counted(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    return bool(matching(truth.counted_votes(ballot.start), voter=ballot.voter))
+
+
+@claim("ballot.yesLate", "ballot.notCountedYet")
+def is_not_counted(s: Sentence, truth: Truth) -> bool:
+    return not is_counted(s, truth)
+
+
+# Its messages
+
+
+@claim("ballot.notAskedYet")
+def is_yet_to_be_asked(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    has_decided = ballot.decisions("voteGranted") or ballot.decisions("voteRefused")
+    return not has_decided and not ballot.events("crashed", node=ballot.candidate)
+
+
+@claim("ballot.writing", "ballot.unsent")
+def is_yet_to_reply(s: Sentence, truth: Truth) -> bool:
+    return truth.nodes[Ballot(s, truth).voter].is_up
+
+
+@claim("ballot.inFlight")
+def is_in_flight(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    kind = ballot.request if s["from"] == ballot.candidate else ballot.reply
+    return bool(truth.now.in_flight(type=kind, from_=s["from"], to=s["to"]))
+
+
+@claim("ballot.replyArrived")
+def reply_has_arrived(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    return bool(ballot.events("delivered", type=ballot.reply, from_=ballot.voter, node=s["node"]))
+
+
+@claim("ballot.requestLost")
+def request_was_lost(s: Sentence, truth: Truth) -> bool:
+    return bool(Ballot(s, truth).lost_requests())
+
+
+@claim("ballot.yesLost", "ballot.replyLost")
+def reply_was_lost(s: Sentence, truth: Truth) -> bool:
+    return bool(Ballot(s, truth).lost_replies())
+
+
+@claim("ballot.wasDown")
+def voter_was_down(s: Sentence, truth: Truth) -> bool:
+    return bool(Ballot(s, truth).lost_requests(reason="receiverDown"))
+
+
+@claim("ballot.linkCut")
+def link_was_cut(s: Sentence, truth: Truth) -> bool:
+    return Ballot(s, truth).has_lost_a_message("linkCut")
+
+
+@claim("ballot.dropped")
+def network_dropped_it(s: Sentence, truth: Truth) -> bool:
+    return Ballot(s, truth).has_lost_a_message("chance")
+
+
+@claim("ballot.droppedOnPurpose")
+def user_dropped_it(s: Sentence, truth: Truth) -> bool:
+    return Ballot(s, truth).has_lost_a_message("dropped")

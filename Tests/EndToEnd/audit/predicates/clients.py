@@ -1,0 +1,271 @@
+"""Requests: their stages, what they are waiting for, their replies and their refusals."""
+
+import re
+from itertools import combinations
+
+from ..cluster import Entry, Record, matching
+from ..sentence import NoContext, Sentence
+from ..truth import Truth
+from .membership import states_quorum
+from .narration import is_hypothetical, narrated, narrates, qualifies
+from .registry import claim
+
+narrates("event.putProposed", "proposed")
+narrates("client.arrived", "requestArrived", "node request client")
+narrates("client.answeredBy", "answered", "node request")
+narrates("client.answered", "clientAnswered", "client request")
+narrates("client.connectionLost", "answered", "node request", answer="connectionLost")
+narrates("client.timedOut", "clientTimedOut", "client request")
+narrates("fact.requestRepeated", "requestSkipped", "node index client serial answered")
+narrates("fact.proposalDropped", "proposalDropped")
+qualifies("fact.dropped.noLeader", "term", reason="noLeader")
+qualifies("fact.dropped.campaigning", "term", reason="campaigning")
+qualifies("fact.dropped.notMember", reason="notMember")
+
+
+class Request:
+    """The request that a sentence is about: the one in its line, or else the one asked about."""
+
+    def __init__(self, s: Sentence, truth: Truth) -> None:
+        name = re.search(r"\br(\d+)", s.answer.question) or re.search(r"\br(\d+) ", s.line.text)
+        if name is None:
+            raise NoContext
+        self.number = int(name[1])
+        self.sending = truth.latest("clientSent", request=self.number)
+        self.arrival = truth.latest("requestArrived", request=self.number)
+        self.proposal = truth.latest("requestProposed", request=self.number)
+        self.reply = truth.latest("answered", request=self.number)
+        self.entry = Entry(*self.proposal["at"]) if self.proposal else None
+        self.node = truth.nodes[self.proposal["node"]] if self.proposal else None
+
+
+def _replies(s: Sentence, truth: Truth) -> list[Record]:
+    """The events whose reply a clause may be quoting."""
+    if outer := s.enclosing("client.answeredBy", "client.answered"):
+        return narrated(outer, truth)
+    if s.answer.question.startswith("request"):
+        return truth.past("answered", request=Request(s, truth).number)
+    if s.answer.question == "clients":
+        return truth.past("clientAnswered", client=s.context("linear.client").values["id"])[-1:]
+    return truth.past("answered")
+
+
+def _is_at_its_time(s: Sentence, events: list[Record]) -> bool:
+    """Whether one of these events has the time of a stage, which is given in whole milliseconds."""
+    shown_ms = float(s.context("linear.station").values["time"].rstrip(" s")) * 1000
+    return any(abs(event["time_ms"] - shown_ms) <= 1 for event in events)
+
+
+# Replies and refusals
+
+
+@claim("answer.notLeader", "answer.staleCommand", "answer.dropped", "answer.connectionLost")
+def failed_for_this_reason(s: Sentence, truth: Truth) -> bool:
+    return bool(matching(_replies(s, truth), answer=s.key.removeprefix("answer.")))
+
+
+@claim("answer.notLeaderHint")
+def was_redirected(s: Sentence, truth: Truth) -> bool:
+    return bool(matching(_replies(s, truth), answer="notLeader", hint=s["hint"]))
+
+
+@claim("answer.forwarded")
+def was_forwarded(s: Sentence, truth: Truth) -> bool:
+    return bool(matching(_replies(s, truth), answer="forwarded", to=s["leader"]))
+
+
+@claim("answer.result")
+def succeeded_at_index(s: Sentence, truth: Truth) -> bool:
+    if is_hypothetical(s):
+        raise NoContext
+    entry = truth.history.entry_at(s["index"], truth.last_committed)
+    if entry is None:
+        return False
+    write = re.search(r"put k\d+ \d+", s.line.text)
+    is_that_write = not write or truth.history.commands.get(entry, write[0]) == write[0]
+    return is_that_write and bool(matching(_replies(s, truth), answer="result", at=list(entry)))
+
+
+@claim("request.value", "request.noKey")
+def get_returns(s: Sentence, truth: Truth) -> bool:
+    key = re.search(r"get (k\d+)", s.context("linear.request").text)[1]
+    read_at = Entry(*Request(s, truth).reply["at"])
+    return truth.history.value(key, read_at) == s.values.get("text")
+
+
+@claim("request.isAnswered")
+def is_answered(s: Sentence, truth: Truth) -> bool:
+    return Request(s, truth).reply is not None
+
+
+@claim("request.isRepeated", "request.detail.repeated")
+def is_a_duplicate(s: Sentence, truth: Truth) -> bool:
+    index = Request(s, truth).entry.index
+    return bool(truth.past("requestSkipped", index=index, answered=list(s.entry("place"))))
+
+
+@claim("refusal.notLeader")
+def is_refused_by_a_non_leader(s: Sentence, truth: Truth) -> bool:
+    return not truth.nodes[s.subject].is_leader
+
+
+# Stages
+
+
+@claim("request.wayWithEntry")
+def became_this_entry(s: Sentence, truth: Truth) -> bool:
+    request = Request(s, truth)
+    return request.entry == s.entry("entry") and request.node.id == s["to"]
+
+
+@claim("request.stage.proposed")
+def was_proposed(s: Sentence, truth: Truth) -> bool:
+    return _is_at_its_time(s, truth.past("requestProposed", request=Request(s, truth).number))
+
+
+@claim("request.stage.persisted")
+def was_persisted(s: Sentence, truth: Truth) -> bool:
+    request = Request(s, truth)
+    writes = truth.past("persisted", node=request.node.id)
+    index = request.entry.index
+    covering = [write for write in writes if 0 <= write["last"] - index < write["entries"]]
+    # An unsynced write may survive a crash.
+    survivals = [
+        crash
+        for crash in truth.past("crashed", node=request.node.id)
+        if truth.after(crash).has_on_disk(request.node.id, request.entry)
+    ]
+    return _is_at_its_time(s, covering + survivals)
+
+
+@claim("request.detail.copied")
+def was_persisted_by(s: Sentence, truth: Truth) -> bool:
+    entry = Request(s, truth).entry
+
+    def has_persisted(id: int) -> bool:
+        if truth.has(id, entry):
+            return truth.has_on_disk(id, entry)
+        appends = truth.past("appendAccepted", node=id)
+        return any(truth.history.includes(Entry(*append["last"]), entry) for append in appends)
+
+    return all(map(has_persisted, s.ids("others")))
+
+
+@claim("request.stage.committed")
+def was_committed(s: Sentence, truth: Truth) -> bool:
+    entry = Request(s, truth).entry
+    return truth.is_committed(entry) and _is_at_its_time(s, truth.history.commits(entry)[:1])
+
+
+@claim("request.held")
+def was_on_a_quorum(s: Sentence, truth: Truth) -> bool:
+    for commit in truth.history.commits(Request(s, truth).entry)[:1]:
+        configuration = truth.history.configuration_at(commit)
+        copies = len(configuration.voters.intersection(commit["holders"]))
+        is_counted = copies <= s.count <= len(configuration.voters)
+        return is_counted and states_quorum(s.values["quorum"], configuration)
+    return False
+
+
+@claim("request.stage.applied")
+def was_applied(s: Sentence, truth: Truth) -> bool:
+    request = Request(s, truth)
+    batches = truth.past("applied", node=request.node.id)
+    covering = [batch for batch in batches if batch["from"] <= request.entry.index <= batch["to"]]
+    return truth.is_committed(request.entry) and _is_at_its_time(s, covering)
+
+
+@claim("request.stage.answered")
+def was_answered(s: Sentence, truth: Truth) -> bool:
+    number = Request(s, truth).number
+    replies = truth.past("answered", request=number) + truth.past("clientAnswered", request=number)
+    return _is_at_its_time(s, replies)
+
+
+# What a request is waiting for
+
+
+@claim("request.onItsWay")
+def is_in_flight(s: Sentence, truth: Truth) -> bool:
+    request = Request(s, truth)
+    return request.sending["to"] == s["node"] and not request.arrival and not request.reply
+
+
+@claim("request.writes")
+def is_being_written(s: Sentence, truth: Truth) -> bool:
+    return truth.has_only_in_memory(s["node"], Request(s, truth).entry)
+
+
+@claim("request.goesOut")
+def is_unsent(s: Sentence, truth: Truth) -> bool:
+    return truth.holders(Request(s, truth).entry) == {s["node"]}
+
+
+@claim("request.missing", "request.enough")
+def can_still_be_committed(s: Sentence, truth: Truth) -> bool:
+    entry = Request(s, truth).entry
+    return not truth.is_committed(entry) and not truth.is_lost(entry)
+
+
+@claim("request.missing")
+def needs_more_copies(s: Sentence, truth: Truth) -> bool:
+    """Some choice of that many of the other voters makes a quorum, and no smaller one does."""
+    request = Request(s, truth)
+    configuration = request.node.configuration
+    disks = truth.disks(request.entry) & configuration.voters
+    others = s.ids("rest")
+
+    def can_do_with(count: int) -> bool:
+        return any(
+            configuration.is_quorum(disks.union(more)) for more in combinations(others, count)
+        )
+
+    is_listed = (
+        s.ids("list") & configuration.voters == disks and others <= configuration.voters - disks
+    )
+    return is_listed and can_do_with(s["short"]) and not can_do_with(s["short"] - 1)
+
+
+@claim("request.enough")
+def waits_for_acknowledgments(s: Sentence, truth: Truth) -> bool:
+    leader, held = truth.nodes[s["node"]], s.ids("held")
+    is_persisted = held <= truth.disks(Request(s, truth).entry)
+    return leader.is_leader and is_persisted and leader.configuration.is_quorum(held)
+
+
+@claim("request.applies", "request.appliesInMemory")
+def is_committed(s: Sentence, truth: Truth) -> bool:
+    return truth.is_committed(Request(s, truth).entry)
+
+
+@claim("request.termIsOver")
+def has_outlived_its_leader(s: Sentence, truth: Truth) -> bool:
+    return not is_committed(s, truth) and not truth.leads(s["node"], s["term"])
+
+
+# The list of clients
+
+
+@claim("clients.waits", "clients.waitsAgain")
+def client_is_waiting(s: Sentence, truth: Truth) -> bool:
+    client = s.context("linear.client").values["id"]
+    last = truth.past("clientSent", client=client)[-1:]
+    attempt = s["attempt"] if "attempt" in s else 1
+    is_last = bool(matching(last, request=s["request"], to=s["node"], attempt=attempt))
+    return is_last and not truth.past("clientAnswered", request=s["request"])
+
+
+@claim("linear.client")
+def client_has_these_counts(s: Sentence, truth: Truth) -> bool:
+    client = s.values["id"]
+    events = {
+        "Done": truth.past("clientAnswered", client=client, answer="result"),
+        "Timed out": truth.past("clientTimedOut", client=client),
+        "Gave up": truth.past("clientGaveUp", client=client),
+    }
+    return all(f"{label}: {len(found)}." in s.line.text for label, found in events.items())
+
+
+@claim("linear.noClientHasAsked")
+def no_client_has_sent_a_request(s: Sentence, truth: Truth) -> bool:
+    return not truth.past("clientSent")

@@ -1,0 +1,198 @@
+"""Whether an entry is committed, is waiting for a quorum, or is lost."""
+
+import re
+
+from ..cluster import Entry, Node, Tally, same_tally
+from ..sentence import NoContext, Sentence, node_ids
+from ..truth import Truth
+from .membership import states_quorum
+from .registry import claim
+
+
+def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
+    """The entry that a headline is about, at each leader for which it can be waiting."""
+    write = re.search(r"(k\d+)=(\d+)", headline.text)
+    if not write and "entr" not in headline.text.lower():
+        raise NoContext
+
+    def is_named(entry: Entry, command: str) -> bool:
+        return command == write.expand(r"put \1 \2") if write else entry.index == headline["what"]
+
+    return [
+        (leader, entry)
+        for leader in truth.now.leaders
+        for entry, command in leader.log.items()
+        if entry.index > leader.commit and is_named(entry, command)
+    ]
+
+
+def _acknowledgments(leader: Node, entry: Entry) -> Tally:
+    return leader.configuration.tally(leader.acknowledgments(entry.index))
+
+
+def deciding_leader(s: Sentence, truth: Truth) -> Node:
+    """The leader whose acknowledgments an answer counts."""
+    for sentence in s.answer.sentences:
+        if sentence.key in ("why.theLeaderKnowsOf", "why.theLeaderKnowsOfNobody"):
+            return truth.nodes[sentence["id"]]
+    raise NoContext
+
+
+# Committed
+
+
+@claim("headline.news.commits")
+def has_committed(s: Sentence, truth: Truth) -> bool:
+    return bool(truth.past("commitAdvanced", node=s["node"], to=s.indexes("entries")[-1]))
+
+
+@claim("why.nothingIsMissingThere", "why.leaderIsCutOff")
+def leaders_log_is_committed(s: Sentence, truth: Truth) -> bool:
+    return truth.leader is not None and truth.is_committed(truth.leader.last)
+
+
+@claim("why.isCommittedUnknown")
+def is_committed_unknown_to_a_node(s: Sentence, truth: Truth) -> bool:
+    return truth.is_committed(s.entry("place")) and truth.nodes[s["node"]].commit < s["place"]
+
+
+@claim("headline.unaware")
+def is_committed_unknown_to_the_leader(s: Sentence, truth: Truth) -> bool:
+    return any(
+        leader.id == s["node"] and truth.is_committed(entry) for leader, entry in _pending(s, truth)
+    )
+
+
+@claim("headline.unawareOfEarlier")
+def earlier_entries_are_committed(s: Sentence, truth: Truth) -> bool:
+    node, indexes = truth.nodes[s["node"]], s.indexes("entries")
+    return node.commit < indexes[0] and truth.is_committed(truth.entry_at(node.id, indexes[-1]))
+
+
+# Waiting
+
+
+@claim("headline.news.pending")
+def is_not_committed_yet(s: Sentence, truth: Truth) -> bool:
+    entries = [entry for _, entry in _pending(s, truth)]
+    return any(not truth.is_committed(entry) and not truth.is_lost(entry) for entry in entries)
+
+
+@claim("headline.copies", "headline.copiesOfFirst", "headline.jointCopies")
+def has_acknowledgments(s: Sentence, truth: Truth) -> bool:
+    shown = s.tally("share") if "share" in s else s.tally("new") + s.tally("old")
+    pending = _pending(s.context("headline.news.pending"), truth)
+    return any(same_tally(shown, _acknowledgments(leader, entry)) for leader, entry in pending)
+
+
+@claim("headline.isWritten")
+def is_not_on_the_leaders_disk(s: Sentence, truth: Truth) -> bool:
+    pending = _pending(s.context("headline.news.pending"), truth)
+    return any(truth.has_only_in_memory(s["node"], entry) for _, entry in pending)
+
+
+@claim("headline.olderTerm")
+def needs_an_entry_of_its_term(s: Sentence, truth: Truth) -> bool:
+    pending = _pending(s.context("headline.news.pending"), truth)
+    return any(entry.term < leader.term == s["term"] for leader, entry in pending)
+
+
+@claim("headline.news.heldBack")
+def is_on_a_majority(s: Sentence, truth: Truth) -> bool:
+    return truth.configuration.is_quorum(truth.disks(s.entry("place")))
+
+
+@claim("headline.news.heldBack", "why.ofHoldItAre")
+def is_not_committed(s: Sentence, truth: Truth) -> bool:
+    return not truth.is_committed(s.entry("place"))
+
+
+@claim("why.whyIsNotCommitted2")
+def index_is_not_committed(s: Sentence, truth: Truth) -> bool:
+    return s["index"] > truth.last_committed.index
+
+
+@claim("why.whyRivalIsNotCommitted")
+def entry_of_term_is_not_committed(s: Sentence, truth: Truth) -> bool:
+    return not truth.is_committed(Entry(s["index"], s["term"]))
+
+
+@claim("why.ofHoldItAre")
+def is_on_these_voters(s: Sentence, truth: Truth) -> bool:
+    """A reader may or may not count a copy that is only in memory."""
+    entry, voters = s.entry("place"), deciding_leader(s, truth).configuration.voters
+    readings = (truth.disks(entry) & voters, truth.holders(entry) & voters)
+    named = s.ids("holders")
+    return named in readings and (s.count, s["votersCount"]) == (len(named), len(voters))
+
+
+@claim("why.ofHoldItAre", "why.aMajorityMustHold")
+def needs_the_leaders_quorum(s: Sentence, truth: Truth) -> bool:
+    return states_quorum(s.values["needed"], deciding_leader(s, truth).configuration)
+
+
+@claim("why.theLeaderKnowsOf", "why.theLeaderKnowsOfNobody")
+def has_acknowledgments_from(s: Sentence, truth: Truth) -> bool:
+    index = s.context("why.ofHoldItAre")["place"]
+    return set(node_ids(s.rest_of_line)) == truth.nodes[s["id"]].acknowledgments(index)
+
+
+@claim("why.aMajorityMustHold")
+def has_that_many_acknowledgments(s: Sentence, truth: Truth) -> bool:
+    return s.count == len(deciding_leader(s, truth).acknowledgments(s["place"]))
+
+
+@claim("why.bothMajoritiesMustHold")
+def has_acknowledgments_in_both_halves(s: Sentence, truth: Truth) -> bool:
+    return same_tally(
+        s.tally("share"), _acknowledgments(deciding_leader(s, truth), s.entry("place"))
+    )
+
+
+@claim("why.theEntryIsOf")
+def is_from_an_earlier_term(s: Sentence, truth: Truth) -> bool:
+    entry = s.context("why.ofHoldItAre").entry("place")
+    return entry.term == s["term"] < s["raftTerm"] and truth.leads(s["id"], s["raftTerm"])
+
+
+@claim("why.noEntryOfOwnTerm")
+def has_no_entry_of_its_term(s: Sentence, truth: Truth) -> bool:
+    return truth.nodes[s["id"]].last.term < s["term"]
+
+
+# Lost
+
+
+@claim("why.heldOnlyBy")
+def leader_has_a_rival(s: Sentence, truth: Truth) -> bool:
+    entry, rival = s.entry("place"), s.entry("rival")
+    is_rival = rival.index == entry.index and rival != entry
+    return is_rival and truth.has(s["leader"], rival) and s.ids("holders") == truth.holders(entry)
+
+
+@claim("why.rivalIsCommitted", "why.laterTermIsCommitted", "why.staleEntry")
+def is_never_committed(s: Sentence, truth: Truth) -> bool:
+    entry, rival = s.entry("place"), s.entry("rival")
+    is_proved = truth.is_committed(rival) and truth.excludes(rival, entry)
+    return is_proved and not truth.history.commits(entry)
+
+
+@claim("why.staleEntry")
+def is_pending_on_a_stale_leader(s: Sentence, truth: Truth) -> bool:
+    return s["leader"] in truth.deposed and truth.has(s["leader"], s.entry("place"))
+
+
+@claim("headline.neverCommitted")
+def write_is_never_committed(s: Sentence, truth: Truth) -> bool:
+    return any(truth.is_lost(entry) for _, entry in _pending(s, truth))
+
+
+@claim("headline.superseded")
+def stale_leader_is_superseded(s: Sentence, truth: Truth) -> bool:
+    return s["node"] in truth.deposed and truth.is_committed(s.entry("place"))
+
+
+@claim("headline.commandLost")
+def write_is_lost_in_a_crash(s: Sentence, truth: Truth) -> bool:
+    command = "put " + s.values["command"].replace("=", " ")
+    return not any(command in node.log.values() for node in truth.nodes.values())

@@ -1,0 +1,227 @@
+"""Why there is no leader, and what a node needs to win."""
+
+from ..cluster import Node, matching, same_tally
+from ..sentence import NoContext, Sentence
+from ..truth import Truth
+from .membership import states_quorum
+from .narration import is_hypothetical, trial
+from .registry import claim
+
+
+def _candidate(s: Sentence, truth: Truth) -> Node:
+    """The node that can't get the vote that a clause is about."""
+    about = s.context(
+        "why.whatNeedsToLead2",
+        "why.asksInTermOf",
+        "why.asksAboutTerm",
+        "why.followsInTerm",
+        "why.cannotWin",
+    )
+    return truth.nodes[about.subject]
+
+
+def _never_wins(id: int, term: int, truth: Truth) -> bool:
+    return truth.history.winners.get(term) != id
+
+
+def _term_won_in_trial(id: int, truth: Truth) -> int | None:
+    """The term that a node wins if it campaigns now, without a second attempt."""
+    for change in matching(trial(id, truth), kind="roleChanged", node=id):
+        if change["to"] == "leader":
+            return change["term"]
+        if change["to"] == "follower" or change["reason"] == "electionTimeout":
+            break
+    return None
+
+
+# Tallies
+
+
+@claim(
+    "headline.news.campaigns", "why.candidateCanWin", "why.candidateCannotWin", "why.asksInTermOf"
+)
+def is_a_candidate(s: Sentence, truth: Truth) -> bool:
+    node = truth.nodes[s.subject]
+    return node.role == "candidate" and node.term == s["term"]
+
+
+@claim("headline.news.asksFirst", "why.asksAboutTerm")
+def is_a_pre_candidate(s: Sentence, truth: Truth) -> bool:
+    node = truth.nodes[s.subject]
+    return node.role == "precandidate" and node.term + 1 == s["term"]
+
+
+@claim("headline.compete")
+def are_candidates(s: Sentence, truth: Truth) -> bool:
+    nodes = [truth.nodes[id] for id in s.ids("nodes")]
+    return all(node.role == "candidate" and node.term == s["term"] for node in nodes)
+
+
+@claim("why.nobodyCanWin", "why.someCanWin")
+def are_candidates_in_one_term(s: Sentence, truth: Truth) -> bool:
+    nodes = [truth.nodes[id] for id in s.ids("names")]
+    return all(node.role == "candidate" and node.term == nodes[0].term for node in nodes)
+
+
+@claim("headline.hasVotes", "headline.votes", "headline.wouldVote", "rows.hasVotes")
+def has_votes(s: Sentence, truth: Truth) -> bool:
+    id = s["node"] if "node" in s else s.subject
+    return same_tally(s.tally("share"), truth.vote_tally(id))
+
+
+@claim("headline.jointVotes")
+def has_votes_in_both_halves(s: Sentence, truth: Truth) -> bool:
+    return same_tally(s.tally("new") + s.tally("old"), truth.vote_tally(s.subject))
+
+
+@claim("why.asksInTermOf", "why.asksAboutTerm")
+def has_and_needs_votes(s: Sentence, truth: Truth) -> bool:
+    configuration = truth.nodes[s.subject].configuration
+    grants = truth.grants(truth.latest("roleChanged", node=s.subject))
+    return s.count == len(grants) and states_quorum(s.values["needed"], configuration)
+
+
+@claim("why.candidateCanWin")
+def needs_votes(s: Sentence, truth: Truth) -> bool:
+    return states_quorum(s.values["votes"], truth.nodes[s["node"]].configuration)
+
+
+@claim("why.itNeedsOfVotes", "why.itNeedsBothHalves")
+def needs_its_own_quorum(s: Sentence, truth: Truth) -> bool:
+    configuration = truth.nodes[s["id"]].configuration
+    return states_quorum(s.values["quorum"], configuration) and s.count == len(configuration.voters)
+
+
+@claim("headline.more.leads")
+def won_with_these_votes(s: Sentence, truth: Truth) -> bool:
+    campaign = truth.latest("roleChanged", node=s.subject, to="candidate")
+    return s.ids("grants") == truth.grants(campaign)
+
+
+@claim("headline.saidNo")
+def voted_no(s: Sentence, truth: Truth) -> bool:
+    return all(truth.past("voteRefused", node=id, candidate=s.subject) for id in s.ids("nodes"))
+
+
+@claim("why.hasDecidedAboutNo")
+def has_never_voted(s: Sentence, truth: Truth) -> bool:
+    return not any(truth.past(kind, node=s["id"]) for kind in ("voteGranted", "voteRefused"))
+
+
+# Obstacles
+
+
+@claim("headline.nobodyHearsIt")
+def reaches_no_voter(s: Sentence, truth: Truth) -> bool:
+    others = truth.nodes[s.subject].configuration.voters - {s.subject}
+    return not others & truth.now.reachable(s.subject)
+
+
+@claim("why.onlyOfRunAnd")
+def too_few_voters_run(s: Sentence, truth: Truth) -> bool:
+    configuration = truth.configuration
+    running = truth.now.running & configuration.voters
+    return (
+        (s.count, s["votersCount"]) == (len(running), len(configuration.voters))
+        and states_quorum(s.values["needed"], configuration)
+        and not configuration.is_quorum(running)
+    )
+
+
+@claim("why.noConnectedMajority")
+def no_voter_reaches_a_quorum(s: Sentence, truth: Truth) -> bool:
+    voters = truth.now.running & truth.configuration.voters
+    return not any(truth.reaches_quorum(id) for id in voters if truth.nodes[id].is_voter)
+
+
+@claim("why.nobodyAsksForVotes")
+def nobody_campaigns(s: Sentence, truth: Truth) -> bool:
+    return not any(truth.nodes[id].is_campaigning for id in truth.now.running)
+
+
+@claim("why.hasANewerLog")
+def has_a_more_up_to_date_log(s: Sentence, truth: Truth) -> bool:
+    theirs, own = truth.nodes[s.antecedent].last, _candidate(s, truth).last
+    return (s.entry("theirs"), s.entry("own")) == (theirs, own) and theirs.is_more_up_to_date_than(
+        own
+    )
+
+
+@claim("why.hasVotedFor")
+def has_voted_for(s: Sentence, truth: Truth) -> bool:
+    vote = s.antecedent if s.values["vote"] == "itself" else s["vote"]
+    return truth.nodes[s.antecedent].vote == vote
+
+
+@claim("why.isInAHigherTerm")
+def is_in_a_higher_term(s: Sentence, truth: Truth) -> bool:
+    return truth.nodes[s.antecedent].term == s["term"] > s["asked"]
+
+
+@claim("why.isCutOffFrom")
+def is_unreachable(s: Sentence, truth: Truth) -> bool:
+    return truth.now.is_cut(_candidate(s, truth).id, s.antecedent)
+
+
+@claim("why.requestWasLost")
+def request_was_lost(s: Sentence, truth: Truth) -> bool:
+    return bool(truth.past("lost", m=s["number"], from_=_candidate(s, truth).id, to=s.antecedent))
+
+
+# Predictions, which the rest of the session or a replay can refute
+
+
+@claim(
+    "event.termLost",
+    "event.termLostAlike",
+    "headline.news.termLost",
+    "why.candidatesLost",
+    "why.candidatesLostAlike",
+    "why.becauseTermWasLost",
+)
+def term_has_no_winner(s: Sentence, truth: Truth) -> bool:
+    if is_hypothetical(s):
+        raise NoContext
+    return s["term"] not in truth.history.winners
+
+
+@claim("fact.role.voteLost", "headline.news.cannotWin", "why.candidateCannotWin")
+def cannot_win(s: Sentence, truth: Truth) -> bool:
+    if is_hypothetical(s):
+        raise NoContext
+    return _never_wins(s["node"], s["term"], truth)
+
+
+@claim("why.nobodyCanWin", "why.someCanWin")
+def the_others_cannot_win(s: Sentence, truth: Truth) -> bool:
+    hopeful = s.ids("winners") if "winners" in s else set()
+    return all(_never_wins(id, truth.nodes[id].term, truth) for id in s.ids("names") - hopeful)
+
+
+@claim("why.itNeedsOfVotes", "why.itNeedsBothHalves")
+def gets_no_more_votes(s: Sentence, truth: Truth) -> bool:
+    node = truth.nodes[s["id"]]
+    if node.role != "candidate":
+        raise NoContext
+    votes = matching(truth.future, kind="voteCounted", node=node.id, term=node.term, preVote=False)
+    return all(len(vote["grants"]) <= s["value"] for vote in votes)
+
+
+@claim("why.winsTrial")
+def wins_a_replay(s: Sentence, truth: Truth) -> bool:
+    return _term_won_in_trial(s["id"], truth) == s["term"]
+
+
+@claim("why.failsTrial")
+def loses_a_replay(s: Sentence, truth: Truth) -> bool:
+    return _term_won_in_trial(s["id"], truth) is None
+
+
+@claim("why.nobodyLeadsTimerIs")
+def times_out_first(s: Sentence, truth: Truth) -> bool:
+    for event in truth.future:
+        if event["kind"] == "timerReset":
+            raise NoContext
+        if event["kind"] == "electionTimedOut":
+            return event["node"] == s["next"]
+    return False

@@ -1,0 +1,86 @@
+"""The events of elections, replication and faults, and the forecast."""
+
+from ..sentence import Sentence
+from ..truth import Truth
+from .narration import narrated, narrates, qualifies
+from .registry import claim
+
+# Roles
+narrates(
+    "fact.role.electionTimeout",
+    "roleChanged",
+    "node term",
+    to="candidate",
+    reason="electionTimeout",
+)
+narrates("fact.role.campaignOrdered", "roleChanged", "node term", to="candidate")
+narrates("fact.role.preVoteTimeout", "roleChanged", to="precandidate", reason="electionTimeout")
+narrates("fact.role.preVoteWon", "roleChanged", "node term", to="candidate", from_="precandidate")
+narrates("fact.role.transferred", "roleChanged", "node term", to="candidate")
+narrates("fact.role.voteWon", "roleChanged", "node term", to="leader")
+narrates("fact.role.voteLost", "roleChanged", "node term", to="follower", from_="candidate")
+narrates("fact.role.stepsDown", "roleChanged", "node term cause own=oldTerm", from_="leader")
+narrates("fact.role.quorumInactive", "roleChanged", "node term", reason="quorumInactive")
+narrates("fact.role.higherTerm", "roleChanged", "node term cause", to="follower")
+narrates("fact.role.higherTermLeader", "roleChanged", "node term leader", to="follower")
+narrates("fact.role.leaderInTerm", "roleChanged", "node term leader", to="follower")
+narrates("headline.more.stepsDown", "roleChanged", "term oldTerm cause", from_="leader")
+
+# Votes
+VOTE = "node candidate term"
+narrates("fact.voteGranted", "voteGranted", VOTE, preVote=False)
+narrates("fact.voteGrantedAlike", "voteGranted", VOTE, preVote=False)
+narrates("fact.preVoteGranted", "voteGranted", VOTE, preVote=True)
+narrates("fact.preVoteGrantedAlike", "voteGranted", VOTE, preVote=True)
+narrates("fact.voteRefused", "voteRefused", VOTE, preVote=False)
+narrates("fact.preVoteRefused", "voteRefused", VOTE, preVote=True)
+narrates("fact.voteIgnored", "voteIgnored", f"{VOTE} leader count=ticksLeft")
+narrates("fact.voteCounted", "voteCounted", "node voter term grants count=grants")
+qualifies("fact.log.bothEmpty", ours=[0, 0], theirs=[0, 0])
+qualifies("fact.refused.alreadyVoted", "votedFor", reason="alreadyVoted")
+qualifies("fact.refused.logShorter", "ours theirs")
+qualifies("fact.refused.staleTerm", reason="staleTerm")
+
+# Replication
+narrates("fact.appendAccepted", "appendAccepted", "node leader previous last")
+narrates("fact.appendAcceptedEmpty", "appendAccepted", "node leader previous", appended=0)
+narrates("fact.appendRejectedPlain", "appendRejected", "node leader previous")
+narrates("fact.conflictDeleted", "conflictTruncated", "node leader newTerm")
+narrates("fact.rejectionTaken", "rejectionTaken", "node peer rejected next")
+narrates("fact.steppedBack", "rejectionTaken", "node peer rejected next")
+narrates("fact.commitAdvanced", "commitAdvanced", "node to holders")
+narrates("fact.commitHeldBack", "commitHeldBack", "place=at holders term")
+narrates("fact.commitLearned", "commitLearned", "node leader to")
+narrates("fact.staleLeaderTold", "messageIgnored", "node from term ownTerm")
+
+# Faults
+narrates("event.crashed", "crashed")
+narrates("event.restarted", "restarted", "node term")
+narrates("event.restartedWithVote", "restarted", "node term vote")
+narrates("event.frozen", "frozen")
+narrates("event.thawed", "thawed")
+narrates("event.isolated", "isolated")
+narrates("event.partitionedInTwo", "partitioned", "side", parts=2)
+narrates("event.linkCut", "linkCut", "from to")
+narrates("event.healed", "healed", "")
+narrates("event.lost", "lost", "message=m from to")
+qualifies("loss.linkCut", reason="linkCut")
+qualifies("loss.receiverDown", reason="receiverDown")
+
+
+@claim("fact.commitAdvanced")
+def commits_that_many(s: Sentence, truth: Truth) -> bool:
+    return any(event["to"] - event["from"] == s.count for event in narrated(s, truth))
+
+
+@claim("fact.voteGrantedAlike", "fact.preVoteGrantedAlike")
+def logs_end_alike(s: Sentence, truth: Truth) -> bool:
+    return any(vote["ours"] == vote["theirs"] for vote in narrated(s, truth))
+
+
+@claim("linear.nothingButTimersAnd")
+def nothing_is_coming(s: Sentence, truth: Truth) -> bool:
+    end_ms = float(s.values["time"].rstrip(" s")) * 1000
+    events = truth.replay(f"run {max(1, int(end_ms - truth.now.time_ms))}ms")
+    news = ("roleChanged", "commitAdvanced", "conflictTruncated", "snapshotRestored")
+    return not any(event["kind"] in news for event in events)

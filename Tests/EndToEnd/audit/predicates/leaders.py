@@ -1,0 +1,140 @@
+"""Who leads, and who only thinks so."""
+
+from ..sentence import Sentence
+from ..truth import Truth
+from .nodes import described_node
+from .registry import claim
+
+
+@claim("linear.leadsTerm")
+def leads_the_highest_term(s: Sentence, truth: Truth) -> bool:
+    return truth.is_current_leader(s["value"]) and truth.leads(s["value"], s["term"])
+
+
+@claim("linear.leadsTermBelow")
+def leads_a_lower_term(s: Sentence, truth: Truth) -> bool:
+    return leads_the_highest_term(s, truth) and s["term"] < s["highest"] == truth.highest_term
+
+
+@claim("linear.nobodyLeadsTheHighest")
+def nobody_leads(s: Sentence, truth: Truth) -> bool:
+    return not truth.now.leaders and s["term"] == truth.highest_term
+
+
+@claim("linear.onlyStale")
+def status_names_a_stale_leader(s: Sentence, truth: Truth) -> bool:
+    return s["node"] in truth.deposed and s["term"] == truth.highest_term
+
+
+@claim(
+    "linear.onlyStale",
+    "headline.onlyStale",
+    "headline.lag.nobodyLeads",
+    "why.whyNobodyLeads2",
+    "why.nobodyLeadsAndOnly",
+)
+def no_current_leader(s: Sentence, truth: Truth) -> bool:
+    return truth.leader is None
+
+
+@claim(
+    "headline.oneLeads",
+    "headline.twoLead",
+    "headline.leadsWithoutVote",
+    "why.heldOnlyBy",
+    "why.leaderHasLink",
+    "nodePage.lacks",
+    "nodePage.conflictsWithLeader",
+    "rows.contradicts",
+)
+def is_the_leader(s: Sentence, truth: Truth) -> bool:
+    return truth.is_current_leader(s["leader"])
+
+
+@claim("headline.news.leads", "why.leadsTerm")
+def subject_leads_term(s: Sentence, truth: Truth) -> bool:
+    return truth.leads(s.subject, s["term"])
+
+
+@claim("why.hearsFromWhichLeads", "why.hearsAsLearner", "why.doesNotHear", "why.leaderHasLink")
+def leads_term(s: Sentence, truth: Truth) -> bool:
+    return truth.leads(s["leader"], s["term"])
+
+
+@claim("linear.leader")
+def row_is_the_leader(s: Sentence, truth: Truth) -> bool:
+    return described_node(s, truth) is truth.leader
+
+
+@claim("rows.oldLeader")
+def row_is_a_stale_leader(s: Sentence, truth: Truth) -> bool:
+    return s.subject in truth.deposed
+
+
+@claim("headline.onlyStale", "why.isDeposed", "why.isStaleLeader")
+def is_the_stale_leader_of_term(s: Sentence, truth: Truth) -> bool:
+    id = s["node"] if "node" in s else s.subject
+    return id in truth.deposed and truth.leads(id, s["term"])
+
+
+@claim("headline.twoLeadMore")
+def other_leader_is_stale(s: Sentence, truth: Truth) -> bool:
+    return s["old"] in truth.deposed and truth.leads(s["old"], s["oldTerm"])
+
+
+@claim("why.isDeposed")
+def successor_has_won(s: Sentence, truth: Truth) -> bool:
+    return s["laterTerm"] > s["term"] and truth.winners.get(s["laterTerm"]) == s["successor"]
+
+
+@claim("headline.onlyStaleMore")
+def won_but_no_longer_leads(s: Sentence, truth: Truth) -> bool:
+    return truth.winners.get(s["term"]) == s["node"] and not truth.nodes[s["node"]].is_leader
+
+
+@claim("headline.isBehindMore")
+def are_in_a_later_term(s: Sentence, truth: Truth) -> bool:
+    return all(truth.nodes[id].term > truth.nodes[s.subject].term for id in s.ids("nodes"))
+
+
+@claim("why.neverTold")
+def do_not_ask_for_its_vote(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s["leader"]]
+    nodes = [truth.nodes[id] for id in s.ids("nodes")]
+    asks = any(node.is_voter and leader.id in node.configuration.voters for node in nodes)
+    return all(node.term > leader.term for node in nodes) and not asks
+
+
+@claim("headline.oneLeadsMore")
+def heartbeats_reach_the_followers(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s.subject]
+    followers = leader.configuration.voters & truth.now.running
+    is_heard = not any(truth.now.is_cut(leader.id, id) for id in followers)
+    return leader.id in truth.now.running and is_heard
+
+
+@claim("why.hearsFromWhichLeads", "why.hearsAsLearner")
+def hears_from_the_leader(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s["leader"]]
+    is_sent_to = leader.id in truth.now.running and s["id"] in leader.configuration.members
+    return is_sent_to and can_reach(s, truth) and truth.nodes[s["id"]].leader == leader.id
+
+
+@claim("why.leaderHasLink")
+def can_reach(s: Sentence, truth: Truth) -> bool:
+    return not truth.now.is_cut(s["leader"], s["id"])
+
+
+@claim("why.doesNotHear")
+def cannot_reach(s: Sentence, truth: Truth) -> bool:
+    return not can_reach(s, truth)
+
+
+@claim("why.leaderIsCutOff", "live.noMajority")
+def cannot_reach_a_majority(s: Sentence, truth: Truth) -> bool:
+    return s["node"] in truth.now.frozen or not truth.reaches_quorum(s["node"])
+
+
+@claim("why.nobodyHasSteppedDown")
+def nobody_has_stepped_down(s: Sentence, truth: Truth) -> bool:
+    return not truth.past("roleChanged", from_="leader")

@@ -1,0 +1,81 @@
+"""Reads through ReadIndex, and what they are waiting for."""
+
+from ..cluster import Record
+from ..sentence import Sentence
+from ..truth import Truth
+from .narration import narrates, recorded
+from .registry import claim
+
+narrates("members.readAsked", "readAsked")
+narrates("members.readDropped", "readDropped")
+narrates("members.readPostponed", "readPostponed", "node term")
+narrates("members.readConfirmed", "readConfirmed", "node reader index")
+narrates("members.readAnswered", "readAnswered", "node index")
+
+
+def _in_this_role(kind: str, id: int, truth: Truth) -> list[Record]:
+    """A node's events since its role last changed."""
+    since = truth.latest("roleChanged", node=id)["event"]
+    return [event for event in truth.past(kind, node=id) if event["event"] > since]
+
+
+def _unconfirmed(id: int, truth: Truth) -> list[Record]:
+    """The reads that are queued at a leader, which confirms them in order."""
+    if not truth.nodes[id].is_leader:
+        return []
+    confirmed = len(_in_this_role("readConfirmed", id, truth))
+    return _in_this_role("readQueued", id, truth)[confirmed:]
+
+
+@claim("members.readAnswered")
+def read_index_is_fresh(s: Sentence, truth: Truth) -> bool:
+    """Serving the read from that index is correct only if no earlier commit is beyond it."""
+    requests = [truth.latest("readAsked", read=answer["read"]) for answer in recorded(s, truth)]
+    return any(s["index"] >= truth.after(asked).last_committed.index for asked in requests)
+
+
+@claim("grid.readsWait")
+def reads_wait_for_a_majority(s: Sentence, truth: Truth) -> bool:
+    return len(_unconfirmed(s.subject, truth)) == s.count
+
+
+@claim("why.readNeedsQuorum", "headline.more.readWaits")
+def read_lacks_acknowledgments(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s.subject]
+    waiting = _unconfirmed(leader.id, truth)
+    if not waiting:
+        return False
+    # Only a node that has replied since the read was queued can have acknowledged it.
+    replies = truth.past("delivered", node=leader.id)
+    heard = {reply["from"] for reply in replies if reply["step"] > waiting[0]["step"]}
+    most = leader.configuration.tally(heard | {leader.id})
+    shown = s.tally("share" if "share" in s else "heard")
+    has_right_quorum = [needed for _, needed in shown] == leader.configuration.majorities
+    is_possible = all(count <= limit for (count, _), (limit, _) in zip(shown, most))
+    return has_right_quorum and is_possible and any(count < needed for count, needed in shown)
+
+
+@claim("why.readNeedsCommit", "headline.news.readTooEarly", "grid.readsWaitForCommit")
+def read_waits_for_a_commit(s: Sentence, truth: Truth) -> bool:
+    is_postponed = bool(_in_this_role("readPostponed", s.subject, truth))
+    has_committed = bool(_in_this_role("commitAdvanced", s.subject, truth))
+    return truth.nodes[s.subject].is_leader and is_postponed and not has_committed
+
+
+@claim("why.readNeedsApply")
+def read_waits_for_an_entry(s: Sentence, truth: Truth) -> bool:
+    node = truth.nodes[s["node"]]
+    is_allowed = bool(truth.past("readAnswered", node=node.id, index=s["index"]))
+    return is_allowed and node.is_up and node.applied < s["index"]
+
+
+@claim("why.readUnanswered")
+def last_read_is_unanswered(s: Sentence, truth: Truth) -> bool:
+    asked = truth.latest("readAsked", node=s["node"])
+    return asked is not None and not truth.past("readAnswered", read=asked["read"])
+
+
+@claim("headline.value", "headline.noValue")
+def read_returns(s: Sentence, truth: Truth) -> bool:
+    applied = truth.entry_at(s.subject, truth.nodes[s.subject].applied)
+    return truth.history.value(s.values["key"], applied) == s.values.get("value")

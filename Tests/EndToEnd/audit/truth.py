@@ -1,0 +1,167 @@
+"""The facts at one moment of a session."""
+
+from functools import cached_property
+
+from .cluster import Configuration, Entry, Moment, Node, Record, Tally
+from .history import History
+
+
+class Truth:
+    def __init__(self, history: History, now: Moment) -> None:
+        self.history = history
+        self.now = now
+        self.nodes = now.nodes
+
+    def past(self, kind: str, **fields: object) -> list[Record]:
+        events = self.history.events(kind, **fields)
+        return [event for event in events if event["moment"] <= self.now.number]
+
+    def latest(self, kind: str, **fields: object) -> Record | None:
+        events = self.past(kind, **fields)
+        return events[-1] if events else None
+
+    def after(self, event: Record) -> "Truth":
+        """The facts after the command that caused an event."""
+        return Truth(self.history, self.history.session.moments[event["moment"]])
+
+    def replay(self, *commands: str) -> list[Record]:
+        return self.history.replay(self.now, *commands)
+
+    @property
+    def future(self) -> list[Record]:
+        """What happens if the user does nothing, for longer than any election timeout."""
+        return self.replay("run 400ms")
+
+    # Leaders
+
+    @cached_property
+    def winners(self) -> dict[int, int]:
+        """The winner of each term so far."""
+        return {win["term"]: win["node"] for win in self.past("roleChanged", to="leader")}
+
+    @cached_property
+    def highest_term(self) -> int:
+        return max(node.term for node in self.nodes.values())
+
+    @cached_property
+    def deposed(self) -> set[int]:
+        """The nodes that act as leaders although a later term has had a leader."""
+        return {node.id for node in self.now.leaders if node.term < max(self.winners)}
+
+    @cached_property
+    def leader(self) -> Node | None:
+        """The current leader."""
+        return next((node for node in self.now.leaders if node.id not in self.deposed), None)
+
+    def leads(self, id: int, term: int) -> bool:
+        return self.nodes[id].is_leader and self.nodes[id].term == term
+
+    def is_current_leader(self, id: int) -> bool:
+        return self.nodes[id] is self.leader
+
+    # Quorums
+
+    @cached_property
+    def configuration(self) -> Configuration:
+        """The cluster's configuration: the current leader's, or else the newest so far."""
+        if self.leader:
+            return self.leader.configuration
+        if changes := self.past("configurationAdopted"):
+            return Configuration.from_report(max(changes, key=lambda change: change["version"]))
+        return self.history.initial_configuration
+
+    def reaches_quorum(self, id: int) -> bool:
+        return self.nodes[id].configuration.is_quorum(self.now.reachable(id))
+
+    def campaigns(self, id: int, term: int, is_pre_vote: bool) -> list[Record]:
+        """The events that started a node's campaigns for a term."""
+        if is_pre_vote:
+            return self.past("roleChanged", node=id, to="precandidate", term=term - 1)
+        return self.past("roleChanged", node=id, to="candidate", term=term)
+
+    def counted_votes(self, campaign: Record) -> list[Record]:
+        """The events in which a campaign counted a vote."""
+        changes = self.past("roleChanged", node=campaign["node"])
+        end = min(
+            (change["event"] for change in changes if change["event"] > campaign["event"]),
+            default=float("inf"),
+        )
+        votes = self.past("voteCounted", node=campaign["node"])
+        return [vote for vote in votes if campaign["event"] < vote["event"] < end]
+
+    def grants(self, campaign: Record) -> set[int]:
+        return {vote["voter"] for vote in self.counted_votes(campaign) if vote["granted"]}
+
+    def vote_tally(self, id: int) -> Tally:
+        """The votes that a node has and needs in each half, if it is campaigning."""
+        node = self.nodes[id]
+        if not node.is_campaigning:
+            return []
+        return node.configuration.tally(self.grants(self.latest("roleChanged", node=id)))
+
+    # Entries
+
+    def entry_at(self, id: int, index: int) -> Entry | None:
+        return self.history.entry_at(index, self.nodes[id].last)
+
+    def has(self, id: int, entry: Entry | None) -> bool:
+        return self.history.includes(self.nodes[id].last, entry)
+
+    def has_on_disk(self, id: int, entry: Entry | None) -> bool:
+        return self.history.includes(self.nodes[id].last_on_disk, entry)
+
+    def has_only_in_memory(self, id: int, entry: Entry | None) -> bool:
+        return self.has(id, entry) and not self.has_on_disk(id, entry)
+
+    def holders(self, entry: Entry) -> set[int]:
+        return {id for id in self.nodes if self.has(id, entry)}
+
+    def disks(self, entry: Entry) -> set[int]:
+        return {id for id in self.nodes if self.has_on_disk(id, entry)}
+
+    @cached_property
+    def last_committed(self) -> Entry:
+        commits = (Entry(event["to"], event["entryTerm"]) for event in self.past("commitAdvanced"))
+        return max(commits, default=self.history.start)
+
+    def is_committed(self, entry: Entry | None) -> bool:
+        return self.history.includes(self.last_committed, entry)
+
+    def excludes(self, rival: Entry, entry: Entry) -> bool:
+        """Whether no log can have both entries."""
+        return not self.history.includes(rival, entry) and not self.history.includes(entry, rival)
+
+    def is_lost(self, entry: Entry) -> bool:
+        return self.excludes(self.last_committed, entry)
+
+    def conflicts_with_leader(self, entry: Entry) -> bool:
+        """A leader never gets an entry of an earlier term that it lacks."""
+        return self.leader is not None and not self.has(self.leader.id, entry)
+
+    # Snapshots
+
+    @cached_property
+    def transfers(self) -> list[Record]:
+        """The events that started the transfers that their senders have not ended."""
+        return [start for start in self.past("transferStarted") if not self._has_ended(start)]
+
+    def chunks_received(self, start: Record) -> int:
+        """How many chunks of a transfer its receiver has accepted since it last crashed."""
+        crash = self.latest("crashed", node=start["to"])
+        since = crash["event"] if crash else 0
+        refusals = self.past("chunkRefused", transfer=start["transfer"])
+        refused = {refusal["because"] for refusal in refusals}
+        chunks = {
+            delivery["chunk"]
+            for delivery in self.past("chunkDelivered", transfer=start["transfer"])
+            if delivery["event"] > since and delivery["event"] not in refused
+        }
+        return len(chunks)
+
+    def _has_ended(self, start: Record) -> bool:
+        ends = [
+            *self.past("transferDone", transfer=start["transfer"]),
+            *self.past("transferFailed", transfer=start["transfer"]),
+            *self.past("crashed", node=start["node"]),
+        ]
+        return any(end["event"] > start["event"] for end in ends)
