@@ -200,8 +200,9 @@ def follow_a_request(player: Player, leader: Node) -> None:
     player.send_request()
     player.step_to("requestProposed")
     player.highlight(leader.id)
-    player.step_to(player.dice.choice(["appendAccepted", "commitAdvanced", "answered"]), stride=1)
-    player.highlight(leader.id)
+    for stage in ("persisted", "commitAdvanced"):
+        player.step_to(stage, stride=1)
+        player.highlight(leader.id)
     player.read(player.pick(player.now.running))
     player.step_to("readAnswered")
     player.highlight(leader.id)

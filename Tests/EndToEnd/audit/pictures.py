@@ -65,6 +65,9 @@ def _frame(frame: str, truth: Truth) -> Iterator[Comparison]:
     old_then_new = reversed(truth.configuration.halves)
     sizes = [size for half in old_then_new for size in (majority_of(half), len(half))]
     yield Comparison("majority", title and counts(title[2]), sizes)
+    if title:
+        is_leaderless = re.search(r"no (current )?leader", title[0]) is not None
+        yield Comparison("leaderless", is_leaderless, truth.leader is None)
     rows = NODE_ROW.findall(frame)
     yield Comparison("nodes", {int(id) for id, *_ in rows}, set(truth.nodes))
     for id, role, term, commit in rows:
@@ -129,6 +132,23 @@ def _cluster_facts(facts: Record, truth: Truth) -> Iterator[Comparison]:
         yield Comparison("sender", arrow["from"], transfer and transfer["node"], arrow["to"])
     if truth.leader:
         yield from _copies(facts["copies"] or [], truth.leader, truth)
+    else:
+        yield from _election(facts, truth)
+
+
+def _election(facts: Record, truth: Truth) -> Iterator[Comparison]:
+    if election := facts["election"]:
+        quorums = [
+            (majority_of(node.configuration.new), node.configuration.is_joint)
+            for node in truth.nodes.values()
+            if node.is_campaigning
+        ]
+        shown = (election["needed"], election["isJoint"])
+        # The page doesn't say whose campaign it means.
+        yield Comparison("election", shown, shown if shown in quorums else quorums)
+    first = set(facts["nextTimeout"])
+    if first and first <= set(truth.expiries):
+        yield Comparison("timeout", first, truth.first_to_time_out)
 
 
 def _copies(runs: list[list[int]], leader: Node, truth: Truth) -> Iterator[Comparison]:
@@ -153,6 +173,9 @@ def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
     ]
     yield Comparison("conflict", row.get("k", 0), min(conflicts, default=0), id)
     if node.is_up:
+        has_leader = any(leader.term == node.term for leader in truth.now.leaders)
+        awaits_leader = id in truth.configuration.voters and not has_leader
+        yield Comparison("waiting", bool(row.get("v")), awaits_leader, id)
         shown = (row["term"], row["commit"], row["last"])
         yield Comparison("state", shown, (node.term, node.commit, node.last.index), id)
         marked = [entry.index for entry in node.log if entry.index > row["s"]]

@@ -46,7 +46,7 @@ class Player(Recorder):
     def step_to(self, *kinds: str, stride: int = 4) -> None:
         """Steps until shortly after an event of one of these kinds, or gives up."""
         for turn in range(16):
-            self.do(f"step {self.dice.randint(1, stride + turn)} event")
+            self.do(f"step {self.dice.randint(1, stride * (1 + turn // 4))} event")
             if any(matching(self.now.events, kind=kind) for kind in kinds):
                 return
 

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from .cluster import Entry, Moment, Tally
 
 
-class NoContext(Exception):
-    """The answer doesn't say what a clause refers to, so the clause can't be judged."""
+class CannotJudge(Exception):
+    """Neither the answer nor the session has what it takes to judge this use of a template."""
 
 
 def numbers(text: str) -> list[int]:
@@ -81,7 +81,7 @@ class Sentence:
 
     def ids(self, placeholder: str) -> set[int]:
         if re.fullmatch(r"\d+ nodes", self.values[placeholder]):
-            raise NoContext
+            raise CannotJudge
         return set(node_ids(self.values[placeholder]))
 
     def counts(self, placeholder: str) -> list[int]:
@@ -96,6 +96,11 @@ class Sentence:
         """Reads "entry 7" or "entries 7 through 9"."""
         bounds = self.counts(placeholder)
         return range(bounds[0], bounds[-1] + 1)
+
+    def milliseconds(self, placeholder: str) -> float:
+        """Reads "0.282 s" or "113.8ms"."""
+        text = self.values[placeholder]
+        return float(text.rstrip(" ms")) * (1 if text.endswith("ms") else 1000)
 
     def tally(self, placeholder: str) -> Tally:
         """Reads "1 of 2" or "1 of 2 new and 2 of 3 old"."""
@@ -124,7 +129,7 @@ class Sentence:
         for sentence in reversed(earlier):
             if sentence.key in keys:
                 return sentence
-        raise NoContext
+        raise CannotJudge
 
     def enclosing(self, *keys: str) -> "Sentence | None":
         """The innermost sentence around it with one of these templates."""

@@ -5,6 +5,17 @@ from functools import cached_property
 from .cluster import Configuration, Entry, Moment, Node, Record, Tally
 from .history import History
 
+# These events restart, stop or delay their node's election timer.
+TIMER_EVENTS = {
+    "electionTimedOut",
+    "timerReset",
+    "roleChanged",
+    "crashed",
+    "frozen",
+    "stepped",
+    "configurationAdopted",
+}
+
 
 class Truth:
     def __init__(self, history: History, now: Moment) -> None:
@@ -98,6 +109,29 @@ class Truth:
         if not node.is_campaigning:
             return []
         return node.configuration.tally(self.grants(self.latest("roleChanged", node=id)))
+
+    # Timers
+
+    @cached_property
+    def expiries(self) -> dict[int, float]:
+        """When each election timer expires, if the rest of the session leaves it undisturbed."""
+        expiries = {}
+        undisturbed = self.now.running
+        later = self.history.session.moments[self.now.number + 1 :]
+        for event in (event for moment in later for event in moment.events):
+            id, kind = event.get("node"), event["kind"]
+            if not undisturbed or kind == "timersAligned":
+                break
+            if kind == "electionTimedOut" and id in undisturbed:
+                expiries[id] = event["time_ms"]
+            if kind in TIMER_EVENTS:
+                undisturbed.discard(id)
+        return expiries
+
+    @property
+    def first_to_time_out(self) -> set[int]:
+        earliest = min(self.expiries.values())
+        return {id for id, expiry in self.expiries.items() if expiry == earliest}
 
     # Entries
 

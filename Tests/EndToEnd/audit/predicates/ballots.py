@@ -3,7 +3,7 @@
 import re
 
 from ..cluster import Record, matching
-from ..sentence import NoContext, Sentence
+from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
 from .registry import claim
 
@@ -28,7 +28,7 @@ class Ballot:
     def __init__(self, s: Sentence, truth: Truth) -> None:
         heading = HEADING.match(s.line.text)
         if heading is None:
-            raise NoContext
+            raise CannotJudge
         self.sentence = s
         self.truth = truth
         self.candidate = int(heading["candidate"])

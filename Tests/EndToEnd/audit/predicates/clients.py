@@ -4,7 +4,7 @@ import re
 from itertools import combinations
 
 from ..cluster import Entry, Record, matching
-from ..sentence import NoContext, Sentence
+from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
 from .membership import states_quorum
 from .narration import is_hypothetical, narrated, narrates, qualifies
@@ -18,6 +18,7 @@ narrates("client.connectionLost", "answered", "node request", answer="connection
 narrates("client.timedOut", "clientTimedOut", "client request")
 narrates("fact.requestRepeated", "requestSkipped", "node index client serial answered")
 narrates("fact.proposalDropped", "proposalDropped")
+narrates("headline.news.refusesCommand", "proposalDropped")
 qualifies("fact.dropped.noLeader", "term", reason="noLeader")
 qualifies("fact.dropped.campaigning", "term", reason="campaigning")
 qualifies("fact.dropped.notMember", reason="notMember")
@@ -29,7 +30,7 @@ class Request:
     def __init__(self, s: Sentence, truth: Truth) -> None:
         name = re.search(r"\br(\d+)", s.answer.question) or re.search(r"\br(\d+) ", s.line.text)
         if name is None:
-            raise NoContext
+            raise CannotJudge
         self.number = int(name[1])
         self.sending = truth.latest("clientSent", request=self.number)
         self.arrival = truth.latest("requestArrived", request=self.number)
@@ -52,7 +53,7 @@ def _replies(s: Sentence, truth: Truth) -> list[Record]:
 
 def _is_at_its_time(s: Sentence, events: list[Record]) -> bool:
     """Whether one of these events has the time of a stage, which is given in whole milliseconds."""
-    shown_ms = float(s.context("linear.station").values["time"].rstrip(" s")) * 1000
+    shown_ms = s.context("linear.station").milliseconds("time")
     return any(abs(event["time_ms"] - shown_ms) <= 1 for event in events)
 
 
@@ -77,7 +78,7 @@ def was_forwarded(s: Sentence, truth: Truth) -> bool:
 @claim("answer.result")
 def succeeded_at_index(s: Sentence, truth: Truth) -> bool:
     if is_hypothetical(s):
-        raise NoContext
+        raise CannotJudge
     entry = truth.history.entry_at(s["index"], truth.last_committed)
     if entry is None:
         return False
@@ -269,3 +270,12 @@ def client_has_these_counts(s: Sentence, truth: Truth) -> bool:
 @claim("linear.noClientHasAsked")
 def no_client_has_sent_a_request(s: Sentence, truth: Truth) -> bool:
     return not truth.past("clientSent")
+
+
+@claim("refusal.clientBusy")
+def client_has_an_open_request(s: Sentence, truth: Truth) -> bool:
+    client = s.answer.question.split()[1]
+    last = truth.latest("clientSent", client=client)
+    return last is not None and not truth.past(
+        "clientAnswered", request=last["request"], answer="result"
+    )

@@ -3,7 +3,7 @@
 import re
 
 from ..cluster import Entry, Node, Tally, same_tally
-from ..sentence import NoContext, Sentence, node_ids
+from ..sentence import CannotJudge, Sentence, node_ids
 from ..truth import Truth
 from .membership import states_quorum
 from .registry import claim
@@ -13,7 +13,7 @@ def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
     """The entry that a headline is about, at each leader for which it can be waiting."""
     write = re.search(r"(k\d+)=(\d+)", headline.text)
     if not write and "entr" not in headline.text.lower():
-        raise NoContext
+        raise CannotJudge
 
     def is_named(entry: Entry, command: str) -> bool:
         return command == write.expand(r"put \1 \2") if write else entry.index == headline["what"]
@@ -26,6 +26,11 @@ def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
     ]
 
 
+def _write(s: Sentence) -> str:
+    """The command that is abbreviated as "x=1"."""
+    return "put " + s.values["command"].replace("=", " ")
+
+
 def _acknowledgments(leader: Node, entry: Entry) -> Tally:
     return leader.configuration.tally(leader.acknowledgments(entry.index))
 
@@ -35,7 +40,7 @@ def deciding_leader(s: Sentence, truth: Truth) -> Node:
     for sentence in s.answer.sentences:
         if sentence.key in ("why.theLeaderKnowsOf", "why.theLeaderKnowsOfNobody"):
             return truth.nodes[sentence["id"]]
-    raise NoContext
+    raise CannotJudge
 
 
 # Committed
@@ -91,10 +96,25 @@ def is_not_on_the_leaders_disk(s: Sentence, truth: Truth) -> bool:
     return any(truth.has_only_in_memory(s["node"], entry) for _, entry in pending)
 
 
+@claim("grid.writeWaits")
+def write_waits_for_a_majority(s: Sentence, truth: Truth) -> bool:
+    if "=" not in s.values["command"]:
+        raise CannotJudge
+    leader = truth.nodes[s.subject]
+    waiting = [command for entry, command in leader.log.items() if entry.index > leader.commit]
+    return leader.is_leader and _write(s) in waiting
+
+
 @claim("headline.olderTerm")
 def needs_an_entry_of_its_term(s: Sentence, truth: Truth) -> bool:
     pending = _pending(s.context("headline.news.pending"), truth)
     return any(entry.term < leader.term == s["term"] for leader, entry in pending)
+
+
+@claim("headline.more.heldBack")
+def is_held_back_for_its_term(s: Sentence, truth: Truth) -> bool:
+    entry = s.context("headline.news.heldBack").entry("place")
+    return any(entry.term < leader.term == s["term"] for leader in truth.now.leaders)
 
 
 @claim("headline.news.heldBack")
@@ -194,5 +214,4 @@ def stale_leader_is_superseded(s: Sentence, truth: Truth) -> bool:
 
 @claim("headline.commandLost")
 def write_is_lost_in_a_crash(s: Sentence, truth: Truth) -> bool:
-    command = "put " + s.values["command"].replace("=", " ")
-    return not any(command in node.log.values() for node in truth.nodes.values())
+    return not any(_write(s) in node.log.values() for node in truth.nodes.values())

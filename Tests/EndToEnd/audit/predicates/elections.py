@@ -1,7 +1,7 @@
 """Why there is no leader, and what a node needs to win."""
 
 from ..cluster import Node, matching, same_tally
-from ..sentence import NoContext, Sentence
+from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
 from .membership import states_quorum
 from .narration import is_hypothetical, trial
@@ -103,6 +103,18 @@ def voted_no(s: Sentence, truth: Truth) -> bool:
     return all(truth.past("voteRefused", node=id, candidate=s.subject) for id in s.ids("nodes"))
 
 
+@claim("headline.yesToo")
+def votes_are_in_flight(s: Sentence, truth: Truth) -> bool:
+    replies = truth.now.in_flight(to=s.subject, reject=False)
+    return s.ids("nodes") <= {reply["from"] for reply in replies if "VoteResp" in reply["type"]}
+
+
+@claim("headline.nobodyElse")
+def has_counted_no_reply(s: Sentence, truth: Truth) -> bool:
+    votes = truth.counted_votes(truth.latest("roleChanged", node=s.subject))
+    return all(vote["voter"] == s.subject for vote in votes)
+
+
 @claim("why.hasDecidedAboutNo")
 def has_never_voted(s: Sentence, truth: Truth) -> bool:
     return not any(truth.past(kind, node=s["id"]) for kind in ("voteGranted", "voteRefused"))
@@ -181,14 +193,14 @@ def request_was_lost(s: Sentence, truth: Truth) -> bool:
 )
 def term_has_no_winner(s: Sentence, truth: Truth) -> bool:
     if is_hypothetical(s):
-        raise NoContext
+        raise CannotJudge
     return s["term"] not in truth.history.winners
 
 
 @claim("fact.role.voteLost", "headline.news.cannotWin", "why.candidateCannotWin")
 def cannot_win(s: Sentence, truth: Truth) -> bool:
     if is_hypothetical(s):
-        raise NoContext
+        raise CannotJudge
     return _never_wins(s["node"], s["term"], truth)
 
 
@@ -202,7 +214,7 @@ def the_others_cannot_win(s: Sentence, truth: Truth) -> bool:
 def gets_no_more_votes(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s["id"]]
     if node.role != "candidate":
-        raise NoContext
+        raise CannotJudge
     votes = matching(truth.future, kind="voteCounted", node=node.id, term=node.term, preVote=False)
     return all(len(vote["grants"]) <= s["value"] for vote in votes)
 
@@ -215,13 +227,3 @@ def wins_a_replay(s: Sentence, truth: Truth) -> bool:
 @claim("why.failsTrial")
 def loses_a_replay(s: Sentence, truth: Truth) -> bool:
     return _term_won_in_trial(s["id"], truth) is None
-
-
-@claim("why.nobodyLeadsTimerIs")
-def times_out_first(s: Sentence, truth: Truth) -> bool:
-    for event in truth.future:
-        if event["kind"] == "timerReset":
-            raise NoContext
-        if event["kind"] == "electionTimedOut":
-            return event["node"] == s["next"]
-    return False

@@ -1,7 +1,7 @@
 """The history of an entry, as `:entry` tells it."""
 
 from ..cluster import Configuration, Entry, Node, matching
-from ..sentence import NoContext, Sentence, numbers
+from ..sentence import CannotJudge, Sentence, numbers
 from ..truth import Truth
 from .membership import states_quorum
 from .registry import claim
@@ -24,7 +24,7 @@ def _counts_the_copies(s: Sentence, configuration: Configuration, truth: Truth) 
 def has_this_command(s: Sentence, truth: Truth) -> bool:
     command = truth.history.commands.get(s.entry("place"))
     if command is None:
-        raise NoContext
+        raise CannotJudge
     # A membership change is shown without its kind of transition.
     return s.values["command"] == command.partition(" transition=")[0]
 
@@ -97,6 +97,11 @@ def leader_has_a_rival(s: Sentence, truth: Truth) -> bool:
     return (
         leader is not None and truth.entry_at(leader.id, entry.index) == s.entry("rival") != entry
     )
+
+
+@claim("story.couldStillWin")
+def can_still_be_committed(s: Sentence, truth: Truth) -> bool:
+    return not truth.is_lost(_entry(s)) and s.ids("nodes") <= truth.holders(_entry(s))
 
 
 @claim("story.onSomethingElseStood")

@@ -80,7 +80,7 @@ def logs_end_alike(s: Sentence, truth: Truth) -> bool:
 
 @claim("linear.nothingButTimersAnd")
 def nothing_is_coming(s: Sentence, truth: Truth) -> bool:
-    end_ms = float(s.values["time"].rstrip(" s")) * 1000
+    end_ms = s.milliseconds("time")
     events = truth.replay(f"run {max(1, int(end_ms - truth.now.time_ms))}ms")
     news = ("roleChanged", "commitAdvanced", "conflictTruncated", "snapshotRestored")
     return not any(event["kind"] in news for event in events)

@@ -7,13 +7,13 @@ from .registry import claim
 
 
 @claim("linear.leadsTerm")
-def leads_the_highest_term(s: Sentence, truth: Truth) -> bool:
+def is_the_leader_of_term(s: Sentence, truth: Truth) -> bool:
     return truth.is_current_leader(s["value"]) and truth.leads(s["value"], s["term"])
 
 
 @claim("linear.leadsTermBelow")
 def leads_a_lower_term(s: Sentence, truth: Truth) -> bool:
-    return leads_the_highest_term(s, truth) and s["term"] < s["highest"] == truth.highest_term
+    return is_the_leader_of_term(s, truth) and s["term"] < s["highest"] == truth.highest_term
 
 
 @claim("linear.nobodyLeadsTheHighest")

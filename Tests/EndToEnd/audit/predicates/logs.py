@@ -204,3 +204,8 @@ def members_have_the_same_log(s: Sentence, truth: Truth) -> bool:
 def are_missing_entries(s: Sentence, truth: Truth) -> bool:
     last = truth.leader.last if truth.leader else truth.last_committed
     return not any(truth.has(id, last) for id in s.ids("nodes"))
+
+
+@claim("headline.lag.ahead")
+def have_entries_that_the_leader_lacks(s: Sentence, truth: Truth) -> bool:
+    return not any(truth.has(s["leader"], truth.nodes[id].last) for id in s.ids("nodes"))

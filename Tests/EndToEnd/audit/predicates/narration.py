@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from ..cluster import Record, matching
-from ..sentence import NoContext, Sentence, node_ids, numbers
+from ..sentence import CannotJudge, Sentence, node_ids, numbers
 from ..truth import Truth
 from .registry import claim
 
@@ -52,7 +52,7 @@ def narrated(s: Sentence, truth: Truth) -> list[Record]:
     elif outer := s.enclosing(*PATTERNS):
         events = narrated(outer, truth)
     else:
-        raise NoContext
+        raise CannotJudge
     return [
         event
         for event in matching(events, **pattern.constants)
@@ -63,7 +63,7 @@ def narrated(s: Sentence, truth: Truth) -> list[Record]:
 def recorded(s: Sentence, truth: Truth) -> list[Record]:
     """Like `narrated`, for a sentence about the session itself rather than about a replay."""
     if is_hypothetical(s):
-        raise NoContext
+        raise CannotJudge
     return narrated(s, truth)
 
 
@@ -81,7 +81,7 @@ def trial(id: int, truth: Truth) -> list[Record]:
 def _events_at_its_time(s: Sentence, kind: str, truth: Truth) -> list[Record]:
     step = s.line.step
     if s.enclosing("why.check.similar"):
-        raise NoContext
+        raise CannotJudge
     if failure := s.enclosing("why.failsTrial"):
         return matching(trial(failure["id"], truth), kind=kind)
     if s.answer.question == "forecast":

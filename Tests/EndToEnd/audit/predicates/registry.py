@@ -2,10 +2,10 @@
 
 from collections.abc import Callable
 
-from ..sentence import NoContext, Sentence
+from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
 
-# A predicate raises `NoContext` if it can't judge a use of its template.
+# A predicate raises `CannotJudge` if it can't judge a use of its template.
 Predicate = Callable[[Sentence, Truth], bool]
 
 PREDICATES: dict[str, list[Predicate]] = {}
@@ -31,7 +31,7 @@ def judge(sentence: Sentence, truth: Truth) -> bool | None:
     for predicate in PREDICATES.get(sentence.key, []):
         try:
             verdicts.append(predicate(sentence, truth))
-        except NoContext:
+        except CannotJudge:
             continue
         except Exception as error:
             error.add_note(f"while judging {sentence.key} in: {sentence.line.text}")

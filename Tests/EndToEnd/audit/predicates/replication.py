@@ -90,3 +90,8 @@ def entry_is_in_flight(s: Sentence, truth: Truth) -> bool:
 def acknowledgments_are_in_flight(s: Sentence, truth: Truth) -> bool:
     replies = truth.now.in_flight(type="MsgAppResp", reject=False)
     return s.ids("nodes") <= {reply["from"] for reply in replies}
+
+
+@claim("headline.isBeingWritten")
+def are_writing(s: Sentence, truth: Truth) -> bool:
+    return all(truth.has_only_in_memory(id, truth.nodes[id].last) for id in s.ids("nodes"))
