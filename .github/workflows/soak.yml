@@ -11,7 +11,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        section: [attach, fixtures, simulator, screens, etcd, swift]
+        section: [attach, fixtures, simulator, audit, screens, etcd, swift]
     runs-on: ubuntu-24.04
     container:
       image: swift:6.3-bookworm

@@ -1,0 +1,38 @@
+"""What the program says about random sessions is true. The package `audit` explains how we know."""
+
+import pytest
+from audit.auditor import audit
+from audit.catalog import Catalog
+from audit.predicates import PREDICATES
+from audit.report import Report
+from audit.situations import SITUATIONS
+from support import ROOT, Program
+
+pytestmark = pytest.mark.cpu
+
+CI_SEEDS = range(1, 13)
+SOAK_SEEDS = range(1, 121)
+
+
+@pytest.fixture(scope="module")
+def report(optimized_program: Program, pytestconfig: pytest.Config) -> Report:
+    return audit(optimized_program.path, SOAK_SEEDS if pytestconfig.getoption("long") else CI_SEEDS)
+
+
+def test_every_predicate_has_a_template() -> None:
+    catalog = Catalog((ROOT / "Sources/Content/Languages/en.toml").read_text(encoding="utf-8"))
+    assert sorted(set(PREDICATES) - set(catalog.keys)) == []
+
+
+def test_every_statement_is_true(report: Report) -> None:
+    assert len(report.judged) > len(PREDICATES) / 2, "the answers were not understood"
+    assert report.false.total() == 0, report.summary()
+
+
+def test_sessions_reach_every_situation(report: Report) -> None:
+    assert [name for name in SITUATIONS if not report.situations[name]] == []
+
+
+@pytest.mark.long
+def test_every_template_with_a_predicate_is_judged(report: Report) -> None:
+    assert sorted(set(PREDICATES) - set(report.judged)) == []
