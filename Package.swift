@@ -131,7 +131,7 @@ let package = Package(
             "UI/Visualizer",
             uses: [
                 "Narrators", "RaftSim", "RaftStore", "RaftCore", "LogEvents", "TerminalUI",
-                "Localization", "HelpSearch", "RaftTrials",
+                "Localization", "HelpSearch", "RaftTrials", "AttachCore",
             ]),
         module(
             "UI/IncidentUI",
@@ -219,7 +219,7 @@ let package = Package(
             "NarratorsTests",
             uses: [
                 "Narrators", "Visualizer", "RaftSim", "RaftWorld", "RaftTrials", "RaftStore",
-                "RaftCore", "TerminalUI", "TestSupport",
+                "RaftCore", "Exports", "TerminalUI", "TestSupport",
             ]),
         testTarget(
             "ExportsTests",

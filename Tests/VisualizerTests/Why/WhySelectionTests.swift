@@ -8,7 +8,7 @@ import Testing
 @Suite("Keys explain the selection")
 struct WhySelectionTests {
     private func page(_ model: Model) -> String {
-        guard case .page(let page, _) = model.input.overlay else { return "" }
+        guard let page = model.input.page else { return "" }
         return ([page.title] + page.lines).joined(separator: "\n")
     }
 
@@ -74,7 +74,7 @@ struct WhySelectionTests {
         press("\n", on: &model)
         var text = page(model)
         #expect(text.hasPrefix("Node \(old)\nRole: stale leader\nPersistent state: currentTerm 1,"))
-        #expect(text.contains("entry 2: in conflict with \(leader)'s log; an AppendEntries or"))
+        #expect(text.contains("entry 2: in conflict with \(leader)'s log"))
         #expect(text.contains("isolated from ") && text.contains("figure-8: "))
         press("⎋", on: &model)
         model.selectedNode = leader

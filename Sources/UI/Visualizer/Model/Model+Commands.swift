@@ -5,6 +5,55 @@ import TerminalUI
 
 /// Runs typed lines: script commands, queries and searches.
 extension Model {
+    /// Acts on what the user has entered at a prompt.
+    mutating func accept(_ prompt: Prompt) {
+        let text = prompt.field.text
+        switch prompt.kind {
+        case .command: acceptLines(withBareNames(l10n.withNodeIDs(text)))
+        case .search:
+            input.search = text
+            dispatch(.searchPrevious)
+        case .propose(let node):
+            guard !text.isEmpty else { return }
+            propose(text, at: node)
+            // Keep a mistyped command for correction.
+            if (try? SessionParser().parseLine("propose \(node) \(text)")) == nil {
+                open(prompt)
+            }
+        case .edit(let entry): change(entry, to: text)
+        case .node: break
+        case .mark: setMark(text)
+        case .filter: filter(by: l10n.withNodeIDs(text))
+        case .goToMark: if !text.isEmpty { goToMark(text) }
+        case .rename(let name): rename(name, to: text)
+        case .partition(let side):
+            let rest = NodeSet(first: world.nodes.count).subtracting(side)
+            guard !side.isEmpty, !rest.isEmpty else {
+                return showError(l10n.say("notice.partitionNeedsBoth"))
+            }
+            perform(.partition([NodeSetReference(side), NodeSetReference(rest)]))
+        }
+        synchronize()
+        updateForecast()
+    }
+
+    /// Reads `d` as the node `(d)` where that turns an invalid line into a command.
+    private func withBareNames(_ line: String) -> String {
+        var words = line.split(separator: " ").map(String.init)
+        var isCommand: Bool {
+            (try? SessionParser().parseLine(words.joined(separator: " "))) != nil
+        }
+        guard !l10n.names.isEmpty, !isCommand,
+            !["say", "ask", "mark", "title"].contains(words.first)
+        else { return line }
+        for index in words.indices {
+            guard let node = l10n.names.firstIndex(of: "(\(words[index]))") else { continue }
+            words[index] = NodeID(node + 1).description
+            if isCommand { return words.joined(separator: " ") }
+        }
+        return line
+    }
+
     /// Runs the lines of a paste in order. It stops at the first line that fails, and puts
     /// that line and the remaining ones back into the prompt.
     mutating func acceptLines(_ text: String) {
@@ -13,14 +62,14 @@ extension Model {
             acceptCommand(line)
             guard !input.hasError else {
                 guard text.containsSubstring("\n") else { return }
-                return input.prompt = Prompt(.command, text: rest.joined(separator: "\n"))
+                return open(Prompt(.command, text: rest.joined(separator: "\n")))
             }
             rest = rest.dropFirst()
             if hasQuit || input.overlay != nil || input.prompt != nil { break }
         }
         guard !rest.isEmpty, !hasQuit, input.prompt == nil else { return }
         // A line opened a page: the remaining lines wait in the prompt while the user reads it.
-        input.prompt = Prompt(.command, text: rest.joined(separator: "\n"))
+        open(Prompt(.command, text: rest.joined(separator: "\n")))
     }
 
     /// Runs one typed line; extra leading colons are skipped, as in vi.
@@ -59,14 +108,17 @@ extension Model {
     /// Runs one script line, and reports the result.
     /// - Parameter echo: what the notice calls the line.
     package mutating func perform(_ text: String, echo: String? = nil) {
+        perform(text, meaning: (try? SessionParser().parseLine(text))?.command, echo: echo)
+    }
+
+    /// - Parameter command: nil if the line is not in the script language.
+    private mutating func perform(_ text: String, meaning command: Command?, echo: String?) {
         if backend.perform(text, in: &self) { return }
         let (branch, parent) = (history.current, history.branch.name)
         let (options, requestCount) = (world.options, world.requests.count)
         let echo = l10n.withDisplayNames(echo ?? text)
         guard let outcome = player.run(text, with: commands) else { return }
-        if world.requests.count > requestCount,
-            case .propose = (try? SessionParser().parseLine(text))?.command
-        {
+        if world.requests.count > requestCount, case .propose = command {
             why.request = world.requests.count
         }
         applyOptions(changedFrom: options)
@@ -85,11 +137,31 @@ extension Model {
         updateForecast()
     }
 
-    /// Runs the command of a key or a menu item.
+    /// Runs a command, and reports the result.
     mutating func perform(_ command: Command) {
+        var echo: String?
         // A key's crash always loses the unsynced writes, so its echo need not say so.
-        guard case .crash(let node, 0, _) = command else { return perform("\(command)") }
-        perform("\(command)", echo: l10n.say("status.crash", ["target": node]))
+        if case .crash(let node, keep: 0, _) = command {
+            echo = l10n.say("status.crash", ["target": node])
+        }
+        perform(command.description, meaning: command, echo: echo)
+    }
+
+    /// Runs the command of a key or a menu item. If the user meant the leader rather than a
+    /// particular node, the recording says `leader`.
+    mutating func performAimed(_ command: Command) {
+        let isChosenByRole = selectedNode == nil || selection.isLeaderChosen
+        var aimed = command
+        if let leader = world.leader, isChosenByRole || command.isMeantForLeader {
+            aimed = command.aimed(atLeader: leader)
+        }
+        perform(aimed.description, meaning: aimed, echo: command.withoutDefaults.description)
+    }
+
+    /// Proposes what the user typed. It stays text, because attached code takes any words.
+    mutating func propose(_ typed: String, at node: NodeID) {
+        let target: NodeReference = node == world.leader ? .leader : .node(node)
+        perform("propose \(target) \(typed)", echo: "propose \(node) \(typed)")
     }
 
     private mutating func restart(_ plan: ClusterPlan, typedAs text: String) {
@@ -204,6 +276,26 @@ extension Model {
         showNotice(l10n.say("notice.renamed", ["name": name, "new": new]))
     }
 
+    mutating func prune(_ name: String) {
+        guard runOrShowError(.branch(.pruneBranch(name))) else { return }
+        showNotice(l10n.say("notice.branchGone", ["name": name]))
+    }
+
+    /// Shows help on a topic or a script keyword, or else searches help for the word.
+    private mutating func showHelp(about word: String) {
+        if let topic = HelpTopic(rawValue: word) {
+            let title = word.prefix(1).uppercased() + word.dropFirst()
+            open(PageOverlay(TextPage(title: title, lines: topic.lines(glyphs, l10n))))
+        } else if !preferences.helpExplains(word, l10n),
+            let found = HelpFormatter(l10n).help(about: word)
+        {
+            let lines = found.split(separator: "\n", omittingEmptySubsequences: false)
+            open(PageOverlay(TextPage(title: word, lines: lines.map(String.init))))
+        } else {
+            open(HelpOverlay(question: word))
+        }
+    }
+
     mutating func layOut(_ words: [String]) -> Bool {
         guard words.count == 1 else { return false }
         guard let choice = words[0] == "auto" ? .rows : Arrangement(rawValue: words[0]) else {
@@ -225,7 +317,7 @@ extension Model {
     /// `:rules`, and `:rules NAME`, which keeps only the cluster's size and seed.
     mutating func runRules(_ words: [String]) -> Bool {
         guard let name = words.first else {
-            input.overlay = .page(RuleSetFormatter(l10n).page(running: world.ruleSet), offset: 0)
+            open(PageOverlay(RuleSetFormatter(l10n).page(running: world.ruleSet)))
             return true
         }
         guard words.count == 1, let rules = RuleSet(rawValue: name) else { return false }
@@ -289,7 +381,7 @@ extension Model {
         case .whatIf(let whatIf): adopt(whatIf)
         case .page(let page):
             clearNotice()
-            input.overlay = .page(page, offset: 0)
+            open(PageOverlay(page))
         case .path(let session, let start, let stops, let answer):
             runner = session
             lessonState.presentation?.pause()
@@ -308,5 +400,13 @@ extension Model {
         if input.notice == nil {
             showNotice(l10n.say("shorten.opened", ["key": l10n.key(.nextStop)]))
         }
+    }
+}
+
+extension Command {
+    /// Whether only a leader can serve it, so that the user means the role and not the node.
+    fileprivate var isMeantForLeader: Bool {
+        if case .transfer = self { return true }
+        return kind.asksForEntry
     }
 }

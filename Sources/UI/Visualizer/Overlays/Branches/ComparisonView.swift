@@ -8,6 +8,8 @@ struct ComparisonView: View, ModelLocalizing {
     @Shared var model: Model
     /// 0 shows only the picture. Scrolling down opens the details over it.
     let offset: Int
+    /// The answer to `w`, which replaces the details.
+    let explanation: [String]?
 
     private var formatter: ComparisonFormatter { ComparisonFormatter(l10n) }
     private var outcome: OutcomeFormatter { OutcomeFormatter(sides, l10n) }
@@ -16,7 +18,7 @@ struct ComparisonView: View, ModelLocalizing {
     var details: PageView {
         let lines = outcome.sentences + outcome.caveats + sides.notes
         let page =
-            sides.explanation.map { TextPage(title: say("comparison.why"), lines: $0) }
+            explanation.map { TextPage(title: say("comparison.why"), lines: $0) }
             ?? TextPage(
                 title: say("comparison.whatDiffersAtThis"),
                 lines: lines + [""] + formatter.details(sides))
@@ -162,8 +164,8 @@ private struct ComparisonTable: Localizing {
     private func role(of state: NodeState, in world: Simulation) -> String {
         guard state.isUp else { return say("rows.crashed") }
         if world.node(state.id)?.isFrozen == true { return say("nodes.frozen") }
-        return state.role == .leader
-            ? say("rows.leader") : state.role.map(l10n.name) ?? "?"
+        if world.isDeposed(state.id) { return forms("rows.oldLeader").last ?? "" }
+        return state.role == .leader ? say("rows.leader") : state.role.map(l10n.name) ?? "?"
     }
 
     /// An entry's term and its command. The term is in parentheses until the node commits it.
