@@ -1,0 +1,96 @@
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Narrators
+@testable import Visualizer
+
+@Suite("The pages of a chain of causes")
+struct WhyPageTests {
+    private let l10n = Localizer()
+
+    @Test("a violation caused by a script is attributed to the script, not the user")
+    func failedText() {
+        var model = modelAfter(
+            "cluster nodes=4 voters=n1..n3 seed=2\nbreak second-change\nrun until leader\n"
+                + "run 100ms\nchange leader v4\nchange leader r1")
+        #expect(WhyView(model: model).paragraphs.contains { $0.text == "You did this." })
+        model.lessonState.scriptExtent = ScriptExtent(of: model.history)
+        let texts = WhyView(model: model).paragraphs.map(\.text)
+        #expect(texts.contains("The script did this."))
+        #expect(!texts.contains("You did this."))
+    }
+
+    @Test("a comparison is reported with its actual result")
+    func operands() {
+        let l10n = Localizer()
+        let two = NodeID(2)
+        func vote(_ theirs: Position, _ ours: Position) -> String {
+            let fact = Fact.election(
+                .voteGranted(
+                    theirs: theirs, ours: ours, term: 4, candidate: NodeID(1), isPreVote: false))
+            let step = DecisionExplainer(
+                l10n, node: two, quorum: Quorum(of: Configuration(voters: NodeSet(first: 3)))
+            ).step(fact)
+            return "\(step.operands): \(step.outcome)"
+        }
+        let (old, new) = (Position(index: 9, term: 2), Position(index: 3, term: 3))
+        #expect(vote(new, old).hasPrefix("last term 3 > 2: n1's log is more up-to-date"))
+        #expect(vote(new, new).hasPrefix("same last entry: n1's log is as up-to-date"))
+        #expect(vote(old, new).contains("but n2 votes for n1 anyway"))
+        func learned(_ kind: MessageKind, to: LogIndex) -> String {
+            DecisionExplainer(
+                l10n, node: two, quorum: Quorum(of: Configuration(voters: NodeSet(first: 3)))
+            ).step(
+                .follower(
+                    .commitLearned(
+                        from: 1, to: to, leaderCommit: 4, lastNew: 2, leader: NodeID(1), by: kind))
+            ).operands
+        }
+        #expect(learned(.append, to: 2) == "min(leaderCommit 4, last new entry 2) > commitIndex 1")
+        #expect(learned(.append, to: 4) == "commitIndex 4 > last new entry 2")
+        #expect(learned(.heartbeat, to: 2) == "leaderCommit 2 > 1")
+    }
+
+    @Test("each page of a chain is about one message, although a step handles several")
+    func severalMessages() throws {
+        let puts = (0...2).map { "propose n1 put x \($0);run 8ms;" }.joined()
+        let lines = "campaign n1;run 100ms;crash n3;disk n2 latency=10ms;\(puts)beat n1;"
+        var model = try calmModel("nodes=3 disk=1ms", lines + "run until n1.commit == 4")
+        model.selection.focus = .why
+        model.followCause()
+        let why = WhyViewModel(try #require(model.explainedRowNumber), in: model)
+        #expect(why.sentence.hasSuffix("appends through entry 4 from term 1"))
+        let number = try #require(why.causeSentence.firstMatch(of: /m(\d+)/).flatMap { Int($0.1) })
+        let message = try MessageHistory(of: number, in: model.history).flight?.message
+        #expect(message?.entries.map(\.index) == [4])
+        #expect(!why.steps.contains { $0.outcome.contains("through index 4") })
+    }
+
+    @Test("a leader's message has no timeout as its effect, and a no-op is not a MsgPropose")
+    func noFalseLinks() throws {
+        let lines = "campaign n1;run 200ms;crash n1;run until leader within 60s"
+        var model = try calmModel("nodes=3 disk=1ms rules=tinykv", lines)
+        var pages: [WhyViewModel] = []
+        for row in model.story.rows.indices where model.story.rows[row].time.microseconds < 200_000
+        {
+            model.select(row: row)
+            model.selection.focus = .why
+            model.followCause()
+            pages.append(WhyViewModel(try #require(model.explainedRowNumber), in: model))
+        }
+        #expect(pages.contains { $0.sentence == "n1 appends entry 6 from term 6" })
+        let beats = pages.filter { $0.sentence.contains("MsgHeartbeat") }
+        #expect(!beats.isEmpty && !beats.flatMap(\.effects).contains { $0.contains("times out") })
+    }
+
+    @Test("under the paper's rules, no bug's introduction describes etcd's heartbeats or state")
+    func introductions() {
+        for bug in Bug.allCases where Options(rules: .paper).allows(bug) {
+            let text = BugNarrator(l10n).opening(with: [bug], under: .paper).joined()
+            let phrases = ["checking its log", "separate heartbeat", "Unlike in the paper"]
+            #expect(!phrases.contains(where: text.contains), "\(bug)")
+        }
+    }
+}
