@@ -21,7 +21,7 @@ struct SharedFactTests {
 
     /// The code that aims keys and commands, for which `leader` may be a deposed leader.
     private static let aiming = [
-        "/Keys/", "/Model/", "/WhatIf/", "/LinearApp+Queries.", "/CauseCheck.", "/BottomLine.",
+        "/Keys/", "/Model/", "/WhatIf/", "/LinearApp+Queries.", "/CauseCheck.",
     ]
 
     static let shortcuts: [Shortcut] = [

@@ -247,19 +247,3 @@ extension MessageCatalog {
         }
     }
 }
-
-extension Localizer {
-    /// A script line for a reader: without defaults, message IDs, or the notation for filler.
-    func readable(_ line: String) -> String {
-        let command: Command? = (try? SessionParser().parseLine(line))?.command
-        let brief: Command? = command?.withoutDefaults
-        let words = withDisplayNames(brief == command ? line : brief?.description ?? line).split(
-            separator: " ", omittingEmptySubsequences: false)
-        return words.enumerated().map { index, word in
-            let rest = word.dropFirst()
-            guard rest.first?.isNumber == true else { return String(word) }
-            if index == 1, word.first == "m" { return say("export.message", ["number": rest]) }
-            return word.first == "@" ? say("export.filler", ["size": rest]) : String(word)
-        }.joined(separator: " ")
-    }
-}

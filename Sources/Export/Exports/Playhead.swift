@@ -6,7 +6,7 @@ struct Playhead {
     enum Stop {
         case item(Narrated)
         /// A user input, as a line of script; the move that applies it comes next.
-        case input(String)
+        case input(ScriptedInput)
         /// A move, with the indexes of its events in `history`.
         case move(Range<Int>)
         /// A jump to an earlier point, or to another branch.
@@ -70,10 +70,10 @@ struct Playhead {
         guard case .moves(let end) = legs.first else { return 0 }
         let rest = history.journal.dropFirst(history.moves - history.stepCount).prefix(
             end - history.moves)
-        func key(_ entry: JournalEntry) -> (Int, VirtualTime, Substring) {
+        func key(_ entry: JournalEntry) -> (Int, VirtualTime, String) {
             (
                 entry.step, entry.time,
-                entry.input.line(changing: history.world.options).prefix { $0 != " " }
+                ScriptedInput(entry.input, options: history.world.options).name
             )
         }
         guard let first = rest.first.map(key) else { return 0 }
@@ -89,7 +89,7 @@ struct Playhead {
     private mutating func move() -> Stop {
         if !isInputShown, let next = nextInput, next.move == history.moves {
             (isInputShown, idleMoves) = (true, 0)
-            return .input(next.input.line(changing: history.world.options))
+            return .input(ScriptedInput(next.input, options: history.world.options))
         }
         isInputShown = false
         history.stepForward()

@@ -85,7 +85,7 @@ struct ScriptOutline {
             switch stop {
             case .switchBranch: break
             case .item(let item): add(.narration(item.narration), world, observe)
-            case .input(let line): add(.command(l10n.readable(line)), world, observe)
+            case .input(let input): add(.command(input.readable(l10n)), world, observe)
             case .skip(let steps, let time): add(.skip(steps: steps, time), world, observe)
             case .jump:
                 jumpCount += 1

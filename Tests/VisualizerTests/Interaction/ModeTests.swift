@@ -57,6 +57,15 @@ struct ModeTests {
         Opening(mode: BuildMode.self, prepare: { $0.backend = EchoingCluster(isBuilding: true) }),
     ]
 
+    @Test("a paste or ctrl-c cancels a chord", arguments: [Key.paste("run 10ms"), .control("c")])
+    func canceledChord(by key: Key) {
+        var model = modelAfter("run 5ms")
+        model.handle(.character("g"))
+        model.handle(key)
+        #expect(!model.activeModes.contains { $0 is KeyChord })
+        #expect(model.input.notice?.isError != true)
+    }
+
     @Test("every mode takes suspend, the wheel, a resize, a paste and escape", arguments: openings)
     func commonInput(opening: Opening) throws {
         let before = opening.model()

@@ -34,7 +34,7 @@ struct Figure2Tests {
         var model = model(Self.elected + "\ncrash n3")
         for (key, expected) in [
             ("1", ["nextIndex[] 2 (all); matchIndex[] 1 (all)"]),
-            ("2", ["currentTerm 1, votedFor n1", "n1 has nextIndex[n2] 2", "saved to disk"]),
+            ("2", ["currentTerm 1, votedFor n1", "n1 has nextIndex[n2] 2", "persistent here"]),
             ("3", ["but also on its disk"]),
         ] {
             press(key, on: &model)

@@ -142,17 +142,15 @@ extension Schedule {
     /// The default action kinds, plus up to two repeats of each other kind of input in this
     /// schedule.
     var actionKinds: [ActionKind] {
-        let common = [
-            "propose n put", "client", "campaign", "crash", "restart", "partition", "heal",
-        ]
         var counts: [String: Int] = [:]
         return ActionKind.defaults + ActionKind.defaults
             + actions.suffix(2_000).compactMap { action in
                 guard case .input(let input) = action, action.bug == nil, !action.isRandom else {
                     return nil
                 }
+                guard !input.isAmongDefaultKinds else { return nil }
+                // Inputs that read alike but for their numbers are repeats of each other.
                 let name = input.description.filter { !$0.isNumber }
-                guard !common.contains(where: name.hasPrefix) else { return nil }
                 counts[name, default: 0] += 1
                 return counts[name, default: 0] <= 2 ? .again(action) : nil
             }
@@ -268,5 +266,18 @@ extension KeyValueCommand.Operation {
 extension NodeID {
     fileprivate func swapping(_ one: NodeID, _ other: NodeID) -> NodeID {
         self == one ? other : self == other ? one : self
+    }
+}
+
+extension Input {
+    /// Whether one of `ActionKind.defaults` produces such an input anyway.
+    fileprivate var isAmongDefaultKinds: Bool {
+        if case .setOptions = self { return false }
+        switch Command(self) {
+        case .propose(_, .operation(.put), RequestHeader()), .client, .campaign, .crash, .restart,
+            .partition, .heal, .rejoin:
+            return true
+        default: return false
+        }
     }
 }

@@ -140,7 +140,8 @@ extension Simulation {
             ballot.messages[offset].decision = ballot.messages[offset].decision ?? eventCount
             ballot.messages[offset].owesReply = false
         }
-        // The reply outranks a vote that only the node's state shows.
+        // The candidate counts the reply, so that outranks a vote which only the node's state
+        // shows, even if the reply's answer is unknown.
         let isVoteOnlyInState = ballot.answer == .yes && ballot.reply == nil
         if isVoteOnlyInState, sent.isGranted != true {
             ballot.answer = nil

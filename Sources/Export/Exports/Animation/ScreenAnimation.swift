@@ -94,9 +94,9 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         switch playhead.next(skippingIdle: idle >= settings.idleLimit) {
         case .item(let item): show(item.narration)
         case .input where burst > 0: burst -= 1
-        case .input(let line):
+        case .input(let input):
             burst = playhead.restOfBurst
-            let command = ":" + model.l10n.readable(line)
+            let command = ":" + input.readable(model.l10n)
             screen.command =
                 burst == 0
                 ? command : model.l10n.say("export.burst", ["command": command, "count": burst])

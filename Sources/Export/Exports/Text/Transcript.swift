@@ -18,7 +18,7 @@ package enum Transcript {
         while let stop = playhead.next() {
             switch stop {
             case .item(let item): writer.item(item.narration, history)
-            case .input(let line): writer.line("command", writer.l10n.readable(line))
+            case .input(let input): writer.line("command", input.readable(writer.l10n))
             case .jump: writer.line("branch", "\(history.branch.name), step \(history.stepCount)")
             case .switchBranch, .skip: break
             case .move(let new): for event in playhead.history.events[new] { writer.event(event) }
@@ -53,7 +53,7 @@ package enum Transcript {
         while let stop = playhead.next() {
             switch stop {
             case .item(let item): add("told", item.narration.name, item.narration.description)
-            case .input(let line): add("done", String(line.prefix { $0 != " " }), line)
+            case .input(let input): add("done", input.name, input.line)
             case .jump:
                 let name = playhead.history.branch.name
                 add("done", "switch", "\(Command.branch(.switchBranch(name)))")

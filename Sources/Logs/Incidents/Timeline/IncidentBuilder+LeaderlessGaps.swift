@@ -95,7 +95,8 @@ extension IncidentBuilder {
         guard let first = asks.first else { return nil }
         // A single candidacy is normal, unless something else shows that it failed.
         let isRepeated = asks.count > 1
-        let isNeverWon = next == nil && first.source.group == nil
+        let isOneOfManyGroups = first.source.group != nil
+        let isNeverWon = next == nil && !isOneOfManyGroups
         let hasAbsentMember = ids.contains { absences[$0] != nil }
         guard isRepeated || isNeverWon || hasAbsentMember else { return nil }
         let outlastsStartup = next?.start ?? .infinity > first.time + Timeouts.startup * election
@@ -198,43 +199,35 @@ extension IncidentBuilder {
             $0.time - $0.slack <= firstSign + Seconds.rounding ? $0 : nil
         }
         var start = max(tenure.start, timeout.map(silence(before:)) ?? firstSign)
-        let witness =
-            tenure.stepDown.flatMap { $0.time <= until ? $0 : nil } ?? tenure.leaderLost
-            ?? tenure.record
+        // The line that best shows the end of the tenure. A step-down after the next leader's
+        // election is only the old leader finding out.
+        let timelyStepDown = tenure.stepDown.flatMap { $0.time <= until ? $0 : nil }
+        let witness = timelyStepDown ?? tenure.leaderLost ?? tenure.record
         let majority = missingMajority(from: tenure.end, to: until, seen: witness)
-        var cause = cause(of: tenure, absence, witness, until: until)
-        if cause.kind == .unknown { cause.time = tenure.end }
-        if let timeout, cause.kind == .unknown {
-            cause = event(.silent, timeout, who: [tenure.leader ?? ""], other: [timeout.writer])
-        }
-        if timeout != nil { cause.isEstimated = true }
+        var cause: Event
         if let handover, absence == nil {
             cause = event(.handsOver, handover, who: [tenure.leader ?? ""])
+        } else {
+            cause = unplannedEnd(of: tenure, absence, witness, timeout: timeout, until: until)
         }
-        // A member that receives nothing cannot tell which side the fault is on.
-        let isOneSided =
-            [.pause, .lostContact].contains(cause.kind) && logCount(at: start) == 1
-            && majority?.parts.allSatisfy { $0.kind == .unreachable } == true
-        var lastWrite = min(start, absence?.start ?? start, majority?.time ?? start)
-        if let majority, !isOneSided {
+        // Writes can fail before the leader is gone, from the earliest of these signs on.
+        var signs: [Double?] = [absence?.start, majority?.time, timeout.map(silence(before:))]
+        let steppedDownWhileUp = absence == nil && witness.kind == .lostMajority
+        if let majority, !isOneSided(majority, insteadOf: cause, at: start) {
             cause = majority
-        } else if absence == nil, witness.kind == .lostMajority {
-            lastWrite = min(
-                lastWrite,
-                cause.kind == .pause ? start - (cause.seconds ?? 0) : silence(before: witness))
-            cause.isEstimated = cause.kind != .pause
+        } else if steppedDownWhileUp {
+            // The length of a pause is logged, but that of a silence must be estimated.
+            let isPause = cause.kind == .pause
+            signs.append(isPause ? start - (cause.seconds ?? 0) : silence(before: witness))
+            cause.isEstimated = !isPause
         }
-        if let timeout { lastWrite = min(lastWrite, silence(before: timeout)) }
-        if tenure.start > self.start { lastWrite = max(lastWrite, tenure.start) }
+        var lastWrite = signs.compactMap(\.self).reduce(start, min)
+        let beganInLogs = tenure.start > self.start
+        if beganInLogs { lastWrite = max(lastWrite, tenure.start) }
         // If no line dates a death, count only from when writes are known to have failed.
         let isUndated = ([cause] + cause.parts).contains { $0.latestTime != nil }
         if isUndated {
-            let known = [
-                absence.map { $0.latestStart ?? $0.start }, tenure.stepDown?.time,
-                tenure.leaderLost?.time,
-                majority?.parts.map { $0.latestTime ?? $0.time }.max(),
-            ]
-            lastWrite = known.compactMap(\.self).reduce(until, min)
+            lastWrite = min(until, firstCertainFailure(after: tenure, absence, majority) ?? until)
             start = max(start, lastWrite)
         }
         return Gap(
@@ -242,6 +235,44 @@ extension IncidentBuilder {
             isUpperBound: isUnseen(next, since: tenure.end), isLowerBound: isUndated, cause: cause,
             leader: tenure.leader.map(names.name),
             isCoarse: next?.record.slack ?? 0 > Seconds.coarseSlack)
+    }
+
+    /// Why a tenure ended, if not by a leadership transfer.
+    /// - Parameter timeout: a follower's timeout, if that is the first sign of the end.
+    private func unplannedEnd(
+        of tenure: LeaderTenure, _ absence: MemberAbsence?, _ witness: TimedLogRecord,
+        timeout: TimedLogRecord?, until: Double
+    ) -> Event {
+        var cause = cause(of: tenure, absence, witness, until: until)
+        guard let timeout else {
+            if cause.kind == .unknown { cause.time = tenure.end }
+            return cause
+        }
+        if cause.kind == .unknown {
+            cause = event(.silent, timeout, who: [tenure.leader ?? ""], other: [timeout.writer])
+        }
+        cause.isEstimated = true
+        return cause
+    }
+
+    /// Whether a majority only seems to be missing, in the view of the one member that has a log.
+    /// A member that receives nothing cannot tell which side the fault is on.
+    private func isOneSided(_ majority: Event, insteadOf cause: Event, at time: Double) -> Bool {
+        let mayBeItsOwnFault = cause.kind == .pause || cause.kind == .lostContact
+        let areOnlyUnreachable = majority.parts.allSatisfy { $0.kind == .unreachable }
+        return mayBeItsOwnFault && areOnlyUnreachable && logCount(at: time) == 1
+    }
+
+    /// The first time at which the leader or its majority is known to have been gone.
+    private func firstCertainFailure(
+        after tenure: LeaderTenure, _ absence: MemberAbsence?, _ majority: Event?
+    ) -> Double? {
+        let times: [Double?] = [
+            absence.map { $0.latestStart ?? $0.start }, tenure.stepDown?.time,
+            tenure.leaderLost?.time,
+            majority?.parts.map { $0.latestTime ?? $0.time }.max(),
+        ]
+        return times.compactMap(\.self).min()
     }
 
     /// The line in which a follower times out, if the leader's own log does not show the end.

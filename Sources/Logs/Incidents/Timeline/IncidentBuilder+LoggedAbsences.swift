@@ -236,6 +236,10 @@ extension IncidentBuilder {
     /// two election timeouts.
     func silence(before record: TimedLogRecord) -> Double {
         let isLease = record.kind == .lostMajority && settings.system == .hashicorp
-        return record.time - election * (isLease ? 0.5 : 1.3)
+        // In election timeouts. HashiCorp's default leader lease is half of one, and the first of
+        // several random timers expires early in their range.
+        let lease = 0.5
+        let firstTimer = 1.3
+        return record.time - election * (isLease ? lease : firstTimer)
     }
 }

@@ -49,7 +49,8 @@ package enum AcknowledgmentBlocker: Sendable {
         }
     }
 
-    /// What keeps a node from answering a leader at all; nil if nothing does.
+    /// What keeps a node from answering a leader at all; nil if nothing does. A later term comes
+    /// before a freeze, because thawing the node wouldn't help.
     fileprivate init?(unresponsive node: Node, toLeaderOf term: Term) {
         if !node.isUp {
             self = .down
@@ -95,7 +96,7 @@ private struct Replication {
     }
 
     /// The furthest point that the entry has reached, so the places are tried from the voter back
-    /// to the leader.
+    /// to the leader. Nothing before a cut link gets any further.
     private var route: AcknowledgmentBlocker.Route {
         if voter.hasQueued(entry) { return .queued }
         if world.network[leader.id, voter.id].isCut { return .cut }

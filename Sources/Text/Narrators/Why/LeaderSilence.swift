@@ -42,6 +42,7 @@ struct LeaderSilence: Localizing {
                 "why.reason.nothingSent", ["node": node, "leader": leader, "span": span])
             return Reason(sentence: summary + " " + omission)
         }
+        // A reset without a cause is an input or the start of the run, not a message.
         let hasResetACause = reset.cause > 0
         return wasFollowed && hasResetACause ? Reason(sentence: summary, others: others) : nil
     }

@@ -13,6 +13,10 @@ extension ReasonExplainer {
                 Reason(
                     sentence: say("why.reason.transferInterrupted", ["node": receiver]), event: $0)
             }
+        case .transfer(.replyDelivered):
+            // The reply and the chunks that it asks for share a row, which is about the reply.
+            let next = history.event(numbered: event.number + 1)?.event
+            return next.flatMap { $0.cause == event.number ? repeatedChunk($0) : nil }
         default: return repeatedChunk(event)
         }
     }
@@ -63,7 +67,10 @@ extension ReasonExplainer {
             return later.node == chunk.receiver && later.mayLoseState
         }
         return loss.map {
-            Reason(sentence: say("why.reason.sentBefore", ["step": previous.step]), event: $0)
+            Reason(
+                sentence: say(
+                    "why.reason.sentBefore", ["node": event.node, "step": previous.step]), event: $0
+            )
         }
     }
 }

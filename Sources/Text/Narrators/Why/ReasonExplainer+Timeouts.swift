@@ -3,7 +3,7 @@ import RaftSim
 
 /// Why an election timer expired.
 extension ReasonExplainer {
-    /// Why a follower stopped hearing from its leader; nil for any other event or timeout.
+    /// Why nothing reset an election timer; nil for other events, and if no reason is found.
     func silence(before timeout: Event) -> Reason? {
         guard timeout.kind.isElectionTimeout else { return nil }
         let isOrderedByUser =
@@ -12,6 +12,7 @@ extension ReasonExplainer {
         let node = timeout.node
         let end = move(of: timeout) - 1
         let (reset, followed) = lastReset(before: timeout)
+        // After a slow write, a node handles all of its queued messages and ticks at once.
         let isResetInSameStep = move(of: reset) > end
         if isResetInSameStep { return Reason(sentence: say("why.reason.backlog", ["node": node])) }
         let world = world(after: end)

@@ -8,7 +8,7 @@ struct KeyChord: Mode {
     let first: Key
 
     func handle(_ typed: Key, in model: Model) -> [Effect]? {
-        if typed == .escape { return [.close] }
+        if typed == .escape || typed == .control("c") { return [.close] }
         let keyMap = model.preferences.keyMap
         let second = keyMap.boundForm(of: typed)
         let action = keyMap.continuations(of: first).first { $0.second == second }?.action
@@ -22,6 +22,10 @@ struct KeyChord: Mode {
 
     func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? {
         [.close, .resend(.mouse(event))]
+    }
+
+    func handle(paste text: String, in model: Model) -> [Effect]? {
+        [.close, .resend(.paste(text))]
     }
 
     func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {

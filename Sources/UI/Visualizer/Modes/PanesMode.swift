@@ -72,7 +72,7 @@ struct PanesMode: Mode {
         }
         // Without a leader a proposal goes nowhere, so its hint makes room for the what-if key.
         let prefersWhatIf =
-            model.world.leader == nil && Action.whatIf.disabledReason(in: model) == nil
+            model.world.currentLeader == nil && Action.whatIf.disabledReason(in: model) == nil
         return everydayActions(in: model).filter { $0 != .propose || !prefersWhatIf } + browsing
     }
 

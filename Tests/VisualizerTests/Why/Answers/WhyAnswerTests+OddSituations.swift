@@ -27,6 +27,7 @@ extension WhyAnswerTests {
         AskedQuestion(
             "a snapshot replaces all of a longer log that conflicts",
             """
+            raftarium 1
             cluster nodes=3 seed=1 election=100 gc-limit=2
             campaign n1
             run 50ms
@@ -79,7 +80,7 @@ extension WhyAnswerTests {
             continue
             run 30ms
             """,
-            ask: "why not", says: ["two leaders in one term"], neverSays: ["nothing is missing"]),
+            ask: "why not", says: ["Election Safety"], neverSays: ["nothing is missing"]),
         AskedQuestion(
             "a removed leader is marked",
             """

@@ -30,6 +30,21 @@ struct SnapshotExplanationTests {
         #expect(says.contains("compacted") && !says.contains("snapshot"))
     }
 
+    @Test("chunks that a restarted receiver asks for again lead to its crash")
+    func resentAfterRestart() throws {
+        let lines =
+            "campaign n1;run 50ms;crash n3;propose n1 put a @40KiB;run 50ms;compact n1 2;"
+            + "restart n3;run until transfers == 1;run 12ms;crash n3;restart n3;run 15ms"
+        let history = try calmModel("nodes=3", lines).history
+        let explainer = ReasonExplainer(history, l10n)
+        let replies = history.events.filter {
+            if case .transfer(.replyDelivered) = $0.kind { true } else { false }
+        }
+        let reason = try #require(replies.compactMap { explainer.reason(for: $0) }.first)
+        #expect(reason.sentence.contains("resends a chunk"))
+        #expect(reason.event == history.events.last(where: \.mayLoseState))
+    }
+
     @Test("generating a snapshot is traced to the follower that needs it")
     func snapshots() {
         let model = modelAfter(
@@ -55,7 +70,7 @@ struct SnapshotExplanationTests {
     func snapshot() {
         let puts = "abcdef".map { "propose n1 put \($0) 1\n" }.joined()
         let model = modelAfter(
-            "cluster nodes=3 seed=5 gc-limit=3 chunk=4B\n\(WhyScripts.elected)run 100ms\nisolate n3\n"
+            "cluster nodes=3 seed=5 gc-limit=3 chunk=4B\n\(WhyScripts.settled)isolate n3\n"
                 + puts + "run 600ms\nheal n3\ncrash n2\nrun until transfers == 1\n"
                 + "propose n1 put g 1\nrun 15ms")
         let last = model.world.node(NodeID(1))?.peer.raft.log.entries.lastIndex ?? 0

@@ -189,11 +189,13 @@ struct CauseCheck: Sendable {
     }
 
     /// Ends the check with a fault other than the chain's action, or with both.
+    /// - Parameter suspect: the move of that fault, followed by the action's if both are needed.
     private mutating func blame(_ suspect: [Int], in history: History) {
         history.forEachMove(of: history.current, from: suspect[0] - 1) { events in
             let fault = events.first.map { History.FoundEvent(event: $0, moves: suspect[0]) }
             verdict =
                 fault.map(suspect.count > 1 ? Verdict.either : Verdict.otherFault) ?? .unchecked
+            // Only the fault's own move is needed.
             return false
         }
     }

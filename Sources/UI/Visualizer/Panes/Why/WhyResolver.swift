@@ -84,9 +84,8 @@ struct WhyResolver: Localizing {
                 .first
             // The leader may be frozen or stale.
             let summary =
-                world.verdict.isStopped
-                ? HeadlineFormatter(l10n).headline(of: world, history.events).text
-                : say("why.nothingIsMissingThere")
+                world.violations.last.map { ViolationNarrator(l10n, violation: $0).summary() }
+                ?? say("why.nothingIsMissingThere")
             if case .leads(_, _, []) = leader { return .notice(Notice(summary)) }
             return .notice(Notice(leader.map(elections.line) ?? summary))
         }
