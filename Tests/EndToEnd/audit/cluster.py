@@ -94,6 +94,8 @@ class Node:
     log: dict[Entry, str]
     last: Entry
     last_on_disk: Entry
+    # The last entry of each snapshot that it has received in full, and still has as a file.
+    received_snapshots: set[Entry]
     configuration: Configuration
     progress: dict[int, Record]
 
@@ -105,6 +107,7 @@ class Node:
             for index, term, command, *change in report["log"]
         }
         last_on_disk = Entry(*report["disk"]["raft"]["last"])
+        received = [file for file in report["disk"]["files"] if file["name"].startswith("rev")]
         return cls(
             id=report["id"],
             role=report["role"],
@@ -118,6 +121,7 @@ class Node:
             log=log,
             last=Entry(*memory["last"]) if memory else last_on_disk,
             last_on_disk=last_on_disk,
+            received_snapshots={Entry(*file["position"]) for file in received},
             configuration=Configuration.from_report(report["conf"]),
             progress={peer["id"]: peer for peer in report["progress"]},
         )

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from .cluster import Node, Record, majority_of, matching, required_part
+from .cluster import Node, Record, majority_of, required_part
 from .program import Program
 from .report import Statement
 from .sentence import counts
@@ -128,7 +128,7 @@ def _cluster_facts(facts: Record, truth: Truth) -> Iterator[Comparison]:
         true = (len(voters), len(running), configuration.is_quorum(running))
         yield Comparison("side", shown, true, min(side["nodes"]))
     for arrow in facts["snapshots"]:
-        transfer = _newest_transfer(arrow["to"], truth)
+        transfer = truth.incoming_transfer(arrow["to"])
         yield Comparison("sender", arrow["from"], transfer and transfer["node"], arrow["to"])
     if truth.leader:
         yield from _copies(facts["copies"] or [], truth.leader, truth)
@@ -189,7 +189,7 @@ def _notes(row: Record, texts: list[str], node: Node, truth: Truth) -> Iterator[
         return texts[-2 - row[field]] if row.get(field) else ""
 
     if progress := counts(text("p")):
-        transfer = _newest_transfer(node.id, truth)
+        transfer = truth.incoming_transfer(node.id)
         true = transfer and [truth.chunks_received(transfer), transfer["chunks"]]
         yield Comparison("chunks", progress, true, node.id)
     if votes := counts(text("w")):
@@ -205,8 +205,3 @@ def _letter(node: Node, truth: Truth) -> str:
         return "="
     is_learner = node.role == "follower" and node.id in node.configuration.learners
     return "N" if is_learner else LETTERS[node.role]
-
-
-def _newest_transfer(receiver: int, truth: Truth) -> Record | None:
-    transfers = matching(truth.transfers, to=receiver)
-    return transfers[-1] if transfers else None

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from .cluster import Moment, Node, Record
+from .cluster import Moment, Node, Record, matching
 from .session import Session
 
 # The kinds of events that make a user look up, and ask why.
@@ -104,7 +104,13 @@ def _about_the_past(session: Session, dice: random.Random) -> Iterator[str]:
     yield "d"  # The next level of detail includes messages.
     chosen = dice.sample(list(groups.values()), min(EXPLAINED_EVENTS, len(groups)))
     for events in chosen:
-        yield f"event {dice.choice(events)['step']}"
-        if events is chosen[0]:
-            yield from ["why"] * CHAIN_LENGTH
-        yield from RETURN
+        yield from _about_an_event(dice.choice(events), CHAIN_LENGTH if events is chosen[0] else 0)
+    # Few sessions resend a chunk, so always ask about one.
+    for resend in groups["transferResent", None][-1:]:
+        deliveries = matching(groups["chunkDelivered", None], transfer=resend["transfer"])
+        later = (event for event in deliveries if event["step"] > resend["step"])
+        yield from _about_an_event(next(later, resend), causes=2)
+
+
+def _about_an_event(event: Record, causes: int) -> list[str]:
+    return [f"event {event['step']}", *["why"] * causes, *RETURN]

@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from .cluster import Configuration, Entry, Moment, Node, Record, Tally
+from .cluster import Configuration, Entry, Moment, Node, Record, Tally, matching
 from .history import History
 
 # These events restart, stop or delay their node's election timer.
@@ -123,7 +123,9 @@ class Truth:
             if not undisturbed or kind == "timersAligned":
                 break
             if kind == "electionTimedOut" and id in undisturbed:
-                expiries[id] = event["time_ms"]
+                # A node that was writing notices the timeout only when it has finished.
+                if not self.history.at(event["step"], kind="advanced", node=id):
+                    expiries[id] = event["time_ms"]
             if kind in TIMER_EVENTS:
                 undisturbed.discard(id)
         return expiries
@@ -169,8 +171,7 @@ class Truth:
         return self.excludes(self.last_committed, entry)
 
     def conflicts_with_leader(self, entry: Entry) -> bool:
-        """A leader never gets an entry of an earlier term that it lacks."""
-        return self.leader is not None and not self.has(self.leader.id, entry)
+        return self.leader is not None and self.excludes(self.leader.last, entry)
 
     # Snapshots
 
@@ -180,17 +181,32 @@ class Truth:
         return [start for start in self.past("transferStarted") if not self._has_ended(start)]
 
     def chunks_received(self, start: Record) -> int:
-        """How many chunks of a transfer its receiver has accepted since it last crashed."""
+        """How many chunks of a transfer's snapshot its receiver has."""
+        if Entry(*start["snapshot"]) in self.nodes[start["to"]].received_snapshots:
+            return start["chunks"]
         crash = self.latest("crashed", node=start["to"])
         since = crash["event"] if crash else 0
-        refusals = self.past("chunkRefused", transfer=start["transfer"])
-        refused = {refusal["because"] for refusal in refusals}
+        # A sender's next attempt continues with the chunks that have already arrived.
+        attempts = self.past(
+            "transferStarted", node=start["node"], to=start["to"], snapshot=start["snapshot"]
+        )
+        refused = {refusal["because"] for refusal in self.past("chunkRefused")}
         chunks = {
             delivery["chunk"]
-            for delivery in self.past("chunkDelivered", transfer=start["transfer"])
+            for attempt in attempts
+            for delivery in self.past("chunkDelivered", transfer=attempt["transfer"])
             if delivery["event"] > since and delivery["event"] not in refused
         }
         return len(chunks)
+
+    def incoming_transfer(self, id: int) -> Record | None:
+        """The newest transfer to a node, preferring those whose chunks can still reach it."""
+
+        def rank(start: Record) -> tuple[bool, int]:
+            sender = start["node"]
+            return sender in self.now.running and not self.now.is_cut(sender, id), start["event"]
+
+        return max(matching(self.transfers, to=id), key=rank, default=None)
 
     def _has_ended(self, start: Record) -> bool:
         ends = [

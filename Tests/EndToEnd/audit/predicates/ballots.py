@@ -79,7 +79,7 @@ def has_votes(s: Sentence, truth: Truth) -> bool:
     return len(Ballot(s, truth).grants) == s.count
 
 
-@claim("ballot.won", "ballot.passed")
+@claim("ballot.won", "ballot.passed", "ballot.jointWon")
 def has_a_quorum(s: Sentence, truth: Truth) -> bool:
     ballot = Ballot(s, truth)
     return ballot.configuration.is_quorum(ballot.grants)
@@ -93,6 +93,15 @@ def needs_more(s: Sentence, truth: Truth) -> bool:
 @claim("ballot.ended")
 def ended_with(s: Sentence, truth: Truth) -> bool:
     return Ballot(s, truth).tally == [(s["votes"], s["needed"])]
+
+
+@claim("ballot.ended", "ballot.jointEnded")
+def ended_without_a_quorum(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    has_ended = any(
+        ballot.events(kind, node=ballot.candidate) for kind in ("roleChanged", "crashed")
+    )
+    return has_ended and not has_a_quorum(s, truth)
 
 
 @claim("ballot.joint")

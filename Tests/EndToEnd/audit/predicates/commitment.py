@@ -138,12 +138,10 @@ def entry_of_term_is_not_committed(s: Sentence, truth: Truth) -> bool:
 
 
 @claim("why.ofHoldItAre")
-def is_on_these_voters(s: Sentence, truth: Truth) -> bool:
-    """A reader may or may not count a copy that is only in memory."""
-    entry, voters = s.entry("place"), deciding_leader(s, truth).configuration.voters
-    readings = (truth.disks(entry) & voters, truth.holders(entry) & voters)
-    named = s.ids("holders")
-    return named in readings and (s.count, s["votersCount"]) == (len(named), len(voters))
+def is_stored_on_these_voters(s: Sentence, truth: Truth) -> bool:
+    voters = deciding_leader(s, truth).configuration.voters
+    disks = truth.disks(s.entry("place")) & voters
+    return s.ids("holders") == disks and (s.count, s["votersCount"]) == (len(disks), len(voters))
 
 
 @claim("why.ofHoldItAre", "why.aMajorityMustHold")

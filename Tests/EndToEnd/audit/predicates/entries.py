@@ -20,6 +20,15 @@ def _counts_the_copies(s: Sentence, configuration: Configuration, truth: Truth) 
     return (s["holding"], s.count) == (len(truth.disks(_entry(s)) & voters), len(voters))
 
 
+def _is_counted_by(leader: Node, s: Sentence, quorum: str, truth: Truth) -> bool:
+    return (
+        truth.has(leader.id, _entry(s))
+        and _counts_the_copies(s, leader.configuration, truth)
+        and s.ids("acknowledged") == leader.acknowledgments(_entry(s).index)
+        and states_quorum(quorum, leader.configuration)
+    )
+
+
 @claim("story.entryHolds", "why.ofHoldItAre", "why.staleEntry")
 def has_this_command(s: Sentence, truth: Truth) -> bool:
     command = truth.history.commands.get(s.entry("place"))
@@ -66,20 +75,26 @@ def was_committed_indirectly(s: Sentence, truth: Truth) -> bool:
     )
 
 
-@claim("story.notCommittedOfHold", "story.notAcknowledged", "story.leaderHasRival")
+@claim(
+    "story.notCommittedOfHold",
+    "story.notCommittedByStale",
+    "story.notAcknowledged",
+    "story.leaderHasRival",
+)
 def is_not_committed(s: Sentence, truth: Truth) -> bool:
     return not truth.is_committed(_entry(s))
 
 
 @claim("story.notCommittedOfHold")
-def has_too_few_acknowledgments(s: Sentence, truth: Truth) -> bool:
-    entry = _entry(s)
-    return any(
-        _counts_the_copies(s, leader.configuration, truth)
-        and s.ids("acknowledged") == leader.acknowledgments(entry.index)
-        and states_quorum(s.values["votersCount"], leader.configuration)
-        for leader in _leaders_with(entry, truth)
-    )
+def leader_lacks_acknowledgments(s: Sentence, truth: Truth) -> bool:
+    leader = truth.leader
+    return leader is not None and _is_counted_by(leader, s, s.values["votersCount"], truth)
+
+
+@claim("story.notCommittedByStale")
+def stale_leader_lacks_acknowledgments(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s["leader"]]
+    return leader.id in truth.deposed and _is_counted_by(leader, s, s.values["needed"], truth)
 
 
 @claim("story.notAcknowledged")

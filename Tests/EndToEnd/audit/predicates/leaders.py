@@ -42,7 +42,6 @@ def no_current_leader(s: Sentence, truth: Truth) -> bool:
     "headline.twoLead",
     "headline.leadsWithoutVote",
     "why.heldOnlyBy",
-    "why.leaderHasLink",
     "nodePage.lacks",
     "nodePage.conflictsWithLeader",
     "rows.contradicts",
@@ -53,10 +52,10 @@ def is_the_leader(s: Sentence, truth: Truth) -> bool:
 
 @claim("headline.news.leads", "why.leadsTerm")
 def subject_leads_term(s: Sentence, truth: Truth) -> bool:
-    return truth.leads(s.subject, s["term"])
+    return truth.is_current_leader(s.subject) and truth.leads(s.subject, s["term"])
 
 
-@claim("why.hearsFromWhichLeads", "why.hearsAsLearner", "why.doesNotHear", "why.leaderHasLink")
+@claim("why.hearsFromWhichLeads", "why.hearsAsLearner", "why.doesNotHear")
 def leads_term(s: Sentence, truth: Truth) -> bool:
     return truth.leads(s["leader"], s["term"])
 
@@ -117,17 +116,12 @@ def heartbeats_reach_the_followers(s: Sentence, truth: Truth) -> bool:
 def hears_from_the_leader(s: Sentence, truth: Truth) -> bool:
     leader = truth.nodes[s["leader"]]
     is_sent_to = leader.id in truth.now.running and s["id"] in leader.configuration.members
-    return is_sent_to and can_reach(s, truth) and truth.nodes[s["id"]].leader == leader.id
-
-
-@claim("why.leaderHasLink")
-def can_reach(s: Sentence, truth: Truth) -> bool:
-    return not truth.now.is_cut(s["leader"], s["id"])
+    return is_sent_to and not link_is_cut(s, truth) and truth.nodes[s["id"]].leader == leader.id
 
 
 @claim("why.doesNotHear")
-def cannot_reach(s: Sentence, truth: Truth) -> bool:
-    return not can_reach(s, truth)
+def link_is_cut(s: Sentence, truth: Truth) -> bool:
+    return truth.now.is_cut(s["leader"], s["id"])
 
 
 @claim("why.leaderIsCutOff", "live.noMajority")

@@ -14,14 +14,22 @@ def _inspected(s: Sentence, truth: Truth) -> Record:
     return message
 
 
+def _is_on_link(number: int, sender: int, receiver: int, truth: Truth) -> bool:
+    # The field `from` of a TransferLeader message names the next leader, not the sender.
+    return any(
+        message["from"] == sender or truth.past("sent", m=number, node=sender)
+        for message in truth.now.in_flight(m=number, to=receiver)
+    )
+
+
 @claim("rows.messageFrom")
 def is_coming_from(s: Sentence, truth: Truth) -> bool:
-    return bool(truth.now.in_flight(m=s["number"], from_=s["node"], to=s.subject))
+    return _is_on_link(s["number"], s["node"], s.subject, truth)
 
 
 @claim("rows.messageTo")
 def is_going_to(s: Sentence, truth: Truth) -> bool:
-    return bool(truth.now.in_flight(m=s["number"], from_=s.subject, to=s["node"]))
+    return _is_on_link(s["number"], s.subject, s["node"], truth)
 
 
 @claim("why.isOnItsWay")

@@ -57,9 +57,11 @@ def read_lacks_acknowledgments(s: Sentence, truth: Truth) -> bool:
 
 @claim("why.readNeedsCommit", "headline.news.readTooEarly", "grid.readsWaitForCommit")
 def read_waits_for_a_commit(s: Sentence, truth: Truth) -> bool:
-    is_postponed = bool(_in_this_role("readPostponed", s.subject, truth))
-    has_committed = bool(_in_this_role("commitAdvanced", s.subject, truth))
-    return truth.nodes[s.subject].is_leader and is_postponed and not has_committed
+    """A postponed read stays with its node, even through a term in which that node follows."""
+    read = truth.latest("readPostponed", node=s.subject)
+    ends = truth.past("commitAdvanced", node=s.subject) + truth.past("crashed", node=s.subject)
+    is_waiting = read is not None and all(end["event"] < read["event"] for end in ends)
+    return truth.nodes[s.subject].is_leader and is_waiting
 
 
 @claim("why.readNeedsApply")

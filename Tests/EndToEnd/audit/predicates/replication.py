@@ -3,6 +3,7 @@
 from ..cluster import Entry
 from ..sentence import Sentence
 from ..truth import Truth
+from .nodes import described_node
 from .registry import claim
 
 
@@ -76,6 +77,11 @@ def is_in_a_later_term(s: Sentence, truth: Truth) -> bool:
 def leader_has_these_indexes(s: Sentence, truth: Truth) -> bool:
     progress = truth.nodes[s["leader"]].progress.get(s["peer"], {})
     return (progress.get("next"), progress.get("match")) == (s["next"], s["match"])
+
+
+@claim("nodePage.noIndexes")
+def current_leader_has_no_indexes(s: Sentence, truth: Truth) -> bool:
+    return truth.leader is None or described_node(s, truth).id not in truth.leader.progress
 
 
 @claim("headline.isSent")

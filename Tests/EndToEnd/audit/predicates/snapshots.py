@@ -1,6 +1,6 @@
 """Log compaction, and snapshot transfers."""
 
-from ..cluster import matching
+from ..cluster import Entry, matching
 from ..sentence import Sentence, node_ids
 from ..truth import Truth
 from .narration import narrates
@@ -43,16 +43,17 @@ def needs_a_compacted_entry(s: Sentence, truth: Truth) -> bool:
 
 @claim("headline.chunks")
 def has_chunks(s: Sentence, truth: Truth) -> bool:
-    newest = matching(truth.transfers, to=s.parent["peer"])[-1:]
-    return [(truth.chunks_received(start), start["chunks"]) for start in newest] == [
-        (s["got"], s.count)
-    ]
+    start = truth.incoming_transfer(s.parent["peer"])
+    shown = (s["got"], s.count)
+    return start is not None and shown == (truth.chunks_received(start), start["chunks"])
 
 
 @claim("nodePage.getsSnapshot")
 def is_sending_a_snapshot(s: Sentence, truth: Truth) -> bool:
     progress = truth.nodes[s["leader"]].progress.get(s["peer"], {})
-    return progress.get("pendingSnapshot") == s["index"]
+    transfers = matching(truth.transfers, node=s["leader"], to=s["peer"])
+    is_under_way = any(Entry(*start["snapshot"]).index == s["index"] for start in transfers)
+    return is_under_way or progress.get("pendingSnapshot") == s["index"]
 
 
 @claim("linear.noSnapshotIsUnder")
