@@ -119,7 +119,7 @@ def forget_a_commit(player: Player, leader: Node) -> None:
 
 def slow_down_a_disk(player: Player, leader: Node) -> None:
     id = player.dice.choice([leader.id, player.follower_of(leader)])
-    player.do(f"disk n{id} latency=30ms")
+    player.do(f"disk n{id} latency=60ms")
     player.propose(leader.id, player.dice.randint(1, 2))
     player.do("run 10ms")
     player.highlight(id)

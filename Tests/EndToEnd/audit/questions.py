@@ -97,19 +97,31 @@ def _about_the_present(
 def _about_the_past(session: Session, dice: random.Random) -> Iterator[str]:
     """Asks about events of different kinds, and follows the first one's chain of causes."""
     groups: dict[tuple[str, str | None], list[Record]] = defaultdict(list)
-    for moment in session.moments:
-        for event in moment.events:
-            if event["kind"] in NEWS:
-                groups[event["kind"], event.get("reason")].append(event)
+    for event in session.events:
+        if event["kind"] in NEWS:
+            groups[event["kind"], event.get("reason")].append(event)
     yield "d"  # The next level of detail includes messages.
     chosen = dice.sample(list(groups.values()), min(EXPLAINED_EVENTS, len(groups)))
     for events in chosen:
         yield from _about_an_event(dice.choice(events), CHAIN_LENGTH if events is chosen[0] else 0)
-    # Few sessions resend a chunk, so always ask about one.
-    for resend in groups["transferResent", None][-1:]:
-        deliveries = matching(groups["chunkDelivered", None], transfer=resend["transfer"])
-        later = (event for event in deliveries if event["step"] > resend["step"])
-        yield from _about_an_event(next(later, resend), causes=2)
+    # Few sessions repeat a chunk, so always ask about it.
+    for delivery in _repeated_chunks(session.events)[-2:]:
+        yield from _about_an_event(delivery, causes=2)
+
+
+def _repeated_chunks(events: list[Record]) -> list[Record]:
+    """The deliveries of chunks of which an earlier copy was lost."""
+    sendings = {event["m"]: event for event in matching(events, kind="chunkSent")}
+    lost: set[tuple[int, int]] = set()
+    deliveries = []
+    for event in events:
+        if sending := sendings.get(event.get("m")):
+            chunk = (sending["transfer"], sending["chunk"])
+            if event["kind"] == "lost":
+                lost.add(chunk)
+            elif event["kind"] == "chunkDelivered" and chunk in lost:
+                deliveries.append(event)
+    return deliveries
 
 
 def _about_an_event(event: Record, causes: int) -> list[str]:

@@ -19,6 +19,10 @@ class Session:
     # The moments that deserve every question, each with the node to ask about.
     highlights: dict[int, int] = field(default_factory=dict)
 
+    @property
+    def events(self) -> list[Record]:
+        return [event for moment in self.moments for event in moment.events]
+
     def commands(self, first: int, last: int) -> list[tuple[Moment, str]]:
         """The commands from one moment through another, each with the moment that it leads to.
 

@@ -140,16 +140,9 @@ def was_persisted(s: Sentence, truth: Truth) -> bool:
 
 
 @claim("request.detail.copied")
-def was_persisted_by(s: Sentence, truth: Truth) -> bool:
-    entry = Request(s, truth).entry
-
-    def has_persisted(id: int) -> bool:
-        if truth.has(id, entry):
-            return truth.has_on_disk(id, entry)
-        appends = truth.past("appendAccepted", node=id)
-        return any(truth.history.includes(Entry(*append["last"]), entry) for append in appends)
-
-    return all(map(has_persisted, s.ids("others")))
+def is_stored_on(s: Sentence, truth: Truth) -> bool:
+    request = Request(s, truth)
+    return s.ids("others") == truth.disks(request.entry) - {request.node.id}
 
 
 @claim("request.stage.committed")
@@ -159,13 +152,17 @@ def was_committed(s: Sentence, truth: Truth) -> bool:
 
 
 @claim("request.held")
-def was_on_a_quorum(s: Sentence, truth: Truth) -> bool:
-    for commit in truth.history.commits(Request(s, truth).entry)[:1]:
-        configuration = truth.history.configuration_at(commit)
-        copies = len(configuration.voters.intersection(commit["holders"]))
-        is_counted = copies <= s.count <= len(configuration.voters)
-        return is_counted and states_quorum(s.values["quorum"], configuration)
-    return False
+def is_now_on_voters(s: Sentence, truth: Truth) -> bool:
+    """The voters are the cluster's, or those of the request's node while that node leads."""
+    request = Request(s, truth)
+    disks = truth.disks(request.entry)
+    configurations = [truth.configuration]
+    if request.node.is_leader:
+        configurations.append(request.node.configuration)
+    return any(
+        s.count == len(disks & each.voters) and states_quorum(s.values["quorum"], each)
+        for each in configurations
+    )
 
 
 @claim("request.stage.applied")

@@ -16,11 +16,15 @@ def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
         raise CannotJudge
 
     def is_named(entry: Entry, command: str) -> bool:
-        return command == write.expand(r"put \1 \2") if write else entry.index == headline["what"]
+        if write:
+            return command == write.expand(r"put \1 \2")
+        return entry.index == headline.counts("what")[0]
 
+    owners = headline.ids("what")
+    leaders = [leader for leader in truth.now.leaders if not owners or leader.id in owners]
     return [
         (leader, entry)
-        for leader in truth.now.leaders
+        for leader in leaders
         for entry, command in leader.log.items()
         if entry.index > leader.commit and is_named(entry, command)
     ]

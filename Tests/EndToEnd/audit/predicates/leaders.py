@@ -55,7 +55,7 @@ def subject_leads_term(s: Sentence, truth: Truth) -> bool:
     return truth.is_current_leader(s.subject) and truth.leads(s.subject, s["term"])
 
 
-@claim("why.hearsFromWhichLeads", "why.hearsAsLearner", "why.doesNotHear")
+@claim("why.hearsFromWhichLeads", "why.hearsAsLearner", "why.doesNotHear", "why.leaderHasLink")
 def leads_term(s: Sentence, truth: Truth) -> bool:
     return truth.leads(s["leader"], s["term"])
 
@@ -117,6 +117,11 @@ def hears_from_the_leader(s: Sentence, truth: Truth) -> bool:
     leader = truth.nodes[s["leader"]]
     is_sent_to = leader.id in truth.now.running and s["id"] in leader.configuration.members
     return is_sent_to and not link_is_cut(s, truth) and truth.nodes[s["id"]].leader == leader.id
+
+
+@claim("why.leaderHasLink")
+def leader_can_reach(s: Sentence, truth: Truth) -> bool:
+    return is_the_leader(s, truth) and not link_is_cut(s, truth)
 
 
 @claim("why.doesNotHear")
