@@ -148,11 +148,6 @@ def chunks_reset_no_timer(s: Sentence, truth: Truth) -> bool:
     return "rules=paper" not in truth.history.session.moments[0].command
 
 
-@claim("why.reason.sentBefore")
-def chunk_was_sent_before(s: Sentence, truth: Truth) -> bool:
-    return s["step"] < s.line.step and bool(truth.history.at(s["step"], kind="chunkSent"))
-
-
 @claim("why.reason.transferInterrupted")
 def transfer_was_interrupted(s: Sentence, truth: Truth) -> bool:
     starts = truth.history.through(s.line.step, "transferStarted", to=s["node"])
