@@ -16,11 +16,15 @@ def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
         raise CannotJudge
 
     def is_named(entry: Entry, command: str) -> bool:
-        return command == write.expand(r"put \1 \2") if write else entry.index == headline["what"]
+        if write:
+            return command == write.expand(r"put \1 \2")
+        return entry.index == headline.counts("what")[0]
 
+    owners = headline.ids("what")
+    leaders = [leader for leader in truth.now.leaders if not owners or leader.id in owners]
     return [
         (leader, entry)
-        for leader in truth.now.leaders
+        for leader in leaders
         for entry, command in leader.log.items()
         if entry.index > leader.commit and is_named(entry, command)
     ]
@@ -138,12 +142,10 @@ def entry_of_term_is_not_committed(s: Sentence, truth: Truth) -> bool:
 
 
 @claim("why.ofHoldItAre")
-def is_on_these_voters(s: Sentence, truth: Truth) -> bool:
-    """A reader may or may not count a copy that is only in memory."""
-    entry, voters = s.entry("place"), deciding_leader(s, truth).configuration.voters
-    readings = (truth.disks(entry) & voters, truth.holders(entry) & voters)
-    named = s.ids("holders")
-    return named in readings and (s.count, s["votersCount"]) == (len(named), len(voters))
+def is_stored_on_these_voters(s: Sentence, truth: Truth) -> bool:
+    voters = deciding_leader(s, truth).configuration.voters
+    disks = truth.disks(s.entry("place")) & voters
+    return s.ids("holders") == disks and (s.count, s["votersCount"]) == (len(disks), len(voters))
 
 
 @claim("why.ofHoldItAre", "why.aMajorityMustHold")
