@@ -95,6 +95,8 @@ function revealAnswer() {
   // An embedded page shows a copy of the question.
   const question = (isEmbedded() ? $('said') : moments[article.at]).querySelector('details');
   if (!question || question.open) return false;
+  // The answer moves the text, which must not count as scrolling to another sentence.
+  article.isScrolledByHand = false;
   question.open = true;
   moments[article.at].querySelector('details').open = true;
   $('news').textContent = question.querySelector('p').textContent;
