@@ -148,6 +148,16 @@ def chunks_reset_no_timer(s: Sentence, truth: Truth) -> bool:
     return "rules=paper" not in truth.history.session.moments[0].command
 
 
+@claim("why.reason.sentBefore")
+def chunk_was_sent_before(s: Sentence, truth: Truth) -> bool:
+    def chunks_sent_at(step: int) -> set[tuple[int, int]]:
+        events = truth.history.at(step, kind="chunkSent", node=s["node"])
+        return {(event["to"], event["chunk"]) for event in events}
+
+    repeated = chunks_sent_at(s["step"]) & chunks_sent_at(s.line.step)
+    return s["step"] < s.line.step and bool(repeated)
+
+
 @claim("why.reason.transferInterrupted")
 def transfer_was_interrupted(s: Sentence, truth: Truth) -> bool:
     starts = truth.history.through(s.line.step, "transferStarted", to=s["node"])
