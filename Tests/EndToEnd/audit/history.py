@@ -5,6 +5,7 @@ from collections import defaultdict
 
 from .cluster import Configuration, Entry, Moment, Record, matching
 from .program import Program
+from .sentence import CannotJudge
 from .session import Session
 
 
@@ -102,4 +103,8 @@ class History:
         for entry, command in self.commands.items():
             if command.startswith(f"put {key} ") and self.includes(last, entry):
                 return command.split()[-1]
+        # An entry can be appended and compacted between two reports, and then it may be the write.
+        indexes = range(self.start.index + 1, last.index + 1)
+        if any(self.entry_at(index, last) not in self.commands for index in indexes):
+            raise CannotJudge
         return None

@@ -234,6 +234,8 @@ extension GroundTruth {
         case .deposed(let term): leads(id, term) && isDeposed(id)
         case .follows(let term, let left):
             role(id) == .follower && raft(id).term == term && world.timer(of: id)?.left == left
+        case .followsWithQueuedTicks(let term):
+            role(id) == .follower && raft(id).term == term && node(id).peer.phase != .idle
         case .campaigns(let campaign, let obstacles):
             confirms(campaign) && obstacles.allSatisfy { confirms($0, to: id) }
         case .hopeless(let obstacles):

@@ -45,7 +45,10 @@ extension Simulation {
 
     /// The current leader's term or, without one, the highest term of any node; nil if unknown.
     package var currentTerm: Term? {
-        currentLeader.flatMap { state(of: $0).term } ?? states.compactMap(\.term).max()
+        if let term = currentLeader.flatMap({ state(of: $0).term }) { return term }
+        if isObserved { return states.compactMap(\.term).max() }
+        // An export asks at every step, and a node's whole state costs much more than its term.
+        return nodes.indices.map { hardState(of: $0).term }.max()
     }
 
     /// - Returns: nil unless the node is up and believes that it leads.

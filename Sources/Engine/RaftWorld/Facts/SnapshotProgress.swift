@@ -25,26 +25,32 @@ extension Simulation {
         setup.pace == .auto ? chunkedSnapshots : wholeSnapshots
     }
 
-    /// The snapshot that each node is receiving. A node that is down receives none, and a snapshot
-    /// of entries that the node has committed doesn't count.
+    /// The snapshot that each node is receiving.
     package var incomingSnapshots: [NodeID: SnapshotProgress] {
-        var incoming: [NodeID: SnapshotProgress] = [:]
+        var foremost: [NodeID: SnapshotProgress] = [:]
         for snapshot in snapshotsInTransit {
-            let receiver = state(of: snapshot.receiver)
-            guard receiver.isUp, receiver.commit ?? 0 < snapshot.position.index else { continue }
-            if let rival = incoming[receiver.id], !outranks(snapshot, rival) { continue }
-            incoming[receiver.id] = snapshot
+            if let rival = foremost[snapshot.receiver], !outranks(snapshot, rival) { continue }
+            foremost[snapshot.receiver] = snapshot
         }
-        return incoming
+        return foremost.filter { isAwaited($0.value) }
+    }
+
+    private func isAwaited(_ snapshot: SnapshotProgress) -> Bool {
+        let receiver = state(of: snapshot.receiver)
+        let isNews = receiver.commit ?? 0 < snapshot.position.index
+        // A stalled transfer may resume, but is of no use once the receiver has left its term.
+        let isDead = !canProceed(snapshot) && snapshot.term < receiver.term ?? 0
+        return receiver.isUp && isNews && !isDead
+    }
+
+    private func canProceed(_ snapshot: SnapshotProgress) -> Bool {
+        nodes[snapshot.sender.arrayIndex].isRunning
+            && !network[snapshot.sender, snapshot.receiver].isCut
     }
 
     /// A former leader keeps its transfer until that times out, so two can overlap. The one that
     /// can make progress counts, or else the newer one.
     private func outranks(_ one: SnapshotProgress, _ other: SnapshotProgress) -> Bool {
-        func canProceed(_ snapshot: SnapshotProgress) -> Bool {
-            nodes[snapshot.sender.arrayIndex].isRunning
-                && !network[snapshot.sender, snapshot.receiver].isCut
-        }
         guard canProceed(one) == canProceed(other) else { return canProceed(one) }
         return (one.term, one.position.index) > (other.term, other.position.index)
     }

@@ -60,6 +60,14 @@ extension Simulation {
         return timer(of: nodes[id.arrayIndex])
     }
 
+    /// Whether ticks wait in a node's queue. Its timer has not counted them, and shows too much.
+    package func isTimerBehind(at id: NodeID) -> Bool {
+        let server = id.arrayIndex
+        guard nodes[server].peer.holdsTicks else { return false }
+        let sinceLastTick = now.microseconds - nodes[server].tickAnchor.microseconds
+        return nodes[server].peer.ticksBehind > 0 || sinceLastTick >= tickLength(of: server)
+    }
+
     // Borrowed, because copying a node takes far longer than reading its timer.
     private func timer(of node: borrowing Node) -> TimerReading? {
         guard node.isRunning, let (isHeartbeat, counted, total) = node.peer.raft.timerTicks

@@ -105,7 +105,7 @@ extension Simulation {
     }
 
     /// A node's hard state; if the node is down, the one that a restart will find on disk.
-    private func hardState(of server: Int) -> HardState {
+    func hardState(of server: Int) -> HardState {
         nodes[server].isUp
             ? nodes[server].peer.raft.hardState
             : nodes[server].peer.disk.raft.durable.local.hardState

@@ -46,6 +46,7 @@ package enum ElectionClaim: Sendable {
         case leads(Term)
         case deposed(Term)
         case follows(Term, timeout: Duration?)
+        case followsWithQueuedTicks(Term)
         case campaigns(CampaignProgress, [Obstacle])
         /// It would lose every election.
         case hopeless([Obstacle])

@@ -207,6 +207,8 @@ package struct ElectionExplainer: Localizing {
             let timer = left.map { say("why.itsTimerRunsOut", ["left": l10n.milliseconds($0)]) }
             return say("why.followsInTerm", ["term": term]) + " "
                 + (timer ?? say(l10n.source.phrases.noTimer))
+        case .followsWithQueuedTicks(let term):
+            return say("why.followsInTerm", ["term": term]) + " " + say("linear.timerIsBehind")
         case .campaigns(let campaign, let obstacles):
             let asks = say(
                 campaign.isPreVote ? "why.asksAboutTerm" : "why.asksInTermOf",

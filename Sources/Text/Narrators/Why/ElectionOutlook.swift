@@ -93,6 +93,7 @@ package struct ElectionOutlook {
         case .leader: world.isDeposed(id) ? .deposed(term) : .leads(term)
         case .follower where isVain:
             raft(of: id)?.campaignRefusal == .notVoter ? .notVoter : .hopeless(obstacles(to: id))
+        case .follower where world.isTimerBehind(at: id): .followsWithQueuedTicks(term)
         case .follower: .follows(term, timeout: state.isSimulated ? world.timer(of: id)?.left : nil)
         default: CampaignProgress(of: id, in: world).map { .campaigns($0, obstacles(to: id)) }
         }
@@ -213,7 +214,7 @@ package struct ElectionOutlook {
         guard states[id.arrayIndex].role != .leader else { return [leadership(of: id)] }
         let (raft, quorum) = (raft(of: id), world.quorum(of: id))
         var claims = leadershipAround(id)
-        if raft?.role == .follower, let timer = world.timer(of: id) {
+        if raft?.role == .follower, !world.isTimerBehind(at: id), let timer = world.timer(of: id) {
             claims.append(.timer(id, left: timer.left))
         }
         if let refusal = raft?.campaignRefusal { return claims + [.cannotCampaign(id, refusal)] }

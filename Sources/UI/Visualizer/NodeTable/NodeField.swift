@@ -99,6 +99,8 @@ package struct NodeFacts {
         case .vote where status.vote == NodeID.none: [l10n.say("linear.none")]
         case .last: [last]
         case .leader where [nil, NodeID.none, status.id].contains(status.leader): []
+        case .timer where cluster.world.isTimerBehind(at: status.id):
+            cluster.world.timer(of: status.id) == nil ? [] : [l10n.say("linear.timerIsBehind")]
         case .timer:
             cluster.world.timer(of: status.id).map { [LinearFormatter(l10n).timer($0)] } ?? []
         case .messages:

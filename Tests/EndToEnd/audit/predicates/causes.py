@@ -120,7 +120,12 @@ def has_not_heard_from_a_leader(s: Sentence, truth: Truth) -> bool:
 
 @claim("why.reason.leaderless")
 def there_was_no_leader(s: Sentence, truth: Truth) -> bool:
-    return not truth.history.leaders_at(s.line.step)
+    history, step = truth.history, s.line.step
+    wins = history.through(step, "roleChanged", to="leader")
+    if not wins:
+        return True
+    newest = max(wins, key=lambda win: win["term"])
+    return newest["node"] not in history.leaders_at(step)
 
 
 @claim("why.reason.behindSnapshot")

@@ -119,8 +119,11 @@ struct RequestViewModel: Localizing {
         record.position.map { world.copies(of: $0).stored } ?? record.holders
     }
 
-    /// The quorum of the node that has the request.
-    private var quorum: Quorum { world.quorum(of: record.node) }
+    /// The quorum of the request's node while that node leads, and the cluster's after that.
+    private var quorum: Quorum {
+        world.leadership(of: record.node) == nil
+            ? world.clusterQuorum : world.quorum(of: record.node)
+    }
 
     private var isDurable: Bool { world.options.machine == .durable }
 
