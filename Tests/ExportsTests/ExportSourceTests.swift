@@ -76,7 +76,7 @@ struct ExportSourceTests {
             let (step, branch) = (playhead.history.stepCount, playhead.history.branch.name)
             switch stop {
             case .item(let item): stops.append("\(step) \(item.narration)")
-            case .input(let line): stops.append("\(step) \(line)")
+            case .input(let input): stops.append("\(step) \(input.line)")
             case .jump: stops.append("\(step) on \(branch)")
             case .switchBranch, .move, .skip: break
             }

@@ -98,6 +98,8 @@ class Node:
     received_snapshots: set[Entry]
     configuration: Configuration
     progress: dict[int, Record]
+    # Whether its ready loop is in the middle of a round.
+    is_busy: bool
 
     @classmethod
     def from_report(cls, report: Record) -> Self:
@@ -121,6 +123,7 @@ class Node:
             log=log,
             last=Entry(*memory["last"]) if memory else last_on_disk,
             last_on_disk=last_on_disk,
+            is_busy=bool(memory) and memory["phase"] != "idle",
             received_snapshots={Entry(*file["position"]) for file in received},
             configuration=Configuration.from_report(report["conf"]),
             progress={peer["id"]: peer for peer in report["progress"]},

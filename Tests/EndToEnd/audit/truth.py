@@ -153,7 +153,8 @@ class Truth:
         return {id for id in self.nodes if self.has(id, entry)}
 
     def disks(self, entry: Entry) -> set[int]:
-        return {id for id in self.nodes if self.has_on_disk(id, entry)}
+        """The nodes that have written an entry, and have not deleted it from their logs since."""
+        return {id for id in self.holders(entry) if self.has_on_disk(id, entry)}
 
     @cached_property
     def last_committed(self) -> Entry:
@@ -184,6 +185,9 @@ class Truth:
         """How many chunks of a transfer's snapshot its receiver has."""
         if Entry(*start["snapshot"]) in self.nodes[start["to"]].received_snapshots:
             return start["chunks"]
+        # A receiver discards the chunks of a snapshot that it no longer needs.
+        if self.nodes[start["to"]].commit >= Entry(*start["snapshot"]).index:
+            return 0
         crash = self.latest("crashed", node=start["to"])
         since = crash["event"] if crash else 0
         # A sender's next attempt continues with the chunks that have already arrived.

@@ -67,7 +67,7 @@ struct RuleSetScreenTests {
         press("x", on: &model)
         #expect(screen(of: model).text.contains("it would restart with commitIndex 0"))
         press("X", on: &model)
-        #expect(screen(of: model).text.contains("its commitIndex starts at 0"))
+        #expect(screen(of: model).text.contains("but not its commitIndex (now 0)"))
     }
 
     @Test("linear mode names the running rules, lists the others, and switches")

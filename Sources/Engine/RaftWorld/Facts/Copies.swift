@@ -3,7 +3,8 @@ import RaftStore
 
 /// Who has an entry, in a log or in the part of it that is compacted.
 package struct Copies: Hashable, Sendable {
-    /// One node's copy. The log of a node that is down is the one on its disk.
+    /// One node's copy. The log of a node that is down is the one on its disk. An entry that
+    /// a running node has deleted is absent at once, even before the deletion reaches the disk.
     package enum Copy: Sendable {
         case absent, inMemory
         /// It is on the node's disk or, if nothing is known about that disk, in its reported log.

@@ -188,7 +188,9 @@ package struct EntryNarrator: Localizing {
         } else {
             parts.append(say("story.doesNotHoldIt"))
         }
-        let hadIt = lifecycle.appended?.node == node || lifecycle.received[node] != nil
+        let hadIt =
+            lifecycle.appended?.node == node || lifecycle.received[node] != nil
+            || lifecycle.restored[node] != nil
         if let learned = lifecycle.learned[node], lifecycle.committed?.node != node {
             parts.append(say("story.knewItCommittedAt", ["step": learned.step]))
         }

@@ -182,7 +182,7 @@ struct LinearFormatter: Localizing {
             : say("linear.toItsElectionTimeout", ["left": duration(timer.left)])
     }
 
-    /// A page about one message: every field with what its receiver does with it.
+    /// A page about one message: every field, with its value and its meaning.
     func inspection(_ page: MessageInspection) -> [String] {
         [page.title + "."]
             + page.rows.map { row in

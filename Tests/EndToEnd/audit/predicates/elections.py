@@ -180,6 +180,14 @@ def request_was_lost(s: Sentence, truth: Truth) -> bool:
     return bool(truth.past("lost", m=s["number"], from_=_candidate(s, truth).id, to=s.antecedent))
 
 
+@claim("why.candidatesLost", "why.candidatesLostAlike")
+def term_has_no_winner_yet(s: Sentence, truth: Truth) -> bool:
+    """A node that is still in an earlier term may campaign in this one later, and win."""
+    if is_hypothetical(s):
+        raise CannotJudge
+    return s["term"] not in truth.winners
+
+
 # Predictions, which the rest of the session or a replay can refute
 
 
@@ -187,8 +195,6 @@ def request_was_lost(s: Sentence, truth: Truth) -> bool:
     "event.termLost",
     "event.termLostAlike",
     "headline.news.termLost",
-    "why.candidatesLost",
-    "why.candidatesLostAlike",
     "why.becauseTermWasLost",
 )
 def term_has_no_winner(s: Sentence, truth: Truth) -> bool:

@@ -72,9 +72,9 @@ def is_back(s: Sentence, truth: Truth) -> bool:
 
 
 @claim("headline.forgotCommit")
-def commit_index_starts_at(s: Sentence, truth: Truth) -> bool:
-    restart = truth.latest("restarted", node=s.subject)
-    return truth.after(restart).nodes[s.subject].commit == s["commit"]
+def has_commit_index_after_restart(s: Sentence, truth: Truth) -> bool:
+    has_restarted = truth.latest("restarted", node=s.subject) is not None
+    return has_restarted and truth.nodes[s.subject].commit == s["commit"]
 
 
 @claim("why.followsInTerm")

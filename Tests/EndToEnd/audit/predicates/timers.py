@@ -22,3 +22,8 @@ def time_out_first(s: Sentence, truth: Truth) -> bool:
     if not named <= set(truth.expiries):
         raise CannotJudge
     return named == truth.first_to_time_out
+
+
+@claim("linear.timerIsBehind")
+def ticks_are_waiting(s: Sentence, truth: Truth) -> bool:
+    return truth.nodes[s.subject].is_busy

@@ -25,29 +25,6 @@ extension WhyAnswerTests {
             ask: ":entry 7 n1", says: ["Not committed", "already advanced its commitIndex"],
             neverSays: ["learned of the commit"]),
         AskedQuestion(
-            "a snapshot replaces all of a longer log that conflicts",
-            """
-            raftarium 1
-            cluster nodes=3 seed=1 election=100 gc-limit=2
-            campaign n1
-            run 50ms
-            isolate n1
-            propose n1 put a 1
-            propose n1 put a 2
-            propose n1 put a 3
-            propose n1 put a 4
-            propose n1 put a 5
-            propose n1 put a 6
-            campaign n2
-            run 50ms
-            propose n2 put b 1
-            propose n2 put b 2
-            run 300ms
-            heal
-            run until n1.truncated > 1
-            """,
-            ask: "nodes", says: ["deleted its old entries 1 through 7"], neverSays: []),
-        AskedQuestion(
             "two leaders of one term are both named",
             """
             cluster nodes=3 seed=1 election=100

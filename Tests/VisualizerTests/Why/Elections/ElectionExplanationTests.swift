@@ -119,7 +119,7 @@ struct ElectionExplanationTests {
             lines.contains {
                 $0.hasPrefix("n4 is requesting votes, unaware that it has been removed")
             })
-        #expect(!lines.contains { $0.contains("nobody won") })
+        #expect(!lines.contains { $0.contains("nobody has won") })
     }
 
     @Test("an expired lease does not block an election")

@@ -29,7 +29,7 @@ struct WhyElectionTests {
         var model = Self.split()
         model.perform("run until n1.role == follower and n4.role == follower within 100ms")
         let text = whyLeader(model)
-        #expect(text.contains("In term 1, n1 and n4 got 2 of 4 votes each, so nobody won."))
+        #expect(text.contains("In term 1, n1 and n4 got 2 of 4 votes each, so nobody has won."))
         #expect(!text.contains("No node is requesting votes yet"))
     }
 

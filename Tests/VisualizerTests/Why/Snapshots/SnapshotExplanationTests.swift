@@ -33,8 +33,9 @@ struct SnapshotExplanationTests {
     @Test("chunks that a restarted receiver asks for again lead to its crash")
     func resentAfterRestart() throws {
         let lines =
-            "campaign n1;run 50ms;crash n3;propose n1 put a @40KiB;run 50ms;compact n1 2;"
-            + "restart n3;run until transfers == 1;run 12ms;crash n3;restart n3;run 15ms"
+            "campaign n1;run 50ms;crash n3;propose n1 put a @40KiB;propose n1 put b 1;"
+            + "run 100ms;compact n1 2;run 50ms;restart n3;run until transfers == 1;"
+            + "run 12ms;crash n3;restart n3;run 15ms"
         let history = try calmModel("nodes=3", lines).history
         let explainer = ReasonExplainer(history, l10n)
         let replies = history.events.filter {
