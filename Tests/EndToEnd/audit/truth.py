@@ -185,9 +185,6 @@ class Truth:
         """How many chunks of a transfer's snapshot its receiver has."""
         if Entry(*start["snapshot"]) in self.nodes[start["to"]].received_snapshots:
             return start["chunks"]
-        # A receiver discards the chunks of a snapshot that it no longer needs.
-        if self.nodes[start["to"]].commit >= Entry(*start["snapshot"]).index:
-            return 0
         crash = self.latest("crashed", node=start["to"])
         since = crash["event"] if crash else 0
         # A sender's next attempt continues with the chunks that have already arrived.

@@ -70,4 +70,8 @@ def transfer_is_in_progress(s: Sentence, truth: Truth) -> bool:
 @claim("linear.ofReceived")
 def has_received_chunks(s: Sentence, truth: Truth) -> bool:
     start = truth.latest("transferStarted", transfer=s.context("linear.beingSentAs")["number"])
-    return (s["received"], s.count) == (truth.chunks_received(start), start["chunks"])
+    arrived = truth.chunks_received(start)
+    # A receiver discards the chunks of a snapshot that it no longer needs, without an event.
+    is_needed = truth.nodes[start["to"]].commit < Entry(*start["snapshot"]).index
+    is_right = s["received"] == arrived if is_needed else s["received"] <= arrived
+    return is_right and s.count == start["chunks"]
