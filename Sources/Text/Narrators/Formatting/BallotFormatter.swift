@@ -91,7 +91,12 @@ package struct BallotFormatter: Localizing {
             return forms(campaign.isPreVote ? "ballot.itself" : "ballot.ownVote")
         }
         let yes = say(campaign.isPreVote ? "ballot.would" : "rows.yes")
-        if campaign.votes.granted.contains(voter) { return [yes] }
+        if campaign.votes.granted.contains(voter) {
+            // As in etcd, a pre-candidate also counts a late yes to one of its earlier pre-votes.
+            let isFromEarlierRound =
+                campaign.isPreVote && campaign.isComplete && ballot.answer != .yes
+            return isFromEarlierRound ? forms("ballot.earlierYes") : [yes]
+        }
         switch (ballot.answer, ballot.stage) {
         case (.yes, .reply(.lost)): return forms("ballot.yesLost", ["yes": yes])
         case (.yes, .reply(.delivered)):

@@ -24,7 +24,8 @@ extension ReasonExplainer {
             return reason
         }
         let missingPreVotes =
-            world.state(of: node).role == .preCandidate ? missingVotes(since: reset, end) : []
+            world.state(of: node).role == .preCandidate
+            ? missingVotes(of: node, since: reset, end) : []
         let reason: Reason?
         if let leader = followed ?? world.currentLeader, leader != node {
             reason =
@@ -128,7 +129,7 @@ extension ReasonExplainer {
         guard let vote, vote.event.step >= step else { return nil }
         let candidacy = history.lastEvent(upTo: end) { $0.castsVote(at: candidate, in: term) }
         guard let start = candidacy else { return nil }
-        let failures = missingVotes(since: start.event, end)
+        let failures = missingVotes(of: candidate, since: start.event, end)
         // The candidate may also have crashed, or have won and failed to reach the node.
         let interruption = last(after: start.event, end) { event in
             if case .network(.lost(_, let kind, candidate, node, _)) = event.kind {
@@ -152,14 +153,17 @@ extension ReasonExplainer {
             others: cause == nil ? [] : failures.map(\.event))
     }
 
-    /// What has kept each vote from the node that began to campaign in an event.
-    func missingVotes(since start: Event, _ end: Int) -> [(node: NodeID, event: Event)] {
+    /// What has kept each vote from a candidate since an event: the start of its campaign, or a
+    /// later reset of its timer, which need not be an event at that node.
+    func missingVotes(of candidate: NodeID, since start: Event, _ end: Int) -> [(
+        node: NodeID, event: Event
+    )] {
         let world = world(after: end)
-        let granted = world.votes(for: start.node)?.granted ?? []
-        return world.quorum(of: start.node).voters.compactMap { voter in
+        let granted = world.votes(for: candidate)?.granted ?? []
+        return world.quorum(of: candidate).voters.compactMap { voter in
             let isSilent = world.node(voter)?.isFrozen == true && !granted.contains(voter)
             let failure = last(after: start, end) {
-                $0.withholds(voter, from: start.node) && !isStale($0, since: start)
+                $0.withholds(voter, from: candidate) && !isStale($0, since: start)
             }
             return (failure ?? (isSilent ? stop(of: voter, upTo: end) : nil)).map { (voter, $0) }
         }

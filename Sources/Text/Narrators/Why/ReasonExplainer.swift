@@ -78,7 +78,7 @@ package struct ReasonExplainer: Localizing {
                 let start = history.lastEvent(
                     upTo: end, where: { $0.castsVote(at: candidates[0], in: term) }),
                 let cause = decisive(
-                    missingVotes(since: start.event, end),
+                    missingVotes(of: candidates[0], since: start.event, end),
                     in: world(after: end).quorum(of: candidates[0]))
             else { return nil }
             return Reason(sentence: say("why.reason.minority"), event: cause)
