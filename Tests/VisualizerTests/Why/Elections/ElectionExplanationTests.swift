@@ -122,6 +122,15 @@ struct ElectionExplanationTests {
         #expect(!lines.contains { $0.contains("nobody has won") })
     }
 
+    @Test("a failed pre-vote is traced to its lost requests, also after timers were aligned")
+    func preVoteWithAlignedTimers() throws {
+        let lines = "crash n2;crash n3;campaign n1;timers align;run 21s"
+        let model = try calmModel("nodes=3 prevote=on", lines)
+        let timeout = try #require(model.history.events.first { $0.kind.isElectionTimeout })
+        let reason = ReasonExplainer(model.history, model.l10n).reason(for: timeout)
+        #expect(reason?.others.count == 2)
+    }
+
     @Test("an expired lease does not block an election")
     func expiredLease() {
         let text = "set checkquorum=on\n\(WhyScripts.elected)run 300ms\ncrash n1\n"
