@@ -200,6 +200,7 @@ function troublesOf(frame) {
 }
 
 function timerNote(ids) {
+  if (!ids) return '';
   const first = ids.map(nameOf);
   if (first.length > 1) return say('timers', { nodes: first.join(', ') });
   return first.length ? say('timer', { node: first[0] }) : say('noTimerRuns');

@@ -26,6 +26,13 @@ extension Simulation {
         return (timers.filter { $0.left == least }.map(\.node), least)
     }
 
+    /// Whether a node may time out before those in `nextTimeout`. A voter shows no timer while it
+    /// installs a snapshot, but that time counts toward its timeout.
+    package var isNextTimeoutUncertain: Bool {
+        nextTimeout != nil
+            && runningNodes.contains { timer(of: $0) == nil && quorum(of: $0).voters.contains($0) }
+    }
+
     /// Whether attached code is still a candidate, although it has a majority of the votes.
     package func isUnpromoted(_ id: NodeID) -> Bool {
         guard source.isAttached, let campaign = CampaignProgress(of: id, in: self) else {

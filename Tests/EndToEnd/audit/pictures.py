@@ -146,7 +146,7 @@ def _election(facts: Record, truth: Truth) -> Iterator[Comparison]:
         shown = (election["needed"], election["isJoint"])
         # The page doesn't say whose campaign it means.
         yield Comparison("election", shown, shown if shown in quorums else quorums)
-    first = set(facts["nextTimeout"])
+    first = set(facts["nextTimeout"] or [])
     if first and first <= set(truth.expiries):
         yield Comparison("timeout", first, truth.first_to_time_out)
 

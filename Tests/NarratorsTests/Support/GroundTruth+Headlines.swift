@@ -85,6 +85,7 @@ extension GroundTruth {
                 && winners?.subtracting(NodeSet(campaigns.map(\.node))).isEmpty == true
                 && (campaigns[0].isPreVote || Set(campaigns.map(\.term)).count == 1)
         case .nobodyElectable: return nobodyIsElectable
+        case .leaderless: return !hasLeader
         case .nextTimeout(let first): return !hasLeader && NodeSet(first) == firstTimers
         }
     }

@@ -88,7 +88,11 @@ struct PageData {
             changed = PageState.nodes(changedBy: timeline.events[events]).flatMap {
                 changed?.union($0)
             }
-            guard !new.isEmpty else { return }
+            // Consecutive link commands share one event row, but each changes the picture.
+            let changesLinks: Bool = timeline.events[events].contains {
+                if case .network(.linkChanged) = $0.kind { true } else { false }
+            }
+            guard !new.isEmpty || changesLinks && !commands.isEmpty else { return }
             for command in commands {
                 rows.append(Row(kind: .command, stop: stops.count, text: command))
             }

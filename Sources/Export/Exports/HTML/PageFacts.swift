@@ -19,7 +19,8 @@ struct PageFacts: Equatable {
     private let copies: [ReplicaCount]?
     /// Without a current leader: the newest running campaign, or else who is next to time out.
     private var election: Election?
-    private var nextTimeout: [NodeID] = []
+    /// Nil if that is unknown.
+    private var nextTimeout: [NodeID]? = []
 
     private struct Transfer: Equatable {
         let from: NodeID
@@ -51,7 +52,7 @@ struct PageFacts: Equatable {
             election = Election(
                 quorum: newest.quorum, hasVote: running.contains { !$0.votes.granted.isEmpty })
         } else {
-            nextTimeout = world.nextTimeout?.nodes ?? []
+            nextTimeout = world.isNextTimeoutUncertain ? nil : world.nextTimeout?.nodes ?? []
         }
     }
 
@@ -74,7 +75,7 @@ struct PageFacts: Equatable {
             }
             if changed(\.copies) { writeCopies(to: &json) }
             if changed(\.election) { writeElection(to: &json) }
-            if changed(\.nextTimeout) { write(nextTimeout, as: "nextTimeout", to: &json) }
+            if changed(\.nextTimeout) { writeNextTimeout(to: &json) }
         }
     }
 
@@ -111,6 +112,11 @@ struct PageFacts: Equatable {
         json.array("copies", of: copies) { json, count in
             json.value(raw: "[\(count.lastIndex),\(count.voters),\(count.isQuorum ? 1 : 0)]")
         }
+    }
+
+    private func writeNextTimeout(to json: inout JSONText) {
+        guard let nextTimeout else { return json.field("nextTimeout", raw: "null") }
+        write(nextTimeout, as: "nextTimeout", to: &json)
     }
 
     private func writeElection(to json: inout JSONText) {

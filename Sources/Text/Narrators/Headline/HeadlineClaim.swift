@@ -48,6 +48,8 @@ package enum HeadlineClaim: Sendable {
     case nobodyElectable
     /// There is no leader, and these election timers expire first. Empty if none is running.
     case nextTimeout([NodeID])
+    /// There is no leader, and it is unknown whose election timer expires first.
+    case leaderless
 
     /// What can be done about a node that lacks entries which it had acknowledged.
     package enum Remedy: Sendable { case notMember, replace, noMajority, unknown }
@@ -223,6 +225,7 @@ package enum HeadlineClaim: Sendable {
             return .election(rivals, canWin: winners?.intersection(NodeSet(rivals.map(\.node))))
         }
         if world.hasRunningMajority, world.isNobodyElectable { return .nobodyElectable }
+        if world.isNextTimeoutUncertain { return .leaderless }
         return .nextTimeout(world.nextTimeout?.nodes ?? [])
     }
 }

@@ -171,6 +171,8 @@ package struct HeadlineFormatter: Localizing {
             Headline(
                 text: say("why.nobodyLeadsTimersTie", ["nodes": l10n.names(nodes, most: 3)]),
                 more: say("headline.nobodyLeadsTieMore"))
+        case .leaderless:
+            Headline(text: say("live.nobodyLeads"), more: say("headline.nobodyLeadsMore"))
         case .nextTimeout: Headline(text: say("why.nobodyLeadsAndNo"))
         default: Headline(text: say("why.nobodyCanEverWin"))
         }

@@ -90,8 +90,8 @@ def _events_at_its_time(s: Sentence, kind: str, truth: Truth) -> list[Record]:
     if quotation := s.enclosing(*QUOTATIONS, "why.check.either"):
         return truth.history.at(quotation["step"], kind=kind)
     if s.enclosing("why.then"):
-        # A consequence may still lie ahead.
-        events = truth.past(kind) + matching(truth.future, kind=kind)
+        # A consequence may still lie ahead, even beyond a client's timeout of one second.
+        events = truth.past(kind) + matching(truth.replay("run 2s"), kind=kind)
         return [event for event in events if event["step"] >= step]
     if s.line.text.startswith(("Step ", "Why: ")):
         return truth.history.at(step, kind=kind)
