@@ -90,7 +90,10 @@ struct PageData {
             }
             // Consecutive link commands share one event row, but each changes the picture.
             let changesLinks: Bool = timeline.events[events].contains {
-                if case .network(.linkChanged) = $0.kind { true } else { false }
+                switch $0.kind {
+                case .network(.linkChanged), .network(.linkFaultsChanged): true
+                default: false
+                }
             }
             guard !new.isEmpty || changesLinks && !commands.isEmpty else { return }
             for command in commands {
