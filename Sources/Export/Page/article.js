@@ -379,6 +379,13 @@ function openAddress() {
   if (data.live?.isPlayground) steer();
 }
 
+// The page may still be scrolling to a sentence when the reader presses a button. If that counted
+// as manual scrolling, the button would act on whichever sentence is passing by.
+function noteManualScrolling(event) {
+  const pressesButton = event.type === 'pointerdown' && event.target.closest?.('button');
+  if (!pressesButton) article.isScrolledByHand = true;
+}
+
 function beginArticle() {
   root.classList.add('live');
   $('stage').hidden = false;
@@ -423,8 +430,7 @@ function beginArticle() {
   window.addEventListener('scroll', followScrolling, { passive: true });
   // Use the capture phase, because handling the key or click may scroll the page.
   for (const kind of ['wheel', 'touchmove', 'pointerdown', 'keydown']) {
-    window.addEventListener(
-      kind, () => { article.isScrolledByHand = true; }, { passive: true, capture: true });
+    window.addEventListener(kind, noteManualScrolling, { passive: true, capture: true });
   }
   new ResizeObserver(() => { if (isArticle()) wake(); }).observe($('board'));
   document.addEventListener('keydown', onKey);
