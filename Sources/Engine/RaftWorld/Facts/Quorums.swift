@@ -1,7 +1,7 @@
 import RaftCore
 
 /// Each node decides by its own configuration, which during a membership change may differ from
-/// that of every other node. A `Quorum` counts only voters, in both halves if it is joint.
+/// every other node's. A `Quorum` counts only voters, in both halves if it is joint.
 extension Simulation {
     /// The quorum by which this node counts votes and acknowledgments.
     package func quorum(of id: NodeID) -> Quorum { nodes[id.arrayIndex].peer.raft.quorum }

@@ -3,7 +3,7 @@ import RaftSim
 
 /// The causes of an event, one after the other. It takes the same steps as `w`, but needs no UI.
 struct CauseChain {
-    /// The row of the event, then that of its cause, and so on.
+    /// The event's row, then its cause's row, and so on.
     private(set) var links: [ExplainedRow]
     /// The last row with all that is known about it; nil until `extend` has found no further cause.
     private(set) var end: ExplainedRow?
