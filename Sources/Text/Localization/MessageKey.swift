@@ -89,6 +89,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "timer", "truncated", "truncates", "wall",
         ],
         "screen": [
+            "nothingButTimersAnd",
             "acked", "applied", "branch", "copies", "engine", "follow", "leader", "leaderOfTerm",
             "leaders", "noLeader", "nodesUpQuorum", "step", "step2", "stepTime", "tabGoesToThe",
         ],

@@ -74,10 +74,13 @@ class Truth:
 
     @cached_property
     def configuration(self) -> Configuration:
-        """The cluster's configuration: the current leader's, or else the newest so far."""
+        """The cluster's configuration: the current leader's, or else the newest one in use."""
         if self.leader:
             return self.leader.configuration
-        if changes := self.past("configurationAdopted"):
+        # A volatile state machine forgets the changes that it has applied when its node crashes.
+        in_use = {node.configuration for node in self.nodes.values()}
+        adopted = self.past("configurationAdopted")
+        if changes := [change for change in adopted if Configuration.from_report(change) in in_use]:
             return Configuration.from_report(max(changes, key=lambda change: change["version"]))
         return self.history.initial_configuration
 
@@ -214,5 +217,7 @@ class Truth:
             *self.past("transferDone", transfer=start["transfer"]),
             *self.past("transferFailed", transfer=start["transfer"]),
             *self.past("crashed", node=start["node"]),
+            # A sender has one transfer for each receiver.
+            *self.past("transferStarted", node=start["node"], to=start["to"]),
         ]
         return any(end["event"] > start["event"] for end in ends)

@@ -87,7 +87,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
                 format.line(
                     .next,
                     model.backend.endOfForecast(in: model.world, model.l10n)
-                        ?? say("linear.nothingButTimersAnd", ["time": l10n.time(forecast.horizon)]))
+                        ?? forecast.summary(under: model.world.options.rules, l10n))
             ]
         }
         return forecast.rows.map { row in

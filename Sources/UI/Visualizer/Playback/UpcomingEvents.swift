@@ -63,6 +63,14 @@ package struct UpcomingEvents: Sendable {
         rows = future.indices.filter { future[$0].level <= detail }.prefix(count).map { future[$0] }
     }
 
+    /// What to say in place of the rows, if there are none at this level of detail.
+    func summary(under rules: RuleSet, _ l10n: Localizer) -> String {
+        let isIdle: Bool = events.allSatisfy { $0.kind.isIdle(under: rules) }
+        return l10n.say(
+            isIdle ? "linear.nothingButTimersAnd" : "linear.onlyDetailsUpTo",
+            ["time": l10n.time(horizon)])
+    }
+
     /// Whether the forecast is still valid for this moment, level of detail and row count.
     func isValid(for history: History, detail: Detail, count: Int) -> Bool {
         outlook.holds(for: history) && self.detail == detail && self.count == count

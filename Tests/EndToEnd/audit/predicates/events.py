@@ -82,5 +82,5 @@ def logs_end_alike(s: Sentence, truth: Truth) -> bool:
 def nothing_is_coming(s: Sentence, truth: Truth) -> bool:
     end_ms = s.milliseconds("time")
     events = truth.replay(f"run {max(1, int(end_ms - truth.now.time_ms))}ms")
-    news = ("roleChanged", "commitAdvanced", "conflictTruncated", "snapshotRestored")
+    news = ("roleChanged", "commitAdvanced", "conflictTruncated", "snapshotRestored", "applied")
     return not any(event["kind"] in news for event in events)

@@ -183,8 +183,7 @@ struct HistoryView: View {
                     l10n.say("screen.stoppedByViolation", ["key": l10n.key(.overrule)])
                 } else {
                     model.backend.endOfForecast(in: model.world, model.l10n)
-                        ?? l10n.say(
-                            "screen.nothingButTimersAnd", ["time": l10n.time(forecast.horizon)])
+                        ?? forecast.summary(under: model.world.options.rules, l10n)
                 }
             buffer.put(
                 "  \(text)", at: body.origin,
