@@ -52,6 +52,20 @@ enum AttachedLine {
         LookalikeCharacters.plain(text.utf8).map { String(decoding: $0, as: UTF8.self)[...] }
     }
 
+    /// Whether another branch may resolve it differently, as with `crash leader` or `drop m7`.
+    func isAimed(nodeCount: Int) -> Bool {
+        switch self {
+        case .script(let line): return line.command.isAimed
+        case .own(let text):
+            var parser = ScheduleParser(text, nodeCount: nodeCount)
+            switch try? parser.command() {
+            // The line is valid, so only a word such as `leader` stops a parser that resolves none.
+            case nil, .propose(nil, _), .burst(nil, _): return true
+            default: return false
+            }
+        }
+    }
+
     /// The command's first word.
     var name: String {
         switch self {
@@ -65,6 +79,21 @@ enum AttachedLine {
 }
 
 extension Command {
+    /// Whether it names a message, or a node by its role. Attached code refuses the other commands.
+    fileprivate var isAimed: Bool {
+        switch self {
+        case .message: true
+        case .propose(let node, _, _), .campaign(let node), .beat(let node), .tick(let node, _),
+            .crash(let node, _, _), .restart(let node), .snapshot(let node, _),
+            .compact(let node, _), .isolate(let node), .rejoin(let node):
+            node == .leader
+        case .cut(let link), .heal(let link?): link.from == .leader || link.to == .leader
+        case .partition(let sides):
+            sides.flatMap(\.items).contains(where: AttachedLine.nodeWords.values.contains)
+        default: false
+        }
+    }
+
     /// Whether attached code has a simpler command of the same name.
     fileprivate var doesMoreInScripts: Bool {
         switch self {

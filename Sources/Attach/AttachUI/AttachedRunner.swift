@@ -79,9 +79,7 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
     ) -> CommandOutcome {
         let refusal = CommandTranslator.refusal(ofCommand: line.name, driver.greeting, l10n)
         if let reason = refusal ?? session.stopReason(l10n) { return .refused(reason: reason) }
-        let isAimed = text.split(separator: " ").dropFirst().contains {
-            AttachedLine.nodeWords[$0] != nil || $0.hasPrefix("m") && Int($0.dropFirst()) != nil
-        }
+        let isAimed: Bool = line.isAimed(nodeCount: driver.setup.nodeCount)
         return act(line, aim: isAimed ? text : nil, in: &session, l10n).outcome
     }
 

@@ -70,8 +70,8 @@ extension SessionRunner {
         switch keyword {
         // Playing adds `step` and `tick`.
         case "DO" where subject != "cluster" && fields != "step" && fields != "tick":
-            return .action(fields)
-        case "DO": return .advance(fields)
+            return .action(fields, forces: ForcedEvent(rawValue: subject))
+        case "DO": return .advance
         case "AIM": return .intent(fields)
         case "PRINT": return nodes.first.map { .printed($0, text) }
         case "PAUSE": return nodes.first.map { .paused($0, place: text) }

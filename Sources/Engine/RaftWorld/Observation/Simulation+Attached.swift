@@ -4,9 +4,9 @@ import RaftCore
 /// One thing that happened during a step of an attached cluster.
 package enum AttachedPart: Sendable {
     /// The step begins an action of the user, as it ran.
-    case action(String)
+    case action(String, forces: ForcedEvent?)
     /// The step begins a command that only starts the cluster or moves it on, such as `tick`.
-    case advance(String)
+    case advance
     /// That action as the user gave it, such as `crash leader`.
     case intent(String)
     case event(ObservedEvent, command: String?)
@@ -22,6 +22,12 @@ package enum AttachedPart: Sendable {
     case stale(NodeID, Bool)
     case store(NodeID, AttachedStore.Part)
     case finding(NodeID, name: String, says: String, isWarning: Bool)
+}
+
+/// An event that an action causes, but that can also happen by itself. The raw value is the
+/// command's keyword in a recording.
+package enum ForcedEvent: String, Sendable {
+    case timeout, drop
 }
 
 /// A message that an attached node sends.

@@ -6,8 +6,7 @@ extension ReasonExplainer {
     /// Why nothing reset an election timer; nil for other events, and if no reason is found.
     func silence(before timeout: Event) -> Reason? {
         guard timeout.kind.isElectionTimeout else { return nil }
-        let isOrderedByUser =
-            history.command(ofStep: timeout.step)?.text.hasPrefix("timeout") == true
+        let isOrderedByUser = history.command(ofStep: timeout.step)?.forces == .timeout
         if isOrderedByUser { return nil }
         let node = timeout.node
         let end = move(of: timeout) - 1

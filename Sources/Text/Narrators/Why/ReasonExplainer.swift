@@ -155,7 +155,7 @@ package struct ReasonExplainer: Localizing {
                 : say("why.reason.alsoDown", ["node": to])
             return Reason(sentence: sentence, event: partition ?? cut)
         case .dropped:
-            let isOrdered = history.command(ofStep: event.step)?.text.hasPrefix("drop") ?? true
+            let isOrdered = history.command(ofStep: event.step).map { $0.forces == .drop } ?? true
             return Reason(sentence: say(isOrdered ? "why.reason.dropped" : "why.reason.overdue"))
         default: return nil
         }
@@ -285,12 +285,13 @@ extension ReasonExplainer.Reason {
 
 extension History {
     /// The command that attached code was running at a step, and the step at which it began.
-    package func command(ofStep step: Int) -> (text: Substring, step: Int)? {
+    package func command(ofStep step: Int) -> (forces: ForcedEvent?, step: Int)? {
         for step in stride(from: step, to: 0, by: -1) {
             guard world.logLine(ofStep: step) != nil else { break }
             for part in branch.attachedParts(ofStep: step) {
                 switch part {
-                case .action(let text), .advance(let text): return (text[...], step)
+                case .action(_, let forced): return (forced, step)
+                case .advance: return (nil, step)
                 default: break
                 }
             }

@@ -44,7 +44,7 @@ extension History {
 
     private func attachedAction(ofStep step: Int) -> PastAction? {
         let parts = branch.attachedParts(ofStep: step)
-        guard case .action(let text) = parts.first else { return nil }
+        guard case .action(let text, _) = parts.first else { return nil }
         let resolved = ActionCommand(parsing: text, isAttached: true)
         for case .intent(let line) in parts {
             let given = ActionCommand(parsing: line, isAttached: true)
