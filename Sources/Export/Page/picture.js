@@ -40,7 +40,7 @@ function layoutOf(frame, width, row, alwaysHasLogs = false) {
       top += row;
     }
   });
-  if (hasLogs && row >= 56) top += Math.max(0, 38 - row / 2);
+  if (hasLogs && row >= TALL_ROW) top += Math.max(0, 38 - row / 2);
   const middle = Math.min(width * 0.5, width - 222);
   const x = Math.round(Math.max(Math.min(122, width * 0.34), hasLogs ? width * 0.31 : middle));
   return { x, y, walls, sides, height: top, width, row, hasLogs, ring: Math.min(26, row / 2 - 3) };
@@ -195,7 +195,7 @@ function drawNode(frame, node, time, place, columns) {
   const isSmall = ring < 16;
   const name = isSmall ? `${tag('tspan', { 'font-weight': 700 }, escaped(node.name))} ` : '';
   const color = termClass(node.term);
-  const hasLog = hasLogs && node.last > 0;
+  const hasLog = hasLogs && (node.last > 0 || node.card);
   // The tally and the refusals go below the role, or else after it, or else in a follower's place.
   const room = place.width - left - 2;
   const isBelow = node.ballots && !hasLog && place.row >= 34;
@@ -210,7 +210,7 @@ function drawNode(frame, node, time, place, columns) {
   // In a short row, the words are condensed until the indexes fit beside them.
   const taken = (isSmall ? 28 : 0) + (ballots && !isBelow ? node.ballots.length * 7.3 : 0)
     + (keepsRole ? (node.role.length + 8) * 8.5 + node.clients.length * 7 : 0);
-  const scale = hasLogs && place.row < 56 ? (room - 50) / Math.min(room, taken) : 1;
+  const scale = hasLogs && place.row < TALL_ROW ? (room - 50) / Math.min(room, taken) : 1;
   const fit = scale < 1 ? { transform: `matrix(${scale} 0 0 1 ${left * (1 - scale)} 0)` } : {};
   return tag('g', { class: `disc ${DISCS[node.tone] ?? node.tone} ${color}` },
     tag('circle', { cx: x, cy: y, r: ring - (isSmall ? 3 : 5) })
@@ -221,13 +221,47 @@ function drawNode(frame, node, time, place, columns) {
       name + (keepsRole ? escaped(node.role) + term + clients : '') + ballots,
       { class: color, ...bold, ...fit })
     + (hasLogs ? drawRest(node, columns, left + columns.shift, line)
-      + drawLog(node, columns, left + columns.shift, line) : '');
+      + drawLog(node, columns, left + columns.shift, line)
+      + drawStore(node, columns, place, left + columns.shift, line) : '');
+}
+
+// Room for a snapshot's label with its count of chunks, and for a node's data.
+const CARD_WIDTH = 170;
+const DATA_WIDTH = 150;
+// A row this tall has a line below its log.
+const TALL_ROW = 56;
+
+// Draws what follows a log: the snapshot that is on its way and, in a short row, the data.
+function drawStore(node, columns, place, left, line) {
+  const last = columns.places.get(node.last);
+  const start = left + (last ? last.x + last.width + GAP : node.last ? 0 : -columns.shift);
+  const hasCard = node.card && node.card.tone !== 'whole';
+  const x = Math.min(start, place.width - 2 - CARD_WIDTH);
+  const end = hasCard ? x + CARD_WIDTH : left + columns.end;
+  const hasData = node.data && place.row < TALL_ROW && end + node.data.length * 5.6 <= place.width;
+  const values = hasData ? word(place.width - 2, line.letters, 11, escaped(node.data),
+    { class: 'data', 'text-anchor': 'end' }) : '';
+  return values + (hasCard ? drawCard(node.card, x, CARD_WIDTH, line) : '');
+}
+
+function drawCard({ label, tone, percent }, x, width, line) {
+  const box = { x, y: line.top, height: line.height, rx: 4 };
+  const size = Math.min(12, (width - 6) / (label.length * 0.56));
+  return tag('g', { class: `card ${tone}` }, tag('rect', { ...box, width })
+    + tag('rect', { ...box, width: width * percent / 100, class: 'received' })
+    + word(x + width / 2, line.letters - 1, size, escaped(label), { class: 'mid' }));
 }
 
 // Draws the commit and applied indexes below the log or, in a short row, right of the role.
 function drawIndexes(node, place, left, line) {
   const style = { class: 'indexes soft' };
-  if (place.row >= 56) return word(left, line.top + line.height + 11, 11, escaped(node.indexes), style);
+  if (place.row >= TALL_ROW) {
+    const y = line.top + line.height + 11;
+    const start = left + node.indexes.length * 6 + 8;
+    const size = Math.min(11, (place.width - start) / (node.data.length * 0.56));
+    return word(left, y, 11, escaped(node.indexes), style)
+      + (node.data ? word(start, y, size, escaped(node.data), { class: 'data' }) : '');
+  }
   return node.indexes.split(', ').map((text, row) => word(
     place.width - 2, line.top - 11 + 9 * row, 9, escaped(text), { ...style, 'text-anchor': 'end' })).join('');
 }
@@ -244,6 +278,7 @@ function drawRest(node, columns, left, line) {
     const [next, last] = [1, 0].map((later) => columns.places.get(node.gone + later));
     width += next ? next.x : last ? last.x + last.width + GAP : columns.end;
   }
+  if (node.card?.tone === 'whole') return drawCard(node.card, x, width, line) + dots;
   const range = { index: node.gone };
   const text = width > 112 ? say('snapshot', range) : say('compactedShort', range);
   return tag('rect', { x, y: line.top, width, height: line.height, rx: 4, class: 'older' })
@@ -308,7 +343,10 @@ function drawFlights(place, flights, time) {
 
 function pictureOf(frame, flights, time, place) {
   const left = place.x + place.ring + 14;
-  const room = place.width - left - 2;
+  const whole = place.width - left - 2;
+  const hasDataColumn = place.row < TALL_ROW && whole > 2 * DATA_WIDTH
+    && frame.nodes.some((node) => node.data);
+  const room = whole - (hasDataColumn ? DATA_WIDTH : 0);
   let columns = place.hasLogs ? columnsOf(frame, room) : { places: [] };
   // Reserve space for the entries before the first column, and more if there are no columns.
   const block = room > 280 ? 140 : 70;

@@ -26,6 +26,9 @@ for (const [, , , change] of data.stops) {
 
 const TONES = { C: 'wants', P: 'wants', X: 'broken' };
 
+const cardOf = ([label, tone, percent], book) => (
+  { label: told(label, book.texts), tone: told(tone, book.texts), percent });
+
 function nodeOf(node, facts, book) {
   const vote = told(node.vote, book.texts);
   let role = told(node.role, book.texts);
@@ -52,6 +55,8 @@ function nodeOf(node, facts, book) {
     ballots: node.o ? told(node.o, book.texts) : '',
     indexes: say('indexes', { commit: told(node.commit), applied: told(node.applied) }),
     snapshot: node.p ? told(node.p, book.texts) : '',
+    card: node.n?.length ? cardOf(node.n, book) : null,
+    data: node.d ? told(node.d, book.texts) : '',
     clients: node.c ? told(node.c, book.texts) : '',
     // Crashed, frozen and unknown nodes have no running timer.
     timer: node.e && node.e[2] === 0 && 'FCPN'.includes(node.r) ? node.e[0] : null,

@@ -63,11 +63,16 @@ public struct KeyValueMap: Sendable {
     }
 
     /// Every key with its value, in the order of the keys' bytes.
-    public var pairs: [(key: [UInt8], value: [UInt8])] {
+    public var pairs: [(key: [UInt8], value: [UInt8])] { firstPairs(count) }
+
+    /// At most this many keys, in the order of their bytes.
+    package func firstKeys(_ limit: Int) -> [[UInt8]] { firstPairs(limit).map { $0.key } }
+
+    private func firstPairs(_ limit: Int) -> [(key: [UInt8], value: [UInt8])] {
         var result: [(key: [UInt8], value: [UInt8])] = []
         var stack: [Node] = []
         var node = root
-        while node != nil || !stack.isEmpty {
+        while result.count < limit, node != nil || !stack.isEmpty {
             while let current = node {
                 stack.append(current)
                 node = current.left

@@ -69,7 +69,7 @@ public struct RequestLog: Sendable {
         floor: LogIndex = 0, at time: VirtualTime
     ) -> Int {
         count += 1
-        open.append(OpenRequest(number: count, node: node))
+        open.append(OpenRequest(number: count, node: node, isDirect: client == nil))
         // Skip the cleanup if all records are open: thousands may arrive in one instant.
         if records.count > 2 * RequestLog.limit, records.count >= open.count { discardOld() }
         records.append(
@@ -88,6 +88,13 @@ public struct RequestLog: Sendable {
     public func record(_ number: Int) -> RequestRecord? {
         offset(of: number).map { records[$0] }
     }
+
+    func position(of number: Int) -> Position? {
+        offset(of: number).flatMap { records[$0].position }
+    }
+
+    /// How many requests that were proposed directly at a node have no answer.
+    func directOpenCount(at id: NodeID) -> Int { open.count { $0.node == id && $0.isDirect } }
 
     /// How a request ended; nil if it is still open or too old to be kept.
     @inline(__always)
@@ -237,6 +244,8 @@ public struct RequestLog: Sendable {
 private struct OpenRequest: Sendable {
     let number: Int
     let node: NodeID
+    /// Whether it was proposed without a client.
+    let isDirect: Bool
     /// The position of its entry in the log, once it was proposed.
     var position: Position?
     /// Whether its entry has been sent to a follower.

@@ -16,6 +16,10 @@ public struct Event: Hashable, Sendable {
     public var time: VirtualTime
     /// The node that it happened at; none for the network and the world as a whole.
     public var node: NodeID
+    package internal(set) var milestone: Milestone?
+    /// Whether its message is the reply to an InstallSnapshot. Only observed code has those, and
+    /// `MessageKind` has no case for them.
+    package internal(set) var isAboutSnapshotReply = false
     public var kind: Kind
 
     public enum Kind: Hashable, Sendable {

@@ -18,6 +18,11 @@ extension Simulation {
         if campaigns.isListening {
             campaigns.note(kind, at: node, number: eventCount, cause: cause ?? self.cause)
         }
+        if recordsCampaigns, kind.mayBeStage,
+            let milestone = noteStage(kind, at: node, number: eventCount), recordsEvents
+        {
+            trace[trace.endIndex - 1].milestone = milestone
+        }
         if kind.isTrigger { self.cause = eventCount }
     }
 
@@ -48,14 +53,17 @@ extension Simulation {
             let time = now
             let first = trace.endIndex
             var concernsVotes = false
+            var concernsStages = false
             nodes[server].peer.drainFacts { fact, number, cause in
                 if fact.concernsVotes { concernsVotes = true }
+                if fact.mayBeStage { concernsStages = true }
                 trace.append(
                     Event(
                         step: step, time: time, node: id, kind: .fact(fact), number: number,
                         cause: cause))
             }
             if concernsVotes { for event in trace[first...] { noteCampaign(event) } }
+            if concernsStages { noteStages(in: &trace, from: first) }
             if !recordsEvents { trace.removeLast(trace.endIndex - first) }
         }
         // Facts use up event numbers even if events are not recorded.

@@ -66,6 +66,9 @@ extension Simulation {
             because: message.cause, into: &trace)
         let event = eventCount
         if recordsCampaigns, message.kind.isAboutVotes { noteBallot(message, number: number) }
+        if message.kind == .snapshot {
+            noteSnapshotSent(message, message.snapshot?.position, as: .message(number), in: &trace)
+        }
         noteSent(message, into: &trace)
         return (number, event)
     }

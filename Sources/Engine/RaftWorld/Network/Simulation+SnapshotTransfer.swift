@@ -24,6 +24,8 @@ extension Simulation {
             .transferStarted(
                 transfer: number, to: message.to, snapshot: transfer.position,
                 chunks: transfer.count), at: message.from, because: message.cause, into: &trace)
+        noteSnapshotSent(
+            message, transfer.position, as: .transfer(number), chunks: transfer.count, in: &trace)
         sendChunks(of: number, at: server, because: message.cause, into: &trace)
     }
 
@@ -102,6 +104,9 @@ extension Simulation {
             chunk, now: now.microseconds, isDiskFull: nodes[server].isDiskFull)
         if let position = taken.finished {
             record(.snapshotReceived(position, from: chunk.message.from), at: id, into: &trace)
+        }
+        if recordsCampaigns, taken.passesMessage, taken.refusal != .notNewer {
+            noteWholeSnapshot(chunk.message)
         }
         drainFacts(of: server, into: &trace)
         if let reason = taken.refusal {

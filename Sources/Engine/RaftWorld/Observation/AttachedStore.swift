@@ -23,6 +23,24 @@ package struct AttachedStore: Sendable {
         package fileprivate(set) var tasks: [String] = []
         /// For each of those, the event in whose step it was scheduled.
         fileprivate var taskCauses: [Int] = []
+        /// The keys and values on `disk`.
+        fileprivate(set) var data = KeyValueMap()
+
+        var isGenerating: Bool { tasks.contains("generate") }
+
+        var hasUndeletedEntries: Bool {
+            disk.applyState.map { disk.terms[$0.truncatedIndex] != nil } ?? false
+        }
+
+        fileprivate mutating func take(_ write: StoreWrite) {
+            disk.take(write)
+            guard write.place.engine == .kv, case .data(let key) = write.place.key else { return }
+            if let value = write.value {
+                data.put(Array(value.utf8), for: Array(key.utf8))
+            } else {
+                data.delete(Array(key.utf8))
+            }
+        }
     }
 
     package struct Request: Sendable {
@@ -34,6 +52,8 @@ package struct AttachedStore: Sendable {
         package fileprivate(set) var reply: (isSuccess: Bool, text: String)?
         /// Whether its node has crashed before it replied.
         package fileprivate(set) var isLost = false
+        /// When it got its reply, or was lost.
+        fileprivate(set) var endedAt: VirtualTime?
     }
 
     package fileprivate(set) var nodes: [Node]
@@ -43,16 +63,16 @@ package struct AttachedStore: Sendable {
     private static let requestLimit = 200
 
     /// - Returns: the event that a history row tells, if there is one.
-    fileprivate mutating func take(_ part: Part, at id: NodeID, step: Int, cause: Int) -> Event
-        .Kind?
-    {
+    fileprivate mutating func take(
+        _ part: Part, at id: NodeID, step: Int, time: VirtualTime, cause: Int
+    ) -> Event.Kind? {
         let server = id.arrayIndex
         switch part {
         case .wrote(let write):
             if nodes[server].lastStep != step { nodes[server].lastWrites = [] }
             nodes[server].lastStep = step
             nodes[server].lastWrites.append(write)
-            nodes[server].disk.take(write)
+            nodes[server].take(write)
         case .tasks(let names):
             // Tasks run in order, so the one that is gone is the first.
             var waiting = Array(
@@ -68,6 +88,7 @@ package struct AttachedStore: Sendable {
         case .reply(let number, let isSuccess, let text):
             guard let offset = requests.lastIndex(where: { $0.number == number }) else { break }
             requests[offset].reply = (isSuccess, text)
+            requests[offset].endedAt = time
             let position = requests[offset].index.map {
                 Position(index: $0, term: nodes[server].disk.terms[$0] ?? 0)
             }
@@ -81,12 +102,13 @@ package struct AttachedStore: Sendable {
     }
 
     /// Follows what the node's Raft does with the requests.
-    mutating func take(_ event: ObservedEvent) {
+    mutating func take(_ event: ObservedEvent, at time: VirtualTime) {
         for offset in requests.indices where requests[offset].node.arrayIndex == event.server {
             if case .started(let entry, _) = event.kind, offset == requests.count - 1 {
                 requests[offset].index = entry.index
             } else if case .killed = event.kind {
                 requests[offset].isLost = requests[offset].reply == nil
+                requests[offset].endedAt = requests[offset].endedAt ?? time
             }
         }
     }
@@ -102,7 +124,7 @@ extension Simulation {
         }
         let (step, trigger) = (steps, cause)
         let scheduler = attachedStore?.nodes[id.arrayIndex].taskCauses.first
-        switch observation?.store?.take(part, at: id, step: step, cause: trigger) {
+        switch observation?.store?.take(part, at: id, step: step, time: now, cause: trigger) {
         case .store(let event)?:
             record(event, at: id, because: scheduler, into: &trace)
             cause = eventCount

@@ -110,6 +110,7 @@ extension Simulation {
         for old in before { noteRole(after: old, timesOut: old.id == timedOut) }
         let request = received.flatMap { sent.onlyReply(to: $0.message) == nil ? nil : $0 }
         for part in parts[end...] { take(part, answering: request, into: &trace) }
+        for case .store(let node, .tasks) in parts { noteReportedGeneration(at: node) }
     }
 
     private mutating func take(
@@ -119,7 +120,7 @@ extension Simulation {
         case .action, .advance, .intent: break
         case .event(let event, let command):
             take(event, command, "", into: &trace)
-            if case .state = event.kind {} else { observation?.store?.take(event) }
+            if case .state = event.kind {} else { observation?.store?.take(event, at: now) }
             if case .killed = event.kind {
                 observation?.pauses.removeAll { $0.node.arrayIndex == event.server }
                 observation?.stale.removeAll { $0.arrayIndex == event.server }
@@ -190,6 +191,7 @@ extension Simulation {
                 network[from, to].isCut
                 ? .linkCut : nodes[to.arrayIndex].isUp ? .dropped : .receiverDown
             lose(flight, reason: reason, into: &trace)
+            markSnapshotReply(flight.fields, in: &trace)
         case .duplicate:
             let copy = network.nextNumber()
             record(

@@ -180,7 +180,11 @@ extension Simulation {
         record(
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,
             into: &trace)
-        guard logged != nil else { return number }
+        guard let logged else { return number }
+        markSnapshotReply(logged.fields, in: &trace)
+        if message.kind == .snapshot {
+            noteSnapshotSent(message, logged.fields.position, as: .message(number), in: &trace)
+        }
         _ = network.insert(
             Flight(number: number, message: message, logged: logged, event: eventCount, sentAt: now)
         )
@@ -206,10 +210,17 @@ extension Simulation {
         record(
             .delivered(message: number, kind: message.kind, from: message.from), at: message.to,
             because: flight?.event ?? 0, into: &trace)
+        markSnapshotReply(flight?.fields, in: &trace)
         guard nodes.indices.contains(message.to.arrayIndex) else { return }
         guard message.kind.isAboutVotes else { return noteFollower(message) }
         if let unsent { noteBallot(message, unsent, number: number, fate: .delivered) }
         if message.kind.isResponse { countObservedReply(message, number: number) }
+    }
+
+    /// Marks the last event if its message, which has these fields, answers an InstallSnapshot.
+    func markSnapshotReply(_ fields: MessageFields?, in trace: inout [Event]) {
+        guard recordsEvents, fields?.name == ObservedClusterState.snapshotReply else { return }
+        trace[trace.endIndex - 1].isAboutSnapshotReply = true
     }
 
     /// Treats messages that were sent long ago as no longer in flight.

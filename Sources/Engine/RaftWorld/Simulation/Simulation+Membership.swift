@@ -63,6 +63,7 @@ extension Simulation {
             peer.read(context)
         } prepare: { world in
             world.reads.append(ReadRecord(node: id, context: context, floor: floor))
+            world.noteNewRead()
         }
     }
 

@@ -90,9 +90,10 @@ public struct Simulation: Sendable {
     /// Whether events and facts are recorded. If not, the world still moves but leaves no trace.
     public internal(set) var recordsEvents: Bool
 
-    /// Whether `campaigns` is kept. A replay keeps it even while it skips the events.
+    /// Whether `campaigns` and `stages` are kept. A replay keeps them even while it skips the events.
     private(set) var recordsCampaigns: Bool
     package internal(set) var campaigns = CampaignRecord()
+    @Shared var stages = StageRecords()
 
     /// Whether invariants are checked. Only benchmarks turn this off, before their first step.
     package var isChecked = true
@@ -194,7 +195,10 @@ public struct Simulation: Sendable {
     /// Turns the recording of events and facts on or off. This does not affect the simulation.
     package mutating func setRecording(_ isOn: Bool) {
         (recordsEvents, recordsCampaigns) = (isOn, isOn)
-        if !isOn { campaigns = CampaignRecord() }
+        if !isOn {
+            campaigns = CampaignRecord()
+            stages = StageRecords()
+        }
         for server in nodes.indices { nodes[server].peer.recordsFacts = isOn }
     }
 

@@ -83,7 +83,7 @@ struct PageArticle {
     private func table(of world: Simulation, caption: String? = nil) -> String {
         let cluster = NodeTableViewModel(world)
         let notes = BallotNotes(world, l10n).texts.merging(
-            PageState.snapshotProgress(in: world, l10n)
+            world.incomingSnapshots.mapValues { PageStoreNotes.Card($0, l10n).label }
         ) { $1 }
         let hasCommands = world.nodes.contains { node in
             newest(of: node).contains { !$0.isNoOp } || NodeState(node).log?.base.index ?? 0 > 0

@@ -42,8 +42,8 @@ struct PageFacts: Equatable {
         committed = world.reportedFields.contains(.commit) ? world.committedIndex : nil
         quorum = world.clusterQuorum
         sides = table.groups.map { world.side(of: $0) }
-        snapshots = world.incomingSnapshots.values.map {
-            Transfer(from: $0.sender, to: $0.receiver)
+        snapshots = world.incomingSnapshots.values.filter { $0.isOnItsWay }.map {
+            Transfer(from: $0.attempt.sender, to: $0.attempt.receiver)
         }.sorted { $0.to < $1.to }
         copies = leader == nil ? nil : ReplicaCount.all(table.standings, in: quorum)
         guard leader == nil else { return }

@@ -34,6 +34,10 @@ struct PageState {
         var ballots = 0
         /// The text on the snapshot that it is receiving; 0 if there is none.
         var snapshot = 0
+        /// The label, tone and percentage of its `PageStoreNotes.Card`; empty if it has none.
+        var card: [Int] = []
+        /// The text with its keys and values; 0 if it has none.
+        var data = 0
         /// The text with a candidate's role and votes in words; 0 for other nodes.
         var spoken = 0
         /// The first conflicting entry; 0 if there is none.
@@ -57,7 +61,7 @@ struct PageState {
     private var holding: NodeSet = []
 
     private var ballots = BallotNotes()
-    private var snapshots: [NodeID: String] = [:]
+    private var store = PageStoreNotes()
     private var committed = Position.zero
     private var facts: PageFacts?
 
@@ -72,12 +76,9 @@ struct PageState {
         }
         var nodes = frozen.union(changed ?? []).union(ballots.update(to: world, texts.l10n))
 
-        let progress = PageState.snapshotProgress(in: world, texts.l10n)
-        if progress != snapshots {
-            (nodes, snapshots) = (
-                nodes.union(NodeSet(progress.keys)).union(NodeSet(snapshots.keys)), progress
-            )
-        }
+        nodes = nodes.union(
+            store.update(
+                to: world, changedAt: changed ?? NodeSet(first: world.nodes.count), texts.l10n))
         if world.lastCommitted != committed {
             committed = world.lastCommitted
             for (id, standing) in zip(NodeSet(first: world.nodes.count), world.standings)
@@ -119,7 +120,8 @@ struct PageState {
                 (rows[index], logs[index]) = (Row(), EntryLog())
                 json.field(
                     "\(index + 1)",
-                    raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0,"p":0,"k":0,"w":0}"#)
+                    raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0,"p":0,"k":0,"w":0,"#
+                        + #""n":[],"d":0}"#)
             }
         }
         return json.text == "{}" ? nil : json.text
@@ -150,6 +152,8 @@ struct PageState {
             if new.clients != old.clients { json.field("c", new.clients) }
             if new.ballots != old.ballots { json.field("o", new.ballots) }
             if new.snapshot != old.snapshot { json.field("p", new.snapshot) }
+            if new.card != old.card { json.array("n", of: new.card) { $0.value($1) } }
+            if new.data != old.data { json.field("d", new.data) }
             if new.spoken != old.spoken { json.field("w", new.spoken) }
             if new.conflict != old.conflict { json.field("k", new.conflict) }
             if new.stable != old.stable { json.field("s", new.stable) }
@@ -172,10 +176,17 @@ struct PageState {
         var row = Row()
         row.role = PageState.letter(node, status, texts.l10n)
         row.cells = PageState.cells(of: node, in: cluster, &texts)
+        let notes: PageStoreNotes.Notes = store.notes[node.id.arrayIndex]
         row.clients =
-            Self.waitingClients(at: node.id, in: world, texts.l10n).map { texts.cell($0) } ?? 0
+            (notes.activity ?? Self.waitingClients(at: node.id, in: world, texts.l10n)).map {
+                texts.cell($0)
+            } ?? 0
         row.ballots = ballots.texts[node.id].map { texts.cell($0) } ?? 0
-        row.snapshot = snapshots[node.id].map { texts.cell($0) } ?? 0
+        row.card =
+            notes.card.map { [texts.cell($0.label), texts.cell($0.tone.rawValue), $0.percent] }
+            ?? []
+        row.data = notes.data.map { texts.cell($0) } ?? 0
+        row.snapshot = notes.chunks.map { texts.cell($0) } ?? 0
         if status.role == .candidate || status.role == .preCandidate {
             row.spoken = texts.cell(RoleLabel(node, in: cluster, texts.l10n, .unicode).spoken)
         }
@@ -273,15 +284,6 @@ struct PageStringTable {
 }
 
 extension PageState {
-    /// How much of its snapshot each receiver has.
-    static func snapshotProgress(in world: Simulation, _ l10n: Localizer) -> [NodeID: String] {
-        world.incomingSnapshots.compactMapValues { snapshot in
-            snapshot.chunks.map {
-                l10n.say("export.chunks", ["received": $0.received, "chunks": $0.count])
-            }
-        }
-    }
-
     /// A phrase about the clients that are waiting for a node's answer; nil if there are none.
     private static func waitingClients(at node: NodeID, in world: Simulation, _ l10n: Localizer)
         -> String?

@@ -75,7 +75,7 @@ extension Transcript {
         }
 
         mutating func event(_ event: Event) {
-            let sentence = EventNarrator(l10n).sentence(event.kind, at: event.node)
+            let sentence = EventNarrator(l10n).sentence(event)
             let location = "step \(event.step), \(l10n.time(event.time))"
             guard case .fact(let fact) = event.kind else {
                 return line("event", "\(location): \(sentence)")

@@ -12,6 +12,16 @@ package struct EventNarrator: Localizing {
         naming(LocalMessage(kind), in: plainSentence(kind, at: node))
     }
 
+    package func sentence(_ event: Event) -> String {
+        naming(LocalMessage(event.kind), in: plainSentence(event))
+    }
+
+    private func plainSentence(_ event: Event) -> String {
+        guard event.isAboutSnapshotReply else { return plainSentence(event.kind, at: event.node) }
+        return sentence(
+            event.kind.descriptor, at: event.node, [("kind", say("message.snapshotReply"))])
+    }
+
     private func naming(_ message: @autoclosure () -> LocalMessage?, in sentence: String) -> String
     {
         guard l10n.wording == .tinykv, l10n.namesLocalMessages, let message = message() else {
@@ -50,8 +60,12 @@ package struct EventNarrator: Localizing {
     }
 
     /// The descriptor's message, filled in with its operands.
-    func sentence(_ descriptor: EventDescriptor, at node: NodeID) -> String {
-        let values = [("node", node)] + values(of: descriptor.operands, count: descriptor.count)
+    /// - Parameter overrides: values that take the place of operands.
+    func sentence(
+        _ descriptor: EventDescriptor, at node: NodeID, _ overrides: [MessageArguments.Element] = []
+    ) -> String {
+        let values =
+            overrides + [("node", node)] + values(of: descriptor.operands, count: descriptor.count)
         return say(
             MessageKey(stringLiteral: descriptor.messageKey ?? descriptor.name),
             count: descriptor.count, values)
@@ -152,7 +166,7 @@ package struct EventNarrator: Localizing {
         }
         let links = LinkRun(row, of: events)
         guard let links, links.directedCount > 1 else {
-            return plainSentence(headline.kind, at: headline.node)
+            return plainSentence(headline)
         }
         if let (one, other) = links.pair {
             return switch links.change {

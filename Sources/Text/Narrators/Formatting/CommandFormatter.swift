@@ -29,7 +29,8 @@ package struct CommandFormatter: Localizing {
 
     /// An answer in a few words.
     package func answer(_ answer: AnswerKind) -> String {
-        switch answer {
+        if l10n.wording == .tinykv, let name = answer.tinyKVError { return name }
+        return switch answer {
         case .result(let position): say("answer.result", ["index": position.index])
         case .outdated: say("answer.outdated")
         case .sessionExpired: say("answer.sessionExpired")
@@ -43,6 +44,14 @@ package struct CommandFormatter: Localizing {
         case .forwarded(let leader): say("answer.forwarded", ["leader": leader])
         case .connectionLost: say("answer.connectionLost")
         }
+    }
+
+    /// A refusal without its details.
+    func errorName(_ refusal: AnswerKind) -> String {
+        if case .notLeader = refusal { return answer(.notLeader(hint: .none)) }
+        var brief: Localizer = l10n
+        brief.brevity = 1
+        return CommandFormatter(brief).answer(refusal)
     }
 
     /// An entry's command, as its log cell shows it.
@@ -77,19 +86,25 @@ package struct CommandFormatter: Localizing {
         else { return l10n.text(payload) }
         let more = command.operations.count > 1 ? "+" : ""
         switch first {
-        case .put(let key, let value): return pair(key, value) + more
+        case .put(let key, let value):
+            if case .filler = ProposedValue(value) {
+                return say("rows.putOf", ["key": unpadded(key)]) + more
+            }
+            return pair(key, value) + more
         case .get(let key): return "?\(unpadded(key))\(more)"
         case .delete(let key): return "-\(unpadded(key))\(more)"
         case .scan(let range): return "?\(unpadded(range.start))..\(more)"
-        case .compactLog(let position): return say("rows.compacts", ["index": position.index])
+        case .compactLog: return say("rows.compactCommand")
         }
     }
 
-    /// A value for a narrow cell. Filler is shown by its size: `1K` for 1 KiB.
+    /// A value for a narrow cell. Filler is shown by its size: `(1KiB)`.
     func shortValue(_ bytes: [UInt8]) -> String {
         guard case .filler(let count) = ProposedValue(bytes) else { return unpadded(bytes) }
-        return count >= 1 << 20
-            ? "\(count >> 20)M" : count >= 1 << 10 ? "\(count >> 10)K" : "\(count)"
+        let size: String =
+            count >= 1 << 20
+            ? "\(count >> 20)MiB" : count >= 1 << 10 ? "\(count >> 10)KiB" : "\(count)B"
+        return "(\(size))"
     }
 
     /// A key or value without the leading zeros that pad a workload's keys.
@@ -133,6 +148,21 @@ package struct CommandFormatter: Localizing {
             let list = shown.joined(separator: " ")
             let count = pairs.count / 2 - 10
             return count > 0 ? say("request.moreKeys", count: count, ["list": list]) : list
+        }
+    }
+}
+
+extension AnswerKind {
+    /// The name in TinyKV's source code, which is never translated.
+    fileprivate var tinyKVError: String? {
+        switch self {
+        case .staleCommand: "ErrStaleCommand"
+        case .notLeader: "ErrNotLeader"
+        case .epochNotMatch: "ErrEpochNotMatch"
+        case .keyNotInRegion: "ErrKeyNotInRegion"
+        case .regionNotFound: "ErrRegionNotFound"
+        case .dropped: "ErrProposalDropped"
+        case .result, .outdated, .sessionExpired, .forwarded, .connectionLost: nil
         }
     }
 }

@@ -32,7 +32,7 @@ struct AttachedHeadline: Localizing {
         }
         guard let change = step.last(where: { $0.kind.isPlainNews }) else { return state }
         return Headline(
-            text: EventNarrator(l10n).sentence(change.kind, at: change.node), more: state.text)
+            text: EventNarrator(l10n).sentence(change), more: state.text)
     }
 
     /// If the rules allow the next step, says that only the code has yet to take it.
@@ -65,9 +65,9 @@ struct AttachedHeadline: Localizing {
             else { return nil }
             return .commit(node, from + 1...to.index, holders: by)
         case .isolated, .linkCut, .stepsDown, .followsAnother, .givesUp, .logBehind, .votedAlready,
-            .oldTerm, .hasSnapshot, .deletes, .rejects:
+            .oldTerm, .deletes, .rejects:
             return .event(news)
-        case .needsSnapshot: return .snapshot(news, chunks: nil)
+        case .stage: return StageClaim(news.event, in: world).map { .stage($0) }
         default: return nil
         }
     }
@@ -94,6 +94,7 @@ struct AttachedHeadline: Localizing {
         if let backlog = UncommittedEntries(of: leader, in: world), backlog.open != nil {
             return .backlog(backlog)
         }
+        if let stage = StageClaim(ofPendingSnapshotIn: world) { return .stage(stage) }
         return lag(behind: leader.id).map { .leader(leader.id, $0, reachesAll: false) }
     }
 

@@ -109,6 +109,9 @@ package struct UncommittedEntries: Sendable {
         case appends(to: NodeSet)
     }
 
+    /// How far an entry has come that no follower has stored.
+    package enum Stage: Sendable { case appended, persisted, sent }
+
     package let leader: NodeID
     package let term: Term
     /// Whether the leader is deposed.
@@ -116,6 +119,10 @@ package struct UncommittedEntries: Sendable {
     /// The entries that are committed, although the leader does not know that.
     package private(set) var committed: ClosedRange<LogIndex>?
     package private(set) var open: (entries: ClosedRange<LogIndex>, first: Entry, wait: Wait)?
+    /// Set if the only open entry is the user's request, which is just setting out.
+    private(set) var newRequest: (UserRequest, Stage)?
+    /// Whether the only open entry is a compaction command.
+    private(set) var isCompactionCommand = false
 
     init(of raft: Raft, in world: Simulation) {
         self.init(
@@ -144,6 +151,24 @@ package struct UncommittedEntries: Sendable {
         guard first <= log.lastIndex else { return }
         let entry = log[first]
         open = (first...log.lastIndex, entry, wait(for: entry.position, world))
+        guard first == log.lastIndex else { return }
+        isCompactionCommand = world.latestCompaction?.entry == entry.position
+        if let record = world.latestUserRequest, record.position == entry.position {
+            newRequest = stage(of: record).map { (UserRequest(record), $0) }
+        }
+    }
+
+    private func stage(of record: RequestRecord) -> Stage? {
+        guard record.firstHeldAt == nil, record.isOpen,
+            case .acknowledgments(_, _, let next) = open?.wait
+        else { return nil }
+        guard record.entrySentAt != nil else {
+            return record.persistedAt == nil ? .appended : .persisted
+        }
+        return switch next {
+        case .ownWrite, .appends, .writes: .sent
+        case .nothing, .noMajority, .replies: nil
+        }
     }
 
     private func wait(for entry: Position, _ world: Simulation) -> Wait {

@@ -24,7 +24,9 @@ package enum HeadlineClaim: Sendable {
     case backlog(UncommittedEntries)
     /// A follower deletes entries; the entries of the `lost` requests can never be committed.
     case deletion(HeadlineEvent, lost: [RequestRecord])
-    case snapshot(HeadlineEvent, chunks: SnapshotProgress.Chunks?)
+    case stage(StageClaim)
+    /// The fault that the first claim reports has interrupted a snapshot.
+    indirect case interruption(HeadlineClaim, SnapshotProgress)
     case configuration(HeadlineEvent, voters: NodeSet, nonvotingLeader: NodeID?)
     case transfer(from: NodeID, to: NodeID, isCaughtUp: Bool)
     /// The target is not running, or a link to or from it is cut.
@@ -56,9 +58,29 @@ package enum HeadlineClaim: Sendable {
 
     package init(of world: Simulation, _ access: SimulatorAccess, _ events: Window<Event>) {
         let news = HeadlineTopic.newest(in: events, of: world, access)
+        guard let news else {
+            self = Self.state(of: world, access)
+            return
+        }
+        let claim: Self = Self.claim(news, world, access).onlyNewCommits(events)
         self =
-            news.map { Self.claim($0, world, access).onlyNewCommits(events) }
-            ?? Self.state(of: world, access)
+            Self.snapshot(interruptedBy: news, in: world).map { .interruption(claim, $0) } ?? claim
+    }
+
+    private static func snapshot(interruptedBy news: HeadlineEvent, in world: Simulation)
+        -> SnapshotProgress?
+    {
+        let node: NodeID = news.event.node
+        let interrupted: [SnapshotProgress] = world.incomingSnapshots.values.filter {
+            switch news.topic {
+            case .crashed, .crashedWriting:
+                $0.attempt.lastEvent == news.event.number || $0.stall == .down(node)
+            case .frozen: $0.stall == .frozen(node)
+            case .isolated, .partitioned, .linkCut: $0.stall == .linkCut
+            default: false
+            }
+        }
+        return interrupted.min { $0.attempt.receiver < $1.attempt.receiver }
     }
 
     /// Leaves out entries that a stale leader committed in the step in which it stepped down. The
@@ -80,6 +102,9 @@ package enum HeadlineClaim: Sendable {
     private static func claim(_ news: HeadlineEvent, _ world: Simulation, _ access: SimulatorAccess)
         -> Self
     {
+        if news.topic == .stage, let stage = StageClaim(news.event, in: world) {
+            return .stage(stage)
+        }
         switch news.event.kind {
         case .network(.held(let number)):
             let message = world.network.flight(number)?.message
@@ -156,8 +181,6 @@ package enum HeadlineClaim: Sendable {
                 (from.index...through).contains($0.index) && $0.term >= from.term
             }
             return .deletion(news, lost: lost)
-        case .fact(.snapshot(.snapshotChosen(let peer, _, _, _))):
-            return .snapshot(news, chunks: world.incomingSnapshots[peer]?.chunks)
         case .fact(.membership(.configurationAdopted(let voters, let old, _, _, _))):
             let outsider = world.currentLeader.flatMap { voters.union(old).contains($0) ? nil : $0 }
             return .configuration(news, voters: voters, nonvotingLeader: outsider)
@@ -187,6 +210,7 @@ package enum HeadlineClaim: Sendable {
         if node.isFrozen { return .frozenLeader(leader.id) }
         if !leader.configuration.electors.contains(leader.id) { return .nonvotingLeader(leader.id) }
         if let wait = JointWait(at: node.peer(access).raft) { return .joint(wait) }
+        if let stage = StageClaim(ofPendingSnapshotIn: world) { return .stage(stage) }
         let reachesAll = world.nodes.allSatisfy { other in
             other.isRunning && !other.lacksRoom && other.peer(access).raft.leader == leader.id
                 && leader.configuration.members.contains(other.id)

@@ -17,6 +17,7 @@ package struct HeadlineEvent: Sendable {
     /// Whether the topic's texts describe the present. Nodes are read field by field here, because
     /// this runs for every frame and a copy of a node is large.
     fileprivate func holds(in world: Simulation, _ access: SimulatorAccess) -> Bool {
+        if topic == .stage { return StageClaim(event, in: world) != nil }
         switch event.kind {
         case .network(let change): return holds(change, in: world)
         case .termLost(let term, _):
@@ -86,18 +87,15 @@ package struct HeadlineEvent: Sendable {
     private func holds(at raft: Raft, in world: Simulation, _ access: SimulatorAccess) -> Bool {
         switch event.kind {
         case .order(.restarted(let term, _)): raft.term == term
-        case .order(.compacted(let index)), .store(.truncated(let index)):
-            index > 0 && raft.log.committed >= index
-        case .transfer(.transferFailed(_, let to, _)):
-            raft.role == .leader && world.lacks(raft.log.entries.base, at: to)
         case .fact(.election(let fact)): holds(fact, at: raft, in: world)
         case .fact(.follower(.conflictTruncated(let leader, let from, _, _))):
             world.leads(leader, in: raft.term) && world.lacks(from, at: raft.id)
         case .fact(.follower(.appendRejected(let previous, _, _, let leader))):
             // A node rejects each empty AppendEntries until its snapshot has arrived.
             world.leads(leader, in: raft.term) && world.lacks(previous, at: raft.id)
-                && world.nodes[leader.arrayIndex].peer(access).raft.progress(of: raft.id)?.state
-                    != .snapshot
+                && !world.snapshotAttempts.contains {
+                    $0.attempt.receiver == raft.id && !$0.attempt.isOver
+                }
         case .fact(.leader(.commitAdvanced(_, let to, let term, _))):
             world.fate(of: to) == .committed(in: term)
         case .fact(.leader(.commitHeldBack(let entry, let term, let holders))):
@@ -107,10 +105,6 @@ package struct HeadlineEvent: Sendable {
         case .fact(.leader(.proposalDropped(let reason, let term))):
             raft.term == term && (reason != .transferring || raft.transferee != .none)
                 && (![.noLeader, .campaigning].contains(reason) || raft.leader == .none)
-        case .fact(.snapshot(.snapshotChosen(let peer, let snapshot, _, _))):
-            raft.role == .leader && raft.progress(of: peer)?.pendingSnapshot == snapshot.index
-                && world.lacks(snapshot, at: peer)
-                && world.incomingSnapshots[peer]?.sender ?? raft.id == raft.id
         case .fact(.membership(.configurationAdopted(_, _, _, _, let version))):
             version == world.newestConfiguration.version
         case .fact(.membership(.changeRefused(_, let reason, let pending, _))):
@@ -182,6 +176,8 @@ extension HeadlineTopic {
             else { continue }
             let news = HeadlineEvent(topic: topic, event: event)
             if !isReplaced, !topic.endsWithNews { later = news }
+            // A later stage makes an earlier one old news.
+            if topic == .stage, best?.topic == .stage { continue }
             // On a tie the earliest event wins, and the later ones are merged into it.
 
             if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true,

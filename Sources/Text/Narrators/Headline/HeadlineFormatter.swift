@@ -53,7 +53,7 @@ package struct HeadlineFormatter: Localizing {
         guard let last = events.last(where: { $0.kind.finding == nil }) else {
             return Headline(text: state)
         }
-        return Headline(text: EventNarrator(l10n).sentence(last.kind, at: last.node), more: state)
+        return Headline(text: EventNarrator(l10n).sentence(last), more: state)
     }
 
     package func headline(_ claim: HeadlineClaim) -> Headline {
@@ -92,11 +92,10 @@ package struct HeadlineFormatter: Localizing {
             guard let command = lost.last.map(write) else { return headline(news) }
             let why = say("headline.lostInConflict", count: lost.count, ["command": command])
             return headline(news, [("why", why)])
-        case .snapshot(let news, let chunks):
-            let progress = chunks.map {
-                say("headline.chunks", ["got": $0.received, "count": $0.count])
-            }
-            return headline(news, [("progress", progress ?? "")])
+        case .stage(let stage): return StageFormatter(l10n).headline(stage)
+        case .interruption(let fault, let snapshot):
+            return Headline(
+                text: headline(fault).text, more: SnapshotFormatter(snapshot, l10n).status)
         case .configuration(let news, let voters, let leader):
             let outsider = leader.map { say("headline.leaderIsOut", ["leader": $0]) }
             return headline(news, [("majority", outsider ?? majority(of: voters))])
@@ -231,9 +230,6 @@ package struct HeadlineFormatter: Localizing {
                 leader == event.node
                 ? say("headline.leadsItself") : say("headline.heardLeader", ["leader": leader])
             return [("lease", lease)]
-        case .fact(.snapshot(.snapshotRestored(_, let position, _))),
-            .loop(.installed(let position)):
-            return [("place", position)]
         case .order(.restarted(let term, _)):
             return [("memory", say(term == 0 ? "headline.remembersNothing" : "headline.remembers"))]
         default: return []
@@ -295,7 +291,10 @@ package struct HeadlineFormatter: Localizing {
         let put =
             range.count == 1 && first.change == nil
             ? CommandFormatter(l10n).shortPut(first.payload) : nil
-        let what = put.map { say("headline.oneCommand", ["command": $0]) } ?? subject(of: range)
+        let what =
+            put.map { say("headline.oneCommand", ["command": $0]) }
+            ?? (backlog.isCompactionCommand
+                ? say("headline.compactionCommand") : subject(of: range))
         // Another entry is committed at the same index, so say whose entries are meant.
         let own =
             put == nil
@@ -326,7 +325,25 @@ package struct HeadlineFormatter: Localizing {
                 "headline.unawareOfEarlier", count: known.count,
                 ["entries": l10n.entries(known), "node": leader])
         }
-        return headline(.pending, [("what", what), ("copies", more)])
+        var headline = headline(.pending, [("what", what), ("copies", more)])
+        if let (request, stage) = backlog.newRequest {
+            headline.text = text(of: request, stage, at: first.index)
+        }
+        return headline
+    }
+
+    private func text(
+        of request: UserRequest, _ stage: UncommittedEntries.Stage, at index: LogIndex
+    ) -> String {
+        let command: String = UserRequestFormatter(request, l10n).command
+        return switch stage {
+        case .appended:
+            say(
+                "headline.writeAppended",
+                ["node": request.node, "command": command, "index": index])
+        case .persisted: say("headline.writePersisted", ["node": request.node, "command": command])
+        case .sent: say("headline.writeSent", ["node": request.node, "command": command])
+        }
     }
 
     private func write(_ request: RequestRecord) -> String {

@@ -1,7 +1,7 @@
 import RaftSim
 
 /// What the headline can be about. Among the events of one moment, the topic listed first here
-/// wins. A topic's texts are in the catalog under its name.
+/// wins. A topic's texts are in the catalog under its name, except for `stage`'s.
 package enum HeadlineTopic: Int, CaseIterable {
     case cannotStart, lacksCommitted, wiped, crashed, crashedWriting, restarted, frozen, thawed
     case partitioned, isolated, linkCut, rejoined, healed, linkMended
@@ -9,8 +9,9 @@ package enum HeadlineTopic: Int, CaseIterable {
     case givesUp
     case logBehind, votedAlready, knowsLeader, oldTerm, ignores
     case asksFirst, campaigns, startsNoElection
-    case hasSnapshot, needsSnapshot, snapshotFailed
-    case compacts, deletes, rejects, commits, heldBack
+    /// See `StageClaim`.
+    case stage
+    case hasSnapshot, deletes, rejects, commits, heldBack
     case twoMajorities, newMembers, refusesChange, destroyed, added
     case handsOver, keepsLeading
     case readWaits, readTooEarly, readAnswered, readConfirmed, refusesCommand, pending
@@ -18,7 +19,9 @@ package enum HeadlineTopic: Int, CaseIterable {
 
     /// - Returns: nil for events that only a column, a lane or an explanation shows.
     init?(_ event: Event) {
-        guard let topic = HeadlineTopic.of(event.kind) else { return nil }
+        guard let topic = StageClaim.concerns(event) ? .stage : HeadlineTopic.of(event.kind) else {
+            return nil
+        }
         self = topic
     }
 
@@ -31,7 +34,6 @@ package enum HeadlineTopic: Int, CaseIterable {
         case .order(.thawed): .thawed
         case .order(.proposed): .pending
         case .order(.snapshotTaken): .hasSnapshot
-        case .order(.compacted), .store(.truncated): .compacts
         case .order(.broke): .bugPlanted
         case .order(.timersAligned): .timersAligned
         case .order(.workloadChanged(let clients)): clients == 0 ? nil : .clientsBegin
@@ -50,8 +52,6 @@ package enum HeadlineTopic: Int, CaseIterable {
         case .cluster(.transferOrdered): .handsOver
         case .cluster(.readAnswered): .readAnswered
         case .termLost: .termLost
-        case .loop(.installed), .store(.snapshotApplied), .store(.snapshotGenerated): .hasSnapshot
-        case .transfer(.transferFailed): .snapshotFailed
         case .fact(let fact): of(fact)
         default: nil
         }
@@ -67,8 +67,6 @@ package enum HeadlineTopic: Int, CaseIterable {
         case .leader(.commitHeldBack): .heldBack
         case .leader(.proposalAppended): .pending
         case .leader(.proposalDropped): .refusesCommand
-        case .snapshot(.snapshotRestored): .hasSnapshot
-        case .snapshot(.snapshotChosen): .needsSnapshot
         case .membership(.configurationAdopted(_, let outgoing, _, _, _)):
             outgoing.isEmpty ? .newMembers : .twoMajorities
         case .membership(.changeRefused): .refusesChange
@@ -118,7 +116,7 @@ package enum HeadlineTopic: Int, CaseIterable {
     }
 
     /// Whether it stays news for as long as it is true. All other news is brief.
-    var isLasting: Bool { endsWithNews || self == .needsSnapshot || self == .held }
+    var isLasting: Bool { endsWithNews || self == .held }
 
     /// Whether it is about something in progress whose end is news in its own right.
     var endsWithNews: Bool {

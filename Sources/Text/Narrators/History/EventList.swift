@@ -259,6 +259,7 @@ extension Window<Event> {
     /// The coarsest level of detail that shows an event; nil if the event only explains another.
     package func level(of index: Int) -> Detail? {
         let event = self[index]
+        if event.milestone?.isStory == true { return .story }
         switch event.kind {
         case .observed(.noted): return nil
         // Choosing a snapshot and sending it are two rows, because only the second is on the wire.

@@ -83,7 +83,7 @@ package struct EventRowViewModel: Sendable {
             case .network(.sent), .violated: return nil
             case .observed where row.events.contains { events[$0].kind.restates(event.kind) }:
                 return nil
-            default: return EventNarrator(l10n).sentence(event.kind, at: event.node)
+            default: return EventNarrator(l10n).sentence(event)
             }
         } + (hints ?? [])
     }

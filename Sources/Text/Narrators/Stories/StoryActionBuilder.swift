@@ -11,7 +11,7 @@ struct StoryActionBuilder: Localizing {
     /// The history's own sentence for an event, if it is good enough for a story.
     private func plainAction(_ event: Event) -> StoryAction? {
         guard event.kind.reusesHistorySentence else { return nil }
-        let text = EventNarrator(l10n).sentence(event.kind, at: event.node)
+        let text = EventNarrator(l10n).sentence(event)
         return StoryAction("plain", ["text": text.capitalizedFirst])
     }
 

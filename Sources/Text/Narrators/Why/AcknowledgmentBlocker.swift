@@ -107,16 +107,19 @@ private struct Replication {
             $0.to == voter.id && $0.term == term && $0.carries(entry)
         }
         if isUnsent { return .unsent }
-        if let snapshot = precedingSnapshot { return .snapshot(snapshot.position) }
+        if let snapshot = precedingSnapshot { return .snapshot(snapshot) }
         return progress?.isFlowPaused == true ? .paused : .idle
     }
 
     /// The snapshot that the leader sends before any more entries.
-    private var precedingSnapshot: SnapshotProgress? {
+    private var precedingSnapshot: Position? {
         if let progress, progress.state != .snapshot { return nil }
-        return world.snapshotsInTransit.first {
-            $0.sender == leader.id && $0.receiver == voter.id && $0.term == term
+        let sent: [SnapshotAttempt] = world.snapshotAttempts.map(\.attempt).filter {
+            $0.sender == leader.id && $0.receiver == voter.id && $0.term == term && $0.isSent
         }
+        return sent.last {
+            $0.stage == .sending && !$0.isOver || $0.position?.index == progress?.pendingSnapshot
+        }?.position
     }
 
     /// Nil for attached code.

@@ -169,7 +169,7 @@ package struct ElectionExplainer: Localizing {
         case .failsTrial(let node, let event):
             return say(
                 "why.failsTrial",
-                ["id": node, "event": EventNarrator(l10n).sentence(event.kind, at: event.node)])
+                ["id": node, "event": EventNarrator(l10n).sentence(event)])
         default: return ""
         }
     }

@@ -4,6 +4,28 @@ import RaftSim
 /// Why a snapshot's chunks are sent again. Their triggers lead back to the start of the transfer,
 /// and so to the fault that made the snapshot necessary, not to the one that interrupted it.
 extension ReasonExplainer {
+    /// Why a snapshot ends where it does, or why its transfer starts over.
+    func origin(ofSnapshotIn event: Event) -> Reason? {
+        switch event.kind {
+        case .store(.snapshotGenerated(let position, _)) where !history.world.isObserved:
+            return Reason(
+                sentence: say(
+                    "why.reason.snapshotIsCopy", ["node": event.node, "index": position.index]),
+                event: history.event(numbered: event.cause)?.event)
+        case _ where event.milestone == .snapshotSent:
+            let snapshot: SnapshotProgress? = world(after: move(of: event)).snapshotAttempts.first {
+                $0.attempt.lastEvent == event.number
+            }
+            guard let snapshot, let setback = snapshot.attempt.setback,
+                let sentence = SnapshotFormatter(snapshot, l10n).restart
+            else { return nil }
+            return Reason(
+                sentence: sentence.capitalizedFirst + ".",
+                event: history.event(numbered: setback.event)?.event)
+        default: return nil
+        }
+    }
+
     /// - Returns: nil unless the event resends a chunk, or is a transfer's timeout.
     func resend(_ event: Event) -> Reason? {
         switch event.kind {

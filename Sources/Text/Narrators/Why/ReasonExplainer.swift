@@ -31,7 +31,7 @@ package struct ReasonExplainer: Localizing {
             return creation(of: entry, before: event)
         }
         return forgottenVote(event) ?? refusal(event) ?? loss(event) ?? replication(event)
-            ?? resend(event) ?? silence(before: event)
+            ?? origin(ofSnapshotIn: event) ?? resend(event) ?? silence(before: event)
     }
 
     var finder: CauseFinder { CauseFinder { history.event(numbered: $0)?.event } }
@@ -276,7 +276,7 @@ extension ReasonExplainer.Reason {
         let rest = others.filter { seen.insert($0.onset).inserted }.prefix(2).map {
             l10n.say(
                 "why.reason.also",
-                ["step": $0.step, "event": EventNarrator(l10n).sentence($0.kind, at: $0.node)])
+                ["step": $0.step, "event": EventNarrator(l10n).sentence($0)])
         }
         let cause = WhyExplainer(l10n).cause(WhyCause(kind: .earlier, event: event))
         return ([sentence, cause] + rest).joined(separator: " ")

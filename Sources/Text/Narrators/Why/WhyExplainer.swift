@@ -61,7 +61,7 @@ package struct WhyExplainer: Localizing {
                 ?? say("why.becauseNobodyWasHeard")
         case .earlier:
             guard let event else { return noCause }
-            let sentence = EventNarrator(l10n).sentence(event.kind, at: event.node)
+            let sentence = EventNarrator(l10n).sentence(event)
             return withoutDoubledPunctuation(
                 say("why.becauseOfStep", ["step": event.step, "kind": sentence]))
         case .outside: return noCause

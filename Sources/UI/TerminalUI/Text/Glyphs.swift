@@ -25,10 +25,12 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     package var barRest: Character { pick("░", ".") }
     /// Between empty and full: a part that is in flight.
     package var barInFlight: Character { pick("▒", ">") }
-    /// In a log: an entry in flight, the compacted range, and the bar under applied entries.
+    /// In a log: an entry in flight, the compacted range, and the line under applied entries.
     package var inFlight: Character { pick("▒", ":") }
     package var compacted: Character { pick("░", "/") }
-    package var applied: Character { pick("▀", "=") }
+    package var applied: Character { pick("━", "=") }
+    /// A chunk of a snapshot that has been received.
+    package var chunk: Character { pick("▌", "#") }
     /// Under a log: the leader's matchIndex and nextIndex for it.
     package var matchIndex: Character { pick("▲", "^") }
     package var nextIndex: Character { pick("↑", ">") }

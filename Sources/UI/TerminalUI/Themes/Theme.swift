@@ -29,7 +29,7 @@ package struct Theme: Equatable, Sendable {
         self.accessibility = accessibility
         self.paper = paper
         self.styles = styles
-        for role in StyleRole.logTerms + [.textDim, .linkCut, .messageSnapshot] {
+        for role in StyleRole.logTerms + [.textDim, .logSnapshot, .linkCut, .messageSnapshot] {
             let percent =
                 (kind == .dark ? 24 : 16)
                 + (accessibility.colorVisions.isEmpty || accessibility.isHighContrast ? 0 : 8)

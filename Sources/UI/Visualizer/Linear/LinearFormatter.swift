@@ -201,7 +201,7 @@ struct LinearFormatter: Localizing {
     func event(_ event: Event) -> String {
         var rule: Rule?
         if case .fact(let fact) = event.kind { rule = fact.rule }
-        let text = sentence(EventNarrator(l10n).sentence(event.kind, at: event.node), citing: rule)
+        let text = sentence(EventNarrator(l10n).sentence(event), citing: rule)
         return say("linear.step3", ["step": event.step, "time": time(event.time), "reading": text])
     }
 

@@ -132,90 +132,32 @@ struct LinearNetworkPresenter: ModelLocalizing {
         return lines
     }
 
-    // MARK: Snapshots
-
-    func snapshots() -> [String] {
-        guard let access = world.access else { return [] }
-        let rows = SnapshotRow.all(in: world).map(summary)
-        let files = world.nodes.flatMap { node in
-            node.peer(access).disk.files.map { file in
-                say("linear.fileOn", ["id": node.id]) + " "
-                    + format.fields([
-                        (say("linear.name"), file.name),
-                        (say("linear.size"), l10n.size(file.bytes.count)),
-                        (say("linear.takenOver"), say(file.isApplied ? "linear.yes" : "linear.no")),
-                    ])
-            }
-        }
-        return (rows.isEmpty ? [format.line(.now, say("linear.noSnapshotIsUnder"))] : rows) + files
-    }
-
-    private func summary(_ row: SnapshotRow) -> String {
-        let direction = row.peer.map { " " + say("linear.to4", ["value": $0]) } ?? ""
-        let state: String
-        var chunks = ""
-        switch row.state {
-        case .generating(let attempt, let elapsed):
-            let again = attempt > 1 ? say("linear.try", ["attempt": attempt]) : ""
-            state = say(
-                "linear.beingMadeLeft", ["again": again, "left": format.duration(elapsed.left)])
-        case .wanted(let failed):
-            state =
-                failed == 0 ? say("linear.wanted") : say("linear.wantedFailed", ["failed": failed])
-        case .applying(let elapsed):
-            state =
-                elapsed.map { say("linear.beingTakenOverLeft", ["left": format.duration($0.left)]) }
-                ?? say("linear.toBeTakenOver")
-        case .sending(let viewModel):
-            state = say("linear.beingSentAs", ["number": viewModel.transfer.number])
-            let transfer = viewModel.transfer
-            chunks =
-                say(
-                    "linear.ofReceived", count: transfer.count, ["received": viewModel.received])
-                + (transfer.resent > 0 ? say("linear.sentAgain", ["resent": transfer.resent]) : "")
-                + (transfer.silentWaits > 0
-                    ? say("linear.waitsInSilence", ["silentWaits": transfer.silentWaits]) : "")
-        }
-        return say("linear.snapshotOf", ["node": row.node, "way": direction]) + " "
-            + format.fields([
-                (say("linear.position"), row.position.map { "\($0)" } ?? ""),
-                (say("linear.size"), row.size.map(l10n.size) ?? ""), (say("linear.state"), state),
-                (say("linear.chunks"), chunks),
-            ])
-    }
+    // MARK: Requests
 
     func request() -> [String] {
         guard let record = model.followedRequest else {
             return [format.line(.now, say("linear.nobodyHasAskedAnything"))]
         }
-        let viewModel = RequestViewModel(record, in: model.world, l10n)
-        let stations = RequestStage.allCases.compactMap { stage -> String? in
-            guard let time = viewModel.time(of: stage) else { return nil }
-            let detail = viewModel.detail(of: stage)
-            return say("linear.station", ["stage": stage.name(l10n), "time": format.time(time)])
-                + (detail.isEmpty ? "" : " \(format.punctuated(detail))")
-        }
-        let title = format.punctuated(viewModel.title)
-        let route = format.punctuated(viewModel.route)
-        return [say("linear.request", ["title": title, "way": route])] + stations
-            + [format.line(.now, viewModel.statusSentence)]
+        return RequestChart(record, in: model.world, l10n).chart.spoken(l10n)
     }
 
     func clients() -> [String] {
-        guard !world.clients.isEmpty else {
+        let direct: [String] = ClientsView(model: model).directRequests
+        guard !world.clients.isEmpty || !direct.isEmpty else {
             return [format.line(.now, say("linear.noClientHasAsked"))]
         }
-        return world.clients.map { client in
-            let viewModel = ClientViewModel(client, in: world, l10n)
-            return say("linear.client", ["id": client.id]) + " "
-                + format.fields([
-                    (say("linear.waitsFor"), viewModel.forms.first ?? ""),
-                    (say("linear.done"), "\(client.answeredCount)"),
-                    (say("linear.retried"), "\(client.retriedCount)"),
-                    (say("linear.timedOut"), "\(client.timedOutCount)"),
-                    (say("linear.gaveUp"), "\(client.gaveUpCount)"),
-                ])
-        }
+        return direct.map(format.punctuated)
+            + world.clients.map { client in
+                let viewModel = ClientViewModel(client, in: world, l10n)
+                return say("linear.client", ["id": client.id]) + " "
+                    + format.fields([
+                        (say("linear.waitsFor"), viewModel.forms.first ?? ""),
+                        (say("linear.done"), "\(client.answeredCount)"),
+                        (say("linear.retried"), "\(client.retriedCount)"),
+                        (say("linear.timedOut"), "\(client.timedOutCount)"),
+                        (say("linear.gaveUp"), "\(client.gaveUpCount)"),
+                    ])
+            }
     }
 
     /// A link's faults for linear mode, each as a name and a value.

@@ -9,7 +9,6 @@ package enum SideView: String, Sendable, CaseIterable {
     func pane(in world: Simulation) -> any SidePane.Type {
         switch self {
         case .disk where world.attachedStore != nil: AttachedStoreView<AttachedDiskRows>.self
-        case .snapshots where world.attachedStore != nil: AttachedStoreView<AttachedTaskRows>.self
         case .request where world.attachedStore != nil, .clients where world.attachedStore != nil:
             AttachedStoreView<AttachedRequestRows>.self
         case .messages: MessagesView.self

@@ -84,20 +84,31 @@ struct Canvas {
         forms.first { width($0) <= columns } ?? ""
     }
 
-    /// The longest run of a row between two columns that holds nothing worth keeping: only blanks,
-    /// idle wires and the dots for missing entries.
-    /// - Parameter atEnd: whether it has to be the last such run instead.
-    func freeColumns(_ x: Int, _ end: Int, _ y: Int, atEnd: Bool = false) -> Range<Int> {
+    /// The longest run of a row between two columns that has one style.
+    func longestRun(of style: StyleRole, _ x: Int, _ end: Int, _ y: Int) -> Range<Int> {
+        runs(x, end, y) { $0 == style }.longest
+    }
+
+    private func runs(_ x: Int, _ end: Int, _ y: Int, of matches: (StyleRole) -> Bool) -> (
+        longest: Range<Int>, last: Range<Int>
+    ) {
         var (best, start) = (x..<x, x)
         for column in x..<max(x, end) {
-            let style = buffer[column, y].style
-            if style != .background, style != .border, style != .logMissing {
+            if !matches(buffer[column, y].style) {
                 start = column + 1
             } else if column + 1 - start > best.count {
                 best = start..<column + 1
             }
         }
-        return atEnd ? start..<max(start, end) : best
+        return (best, start..<max(start, end))
+    }
+
+    /// The longest run of a row between two columns that holds nothing worth keeping: only blanks,
+    /// idle wires and the dots for missing entries.
+    /// - Parameter atEnd: whether it has to be the last such run instead.
+    func freeColumns(_ x: Int, _ end: Int, _ y: Int, atEnd: Bool = false) -> Range<Int> {
+        let free = runs(x, end, y) { $0 == .background || $0 == .border || $0 == .logMissing }
+        return atEnd ? free.last : free.longest
     }
 }
 

@@ -70,6 +70,25 @@ struct EntryCell {
         canvas.center(caption.isEmpty ? cut : caption, x, end, y + 1, style, attributes)
     }
 
+    /// Draws several entries as one block, or one entry that has a single column. Its label never
+    /// ends in a digit, which would run into the next block's.
+    /// - Parameter hasRail: whether the line below marks conflicts.
+    func drawFold(
+        _ x: Int, _ end: Int, _ y: Int, height: Int, hasRail: Bool, on canvas: inout Canvas
+    ) {
+        canvas.symbols.formUnion([.term, .folded, LegendSymbol(state)])
+        let name = "t" + number
+        let labels: [String] = height > 1 ? captions : captions.map { "\(name) \($0)" }
+        let room: Int = end - x - (height == 1 && brackets(canvas) != nil ? 2 : 0)
+        if room > name.count, !canvas.fitting(labels, room).isEmpty {
+            return draw(x, end, y, height: height, on: &canvas)
+        }
+        for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
+        let mark: Character = state == .conflicting && !hasRail ? "!" : canvas.glyphs.ellipsis
+        let label: String = canvas.fitting([name, number, ""].map { $0 + String(mark) }, end - x)
+        canvas.center(label, x, end, y, style, attributes)
+    }
+
     /// Draws a cell two or three columns wide. Half blocks keep it apart from its neighbors.
     func drawNarrow(_ x: Int, _ end: Int, _ y: Int, height: Int, on canvas: inout Canvas) {
         guard state == .committed, number.count < end - x else {
@@ -85,19 +104,5 @@ struct EntryCell {
             canvas.fill(canvas.glyphs.rightHalf, x, start, y + line, style)
             canvas.put(canvas.glyphs.leftHalf, at: end - 1, y + line, style)
         }
-    }
-
-    /// Draws entries that have one column each, where there is room for one digit and no bracket.
-    /// - Parameter hasRail: whether the line below marks conflicts.
-    func drawDigits(
-        _ x: Int, _ end: Int, _ y: Int, height: Int, hasRail: Bool, on canvas: inout Canvas
-    ) {
-        canvas.symbols.formUnion([.term, state == .memory ? .narrowMemory : LegendSymbol(state)])
-        let attributes = state == .memory ? attributes.union(.underlined) : attributes
-        for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
-        if state == .conflicting, !hasRail { return canvas.fill("!", x, end, y, style, attributes) }
-        if number.count == 1 { return canvas.fill(Character(number), x, end, y, style, attributes) }
-        // A bare 12 would read as terms 1 and 2.
-        canvas.put(canvas.fitting(["t" + number, "t"], end - x), x, y, style, attributes)
     }
 }

@@ -5,11 +5,13 @@ import TerminalUI
 /// Something on the screen that needs explaining. The cases are in order of importance.
 enum LegendSymbol: String, CaseIterable {
     case counted, ballotRequest, ballotReply, unsentReply
-    case term, committed, stored, conflicting, memory, narrowMemory
+    case chunkReceived, chunkInFlight, chunkLost, chunkUnsent
+    case term, committed, stored, conflicting, memory, undeleted, pendingApplied, countedCopy,
+        applied
     // Messages whose names have no room on their wires.
     case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
     case snapshotReply, heartbeatReply
-    case inFlight, applied, underlinedApplied, compacted, unknown, elided
+    case inFlight, underlinedApplied, compacted, unknown, elided
     case folded, matchIndex, nextIndex, acknowledged, candidate, crash, noLeader, held
     case lostBallot, moreMessages, message, timer
 
@@ -37,10 +39,6 @@ enum LegendSymbol: String, CaseIterable {
             }
     }
 
-    static func appliedBar(_ canvas: Canvas) -> Character {
-        canvas.hasTints ? canvas.glyphs.applied : canvas.glyphs.trunk
-    }
-
     /// How it looks, with `term` as the example of a term.
     func sample(
         term: Term, _ l10n: Localizer, _ glyphs: Glyphs, hasTints: Bool, isBare: Bool = false
@@ -52,6 +50,9 @@ enum LegendSymbol: String, CaseIterable {
             let tip = Span("\(isOutbound ? glyphs.arrowLeft : glyphs.arrowRight)", style)
             let block = Span(head, style, [.solid, .bold])
             return isOutbound ? [tip, block] : [block, tip]
+        }
+        func chunk(_ state: SnapshotProgress.Chunk) -> [Span] {
+            [Span("\(state.glyph(glyphs))", .messageSnapshot)]
         }
         func reply(_ yes: String) -> [Span] {
             packet("\(yes)/\(l10n.say("rows.no"))", isOutbound: false)
@@ -75,14 +76,20 @@ enum LegendSymbol: String, CaseIterable {
         case .stored: [Span(hasTints ? " \(name) " : "[\(name)]", style, [.pale, .bold])]
         case .conflicting: [Span("!", .logConflict, [.solid, .bold])]
         case .memory: [Span("(\(name))", style)]
-        case .narrowMemory: [Span("\(term)", style, .underlined)]
+        case .chunkReceived: chunk(.received)
+        case .chunkInFlight: chunk(.inFlight)
+        case .chunkLost: chunk(.lost)
+        case .chunkUnsent: chunk(.unsent)
+        case .countedCopy: [Span("\(glyphs.check)", .text, .bold)]
+        case .pendingApplied: [Span("*", .noticeWarning)]
+        case .undeleted: [Span(twice(glyphs.compacted), .logSnapshot)]
         case .inFlight: [Span(twice(glyphs.inFlight), style)]
-        case .applied: [Span(twice(hasTints ? glyphs.applied : glyphs.trunk), .logApplied)]
+        case .applied: [Span(twice(glyphs.applied), .logApplied)]
         case .underlinedApplied: [Span(" \(name) ", style, [.solid, .underlined])]
-        case .compacted: [Span(twice(glyphs.compacted), .logSnapshot)]
+        case .compacted: [Span("1\(glyphs.dash)9", .logSnapshot, .pale)]
         case .unknown: [Span("?", .textDim)]
         case .elided: [Span("\(glyphs.ellipsis)", .textDim)]
-        case .folded: [Span("1\(glyphs.dash)9", style), Span(" \(glyphs.times)9", style)]
+        case .folded: [Span("\(name)\(glyphs.ellipsis) \(glyphs.times)9", style)]
         case .matchIndex: [Span("\(glyphs.matchIndex)", style)]
         case .nextIndex: [Span("\(glyphs.nextIndex)", style, .bold)]
         case .acknowledged: [Span("\(glyphs.boxFull)\(glyphs.boxEmpty)", style)]

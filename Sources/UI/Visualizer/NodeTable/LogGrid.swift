@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// The logs of the table, aligned by index: cells, the rail below them, and snapshots in flight.
+/// The logs of the table, aligned by index: cells, the compacted range, and the rail below them.
 struct LogGrid {
     let axis: LogAxis
     private let cluster: NodeTableViewModel
@@ -13,6 +13,8 @@ struct LogGrid {
     let cursor: (node: NodeID, index: LogIndex)?
     /// The AppendEntries requests with entries that are in flight, by receiver.
     private let appends: [NodeID: [Message]]
+    /// The current leader's first uncommitted entry, and whose copies of it the leader has counted.
+    private var counted: (index: LogIndex, nodes: NodeSet)?
 
     init(_ model: Model, _ cluster: NodeTableViewModel, _ axis: LogAxis, lines: Int) {
         (self.cluster, self.axis, self.lines, l10n) = (cluster, axis, lines, model.l10n)
@@ -23,6 +25,12 @@ struct LogGrid {
             $0.kind == .append && !$0.entries.isEmpty
         }
         appends = page?.shows(.messages) == false ? [:] : Dictionary(grouping: messages, by: \.to)
+        if page == nil, let leader = cluster.currentLeader,
+            cluster.logs[leader.arrayIndex].last > cluster.committed
+        {
+            let first: LogIndex = cluster.committed + 1
+            counted = cluster.world.acknowledgers(of: first, at: leader).map { (first, $0) }
+        }
     }
 
     /// The height of a cell.
@@ -42,8 +50,6 @@ struct LogGrid {
         drawMissing(log, y, on: &canvas)
         let compacted = drawCompacted(log, y, on: &canvas)
         if lines > 1 { drawRail(log, y + height, on: &canvas) }
-        let snapshot = SnapshotBar(to: log, in: cluster)?
-            .draw(on: axis, y, height: height, l10n, on: &canvas)
         // The cursor points at the cell from outside: a cell's fill and color have other meanings.
         if let cursor, cursor.node == log.status.id {
             let x = axis.left(of: cursor.index) - 1
@@ -51,7 +57,7 @@ struct LogGrid {
                 canvas.put(canvas.glyphs.now, at: x, y, .cursor, .bold)
             }
         }
-        return snapshot ?? compacted
+        return compacted
     }
 
     private func drawEntries(
@@ -90,17 +96,16 @@ struct LogGrid {
                 last = columns[position]
                 position += 1
             }
-            // A blank keeps a fold apart from the cell after it.
-            let hasGap =
-                position < columns.count && columns[position].isCell
-                && last.indices.count > last.width
-                && last.width > 3
-            // "t8" before a 9 would read as one term.
-            let touchesDigit =
-                position < columns.count && !columns[position].isCell && last.end - column.x == 3
-            drawRun(
-                cell, first...last.indices.upperBound, column.x, last.end - (hasGap ? 1 : 0), y,
-                asDigits: touchesDigit, on: &canvas)
+            // A blank keeps a fold apart from what follows it.
+            let end: Int = last.end - (last.end - column.x > 3 ? 1 : 0)
+            let indices: ClosedRange<LogIndex> = first...last.indices.upperBound
+            cell.captions = [
+                l10n.say(
+                    "grid.entries", ["range": indices.text(canvas.glyphs), "count": indices.count]),
+                l10n.say("grid.entryCount", count: indices.count),
+                "\(canvas.glyphs.times)\(indices.count)",
+            ]
+            cell.drawFold(column.x, end, y, height: height, hasRail: lines > 1, on: &canvas)
         }
     }
 
@@ -112,28 +117,6 @@ struct LogGrid {
             canvas.symbols.insert(.underlinedApplied)
         }
         return cell
-    }
-
-    private func drawRun(
-        _ cell: EntryCell, _ indices: ClosedRange<LogIndex>, _ x: Int, _ end: Int, _ y: Int,
-        asDigits: Bool, on canvas: inout Canvas
-    ) {
-        if indices.count > end - x { canvas.symbols.insert(.folded) }
-        guard indices.count > end - x, end - x > 2, !asDigits else {
-            cell.drawDigits(x, end, y, height: height, hasRail: lines > 1, on: &canvas)
-            // Digits alone would be counted as entries.
-            guard indices.count > end - x, end - x > 1, cell.term < 10 else { return }
-            let digit = canvas.buffer[x, y]
-            canvas.put(canvas.glyphs.ellipsis, at: x, y, digit.style, digit.modifiers)
-            return
-        }
-        var cell = cell
-        let range = indices.text(canvas.glyphs)
-        cell.captions = [
-            l10n.say("grid.entries", ["range": range, "count": indices.count]), range,
-            "\(canvas.glyphs.times)\(indices.count)",
-        ]
-        cell.draw(x, end, y, height: height, on: &canvas)
     }
 
     private func command(
@@ -185,32 +168,45 @@ struct LogGrid {
     /// - Returns: the label, if the compacted range is too narrow for its indices.
     private func drawCompacted(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) -> [String] {
         guard log.compacted > 0 else { return [] }
-        let isGap = axis.column(of: log.compacted).map { $0.kind == .gap && $0.width > 3 } == true
-        let end = axis.right(of: log.compacted) - (isGap ? 1 : 0)
+        let end = axis.rangeEnd(at: log.compacted)
         let range = (1...log.compacted).text(canvas.glyphs)
-        let name = l10n.say("grid.compacted", ["range": range])
-        let label = canvas.fitting([" \(name) ", name, " \(range) ", range], end - axis.start)
+        let isOnDisk: Bool = cluster.world.hasUndeletedEntries(at: log.status.id)
+        let name = l10n.say(
+            l10n.wording == .tinykv ? "grid.truncatedRange" : "grid.compacted", ["range": range])
+        let names: [String] =
+            (isOnDisk && height == 1 ? l10n.forms("grid.undeleted", ["range": range]) : [name]) + [
+                range
+            ]
+        let label = canvas.fitting(names.flatMap { [" \($0) ", $0] }, end - axis.start)
+        // Hatching stands for entries that are still on the disk.
+        let fill: Modifiers = isOnDisk ? [] : .pale
+        let ground: Character =
+            isOnDisk ? canvas.glyphs.compacted : canvas.hasTints ? " " : canvas.glyphs.missing
         for line in 0..<height {
-            canvas.fill(canvas.glyphs.compacted, axis.start, end, y + line, .logSnapshot)
+            canvas.fill(ground, axis.start, end, y + line, .logSnapshot, fill)
         }
-        canvas.center(label, axis.start, end, y, .logUncommitted)
+        let style: StyleRole = isOnDisk ? .noticeWarning : .logSnapshot
+        canvas.center(label, axis.start, end, y, style, fill)
         if height > 1, case let term = log.term(at: log.compacted), term > 0 {
-            let words = [" \(l10n.say("grid.lastTerm", ["term": term])) "]
-            canvas.center(canvas.fitting(words, end - axis.start), axis.start, end, y + 1, .textDim)
+            let words =
+                isOnDisk ? l10n.say("grid.onDisk") : l10n.say("grid.lastTerm", ["term": term])
+            canvas.center(
+                canvas.fitting([" \(words) "], end - axis.start), axis.start, end, y + 1, style,
+                fill)
         }
-        if canvas.width(label) < canvas.width(name) { canvas.symbols.insert(.compacted) }
-        return label.isEmpty ? [name, range] : []
+        if isOnDisk {
+            canvas.symbols.insert(.undeleted)
+        } else if canvas.width(label) < canvas.width(name) {
+            canvas.symbols.insert(.compacted)
+        }
+        return label.isEmpty ? names : []
     }
 
     /// Draws the line below a log: how far it is applied, where it conflicts, and what its leader
     /// knows of it.
     private func drawRail(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
         let status = log.status
-        if page == nil, let applied = log.applied, applied > 0 {
-            let end = axis.right(of: min(applied, axis.last))
-            canvas.fill(LegendSymbol.appliedBar(canvas), axis.start, end, y, .logApplied)
-            canvas.symbols.insert(.applied)
-        }
+        if page == nil { drawApplied(log, y, on: &canvas) }
         // A cell has its own `!`; a single column has no room for one.
         for column in axis.columns where !column.isCell && column.kind == .entries {
             guard let conflict = log.conflict, column.indices.lowerBound >= conflict,
@@ -218,6 +214,29 @@ struct LogGrid {
             else { continue }
             canvas.fill("!", column.x, column.end, y, .logConflict)
         }
+        if let counted, counted.nodes.contains(status.id) {
+            drawCounted(counted.index, y, on: &canvas)
+        }
+        drawProgress(log, y, on: &canvas)
+    }
+
+    /// Draws the line that ends at the last entry that the node's data reflects.
+    private func drawApplied(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
+        let staleIndex: LogIndex? = cluster.world.data(of: log.status.id)?.staleIndex
+        guard let applied = staleIndex ?? log.applied else { return }
+        let end = axis.rangeEnd(at: min(applied, axis.last))
+        canvas.fill(canvas.glyphs.applied, axis.start, end, y, .logApplied)
+        if applied > 0 { canvas.symbols.insert(.applied) }
+    }
+
+    private func drawCounted(_ index: LogIndex, _ y: Int, on canvas: inout Canvas) {
+        canvas.put(canvas.glyphs.check, at: axis.middle(of: index), y, .text, .bold)
+        canvas.symbols.insert(.countedCopy)
+    }
+
+    /// Marks the leader's matchIndex and nextIndex for a node.
+    private func drawProgress(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
+        let status = log.status
         if let page, !page.shows(.progress) || !page.isAbout(status.id, in: cluster.world) {
             return
         }

@@ -52,8 +52,17 @@ struct NodeDetailFormatter: Localizing {
         if log.base.index > 0 {
             lines.append(say("nodePage.truncated", ["index": log.base.index]))
         }
+        if world.hasUndeletedEntries(at: status.id) { lines.append(say("nodePage.undeleted")) }
+        if world.nodesNeedingSnapshot.contains(status.id) {
+            lines.append(say("nodePage.needsSnapshot"))
+        }
         return lines
             + [standing.conflict.map(conflict), standing.missing.map(gap)].compactMap(\.self)
+    }
+
+    func data(of id: NodeID, in world: Simulation) -> [String] {
+        guard let map = world.data(of: id)?.map, !map.isEmpty else { return [] }
+        return [DataFormatter(l10n, naming: world.tellingKeys).forms(map)[0]]
     }
 
     private func conflict(_ difference: LogStanding.Difference) -> String {
@@ -120,14 +129,16 @@ struct NodeDetailFormatter: Localizing {
     /// Why replication is paused: to any peer if `node` is a leader, otherwise to `node`.
     func replication(of node: Node, in world: Simulation) -> [String] {
         let isLeader = world.leadership(of: node.id) != nil
-        var lines = world.incomingSnapshots.values
-            .filter { $0.sender == node.id || $0.receiver == node.id }
-            .sorted { $0.receiver < $1.receiver }
-            .map {
-                say(
-                    "nodePage.getsSnapshot",
-                    ["leader": $0.sender, "peer": $0.receiver, "index": $0.position.index])
-            }
+        let snapshots: [SnapshotProgress] =
+            world.incomingSnapshots.values.sorted { $0.attempt.receiver < $1.attempt.receiver }
+            + world.snapshotAttempts.filter { !$0.attempt.isSent }
+        var lines: [String] = snapshots.filter {
+            [$0.attempt.sender, $0.attempt.receiver].contains(node.id)
+        }
+        .flatMap { snapshot -> [String] in
+            let format = SnapshotFormatter(snapshot, l10n)
+            return [format.status, format.obstacle].compactMap(\.self)
+        }
         guard let leader = isLeader ? node : world.currentLeader.flatMap(world.node) else {
             return lines
         }

@@ -13,7 +13,7 @@ package enum NodeField: String, CaseIterable, Sendable {
     case persistent, volatile, onLeaders
     case term, vote, timer, messages, last, commit, applied, links, note
     // The fields that a row has no room for.
-    case log, known, work, bugs, snapshot, leader
+    case log, data, client, known, work, bugs, snapshot, leader
 
     /// What the row of a node shows.
     package static let rowFields: [NodeField] = [
@@ -62,7 +62,8 @@ package struct NodeFacts {
         case .applied: number(cluster.logs[status.id.arrayIndex].applied)
         case .leader: status.leader.map { .node($0) } ?? .unknown
         case .note: .text(NodeLogNote(node, in: cluster, l10n)?.forms.first ?? "")
-        case .timer, .messages, .links, .log, .snapshot, .known, .work, .bugs, .persistent,
+        case .timer, .messages, .links, .log, .data, .client, .snapshot, .known, .work, .bugs,
+            .persistent,
             .volatile, .onLeaders:
             .text(details(of: field).joined(separator: "; "))
         }
@@ -108,6 +109,10 @@ package struct NodeFacts {
         case .links: formatter.links(of: status.id, in: cluster.world)
         case .log: formatter.log(of: status, in: cluster.world)
         case .snapshot: status.snapshot.map { $0 == .zero ? [] : ["\($0)"] } ?? []
+        case .data: formatter.data(of: status.id, in: cluster.world)
+        case .client:
+            cluster.world.userRequests[status.id].map { [UserRequestFormatter($0, l10n).labels[0]] }
+                ?? []
         case .known: formatter.replication(of: node, in: cluster.world)
         case .work: formatter.work(of: node, in: cluster.world)
         case .bugs: bugs

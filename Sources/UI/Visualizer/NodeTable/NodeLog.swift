@@ -26,12 +26,22 @@ struct NodeLog {
     let standing: LogStanding?
 
     init(_ status: NodeState, _ node: borrowing Node, _ standing: LogStanding?) {
+        self.init(status, pending: node.pendingAdvance, standing)
+    }
+
+    /// The log that a snapshot has replaced.
+    init(former status: NodeState) { self.init(status, pending: nil, nil) }
+
+    private init(
+        _ status: NodeState, pending: (applied: LogIndex, compacted: LogIndex)?,
+        _ standing: LogStanding?
+    ) {
         self.status = status
         self.standing = standing
         let last = status.lastIndex ?? 0
         var (base, applied) = (status.log?.base.index ?? 0, status.applied)
         // Applying and compacting are reported one step before the Raft module is told of them.
-        if let pending = node.pendingAdvance, let old = applied, let commit = status.commit {
+        if let pending, let old = applied, let commit = status.commit {
             let new = max(old, min(pending.applied, commit))
             (applied, base) = (new, max(base, min(pending.compacted, new)))
         }

@@ -25,7 +25,10 @@ struct NodeLogNote {
             (style, isUrgent) = (.noticeWarning, !stale.isEmpty)
             return
         }
-        let lost = cluster.changes?.removed(from: status)
+        // The snapshot's tile says what became of entries that a snapshot has replaced.
+        let lost = cluster.changes?.removed(from: status).flatMap {
+            $0.upperBound <= status.log?.base.index ?? 0 ? nil : $0
+        }
         let log = cluster.logs[node.id.arrayIndex]
         if let lost {
             let entries = l10n.entries(lost)
@@ -63,11 +66,6 @@ struct NodeLogNote {
     ) -> [String] {
         guard let peer = node.simulatedPeer else { return [] }
         if node.lacksRoom { return l10n.forms("rows.diskFull") }
-        switch peer.regionWorker.current {
-        case .apply: return l10n.forms("rows.loads")
-        case .generate: return l10n.forms("rows.makesSnapshot")
-        case nil: break
-        }
         let written = peer.disk.raft.durable.local.hardState
         let own = peer.raft.hardState
         if tellsVote, own.vote != .none, (written.term, written.vote) != (own.term, own.vote) {
@@ -85,10 +83,6 @@ struct NodeLogNote {
             ? [] : cluster.unreachable(from: node.id).subtracting(NodeSet(cluster.leaders))
         if !cut.isEmpty {
             return l10n.forms("rows.nothingTo", ["node": l10n.list(cut)])
-        }
-        let (stored, compacted) = (peer.disk.raft.durable.entries, peer.raft.log.entries.base)
-        if stored.base.index < compacted.index, stored.matches(compacted) {
-            return l10n.forms("grid.stillOnDisk")
         }
         if node.clockRate != Node.trueClock {
             return l10n.forms("node.clock", ["rate": l10n.share(node.clockRate)])

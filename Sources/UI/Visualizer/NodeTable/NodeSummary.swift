@@ -27,20 +27,26 @@ struct NodeSummary {
             default: page == nil
             }
         }
-        labels = [
+        let usual: [NodeTableColumns.Field: [String]] = [
             .term: [NodeField.term.title(l10n)], .vote: [NodeField.vote.title(l10n)],
             .timer: l10n.forms("grid.title.timer"), .commit: l10n.forms("grid.title.commit"),
             .applied: l10n.forms("grid.title.applied"),
             .matchIndex: l10n.forms("grid.title.matchIndex"),
             .nextIndex: l10n.forms("grid.title.nextIndex"),
-            .store: l10n.forms("grid.title.store"),
         ]
+        // The fields of TinyKV's RaftLog and Progress, which are never translated.
+        let tinyKV: [NodeTableColumns.Field: [String]] = [
+            .commit: ["committed"], .applied: ["applied"], .matchIndex: ["Match"],
+            .nextIndex: ["Next"],
+            .timer: l10n.forms("grid.title.ticks"),
+        ]
+        labels = l10n.wording == .tinykv ? tinyKV.merging(usual, uniquingKeysWith: +) : usual
     }
 
     /// Draws the titles of the columns whose values have no labels.
     func drawTitles(_ y: Int, on canvas: inout Canvas) {
         for slot in slots {
-            let isText = slot.field == .timer || slot.field == .store
+            let isText = slot.field == .timer
             guard isText || !columns.hasLabels else { continue }
             if slot.field == .timer, !cluster.world.source.appearance.hasTimerTitle { continue }
             var title = canvas.fitting(labels[slot.field] ?? [], slot.width)
@@ -63,10 +69,11 @@ struct NodeSummary {
             case .vote: drawVote(facts, slot, y, on: &canvas)
             case .timer: drawTimer(of: id, slot, y, on: &canvas)
             case .commit: draw(.commit, of: facts, slot, y, on: &canvas)
-            case .applied: draw(.applied, of: facts, slot, y, on: &canvas)
+            case .applied:
+                draw(.applied, of: facts, slot, y, on: &canvas)
+                markPendingApplied(at: id, slot, y, on: &canvas)
             case .matchIndex, .nextIndex:
                 if let known { draw(known.progress, at: known.leader, slot, y, on: &canvas) }
-            case .store: drawStore(facts.status, slot, y, on: &canvas)
             }
         }
     }
@@ -151,6 +158,16 @@ struct NodeSummary {
         canvas.put(number, isStacked ? slot.end - number.count : end + 1, y, style, modifiers)
     }
 
+    private func markPendingApplied(
+        at id: NodeID, _ slot: NodeTableColumns.Slot, _ y: Int, on canvas: inout Canvas
+    ) {
+        guard let stale = cluster.world.data(of: id)?.staleIndex,
+            cluster.logs[id.arrayIndex].applied ?? 0 > stale
+        else { return }
+        canvas.put("*", slot.end, y, .noticeWarning, .bold)
+        canvas.symbols.insert(.pendingApplied)
+    }
+
     /// Draws a matchIndex or nextIndex in the color of the leader that tracks it.
     private func draw(
         _ progress: FollowerIndexes, at leader: NodeState, _ slot: NodeTableColumns.Slot, _ y: Int,
@@ -171,31 +188,25 @@ struct NodeSummary {
         of id: NodeID, _ slot: NodeTableColumns.Slot, _ y: Int, on canvas: inout Canvas
     ) {
         guard let timer = cluster.world.timer(of: id) else { return }
-        let time = timer.left.countdownText
+        let tick: Int = cluster.world.options.tick.microseconds
+        let ticks: Int = (timer.left.microseconds + tick - 1) / tick
+        let countsTicks: Bool = l10n.wording == .tinykv
+        let time: String = countsTicks ? "\(ticks)" : timer.left.countdownText
         guard timer.kind == .election else {
-            let forms = l10n.forms("grid.heartbeatIn", ["left": time])
+            let spelled: [String] =
+                countsTicks
+                ? l10n.forms("grid.heartbeatIn", ["left": l10n.say("grid.ticksLeft", count: ticks)])
+                    .dropLast() : []
+            let forms = spelled + l10n.forms("grid.heartbeatIn", ["left": time])
             canvas.put(canvas.fitting(forms, slot.width), slot.x, y, .textDim)
             return
         }
         let bar = TimerBar(of: id, timer, in: cluster)
-        let hasDigits = slot.width > 10
-        bar.draw(slot.x, slot.end - (hasDigits ? 6 : 0), y, on: &canvas)
+        let hasDigits = countsTicks || slot.width > 10
+        let digitsWidth: Int =
+            countsTicks ? " \(2 * cluster.world.options.election)".count : " 999ms".count
+        bar.draw(slot.x, slot.end - (hasDigits ? digitsWidth : 0), y, on: &canvas)
         if hasDigits { canvas.put(time, before: slot.end, y, bar.style, bar.isFirst ? .bold : []) }
-    }
-
-    /// Draws the contents of the state machine, or only its size if they do not fit.
-    private func drawStore(
-        _ status: NodeState, _ slot: NodeTableColumns.Slot, _ y: Int, on canvas: inout Canvas
-    ) {
-        guard status.isUp,
-            let data = cluster.world.nodes[status.id.arrayIndex].simulatedPeer?.machine.data
-        else { return }
-        let forms = data.summaries(l10n).map {
-            TextMetrics.wrap($0, columns: slot.width, glyphs: canvas.glyphs)
-        }
-        for (line, text) in (forms.first { $0.count <= 2 } ?? []).enumerated() {
-            canvas.put(text, slot.x, y + line, .logUncommitted)
-        }
     }
 }
 

@@ -1,3 +1,4 @@
+import RaftSim
 import Narrators
 import TerminalUI
 
@@ -6,7 +7,7 @@ import TerminalUI
 struct NodeTableColumns {
     /// A value that has its own slot.
     enum Field: Hashable {
-        case term, vote, timer, commit, applied, matchIndex, nextIndex, store
+        case term, vote, timer, commit, applied, matchIndex, nextIndex
     }
 
     struct Slot {
@@ -37,23 +38,26 @@ struct NodeTableColumns {
     ///   - isPage: whether it is for a focused page, which spells out its labels.
     init(
         width: Int, names: Int, digits: Int, lines: Int, hasIndices: Bool = true,
-        isPage: Bool = false
+        isPage: Bool = false, wording: Wording = .paper
     ) {
         nameWidth = min(max(2, names), max(3, width / 8))
         hasLabels = lines > 1
         roleEnd = NodeTableColumns.name + nameWidth + 1
         grid = roleEnd + 1
         let digits = max(width < 100 ? 2 : 3, digits)
-        if lines > 1 { placeLabeled(width, digits, lines, isPage: isPage) }
+        if lines > 1 { placeLabeled(width, digits, lines, isPage: isPage, wording) }
         if lines == 1 { placeInOneLine(width, digits) }
         if !hasIndices, let commit = slots.first(where: { $0.field == .commit }) { grid = commit.x }
     }
 
-    private mutating func placeLabeled(_ width: Int, _ digits: Int, _ lines: Int, isPage: Bool) {
+    private mutating func placeLabeled(
+        _ width: Int, _ digits: Int, _ lines: Int, isPage: Bool, _ wording: Wording
+    ) {
         let spellsTerm = width >= 100 || isPage
         let block = nameWidth + (width >= 160 ? 31 : spellsTerm ? 24 : width < 80 ? 16 : 19)
         let (term, vote) = (spellsTerm ? 8 : 4, nameWidth + 6)
-        let numbers = (width < 80 ? 4 : isPage ? 12 : 8) + digits
+        let label: Int = wording == .tinykv ? "committed ".count : "applied ".count
+        let numbers = (width < 80 ? 4 : isPage ? 12 : label) + digits
         roleEnd = block - term
         slots = [
             Slot(field: .term, x: roleEnd, width: term),
@@ -76,10 +80,6 @@ struct NodeTableColumns {
                 Slot(field: .nextIndex, x: end + 2, width: 6 + digits, line: 1),
             ]
             end += 8 + digits
-        }
-        if width >= 190 {
-            slots.append(Slot(field: .store, x: end + 2, width: 16))
-            end += 18
         }
         grid = end + (width < 100 ? 1 : 2)
     }
@@ -109,7 +109,7 @@ struct NodeTableColumns {
     static func wires(in width: Int) -> (preferred: Int, usual: Int, minimum: Int) {
         switch width {
         case ..<80: (16, 6, 6)
-        case ..<100: (22, 10, 6)
+        case ..<100: (22, 12, 6)
         case ..<160: (width * 3 / 10, 24, 14)
         default: (width * 3 / 10, 34, 24)
         }

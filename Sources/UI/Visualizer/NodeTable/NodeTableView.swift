@@ -11,6 +11,7 @@ struct NodeTableView: ModelLocalizing {
 
     @Shared var model: Model
     let cluster: NodeTableViewModel
+    let snapshots: TableSnapshots
     private(set) var axis: LogAxis?
     let layout: NodeTableLayout
     private let page: FocusedPage?
@@ -31,7 +32,11 @@ struct NodeTableView: ModelLocalizing {
         (self.rect, shape) = (rect, layout.metrics)
         let cluster = NodeTableViewModel(model)
         self.cluster = cluster
-        let shown = NodeTableView.shown(shape.shown, in: cluster, model)
+        let isAsking: Bool =
+            model.lessonState.presentation.map { $0.question != nil && !$0.isAnswered } ?? false
+        snapshots = TableSnapshots(
+            cluster.world, revealsNeed: !isAsking && model.focusedPage == nil)
+        let shown = NodeTableView.shown(shape.shown, in: cluster, snapshots, model)
         self.layout = NodeTableLayout(shape, groups: model.rowGroups, shown: shown)
         page = model.focusedPage
         let longest = cluster.logs.map(\.last).max() ?? 0
@@ -41,7 +46,8 @@ struct NodeTableView: ModelLocalizing {
             digits: String(longest + 1).count,
             lines: layout.parts == .namesAndGrid ? 0 : shape.lines,
             hasIndices: model.shows(.commit)
-                || model.lessonExtent?.fields.contains(.commit) != false, isPage: page != nil)
+                || model.lessonExtent?.fields.contains(.commit) != false, isPage: page != nil,
+            wording: model.l10n.wording)
         let campaigns = cluster.world.campaigns
         flights = cluster.flights.filter {
             !$0.message.kind.isAboutVotes || campaigns.campaign(of: $0) == nil
@@ -72,6 +78,7 @@ struct NodeTableView: ModelLocalizing {
             && flights.isEmpty
         var (preferred, usual, minimum) =
             hasWires && !isIdle ? NodeTableColumns.wires(in: rect.width) : (0, 0, 0)
+        if usual > minimum, !snapshots.isEmpty { usual = max(usual, WireHead.tileWidth + 1) }
         // However many campaigns there are, the logs keep their ends and the wires their arrows.
         var (grid, widths) = ((least: 0, usual: 0, preferred: 0), [preferred, usual])
         if let page, ballots == nil || !page.shows(.messages) {
@@ -87,10 +94,7 @@ struct NodeTableView: ModelLocalizing {
         }
         func rest(_ wires: Int, _ grid: Int) -> Int { room - max(wires, min(limit, wires + grid)) }
         let axis = LogAxis(
-            LogAxis.Needs(
-                logs: logs, snapshots: logs.compactMap { SnapshotBar(to: $0, in: cluster)?.index },
-                focus: model.selection.logIndexInFocus(in: model.world),
-                reserved: page == nil ? 0 : reservedEntries),
+            axisNeeds(for: logs),
             from: columns.grid, preferredWidth: rest(preferred, grid.preferred),
             maxWidth: rest(usual, grid.usual),
             reserve: rest(minimum, grid.least) - rest(usual, grid.usual), isTall: shape.lines > 2)
@@ -100,6 +104,20 @@ struct NodeTableView: ModelLocalizing {
             rect.width - (widths.first { axis.end + grid.preferred <= rect.width - $0 } ?? minimum)
     }
 
+    private func axisNeeds(for logs: [NodeLog]) -> LogAxis.Needs {
+        var needs: LogAxis.Needs = snapshots.axisNeeds(for: logs)
+        needs.focus = model.selection.logIndexInFocus(in: model.world)
+        needs.reserved = page == nil ? 0 : reservedEntries
+        needs.prefersCells = page != nil || model.isPresenting
+        needs.commandWidth = { [all = needs.logs, format = CommandFormatter(l10n)] index in
+            guard let log = all.first(where: { $0.knownRange?.contains(index) == true }) else {
+                return 0
+            }
+            return log.status.log.map { TextMetrics.width(format.cell($0[index])) } ?? 0
+        }
+        return needs
+    }
+
     /// A page has cells for the lesson's longest log, and for the entries that were just deleted.
     private var reservedEntries: LogIndex {
         model.lessonExtent?.longestLog
@@ -107,9 +125,9 @@ struct NodeTableView: ModelLocalizing {
     }
 
     /// The nodes to show if not all fit: the selected one, leaders and candidates, then others.
-    private static func shown(_ count: Int, in cluster: NodeTableViewModel, _ model: Model)
-        -> NodeSet
-    {
+    private static func shown(
+        _ count: Int, in cluster: NodeTableViewModel, _ snapshots: TableSnapshots, _ model: Model
+    ) -> NodeSet {
         let all = NodeSet(first: cluster.statuses.count)
         guard all.count > count else { return all }
         // Prefer the selected node's neighbors, so that the user can step through all nodes.
@@ -120,9 +138,15 @@ struct NodeTableView: ModelLocalizing {
         }
         let minorities = cluster.groups.filter { 2 * $0.count <= all.count }.compactMap(\.first)
         let crashed = all.filter { !cluster.status(of: $0).isUp }.prefix(count / 3)
-        let special =
-            cluster.leaders + all.filter { cluster.status(of: $0).role ?? .follower != .follower }
-            + minorities + crashed
+        let receivers: [NodeID] = all.filter {
+            snapshots.incoming[$0] != nil || snapshots.needed.contains($0)
+        }
+        let campaigners: [NodeID] = all.filter {
+            cluster.status(of: $0).role ?? .follower != .follower
+        }
+        let special: [NodeID] =
+            cluster.leaders + campaigners + minorities + Array(receivers.prefix(count / 3))
+            + Array(crashed)
         var shown: NodeSet = []
         for node in (around ?? []).prefix(1) + special + (around ?? Array(all))
         where shown.count < count {
@@ -183,8 +207,11 @@ struct NodeTableView: ModelLocalizing {
                 grid.draw(cursor: cursor, chosen: chosenMessage, on: &canvas)
                 if let axis { grid.markComparedEntries(on: axis, &canvas) }
             }
+            var store: StoreLayer? = storeLayer
             for (index, (id, y)) in rows.nodes.enumerated() {
-                drawNotes(of: id, labels[index] ?? [], y, on: &canvas)
+                let notes = store?.draw(id, y, on: &canvas) ?? StoreLayer.Notes()
+                drawNotes(
+                    of: id, notes.snapshot ?? labels[index] ?? [], data: notes.data, y, on: &canvas)
                 guard shape.lines == 4 || shape.lines > 1 && index % 2 == 0 else { continue }
                 let band = Rect(x: 0, y: y, width: rect.width, height: min(3, shape.lines))
                 canvas.overlay(band, style: .row)
@@ -198,6 +225,14 @@ struct NodeTableView: ModelLocalizing {
             }
             drawHidden(on: &canvas)
             if let wiring { drawTitle(of: wiring, on: &canvas) }
+        }
+    }
+
+    private var storeLayer: StoreLayer? {
+        axis.map {
+            StoreLayer(
+                model, cluster, snapshots, $0, lines: shape.lines, ballots: ballots?.shown.first?.x,
+                wires: wires..<max(wires, rect.width))
         }
     }
 
@@ -243,14 +278,18 @@ struct NodeTableView: ModelLocalizing {
 
     /// Writes what is special about a node into the largest free space to the right of its log.
     /// - Parameter rest: the forms of a label that found no room in the grid.
-    private func drawNotes(of id: NodeID, _ rest: [String], _ y: Int, on canvas: inout Canvas) {
+    private func drawNotes(
+        of id: NodeID, _ rest: [String], data: [String], _ y: Int, on canvas: inout Canvas
+    ) {
         let note =
             page != nil
             ? nil
             : NodeLogNote(
                 cluster.world.nodes[id.arrayIndex], in: cluster, tellsVote: ballots == nil, l10n)
         let start = axis?.right(of: cluster.logs[id.arrayIndex].last) ?? columns.grid
-        var notes = [(rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim)]
+        var notes = [
+            (rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim), (data, .textDim),
+        ]
         if let pageNotes, pageNotes.page.isAbout(id, in: cluster.world) {
             let status = cluster.status(of: id)
             if shape.lines > 1 {
@@ -259,7 +298,7 @@ struct NodeTableView: ModelLocalizing {
             notes += pageNotes.notes(on: status, canvas.glyphs).map { ($0, .text) }
         }
         for (forms, style) in notes where !forms.isEmpty {
-            let isOptional = forms == note?.forms && style != .noticeWarning
+            let isOptional = forms == data || forms == note?.forms && style != .noticeWarning
             let spaces = spaces(after: start, y, isOptional: isOptional, on: canvas)
             let placement = forms.compactMap { text in
                 spaces.first { canvas.width(text) + 2 <= $0.columns.count }.map { (text, $0) }

@@ -17,7 +17,6 @@ package struct NodeTableViewModel {
     package let members: Configuration
     let quorum: Quorum
     let term: Term
-    let incomingSnapshots: [NodeID: SnapshotProgress]
     let changes: StepChanges?
     /// The highest committed index. A leader may have crashed before it told anyone.
     let committed: LogIndex
@@ -36,7 +35,6 @@ package struct NodeTableViewModel {
         committed = world.committedIndex
         logs = zip(statuses, world.standings).map { NodeLog($0, world.nodes[$0.id.arrayIndex], $1) }
         flights = world.network.flights
-        incomingSnapshots = world.incomingSnapshots
         groups = world.partitionGroups
         members = world.clusterConfiguration
         quorum = world.clusterQuorum

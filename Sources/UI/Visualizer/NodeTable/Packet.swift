@@ -42,7 +42,7 @@ struct Packet {
         style = message.reject ? .messageReplyNo : .term(message.entries.last?.term ?? message.term)
         names = Self.wireNames(of: flight.kind, l10n)
         if let name = flight.fields?.name { names = [name] }
-        if flights.allSatisfy({ $0.completeMessage != nil }) {
+        if message.kind == .snapshot || flights.allSatisfy({ $0.completeMessage != nil }) {
             describe(flights, l10n, glyphs)
         } else if let isYes = flight.fields?.isSuccess, message.kind.isResponse {
             head = l10n.say(isYes ? "rows.yes" : "rows.no")

@@ -27,7 +27,10 @@ struct PageNotes: Localizing {
             notes.append(forms("focus.appended", count: new.count, ["range": new.text(glyphs)]))
         }
         if page.shows(.values), node.isUp, let data = peer(node)?.machine.data, data.count > 0 {
-            notes.append(data.summaries(l10n).map { say("focus.state", ["pairs": $0]) })
+            notes.append(
+                DataFormatter(l10n, naming: []).forms(data).map {
+                    say("focus.state", ["pairs": $0])
+                })
         }
         if page.shows(.config), case let members = cluster.members, members.isJoint {
             notes.append(
@@ -41,7 +44,9 @@ struct PageNotes: Localizing {
     func drawRail(of node: NodeState, _ y: Int, on canvas: inout Canvas) {
         let file = peer(node)?.disk.files.last { $0.position == node.log?.base }
         if page.shows(.values), let file {
-            let forms = file.data.summaries(l10n).map { say("focus.snapshot", ["pairs": $0]) }
+            let forms = DataFormatter(l10n, naming: []).forms(file.data).map {
+                say("focus.snapshot", ["pairs": $0])
+            }
             canvas.put(canvas.fitting(forms, axis.end - axis.start), axis.start, y, .text, .bold)
         }
         guard page.shows(.changes), let dropped = page.before?.removed(from: node) else { return }
@@ -108,17 +113,4 @@ struct PageNotes: Localizing {
     }
 
     private func peer(_ node: NodeState) -> Peer? { cluster.world.node(node.id)?.simulatedPeer }
-
-}
-
-extension KeyValueMap {
-    /// Its pairs, if they are few, and then its size.
-    func summaries(_ l10n: Localizer) -> [String] {
-        let size = l10n.say("grid.keys", count: count)
-        guard count <= 8 else { return [size] }
-        return [
-            pairs.map { CommandFormatter(l10n).pair($0.key, $0.value) }.joined(separator: " "),
-            size,
-        ]
-    }
 }

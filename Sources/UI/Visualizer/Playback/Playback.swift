@@ -49,6 +49,11 @@ package struct Playback: Sendable {
         }
     }
 
+    /// Whether playback rests at each stage. Captions set their own pace, and so does real time.
+    func holdsStages(gap: Int) -> Bool {
+        if case .times = speed { false } else { gap == 0 }
+    }
+
     /// Moves `change` steps up or down the list of speeds, starting at the current `divisor`.
     mutating func changeSpeed(by change: Int, from divisor: Int, _ l10n: Localizer) -> Notice {
         let index = Playback.divisors.firstIndex { $0 <= divisor } ?? 0

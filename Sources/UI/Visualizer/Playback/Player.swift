@@ -16,6 +16,7 @@ struct Player: Sendable {
     @Versioned var timeline = Timeline()
     var backend: any ClusterBackend = BuiltInBackend()
     private var fastForward = FastForward()
+    private var stageHold = StageHold()
     /// The revision of `runner` that `latest` and `timeline` reflect.
     private var rowsRevision: Revision?
     /// The moves at which forward steps began, so that stepping back undoes exactly those steps.
@@ -111,6 +112,7 @@ struct Player: Sendable {
     }
 
     mutating func play() {
+        stageHold = StageHold()
         fastForward = FastForward()
         playback.isPlaying = true
         playback.changes = nil
@@ -128,6 +130,8 @@ struct Player: Sendable {
     /// - Parameter skipLimit: the move up to which idle time may be skipped; nil if it may not.
     /// - Returns: false if the budget ran out first.
     mutating func playMove(budget: inout Int, gap: Int, skipLimit: Int?) -> Bool {
+        guard stageHold.wait(&budget) else { return false }
+        let holdsStages: Bool = playback.holdsStages(gap: gap)
         if let skipLimit {
             fastForward.plan(
                 history, playback, upTo: skipLimit, isBlind: nodesAtTip != nil)
@@ -141,7 +145,8 @@ struct Player: Sendable {
         }
         let span = budget * factor / divisor
         guard span > 0 else { return false }
-        let due = playMove(until: now + Duration(microseconds: span))
+        let due = playMove(until: now + Duration(microseconds: span), isSingleStep: holdsStages)
+        if holdsStages { stageHold.note(since: event, in: history.events) }
         let spent =
             max(0, due.map { $0.microseconds - now.microseconds } ?? span) * divisor / factor
         budget -= spent
@@ -150,8 +155,9 @@ struct Player: Sendable {
     }
 
     /// Plays up to the next move, or up to `end` if that comes first.
+    /// - Parameter isSingleStep: whether steps at the same instant are separate moves.
     /// - Returns: the time of the move; nil if there was none.
-    mutating func playMove(until end: VirtualTime) -> VirtualTime? {
+    mutating func playMove(until end: VirtualTime, isSingleStep: Bool = false) -> VirtualTime? {
         if let nodes = nodesAtTip {
             playback.sentBefore = world.network.sentByKind
             if nodes.extend(&runner, until: end) { return world.now }
@@ -161,7 +167,7 @@ struct Player: Sendable {
             return nil
         }
         playback.sentBefore = world.network.sentByKind
-        if due > world.now {
+        if due > world.now, !isSingleStep {
             runner.history?.advance(to: due)
         } else {
             runner.history?.stepForward()
@@ -326,8 +332,8 @@ struct Player: Sendable {
 
     /// Steps forward to the next matching row.
     /// - Parameters:
-    ///   - request: the user's last request. Its answer is not a story row, but it ends a step.
-    ///   - stopsAtStages: whether each earlier stage of that request ends a step too.
+    ///   - request: the user's last request. Its answer ends a step.
+    ///   - stopsAtStages: whether every `Milestone` ends a step too.
     mutating func stepForward(
         to target: StepTarget, awaiting request: Int?, stopsAtStages: Bool, _ l10n: Localizer
     ) -> StepFailure? {
@@ -335,12 +341,11 @@ struct Player: Sendable {
         guard !isFull else { return .blocked(stopFull(l10n)) }
         updateRows(l10n)
         let deadline = world.now + Player.lookAheadTime
-        let record = stopsAtStages ? request.flatMap { world.requests.record($0) } : nil
         let isAwaited = { (event: Event) -> Bool in
             if case .client(.answered(let number, _)) = event.kind, number == request {
                 return true
             }
-            return record?.isAdvanced(by: event) == true
+            return stopsAtStages && event.milestone != nil
         }
         // If only heartbeats follow, do not step: they are not worth recording.
         guard reaches(target, or: isAwaited, by: deadline) else { return idleFailure(l10n) }

@@ -76,9 +76,9 @@ struct LargeHeadline: View {
     static func brighten(in rect: Rect, on buffer: inout ScreenBuffer) {
         buffer.mapStyles(rect) { style in
             switch style {
-            case .textDim, .eventFuture, .hint, .messageHeartbeat, .logSnapshot, .logBoundary,
-                .timerLow:
-                .text
+            case .textDim, .eventFuture, .hint, .messageHeartbeat, .logBoundary, .timerLow: .text
+            // The compacted range needs a style that has a tint.
+            case .logSnapshot: .messageSnapshot
             default: style
             }
         }

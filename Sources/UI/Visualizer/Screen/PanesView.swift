@@ -89,8 +89,6 @@ struct PanesView: ModelLocalizing {
         case .messages:
             model.selection.side.pane(in: model.world).init(model: model).render(
                 in: inside, on: &buffer)
-        case .snapshots where model.world.attachedStore != nil:
-            AttachedStoreView<AttachedTaskRows>(model: model).render(in: inside, on: &buffer)
         case .snapshots:
             SnapshotsView(model: model, offset: model.selection.snapshotsOffset).render(
                 in: inside, on: &buffer)

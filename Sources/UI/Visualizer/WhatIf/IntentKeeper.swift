@@ -166,7 +166,7 @@ struct IntentKeeper: Localizing, Sendable {
             }
         }.map { event in
             guard case .fact = event.kind else { return ErrorFormatter(l10n).message(.notLeader) }
-            return EventNarrator(l10n).sentence(event.kind, at: event.node)
+            return EventNarrator(l10n).sentence(event)
         }
     }
 

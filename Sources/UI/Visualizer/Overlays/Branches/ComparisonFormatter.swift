@@ -39,7 +39,7 @@ package struct ComparisonFormatter: Localizing {
     }
 
     func sentence(_ event: Event) -> String {
-        "\(l10n.time(event.time)) \(EventNarrator(l10n).sentence(event.kind, at: event.node))"
+        "\(l10n.time(event.time)) \(EventNarrator(l10n).sentence(event))"
     }
 
     /// Answers `w` for both runs: the reasons for an event, and its causes. At the outcome,

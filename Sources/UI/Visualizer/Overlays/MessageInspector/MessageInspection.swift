@@ -225,7 +225,7 @@ private struct InspectionBuilder: Localizing {
         rows.append(
             Row(
                 name: say("inspect.step", ["number": end.step]), value: l10n.time(end.time),
-                text: EventNarrator(l10n).sentence(end.event.kind, at: end.event.node),
+                text: EventNarrator(l10n).sentence(end.event),
                 style: isLost ? .messageLost : .messageReplyOK))
         let isNews = end.consequences.contains { consequence($0) != nil }
         if !isLost, !isNews, !isLog { rows.append(.note(say("inspect.nothingCameOfIt"))) }
@@ -281,7 +281,7 @@ private struct InspectionBuilder: Localizing {
         case .fact, .observed, .network(.sent), .loop(.persisted), .loop(.applied),
             .loop(.installed), .store,
             .transfer:
-            EventNarrator(l10n).sentence(event.kind, at: event.node)
+            EventNarrator(l10n).sentence(event)
         default: nil
         }
     }

@@ -86,36 +86,6 @@ struct AttachedDiskRows: AttachedStoreRows, Localizing {
     }
 }
 
-/// The snapshots in flight, and the tasks that wait for a background worker.
-struct AttachedTaskRows: AttachedStoreRows {
-    private(set) var rows: [AttachedStoreRow] = []
-    let note: String
-
-    init(_ store: AttachedStore, in model: Model) {
-        let l10n = model.l10n
-        for flight in model.world.network.flights where flight.message.kind == .snapshot {
-            let text = l10n.say(
-                "snapshots.inFlight", ["index": flight.fields?.index ?? 0, "to": flight.message.to])
-            rows.append(AttachedStoreRow(name: l10n.name(flight.message.from), contents: text))
-        }
-        let texts: [String: String] = [
-            "generate": l10n.say("snapshots.toGenerate"), "apply": l10n.say("snapshots.toApply"),
-            "clear": l10n.say("snapshots.toClear"), "gc": l10n.say("snapshots.toCollect"),
-        ]
-        for (state, node) in zip(model.world.states, store.nodes) where state.isUp {
-            rows += node.tasks.map {
-                AttachedStoreRow(name: l10n.name(state.id), contents: texts[$0] ?? $0)
-            }
-        }
-        note = l10n.say("screen.underWay", count: rows.count)
-        if rows.isEmpty {
-            rows = [
-                AttachedStoreRow(name: l10n.say("snapshots.noSnapshotIsUnder"), style: .textDim)
-            ]
-        }
-    }
-}
-
 /// The clients' requests and their replies, newest first.
 struct AttachedRequestRows: AttachedStoreRows {
     let rows: [AttachedStoreRow]

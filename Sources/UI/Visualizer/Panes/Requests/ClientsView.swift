@@ -6,15 +6,40 @@ import TerminalUI
 struct ClientsView: View, ModelLocalizing {
     @Shared var model: Model
 
-    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        let clients = model.world.clients
-        guard !clients.isEmpty else {
-            return ParagraphView(say("clients.none"), .textDim).render(in: rect, on: &buffer)
+    /// How many requests are listed that were proposed at a node, without a numbered client.
+    private static let maxDirectRequests = 5
+
+    /// The newest of those, newest first. Beside numbered clients, there is room for one.
+    var directRequests: [String] {
+        let records = model.world.requests.records.reversed().lazy.filter { $0.client == nil }
+        return records.prefix(model.world.clients.isEmpty ? Self.maxDirectRequests : 1).map {
+            let format = UserRequestFormatter(UserRequest($0), l10n)
+            let ending: String = format.reply.isEmpty ? format.labels.last ?? "" : format.reply
+            return say(
+                "clients.direct",
+                [
+                    "request": $0.number, "command": format.command, "node": $0.node,
+                    "ending": ending,
+                ])
         }
+    }
+
+    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
+        let direct: [String] = directRequests
+        buffer.write(direct.map { StyledLine(" \($0)", .text) }, in: rect)
+        if !model.world.clients.isEmpty {
+            let first = min(model.selection.sideOffset, lastOffset(in: rect))
+            renderClients(from: first, in: rect.dropFirst(rows: direct.count), on: &buffer)
+        } else if direct.isEmpty {
+            ParagraphView(say("clients.none"), .textDim).render(in: rect, on: &buffer)
+        }
+    }
+
+    private func renderClients(from first: Int, in rect: Rect, on buffer: inout ScreenBuffer) {
+        let clients = model.world.clients
         let isWide = rect.width >= 70
         header(isWide, in: rect.row(0), on: &buffer)
         let body = rect.dropFirst(rows: 1)
-        let first = min(model.selection.sideOffset, lastOffset(in: rect))
         for (index, client) in clients.dropFirst(first).prefix(body.height).enumerated() {
             render(client, isWide, in: body.row(index), on: &buffer)
         }
@@ -22,7 +47,7 @@ struct ClientsView: View, ModelLocalizing {
 
     /// How far the list can be scrolled below its titles.
     func lastOffset(in rect: Rect) -> Int {
-        max(0, model.world.clients.count - max(1, rect.height - 1))
+        max(0, model.world.clients.count - max(1, rect.height - 1 - directRequests.count))
     }
 
     private func header(_ isWide: Bool, in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -94,6 +119,8 @@ struct ClientViewModel {
 }
 
 extension ClientsView: SidePane {
-    static func note(_ model: Model) -> String { "\(model.world.clients.count)" }
+    static func note(_ model: Model) -> String {
+        model.world.clients.isEmpty ? "" : "\(model.world.clients.count)"
+    }
     static func spoken(_ model: Model) -> [String] { LinearNetworkPresenter(model).clients() }
 }

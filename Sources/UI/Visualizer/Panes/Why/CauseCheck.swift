@@ -221,7 +221,7 @@ struct CauseCheck: Sendable {
         brief.brevity = 1
         let similar: String =
             recurrence.map {
-                let text = EventNarrator(brief).sentence($0.kind, at: $0.node)
+                let text = EventNarrator(brief).sentence($0)
                 return l10n.say("why.check.similar", ["time": l10n.time($0.time), "event": text])
             } ?? l10n.say("why.check.stillStalls")
         switch verdict {
@@ -237,7 +237,7 @@ struct CauseCheck: Sendable {
             let sentence =
                 fault.event.kind.changesSettings
                 ? history.quote([fault.moves], l10n)
-                : EventNarrator(l10n).sentence(fault.event.kind, at: fault.event.node)
+                : EventNarrator(l10n).sentence(fault.event)
             if suspects[0].count > 1 {
                 return l10n.say(
                     "why.check.either",

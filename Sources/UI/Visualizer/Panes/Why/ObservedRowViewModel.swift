@@ -80,7 +80,7 @@ struct ObservedRowViewModel: Sendable {
             case .timer, .network(.linkChanged), .observed(.logGrew(_, count: 0)): break
             case _ where index == row.headline: break
             case _ where row.events.contains { events[$0].kind.restates(event.kind) }: break
-            default: explanations.append(EventNarrator(l10n).sentence(event.kind, at: event.node))
+            default: explanations.append(EventNarrator(l10n).sentence(event))
             }
         }
         explanations +=
@@ -106,7 +106,7 @@ struct ObservedRowViewModel: Sendable {
                 && (finding == nil || world.logLine(ofStep: $0.step)?.number != finding?.line)
         }
         if let before, case .network(.delivered) = before.kind {
-            let event = EventNarrator(l10n).sentence(before.kind, at: before.node)
+            let event = EventNarrator(l10n).sentence(before)
             explanations.append(l10n.say("seen.after", ["event": event]))
         }
         if let line {

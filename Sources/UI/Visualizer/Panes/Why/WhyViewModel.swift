@@ -91,7 +91,7 @@ struct WhyViewModel: Sendable {
     /// Describes an event inside a row. It names no local message: a no-op is not proposed.
     private static func sentence(ofCause event: Event, _ l10n: Localizer) -> String {
         guard case .fact(let fact) = event.kind else {
-            return EventNarrator(l10n).sentence(event.kind, at: event.node)
+            return EventNarrator(l10n).sentence(event)
         }
         return FactNarrator(l10n, node: event.node).sentence(fact)
     }

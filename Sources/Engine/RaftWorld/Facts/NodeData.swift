@@ -1,0 +1,90 @@
+import RaftCore
+import RaftStore
+
+/// The keys and values of a node: in its memory if it is up, and otherwise on its disk.
+package struct NodeData: Sendable {
+    package let map: KeyValueMap
+    /// While an installed snapshot is not loaded, the index that the old data reflects. The node's
+    /// applied index is then ahead of it.
+    package let staleIndex: LogIndex?
+
+    package func hasSamePairs(as other: NodeData) -> Bool { map.pairSum == other.map.pairSum }
+}
+
+extension Simulation {
+    /// Nil if the node doesn't report its data.
+    package func data(of id: NodeID) -> NodeData? {
+        let server: Int = id.arrayIndex
+        let map: KeyValueMap? =
+            if isObserved {
+                attachedStore?.nodes[server].data
+            } else if nodes[server].isUp {
+                nodes[server].peer.machine.data
+            } else {
+                nodes[server].peer.disk.keyValue.durable.data
+            }
+        let unloaded: SnapshotAttempt? = stages.transfers.attempts.last {
+            $0.receiver == id && $0.hasReplacedLog && $0.stage < .loaded
+        }
+        return map.map { NodeData(map: $0, staleIndex: unloaded?.formerState?.applied) }
+    }
+
+    /// The keys that a short description of a node's data should name, the most telling first:
+    /// those whose values differ between nodes, those that some node lacks, and those just written.
+    package var tellingKeys: [[UInt8]] {
+        var versions: [KeyValueMap] = []
+        for id in NodeSet(first: nodes.count) where versions.count < KeyRanking.maxVersions {
+            guard let map = data(of: id)?.map else { continue }
+            if !versions.contains(where: { $0.pairSum == map.pairSum }) { versions.append(map) }
+        }
+        return KeyRanking(versions, recent: recentlyWrittenKeys).keys
+    }
+
+    /// The keys of the newest committed entries, newest first.
+    private var recentlyWrittenKeys: [[UInt8]] {
+        let state: NodeState = state(of: currentLeader ?? NodeID(1))
+        guard state.isSimulated, let log = state.log, let commit = state.commit else { return [] }
+        let end: LogIndex = max(log.firstIndex, min(commit, log.lastIndex) + 1)
+        return (log.firstIndex..<end).suffix(KeyRanking.maxKeys).reversed().compactMap { index in
+            switch KeyValueCommand(payload: log[index].payload)?.operations.first {
+            case .put(let key, _), .delete(let key): key
+            default: nil
+            }
+        }
+    }
+}
+
+/// Orders the keys of the nodes' versions of the data.
+private struct KeyRanking {
+    private enum Rank: Comparable { case differs, missing, same }
+
+    /// These bound the work in each frame. In larger data, the recent writes are what differs.
+    static let maxVersions = 6
+    private static let maxKeysPerVersion = 64
+    /// More than any row has room for.
+    static let maxKeys = 8
+    /// This many keys fit in a row, so they can keep their alphabetical order.
+    private static let fewKeys = 3
+    /// A longer value is shown only by its size, or is cut short.
+    private static let maxReadableBytes = 16
+
+    let keys: [[UInt8]]
+
+    init(_ versions: [KeyValueMap], recent: [[UInt8]]) {
+        var seen: Set<[UInt8]> = []
+        let first: [[UInt8]] = versions.contains { $0.count > Self.fewKeys } ? recent : []
+        let rest: [[UInt8]] = versions.flatMap { $0.firstKeys(Self.maxKeysPerVersion) }
+        let candidates: [[UInt8]] = (first + rest).filter { seen.insert($0).inserted }
+        let order: [(rank: Rank, length: Int, offset: Int)] = candidates.indices.map { offset in
+            let values: [[UInt8]] = versions.compactMap { $0[candidates[offset]] }
+            let isLong: Bool = values.contains { $0.count > Self.maxReadableBytes }
+            return (Self.rank(of: values, among: versions.count), isLong ? 1 : 0, offset)
+        }
+        keys = order.sorted { $0 < $1 }.prefix(Self.maxKeys).map { candidates[$0.offset] }
+    }
+
+    private static func rank(of values: [[UInt8]], among versions: Int) -> Rank {
+        if values.contains(where: { $0 != values[0] }) { return .differs }
+        return values.count < versions ? .missing : .same
+    }
+}

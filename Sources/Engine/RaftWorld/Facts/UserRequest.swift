@@ -1,0 +1,125 @@
+import RaftCore
+import RaftStore
+
+/// A request of the user as its client sees it, in a simulation or at an attached store.
+package struct UserRequest: Sendable {
+    package enum Command: Sendable {
+        case payload([UInt8])
+        case reported(String)
+    }
+
+    package enum Outcome: Sendable {
+        /// - Parameter count: how many of the user's requests wait at this node.
+        case waiting(count: Int)
+        case success([StateMachine.Reply])
+        case refusal(AnswerKind)
+        /// What an attached store has replied: a read's value, or the name of an error.
+        case reported(isSuccess: Bool, text: String)
+        /// The node has passed it on, and doesn't wait for the result.
+        case forwarded(to: NodeID)
+        /// The client has stopped waiting without a reply. The request may still take effect.
+        case unknown
+    }
+
+    package let node: NodeID
+    package let command: Command
+    /// Nil if the user has sent it directly.
+    package private(set) var client: ClientID?
+    package fileprivate(set) var outcome = Outcome.waiting(count: 1)
+    fileprivate var endedAt: VirtualTime?
+
+    init(node: NodeID, command: Command) {
+        self.node = node
+        self.command = command
+    }
+
+    package init(_ record: RequestRecord) {
+        self.init(node: record.node, command: .payload(record.payload))
+        client = record.client
+        endedAt = record.answeredAt
+        switch record.answer {
+        case nil: break
+        case .result: outcome = .success(record.replies)
+        case .connectionLost: outcome = .unknown
+        case .forwarded(let leader): outcome = .forwarded(to: leader)
+        case let refusal?: outcome = .refusal(refusal)
+        }
+    }
+
+    package init(_ request: AttachedStore.Request) {
+        self.init(node: request.node, command: .reported(request.operation))
+        endedAt = request.endedAt
+        if let reply = request.reply {
+            outcome = .reported(isSuccess: reply.isSuccess, text: reply.text)
+        } else if request.isLost {
+            outcome = .unknown
+        }
+    }
+
+    package var isWaiting: Bool { if case .waiting = outcome { true } else { false } }
+
+    package var isSuccess: Bool {
+        switch outcome {
+        case .success, .reported(isSuccess: true, _): true
+        default: false
+        }
+    }
+
+    mutating func end(_ result: Outcome, at time: VirtualTime) {
+        outcome = result
+        endedAt = time
+    }
+}
+
+extension AnswerKind {
+    var isResult: Bool { if case .result = self { true } else { false } }
+}
+
+extension Simulation {
+    /// At each node, the user's newest request if that is waiting or has ended a moment ago.
+    package var userRequests: [NodeID: UserRequest] {
+        var newest: [NodeID: UserRequest] = [:]
+        let all: [UserRequest] = attachedStore.map(userRequests) ?? simulatedUserRequests
+        for request in all { newest[request.node] = isRecent(request) ? request : nil }
+        return newest
+    }
+
+    /// A success is news for as long as any headline. Other endings stay through an election.
+    private func isRecent(_ request: UserRequest) -> Bool {
+        guard let end = request.endedAt else { return true }
+        let ticks: Int = 2 * (request.isSuccess ? options.heartbeat : options.election)
+        return now - end <= options.tick * ticks
+    }
+
+    private var simulatedUserRequests: [UserRequest] {
+        let records: [RequestRecord] = stages.requests.latest.compactMap {
+            requests.record($0.number)
+        }
+        return records.map(userRequest) + (stages.requests.read.map { [$0] } ?? [])
+    }
+
+    private func userRequest(_ record: RequestRecord) -> UserRequest {
+        var request = UserRequest(record)
+        guard record.isOpen else { return request }
+        guard let client = record.client else {
+            request.outcome = .waiting(count: requests.directOpenCount(at: record.node))
+            return request
+        }
+        if case .waiting(record.number, _, _) = clients[Int(client.rawValue) - 1].state {
+            return request
+        }
+        request.end(.unknown, at: record.sentAt + Client.attemptTimeout)
+        return request
+    }
+
+    private func userRequests(in store: AttachedStore) -> [UserRequest] {
+        var counts: [NodeID: Int] = [:]
+        return store.requests.map { reported in
+            var request = UserRequest(reported)
+            guard request.isWaiting else { return request }
+            counts[request.node, default: 0] += 1
+            request.outcome = .waiting(count: counts[request.node, default: 1])
+            return request
+        }
+    }
+}

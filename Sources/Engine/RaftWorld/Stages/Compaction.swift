@@ -1,0 +1,95 @@
+import RaftCore
+import RaftStore
+
+/// The latest log compaction, at the node that began it.
+package struct Compaction: Sendable {
+    package enum Cause: Hashable, Sendable {
+        /// The log had this many applied entries, which is over the limit.
+        case length(applied: Int, limit: Int)
+        case user
+        /// Attached code doesn't say why it compacts.
+        case unknown
+    }
+
+    package let node: NodeID
+    /// The last index that it removes from the log.
+    package let index: LogIndex
+    package let cause: Cause
+    package let startedAt: VirtualTime
+    /// The entry with the command; nil if the node compacts by itself, or the entry is unknown.
+    package fileprivate(set) var entry: Position?
+    package fileprivate(set) var committedAt: VirtualTime?
+    package fileprivate(set) var truncatedAt: VirtualTime?
+    package fileprivate(set) var deletedAt: VirtualTime?
+}
+
+extension Simulation {
+    package var latestCompaction: Compaction? { stages.compaction }
+
+    /// Whether entries that a node has compacted are known to be still on its disk.
+    package func hasUndeletedEntries(at id: NodeID) -> Bool {
+        if let store = attachedStore { return store.nodes[id.arrayIndex].hasUndeletedEntries }
+        guard !isObserved else { return false }
+        let truncated = nodes[id.arrayIndex].peer.disk.keyValue.durable.apply.truncated
+        let stored: EntryLog = nodes[id.arrayIndex].peer.disk.raft.durable.entries
+        return stored.base.index < truncated.index && stored.matches(truncated)
+    }
+
+    mutating func noteCompaction(_ kind: Event.Kind, at node: NodeID) -> Milestone? {
+        let time: VirtualTime = now
+        switch kind {
+        case .store(.compactionProposed(let target)):
+            beginCompaction(at: node, through: target.index, because: excessLength(at: node))
+            let entry: Position = nodes[node.arrayIndex].peer.raft.log.entries.last
+            stages.compaction?.entry = entry
+            return .compactionProposed
+        case .fact(.leader(.commitAdvanced(_, let commit, _, _))):
+            guard let compaction = stages.compaction, compaction.committedAt == nil,
+                let entry = compaction.entry, commit.index >= entry.index, has(entry, at: node)
+            else { return nil }
+            stages.compaction?.committedAt = time
+            return .compactionCommitted
+        case .store(.truncated(let index)): return noteTruncation(at: node, through: index)
+        case .order(.compacted(let index)):
+            // A node that compacts by itself has already begun, with its own cause.
+            beginCompaction(at: node, through: index, because: .user)
+            return noteTruncation(at: node, through: index)
+        case .observed(.logCompacted(let index)) where source.isAttached:
+            beginCompaction(at: node, through: index, because: .unknown)
+            _ = noteTruncation(at: node, through: index)
+            return .truncated
+        case .store(.logDeleted(_, let index)):
+            guard let compaction = stages.compaction, compaction.node == node,
+                compaction.deletedAt == nil, index >= compaction.index
+            else { return nil }
+            stages.compaction?.deletedAt = time
+            return .deleted
+        default: return nil
+        }
+    }
+
+    func excessLength(at node: NodeID) -> Compaction.Cause {
+        let log = nodes[node.arrayIndex].peer.raft.log
+        return .length(applied: log.applied - log.entries.base.index, limit: options.gcLimit)
+    }
+
+    /// Starts a new record, unless another node has already got as far.
+    mutating func beginCompaction(
+        at node: NodeID, through index: LogIndex, because cause: Compaction.Cause
+    ) {
+        if let known = stages.compaction, known.index >= index {
+            let isOnlyProposed: Bool = known.entry != nil && known.truncatedAt == nil
+            guard isOnlyProposed else { return }
+        }
+        stages.compaction = Compaction(node: node, index: index, cause: cause, startedAt: now)
+    }
+
+    private mutating func noteTruncation(at node: NodeID, through index: LogIndex) -> Milestone? {
+        guard let compaction = stages.compaction, compaction.node == node,
+            compaction.truncatedAt == nil, index >= compaction.index
+        else { return nil }
+        let time: VirtualTime = now
+        stages.compaction?.truncatedAt = time
+        return .truncated
+    }
+}

@@ -1,0 +1,118 @@
+import RaftCore
+import RaftStore
+
+/// The requests of the user, as opposed to those of a workload.
+struct FollowedRequests: Sendable {
+    struct Request: Sendable {
+        let number: Int
+        let node: NodeID
+        let client: ClientID?
+    }
+
+    /// The newest request at each node, oldest first.
+    fileprivate(set) var latest: [Request] = []
+    /// The request whose stages are milestones, until it has passed them all. It is the newest one,
+    /// so a burst stops only for its last write.
+    fileprivate var current: Request?
+    fileprivate var passed: [Milestone] = []
+    /// The newest read that doesn't go through the log, until the user sends another request.
+    fileprivate(set) var read: UserRequest?
+
+    fileprivate mutating func follow(_ request: Request) {
+        latest.removeAll {
+            $0.node == request.node || $0.client != nil && $0.client == request.client
+        }
+        latest.append(request)
+        current = request
+        passed = []
+        read = nil
+    }
+}
+
+extension Simulation {
+    /// The user's newest request that went through the log, or was meant to.
+    package var latestUserRequest: RequestRecord? {
+        stages.requests.latest.last.flatMap { requests.record($0.number) }
+    }
+
+    mutating func noteRequest(_ kind: Event.Kind, at node: NodeID) -> Milestone? {
+        switch kind {
+        case .order(.proposed):
+            stages.requests.follow(.init(number: requests.count, node: node, client: nil))
+        case .client(.clientSent(let client, let number, let target, _))
+        where !clients[Int(client.rawValue) - 1].isWorking:
+            stages.requests.follow(.init(number: number, node: target, client: client))
+        case .client(.answered(let number, let answer)):
+            if !answer.isResult, stages.requests.current?.number == number {
+                stages.requests.current = nil
+            }
+            return isAwaitedByUser(number) ? .replied : nil
+        default: break
+        }
+        if stages.requests.read?.isWaiting == true { noteReadProgress(kind, at: node) }
+        guard let request = stages.requests.current,
+            let milestone = milestone(of: request, in: kind, at: node),
+            !stages.requests.passed.contains(milestone)
+        else { return nil }
+        stages.requests.passed.append(milestone)
+        if milestone == .appliedByFollowers { stages.requests.current = nil }
+        return milestone
+    }
+
+    /// Whether a request is the user's, and is not followed by more of the same burst.
+    private mutating func isAwaitedByUser(_ number: Int) -> Bool {
+        if isObserved { return attachedStore?.requests.last?.number == number }
+        guard !stages.requests.latest.isEmpty else { return false }
+        if stages.requests.latest.contains(where: { $0.number == number }) { return true }
+        guard let record = requests.record(number), record.client == nil else { return false }
+        return requests.record(number + 1)?.sentAt != record.sentAt
+    }
+
+    private mutating func milestone(
+        of request: FollowedRequests.Request, in kind: Event.Kind, at node: NodeID
+    ) -> Milestone? {
+        guard let entry = requests.position(of: request.number) else { return nil }
+        let isOwnNode: Bool = node == request.node
+        switch kind {
+        case .client(.requestProposed(request.number, _)): return .proposed
+        case .loop(.persisted(_, let last, _, _)) where last >= entry.index:
+            guard nodes[node.arrayIndex].peer.raft.log.entries.matches(entry) else { return nil }
+            return isOwnNode ? .persisted : .copied
+        case .network(.sent(_, .append, _)) where isOwnNode:
+            return stages.requests.passed.last == .persisted ? .entrySent : nil
+        case .fact(.leader(.commitAdvanced(_, let commit, entry.term, _))):
+            return commit.index >= entry.index ? .committed : nil
+        case .loop(.applied(_, let index)) where index >= entry.index && !isOwnNode:
+            let followers = reachable(from: request.node).intersection(clusterConfiguration.members)
+            return followers.subtracting(appliers(of: entry)).isEmpty ? .appliedByFollowers : nil
+        default: return nil
+        }
+    }
+
+    /// The running nodes whose data includes an entry.
+    package func appliers(of entry: Position) -> NodeSet {
+        NodeSet(
+            runningNodes.filter {
+                nodes[$0.arrayIndex].peer.machine.position.index >= entry.index
+                    && has(entry, at: $0)
+            })
+    }
+
+    // MARK: Reads that bypass the log
+
+    /// Notes the last element of `reads`.
+    mutating func noteNewRead() {
+        guard recordsCampaigns, let read = reads.last else { return }
+        stages.requests.read = UserRequest(
+            node: read.node, command: .payload(KeyValueCommand([.get(key: read.context)]).payload))
+    }
+
+    private mutating func noteReadProgress(_ kind: Event.Kind, at node: NodeID) {
+        guard let read = reads.last, read.node == node else { return }
+        let time: VirtualTime = now
+        if case .order(.crashed) = kind { stages.requests.read?.end(.unknown, at: time) }
+        let machine: StateMachine = nodes[node.arrayIndex].peer.machine
+        guard let index = read.index, machine.position.index >= index else { return }
+        stages.requests.read?.end(.success([.value(machine.data[read.context])]), at: time)
+    }
+}

@@ -1,0 +1,102 @@
+import RaftSim
+
+/// What a headline asserts about a stage of the user's request, a compaction or a snapshot.
+package enum StageClaim: Sendable {
+    /// - Parameter appliedBy: the nodes that have applied the request's entry.
+    case ending(UserRequest, appliedBy: NodeSet)
+    case appliedByFollowers(UserRequest, NodeSet)
+    case compactionProposed(Compaction)
+    case compactionCommitted(NodeID, entry: LogIndex)
+    /// - Parameter cause: nil if the node has applied a compaction command.
+    case truncated(NodeID, through: LogIndex, cause: Compaction.Cause?, isOnDisk: Bool)
+    case deleted(NodeID, through: LogIndex)
+    case snapshot(SnapshotProgress, tellingKeys: [[UInt8]])
+
+    /// Whether an event of this kind can have a claim.
+    static func concerns(_ event: Event) -> Bool {
+        switch event.kind {
+        case .order(.compacted), .store(.truncated), .store(.generationFailed),
+            .fact(.snapshot(.snapshotChosen)):
+            return true
+        // The headline of the dropped proposal has the reason.
+        case .client(.answered(_, .dropped)): return false
+        default: break
+        }
+        return switch event.milestone {
+        // Until its commit, a write is the leader's backlog.
+        case nil, .proposed, .persisted, .entrySent, .copied, .committed: false
+        default: true
+        }
+    }
+
+    /// - Returns: nil if the event's stage is over.
+    init?(_ event: Event, in world: Simulation) {
+        let claim: StageClaim? =
+            Self.snapshot(after: event, world) ?? Self.request(after: event, world)
+            ?? Self.compaction(after: event, world)
+        guard let claim else { return nil }
+        self = claim
+    }
+
+    /// The newest snapshot that a node is still waiting for.
+    init?(ofPendingSnapshotIn world: Simulation) {
+        let pending: [SnapshotProgress] =
+            world.snapshotAttempts.filter { !$0.attempt.isSent }
+            + world.incomingSnapshots.values.filter { !$0.attempt.isOver }
+        let newest: SnapshotProgress? = pending.max {
+            ($0.attempt.lastEvent, $0.attempt.receiver) < (
+                $1.attempt.lastEvent, $1.attempt.receiver
+            )
+        }
+        guard let newest else { return nil }
+        self = .snapshot(newest, tellingKeys: [])
+    }
+
+    private static func snapshot(after event: Event, _ world: Simulation) -> StageClaim? {
+        world.snapshotAttempts.first { $0.attempt.lastEvent == event.number }.map {
+            .snapshot($0, tellingKeys: $0.attempt.stage == .loaded ? world.tellingKeys : [])
+        }
+    }
+
+    private static func request(after event: Event, _ world: Simulation) -> StageClaim? {
+        if case .client(.answered(let number, _)) = event.kind {
+            if let store = world.attachedStore {
+                let request = store.requests.last { $0.number == number }
+                return request.map { .ending(UserRequest($0), appliedBy: []) }
+            }
+            return world.requests.record(number).map {
+                .ending(UserRequest($0), appliedBy: $0.position.map(world.appliers) ?? [])
+            }
+        }
+        guard event.milestone == .appliedByFollowers, let record = world.latestUserRequest,
+            let followers = record.position.map(world.appliers)?.subtracting([record.node]),
+            followers.contains(event.node)
+        else { return nil }
+        return .appliedByFollowers(UserRequest(record), followers)
+    }
+
+    private static func compaction(after event: Event, _ world: Simulation) -> StageClaim? {
+        let node: NodeID = event.node
+        guard let latest = world.latestCompaction, world.node(node)?.isUp == true else {
+            return nil
+        }
+        let isOnDisk: Bool = world.hasUndeletedEntries(at: node)
+        switch event.kind {
+        case .store(.compactionProposed):
+            let isReplicating: Bool = world.currentLeader == node && world.reachesMajority(node)
+            let isOpen: Bool = latest.startedAt == event.time && latest.committedAt == nil
+            return isReplicating && isOpen ? .compactionProposed(latest) : nil
+        case .fact(.leader(.commitAdvanced)) where latest.committedAt == event.time:
+            return latest.entry.map { .compactionCommitted(node, entry: $0.index) }
+        case .store(.truncated(let index)):
+            return .truncated(node, through: index, cause: nil, isOnDisk: isOnDisk)
+        case .order(.compacted(let index)) where index > 0,
+            .observed(.logCompacted(let index)) where event.milestone == .truncated:
+            let isLatest: Bool = latest.node == node && latest.index == index
+            return .truncated(
+                node, through: index, cause: isLatest ? latest.cause : .unknown, isOnDisk: isOnDisk)
+        case .store(.logDeleted(_, let index)): return .deleted(node, through: index)
+        default: return nil
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import RaftSim
+
+/// Turns a `StageClaim` into a headline.
+package struct StageFormatter: Localizing {
+    package let l10n: Localizer
+
+    package init(_ l10n: Localizer) { self.l10n = l10n }
+
+    func headline(_ claim: StageClaim) -> Headline {
+        switch claim {
+        case .ending(let request, let nodes):
+            var headline: Headline = UserRequestFormatter(request, l10n).headline
+            if request.isSuccess, !nodes.isEmpty {
+                headline.more = say(
+                    "ending.appliedBy", count: nodes.count, ["nodes": l10n.names(nodes)])
+            }
+            return headline
+        case .appliedByFollowers(let request, let nodes):
+            let command: String = UserRequestFormatter(request, l10n).command
+            return Headline(
+                text: say(
+                    "ending.followersApplied", count: nodes.count,
+                    ["nodes": l10n.names(nodes), "command": command]),
+                more: say("ending.followersApply"))
+        case .compactionProposed(let compaction):
+            return Headline(
+                text: say(
+                    "compaction.proposes", ["node": compaction.node, "index": compaction.index]),
+                more: reason(compaction.cause) ?? "")
+        case .compactionCommitted(let node, let entry):
+            return Headline(
+                text: say("compaction.commits", ["node": node, "index": entry]),
+                more: say("compaction.whenApplied"))
+        case .truncated(let node, let index, let cause, let isOnDisk):
+            return Headline(
+                text: say(
+                    cause == nil ? "compaction.applies" : "compaction.compacts",
+                    ["node": node, "index": index]),
+                more: cause.flatMap(reason)
+                    ?? say(isOnDisk ? "compaction.stillOnDisk" : "compaction.keepsEffect"))
+        case .deleted(let node, let index):
+            return Headline(
+                text: say("compaction.deletes", ["node": node, "index": index]),
+                more: say("compaction.keepsEffect"))
+        case .snapshot(let progress, let keys):
+            return SnapshotFormatter(progress, l10n).headline(DataFormatter(l10n, naming: keys))
+        }
+    }
+
+    /// Why a node compacts by itself; nil if it doesn't, or if that is unknown.
+    package func reason(_ cause: Compaction.Cause) -> String? {
+        guard case .length(let applied, let limit) = cause else { return nil }
+        return say(
+            "compaction.overLimit",
+            [
+                "applied": applied, "limit": limit,
+                "option": l10n.wording == .tinykv ? "RaftLogGcCountLimit" : "gc-limit",
+            ])
+    }
+}

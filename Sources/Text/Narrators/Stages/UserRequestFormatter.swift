@@ -1,0 +1,84 @@
+import RaftSim
+
+/// The words for a request of the user, and for its ending.
+package struct UserRequestFormatter: Localizing {
+    package let l10n: Localizer
+    private let request: UserRequest
+
+    package init(_ request: UserRequest, _ l10n: Localizer) {
+        self.request = request
+        self.l10n = l10n
+    }
+
+    /// What the picture says at the request's node, the longest form first.
+    package var labels: [String] {
+        let client: String = request.client?.description ?? say("ending.label.client")
+        return switch request.outcome {
+        case .waiting(let count):
+            forms("ending.label.waits", count: count, ["client": client, "command": command])
+        case .unknown: forms("ending.label.unknown", ["command": command])
+        case .forwarded(let leader): forms("ending.label.forwarded", ["leader": leader])
+        case .success, .refusal, .reported:
+            forms("ending.label.reply", ["client": client, "reply": reply])
+        }
+    }
+
+    package var headline: Headline {
+        let node: NodeID = request.node
+        switch request.outcome {
+        case .waiting:
+            return Headline(text: say("ending.waits", ["node": node, "command": command]))
+        case .unknown:
+            return Headline(
+                text: say("ending.noReply", ["node": node, "command": command]),
+                more: say("ending.isUnknown"))
+        case .forwarded(let leader):
+            return Headline(
+                text: say("ending.forwards", ["node": node, "command": command, "leader": leader]),
+                more: say("ending.isUnknown"))
+        case .success, .refusal, .reported:
+            return Headline(
+                text: say("ending.replies", ["node": node, "command": command, "reply": reply]),
+                more: meaning)
+        }
+    }
+
+    /// The most characters of a command or a value, which the user may make arbitrarily long.
+    private static let maxLength = 24
+
+    private static func shortened(_ text: String) -> String {
+        text.count <= maxLength ? text : String(text.prefix(maxLength - 1)) + "…"
+    }
+
+    package var command: String {
+        switch request.command {
+        case .payload(let payload):
+            let format = CommandFormatter(l10n)
+            return Self.shortened(format.shortPut(payload) ?? format.full(payload))
+        case .reported(let text): return Self.shortened(text)
+        }
+    }
+
+    /// `OK`, a read's value, or an error's name.
+    package var reply: String {
+        switch request.outcome {
+        case .success(let replies):
+            let values: [String] = replies.compactMap(CommandFormatter(l10n).result)
+            return values.isEmpty
+                ? say("clients.ok") : Self.shortened(values.joined(separator: "; "))
+        case .refusal(let answer): return CommandFormatter(l10n).errorName(answer)
+        case .reported(_, let text): return text.isEmpty ? say("clients.ok") : Self.shortened(text)
+        case .waiting, .forwarded, .unknown: return ""
+        }
+    }
+
+    private var meaning: String {
+        switch request.outcome {
+        // The entry may survive on other nodes.
+        case .refusal(.staleCommand): say("ending.isUnknown")
+        case .refusal(.notLeader(let hint)) where hint != .none:
+            say("ending.namesLeader", ["leader": hint])
+        default: ""
+        }
+    }
+}

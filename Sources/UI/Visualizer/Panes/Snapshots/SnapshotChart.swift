@@ -1,0 +1,81 @@
+import Narrators
+import RaftSim
+
+/// Builds the chart of a snapshot attempt.
+struct SnapshotChart: Localizing {
+    let progress: SnapshotProgress
+    let now: VirtualTime
+    let data: DataFormatter
+    let l10n: Localizer
+
+    private var attempt: SnapshotAttempt { progress.attempt }
+
+    var chart: StageChart {
+        let format = SnapshotFormatter(progress, l10n)
+        let obstacle: String? = format.obstacle.map {
+            say("chart.because", ["status": format.status, "reason": $0])
+        }
+        return StageChart(
+            title: say(
+                "chart.snapshot",
+                [
+                    "name": format.name.capitalizedFirst, "sender": attempt.sender,
+                    "receiver": attempt.receiver,
+                ]),
+            subtitle: attempt.neededIndex.map { say("chart.wasCompacted", ["index": $0]) } ?? "",
+            stages: stages(format), status: obstacle ?? format.restart, needsStatus: obstacle != nil
+        )
+    }
+
+    private func stages(_ format: SnapshotFormatter) -> [StageChart.Stage] {
+        let times: SnapshotAttempt.Times = attempt.times
+        let contents: [String] = attempt.data.map(data.forms) ?? []
+        let isAllSent: Bool = times.lastSent != nil || attempt.stage >= .received
+        var generate = stage(
+            .generate, from: .wanted, isDone: attempt.stage >= .generated, times.generationStarted,
+            times.generated)
+        generate.details = contents.map { say("chart.copied", ["data": $0]) }
+        var send = stage(
+            .send, from: .generated, isDone: isAllSent, times.firstSent, times.lastSent)
+        send.details =
+            attempt.chunkCount.map {
+                forms("chart.sentChunks", count: $0, ["sent": attempt.sentChunks])
+            } ?? []
+        if send.progress == .here, !attempt.isSent { send.details = forms("chart.notStarted") }
+        let arrival: VirtualTime? =
+            attempt.chunkCount == nil ? times.firstSent : times.firstReceived
+        var receive = stage(
+            .receive, from: .sending, isDone: attempt.stage >= .received, arrival, times.received)
+        receive.details = format.chunkCounts
+        var install = stage(
+            .install, from: .received, isDone: attempt.stage >= .installed, times.received,
+            times.installed)
+        if attempt.hasReplacedLog { install.details = forms("snapshot.label.inPlaceOfLog") }
+        var load = stage(
+            .load, from: .installed, isDone: attempt.stage == .loaded, times.installed, times.loaded
+        )
+        if attempt.stage == .loaded {
+            load.details = contents.map { say("chart.loaded", ["data": $0]) }
+        }
+        return [generate, send, receive, install, load]
+    }
+
+    /// - Parameter first: the attempt's stage from which this one is under way.
+    private func stage(
+        _ kind: StageKind, from first: SnapshotAttempt.Stage, isDone: Bool, _ start: VirtualTime?,
+        _ end: VirtualTime?
+    ) -> StageChart.Stage {
+        let node: NodeID = [.generate, .send].contains(kind) ? attempt.sender : attempt.receiver
+        if isDone {
+            return StageChart.Stage(
+                kind: kind, node: node, progress: .passed, span: StageChart.span(start, end))
+        }
+        guard attempt.stage >= first else {
+            return StageChart.Stage(
+                kind: kind, node: node, progress: attempt.isOver ? .skipped : .ahead)
+        }
+        return StageChart.Stage(
+            kind: kind, node: node, progress: progress.isInterrupted ? .blocked : .here,
+            span: StageChart.span(start, attempt.times.failed ?? now))
+    }
+}

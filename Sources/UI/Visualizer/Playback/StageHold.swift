@@ -1,0 +1,28 @@
+import RaftSim
+
+/// Lets playback rest at each `Milestone`, since many of them are less than a frame apart.
+struct StageHold: Sendable {
+    /// Real microseconds: long enough to read a headline.
+    static let duration = 1_000_000
+
+    private var remaining = 0
+    private var last: Milestone?
+
+    /// Spends real microseconds on the rest, if there is one.
+    /// - Returns: whether playback may go on.
+    mutating func wait(_ budget: inout Int) -> Bool {
+        let spent: Int = min(remaining, max(0, budget))
+        remaining -= spent
+        budget -= spent
+        return remaining == 0
+    }
+
+    /// Begins a rest if a new event is a milestone. Nodes that pass a stage in a row share one.
+    mutating func note(since first: Int, in events: Window<Event>) {
+        let new: Range<Int> = events.indices.suffix(max(0, events.endIndex - first))
+        guard let milestone = new.compactMap({ events[$0].milestone }).last, milestone != last
+        else { return }
+        last = milestone
+        remaining = Self.duration
+    }
+}
