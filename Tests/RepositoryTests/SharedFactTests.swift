@@ -52,10 +52,9 @@ struct SharedFactTests {
         Shortcut(
             clue: ".stable", pattern: #"(status|state)\.stable\b"#, instead: "LogStanding.unwritten"
         ),
-        // The Snapshots view lists each chunk of every sender.
         Shortcut(
             clue: ".outgoing", pattern: #"(peer|access\)|Peer\?)\.outgoing|outgoingSnapshots"#,
-            instead: "incomingSnapshots", exceptions: ["/SnapshotsView."]),
+            instead: "incomingSnapshots"),
     ]
 
     @Test("no view takes a shortcut", arguments: shortcuts)

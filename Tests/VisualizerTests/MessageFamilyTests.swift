@@ -23,7 +23,6 @@ struct MessageFamilyTests {
             Self.keys(ReadyPhase.self, in: "loop.name"),
             Self.keys(LoopPhase.self, in: "loop.name", "loop.purpose", "loop.labPurpose"),
             Self.keys(RuleSet.self, in: "ruleSet.summary"),
-            Self.keys(RequestStage.self, in: "request.stage"),
             Self.keys(Detail.self, in: "screen.detail"),
             Self.keys(HelpTopic.self, in: "help.topic"),
         ]

@@ -49,8 +49,9 @@ extension GroundTruth {
         case .backlog(let backlog): return confirms(backlog)
         case .deletion(let news, let lost):
             return confirms(news) && !lost.contains { isCommitted($0.position ?? .zero) }
-        case .snapshot(let news, let chunks):
-            return confirms(news) && chunks.map { $0.received <= $0.count } ?? true
+        case .stage(let stage): return confirms(stage)
+        case .interruption(let fault, let snapshot):
+            return confirms(fault) && confirms(snapshot) && snapshot.isInterrupted
         case .configuration(let news, let voters, let outsider):
             return confirms(news) && configuration?.voters == voters
                 && outsider.map { leads($0) && !voters.contains($0) } ?? true
@@ -243,18 +244,13 @@ extension GroundTruth {
         case .timersAligned: return firstTimers == nodes { world.timer(of: $0)?.kind == .election }
         case .clientsBegin: return world.workload != nil
         case .hasSnapshot: return isUp(id)
-        case .compacts:
-            switch kind {
-            case .order(.compacted(let index)), .store(.truncated(let index)):
-                return isUp(id)
-                    && max(log(id).base.index, node(id).pendingAdvance?.compacted ?? 0) >= index
-            default: return false
-            }
-        case .restarted, .partitioned, .linkCut, .linkMended, .termLost, .snapshotFailed:
+        // A stage always has a claim of its own.
+        case .stage: return false
+        case .restarted, .partitioned, .linkCut, .linkMended, .termLost:
             return confirms(kind, at: id)
         case .leads, .unheard, .lostVote, .stepsDown, .cannotWin, .couldNotWin, .followsAnother,
             .givesUp, .logBehind, .votedAlready, .knowsLeader, .oldTerm, .ignores,
-            .startsNoElection, .needsSnapshot, .deletes, .rejects, .heldBack, .twoMajorities,
+            .startsNoElection, .deletes, .rejects, .heldBack, .twoMajorities,
             .newMembers, .refusesChange, .keepsLeading, .readTooEarly, .refusesCommand:
             guard case .fact(let fact) = kind, isUp(id) else { return false }
             return confirms(fact, at: id)
@@ -269,7 +265,6 @@ extension GroundTruth {
             // Each part has exactly one node that reaches no node with a lower number.
             all.count { one in all.allSatisfy { $0 >= one || isCut(one, $0) } } == parts
         case .termLost(let term, _): leaders[term] == nil
-        case .transfer(.transferFailed(_, let to, _)): !has(to, log(id).base)
         default: false
         }
     }
@@ -305,8 +300,6 @@ extension GroundTruth {
             return own.term == term && (reason != .noLeader || own.leader == .none)
                 && (reason != .campaigning || [.candidate, .preCandidate].contains(own.role))
                 && (reason != .transferring || own.transferee != .none)
-        case .snapshot(.snapshotChosen(let peer, let snapshot, _, let compacted)):
-            return leads(id) && !has(peer, snapshot) && log(id).base.index >= compacted
         case .membership(.configurationAdopted(_, let old, _, _, let version)):
             // The headline is about the cluster: a node that applies its own removal is destroyed.
             return configuration?.outgoing == old && configuration?.version == version

@@ -11,9 +11,8 @@ extension GroundTruth {
         guard let entry = record.position else { return nil }
         let stored = nodes { hasOnDisk($0, entry) }
         let followers = stored.subtracting([record.node])
-        func isReached(_ stage: RequestStage) -> Bool { view.time(of: stage) != nil }
-        func isOrdered(_ stages: RequestStage...) -> Bool {
-            let times = stages.compactMap(view.time)
+        func isOrdered(_ stages: VirtualTime?...) -> Bool {
+            let times = stages.compactMap(\.self)
             return times == times.sorted()
         }
         let isSent = world.network.flights.contains {
@@ -26,13 +25,19 @@ extension GroundTruth {
         let isKnown = isCommitted(entry) && raft(record.node).log.committed >= entry.index
         let checks: KeyValuePairs<String, Bool> = [
             "holders": view.holders == stored.intersection(nodes { has($0, entry) }),
-            "on disk": !record.isOpen || isReached(.persisted) == stored.contains(record.node),
-            "sent": !record.isOpen || !isSent || isReached(.sent),
-            "replicated": !record.isOpen || !isCopied || isReached(.copied),
-            "committed": isReached(.committed) ? isCommitted(entry) : !record.isOpen || !isKnown,
-            "applied": !isReached(.applied) || isReached(.committed),
-            "order": isOrdered(.asked, .queued, .proposed, .sent, .copied)
-                && isOrdered(.proposed, .committed, .applied, .answered),
+            "on disk": !record.isOpen
+                || (record.persistedAt != nil) == stored.contains(record.node),
+            "sent": !record.isOpen || !isSent || record.entrySentAt != nil,
+            "replicated": !record.isOpen || !isCopied || record.firstHeldAt != nil,
+            "committed": record.committedAt != nil
+                ? isCommitted(entry) : !record.isOpen || !isKnown,
+            "applied": record.appliedAt == nil || record.committedAt != nil,
+            "order": isOrdered(
+                record.sentAt, record.arrivedAt, record.proposedAt, record.entrySentAt,
+                record.firstHeldAt)
+                && isOrdered(
+                    record.proposedAt, record.committedAt, record.appliedAt, record.answeredAt)
+                ,
         ]
         return checks.first { !$0.value }.map { "\($0.key) of \(record)" }
     }

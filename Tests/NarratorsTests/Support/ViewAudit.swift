@@ -35,7 +35,7 @@ struct ViewAudit {
         for id in truth.all {
             checkRole(of: id, table, model)
             checkLog(of: id, table, model)
-            checkSnapshot(at: id, table, model)
+            checkSnapshot(at: id, model)
         }
         checkCopies()
         return wrong
@@ -135,22 +135,25 @@ struct ViewAudit {
         }
     }
 
-    private mutating func checkSnapshot(at id: NodeID, _ table: NodeTableViewModel, _ model: Model)
-    {
-        let inGrid = table.incomingSnapshots[id]
+    private mutating func checkSnapshot(at id: NodeID, _ model: Model) {
+        let inGrid = TableSnapshots(model.world, revealsNeed: true).incoming[id]
         let cell = pageValue("p", of: id)
         expect(
             cell == 0 ? nil : texts.sentences[-2 - cell],
-            inGrid?.chunks.map { "snapshot: \($0.received) of \($0.count) chunks" },
+            inGrid.flatMap {
+                $0.isOnItsWay && !$0.chunks.isEmpty
+                    ? "snapshot: \($0.receivedChunks) of \($0.chunks.count) chunks" : nil
+            },
             "\(id)'s snapshot on the web")
         // Whatever else is being sent, a transfer that the current leader can continue is shown.
         guard let leader = truth.currentLeader, truth.node(leader).isRunning, truth.isUp(id),
             !truth.isCut(leader, id),
             let transfer = truth.node(leader).peer.outgoing.first(where: { $0.to == id }),
-            transfer.position.index > truth.raft(id).log.committed
+            transfer.position.index > truth.raft(id).log.committed,
+            inGrid?.attempt.hasReplacedLog != true
         else { return }
-        expect(inGrid?.position, transfer.position, "\(id)'s snapshot in the grid")
-        let note = "\(leader) is sending \(id) a snapshot through index \(transfer.position.index)"
+        expect(inGrid?.attempt.position, transfer.position, "\(id)'s snapshot in the grid")
+        let note: String = inGrid.map { SnapshotFormatter($0, model.l10n).status } ?? ""
         expect(model.facts(of: id).details(of: .known).contains(note), true, note)
     }
 }

@@ -203,7 +203,10 @@ struct NodeKnowledgeTests {
         let model = modelAfter(Self.led + "propose n1 put x 1\nrun 50ms")
         let record = try #require(model.world.requests.newest)
         let reading = RequestViewModel(record, in: model.world, model.l10n)
-        #expect(RequestStage.allCases.filter { reading.progress(of: $0) != .passed } == [])
+        #expect(
+            RequestChart(reading.record, in: model.world, model.l10n).chart.stages.allSatisfy {
+                $0.progress == .passed
+            })
         #expect(record.holders.count == 3)
     }
 }

@@ -120,14 +120,12 @@ struct HealthyClusterTests {
         var complete = 0
         for _ in 0..<600 {
             model.perform("step")
-            for row in SnapshotRow.all(in: model.world) {
-                guard case .sending(let reading) = row.state else { continue }
-                let has = model.world.node(reading.transfer.to)?.peer.disk.file(
-                    at: reading.transfer.position)
-                guard has != nil else { continue }
+            for snapshot in model.world.snapshotAttempts {
+                guard let position = snapshot.attempt.position,
+                    model.world.node(snapshot.attempt.receiver)?.peer.disk.file(at: position) != nil
+                else { continue }
                 complete += 1
-                #expect(reading.bytesReceived == reading.transfer.size)
-                #expect(reading.received == reading.transfer.count)
+                #expect(snapshot.receivedChunks == snapshot.attempt.chunkCount)
             }
         }
         #expect(complete > 0)

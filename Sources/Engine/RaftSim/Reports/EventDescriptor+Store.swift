@@ -104,7 +104,7 @@ extension TransferEvent {
                 ])
         case .transferDone(let transfer, let to):
             row(
-                "transferDone", .story, .snapshots, says: "transfer.done",
+                "transferDone", .messages, .snapshots, says: "transfer.done",
                 [.number("transfer", transfer), .node("to", to)])
         case .transferFailed(let transfer, let to, let isFileGone):
             row(

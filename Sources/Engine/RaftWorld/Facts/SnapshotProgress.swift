@@ -64,6 +64,13 @@ extension Simulation {
         return foremost
     }
 
+    /// Whether the sender of a snapshot is still generating it, sending it or waiting for a reply.
+    package func isBusy(with attempt: SnapshotAttempt) -> Bool {
+        guard nodes[attempt.sender.arrayIndex].isUp, !attempt.isOver else { return false }
+        guard case .transfer(let number) = attempt.carrier else { return attempt.stage <= .sending }
+        return nodes[attempt.sender.arrayIndex].peer.transfer(number) != nil
+    }
+
     /// The members that lack an entry that the current leader has compacted.
     package var nodesNeedingSnapshot: NodeSet {
         guard let leader = currentLeader, let base = state(of: leader).log?.base, base.index > 0

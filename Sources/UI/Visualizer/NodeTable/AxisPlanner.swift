@@ -72,8 +72,8 @@ struct AxisPlanner {
         let roomy: [CellOption] = commandPitches.flatMap {
             [($0, Width.wideGap, preferred), ($0, Width.gap, preferred)]
         }
-        // What the narrowest cells must leave for the newest command, and for a snapshot's card.
-        let extra: Int = needs.cardStart == nil ? commandPitches[1] - Width.cell : Width.fold
+        // What the narrowest cells must leave for the newest command.
+        let extra: Int = commandPitches[1] - Width.cell
         return (needs.cardStart == nil ? roomy : []) + [(Width.cell, Width.narrowGap, most - extra)]
     }
 
@@ -215,6 +215,8 @@ struct AxisPlanner {
             $0.kind == .gap
                 ? width(ofGap: $0.indices, pitch: Width.cell, limit: Width.narrowGap) : 0
         }
+        // The data of a snapshot's receiver goes below its short log.
+        stretch(&columns, over: 0..<(needs.cardStart ?? 0), to: Width.fold, in: room)
         grow(&columns, in: room) {
             [last, needs.focus].contains($0.indices.lowerBound) ? commandWidth(of: $0, digits) : 0
         }

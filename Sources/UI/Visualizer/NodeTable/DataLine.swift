@@ -16,27 +16,45 @@ struct DataLine {
         leaderData = cluster.currentLeader.flatMap(cluster.world.data)
     }
 
-    /// - Parameter y: the row of the line; nil if the node's band has none.
-    /// - Returns: the forms of a note, if the data finds no room in the line.
-    mutating func draw(_ id: NodeID, on axis: LogAxis, _ y: Int?, _ canvas: inout Canvas)
-        -> [String]
-    {
-        guard let data = cluster.world.data(of: id) else { return [] }
-        let isLikeLeader: Bool = leaderData.map(data.hasSamePairs) ?? false
-        // That no node has any key is not worth saying five times.
-        if data.map.isEmpty, leaderData?.map.isEmpty != false { return [] }
-        let forms: [String] = forms(of: data)
-        let line: Range<Int> =
-            y.map { canvas.longestRun(of: .logApplied, axis.start, axis.end, $0) } ?? 0..<0
+    /// The width of the column that holds the data where rows have no line for it.
+    static func columnWidth(in width: Int) -> Int {
+        width < 100 ? "x=10… ".count : "41 keys: x=10… ".count
+    }
+
+    /// Draws the data into the applied line or, if that is too short, into the free space after it.
+    mutating func draw(_ id: NodeID, onRail span: Range<Int>, _ y: Int, _ canvas: inout Canvas) {
+        guard let (forms, style) = label(of: id) else { return }
+        let line: Range<Int> = canvas.longestRun(
+            of: .logApplied, span.lowerBound, span.upperBound, y)
         // A pair beside the line says more than a count inside it.
-        let pairs: [String] = forms.count > 1 && data.map.count == 1 ? forms.dropLast() : forms
+        let pairs: [String] = forms.count == 2 ? [forms[0]] : forms
         let text: String = canvas.fitting(pairs.map { " \($0) " }, line.count - 1)
-        guard let y, !text.isEmpty else {
-            return forms.map { format.say("data.labeled", ["data": $0]) } + forms
+        guard text.isEmpty else {
+            return canvas.center(text, line.lowerBound, line.upperBound, y, style)
         }
-        let isDim: Bool = isLikeLeader && id != cluster.currentLeader
-        canvas.center(text, line.lowerBound, line.upperBound, y, isDim ? .textDim : .text)
-        return []
+        let free: Range<Int> = canvas.freeColumns(span.lowerBound, span.upperBound, y)
+        let note: String = canvas.fitting(
+            forms.map { " " + format.say("data.labeled", ["data": $0]) }, free.count)
+        guard note.isEmpty else {
+            canvas.put(note, free.lowerBound, y, style)
+            return
+        }
+        canvas.center(canvas.fitting(forms, line.count), line.lowerBound, line.upperBound, y, style)
+    }
+
+    mutating func draw(_ id: NodeID, inColumn span: Range<Int>, _ y: Int, _ canvas: inout Canvas) {
+        guard let (forms, style) = label(of: id) else { return }
+        let free: Range<Int> = canvas.freeColumns(span.lowerBound, span.upperBound, y)
+        canvas.put(canvas.fitting(forms, free.count), free.lowerBound, y, style)
+    }
+
+    /// Data that equals the leader's is dim.
+    private mutating func label(of id: NodeID) -> (forms: [String], style: StyleRole)? {
+        guard let data = cluster.world.data(of: id) else { return nil }
+        // That no node has any key is not worth saying in every row.
+        if data.map.isEmpty, leaderData?.map.isEmpty != false { return nil }
+        let isLikeLeader: Bool = leaderData.map(data.hasSamePairs) ?? false
+        return (forms(of: data), isLikeLeader && id != cluster.currentLeader ? .textDim : .text)
     }
 
     private mutating func forms(of data: NodeData) -> [String] {

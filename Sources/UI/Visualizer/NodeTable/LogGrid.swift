@@ -102,7 +102,6 @@ struct LogGrid {
             cell.captions = [
                 l10n.say(
                     "grid.entries", ["range": indices.text(canvas.glyphs), "count": indices.count]),
-                l10n.say("grid.entryCount", count: indices.count),
                 "\(canvas.glyphs.times)\(indices.count)",
             ]
             cell.drawFold(column.x, end, y, height: height, hasRail: lines > 1, on: &canvas)
@@ -177,7 +176,8 @@ struct LogGrid {
             (isOnDisk && height == 1 ? l10n.forms("grid.undeleted", ["range": range]) : [name]) + [
                 range
             ]
-        let label = canvas.fitting(names.flatMap { [" \($0) ", $0] }, end - axis.start)
+        let label = canvas.fitting(
+            names.flatMap { isOnDisk ? [$0] : [" \($0) ", $0] }, end - axis.start)
         // Hatching stands for entries that are still on the disk.
         let fill: Modifiers = isOnDisk ? [] : .pale
         let ground: Character =

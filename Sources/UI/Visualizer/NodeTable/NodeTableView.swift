@@ -78,7 +78,9 @@ struct NodeTableView: ModelLocalizing {
             && flights.isEmpty
         var (preferred, usual, minimum) =
             hasWires && !isIdle ? NodeTableColumns.wires(in: rect.width) : (0, 0, 0)
-        if usual > minimum, !snapshots.isEmpty { usual = max(usual, WireHead.tileWidth + 1) }
+        if usual > minimum, shape.lines > 1, !snapshots.isEmpty {
+            usual = max(usual, WireHead.tileWidth + 1)
+        }
         // However many campaigns there are, the logs keep their ends and the wires their arrows.
         var (grid, widths) = ((least: 0, usual: 0, preferred: 0), [preferred, usual])
         if let page, ballots == nil || !page.shows(.messages) {
@@ -92,6 +94,11 @@ struct NodeTableView: ModelLocalizing {
             (grid, widths) = (ballots.widths, widths + [minimum])
             (preferred, usual, minimum) = (minimum, minimum, min(6, minimum))
         }
+        if ballots == nil, hasDataColumn {
+            // The column takes the place of the ballot grid.
+            let width: Int = DataLine.columnWidth(in: rect.width)
+            grid = (least: 0, usual: width, preferred: width)
+        }
         func rest(_ wires: Int, _ grid: Int) -> Int { room - max(wires, min(limit, wires + grid)) }
         let axis = LogAxis(
             axisNeeds(for: logs),
@@ -102,6 +109,12 @@ struct NodeTableView: ModelLocalizing {
         // The wires have a few positions only, so that they do not move with every new entry.
         wires =
             rect.width - (widths.first { axis.end + grid.preferred <= rect.width - $0 } ?? minimum)
+    }
+
+    /// Whether there is data to show, but no line below the logs to show it in.
+    private var hasDataColumn: Bool {
+        shape.lines == 1 && page == nil
+            && cluster.statuses.contains { cluster.world.data(of: $0.id)?.map.isEmpty == false }
     }
 
     private func axisNeeds(for logs: [NodeLog]) -> LogAxis.Needs {
@@ -209,9 +222,8 @@ struct NodeTableView: ModelLocalizing {
             }
             var store: StoreLayer? = storeLayer
             for (index, (id, y)) in rows.nodes.enumerated() {
-                let notes = store?.draw(id, y, on: &canvas) ?? StoreLayer.Notes()
-                drawNotes(
-                    of: id, notes.snapshot ?? labels[index] ?? [], data: notes.data, y, on: &canvas)
+                let note: [String]? = store?.draw(id, y, on: &canvas)
+                drawNotes(of: id, note ?? labels[index] ?? [], y, on: &canvas)
                 guard shape.lines == 4 || shape.lines > 1 && index % 2 == 0 else { continue }
                 let band = Rect(x: 0, y: y, width: rect.width, height: min(3, shape.lines))
                 canvas.overlay(band, style: .row)
@@ -279,7 +291,7 @@ struct NodeTableView: ModelLocalizing {
     /// Writes what is special about a node into the largest free space to the right of its log.
     /// - Parameter rest: the forms of a label that found no room in the grid.
     private func drawNotes(
-        of id: NodeID, _ rest: [String], data: [String], _ y: Int, on canvas: inout Canvas
+        of id: NodeID, _ rest: [String], _ y: Int, on canvas: inout Canvas
     ) {
         let note =
             page != nil
@@ -288,7 +300,7 @@ struct NodeTableView: ModelLocalizing {
                 cluster.world.nodes[id.arrayIndex], in: cluster, tellsVote: ballots == nil, l10n)
         let start = axis?.right(of: cluster.logs[id.arrayIndex].last) ?? columns.grid
         var notes = [
-            (rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim), (data, .textDim),
+            (rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim),
         ]
         if let pageNotes, pageNotes.page.isAbout(id, in: cluster.world) {
             let status = cluster.status(of: id)
@@ -298,7 +310,7 @@ struct NodeTableView: ModelLocalizing {
             notes += pageNotes.notes(on: status, canvas.glyphs).map { ($0, .text) }
         }
         for (forms, style) in notes where !forms.isEmpty {
-            let isOptional = forms == data || forms == note?.forms && style != .noticeWarning
+            let isOptional = forms == note?.forms && style != .noticeWarning
             let spaces = spaces(after: start, y, isOptional: isOptional, on: canvas)
             let placement = forms.compactMap { text in
                 spaces.first { canvas.width(text) + 2 <= $0.columns.count }.map { (text, $0) }

@@ -27,7 +27,9 @@ struct SnapshotCard {
     func draw(_ y: Int, on canvas: inout Canvas) -> [String] {
         guard !progress.attempt.hasReplacedLog else { return drawInPlaceOfLog(y, on: &canvas) }
         let start: Int = axis.left(of: log.last + 1)
-        let end: Int = min(limit, max(axis.right(of: index), start + Self.preferredWidth))
+        let end: Int = min(
+            limit,
+            max(axis.right(of: index), start + (lines > 1 ? Self.preferredWidth : Self.minWidth)))
         guard end - start >= Self.minWidth else { return drawBelowLog(y, on: &canvas) }
         let tile: Tile = tile(start..<end)
         guard lines > 1 else {
@@ -56,7 +58,7 @@ struct SnapshotCard {
         let counted: [String] = format.labels.map { "\($0) \(count)" }
         // The reason for an interruption matters more than the count.
         return progress.isInterrupted
-            ? zip(counted, format.labels).flatMap { [$0, $1] } : counted + format.labels
+            ? zip(counted, format.labels).flatMap { [$0, $1] } : counted + [count]
     }
 
     /// A long or conflicting log leaves no gap, so the card takes the end of the line below it.
@@ -72,11 +74,17 @@ struct SnapshotCard {
         let tile = Tile(
             columns: axis.start..<max(axis.start, axis.rangeEnd(at: index)), isSolid: true)
         tile.draw(format.labels, y, isBold: true, on: &canvas)
-        if lines > 2 { tile.draw(l10n.forms("snapshot.label.inPlaceOfLog"), y + 1, on: &canvas) }
-        if lines > 1, progress.attempt.stage < .loaded, progress.attempt.formerData != nil {
+        let isLoaded: Bool = progress.attempt.stage == .loaded
+        if lines > 2 {
+            tile.draw(
+                l10n.forms(isLoaded ? "snapshot.label.intoData" : "snapshot.label.inPlaceOfLog"),
+                y + 1, on: &canvas)
+        }
+        if lines > 1, !isLoaded, progress.attempt.formerData != nil {
             let start: Int = axis.left(of: (progress.attempt.formerState?.applied ?? 0) + 1)
-            Tile(columns: start..<max(start, tile.columns.upperBound))
-                .draw(l10n.forms("data.notLoaded"), y + min(2, lines - 1), on: &canvas)
+            let end: Int = min(limit, max(tile.columns.upperBound, start + Self.minWidth))
+            Tile(columns: start..<max(start, end)).draw(
+                l10n.forms("data.notLoaded"), y + min(2, lines - 1), on: &canvas)
         }
         return canvas.fitting(format.labels, tile.columns.count).isEmpty ? format.labels : []
     }

@@ -4,13 +4,6 @@ import TerminalUI
 
 /// What the table draws over the logs and wires: snapshots, the user's client, and the data.
 struct StoreLayer {
-    /// What found no room in its usual place, each with its longest form first.
-    struct Notes {
-        /// Nil if the node has no snapshot.
-        var snapshot: [String]?
-        var data: [String] = []
-    }
-
     private let cluster: NodeTableViewModel
     private let snapshots: TableSnapshots
     private let requests: [NodeID: UserRequest]
@@ -50,26 +43,31 @@ struct StoreLayer {
             data: dataLine.format, l10n: l10n)
     }
 
-    mutating func draw(_ id: NodeID, _ y: Int, on canvas: inout Canvas) -> Notes {
+    /// - Returns: the forms of a note on the snapshot; nil if the node neither has nor needs one.
+    mutating func draw(_ id: NodeID, _ y: Int, on canvas: inout Canvas) -> [String]? {
         let log: NodeLog = cluster.logs[id.arrayIndex]
-        var notes = Notes()
+        var note: [String]?
         if let progress = snapshots.incoming[id] {
             let card = SnapshotCard(
                 progress: progress, log: log, axis: axis, lines: lines, limit: limit, l10n: l10n)
-            notes.snapshot = card.draw(y, on: &canvas)
+            note = card.draw(y, on: &canvas)
         } else if snapshots.needed.contains(id) {
-            notes.snapshot = drawNeed(after: log, y, on: &canvas)
+            note = drawNeed(after: log, y, on: &canvas)
         }
         let sent: [SnapshotProgress] = snapshots.outgoing.filter { $0.attempt.sender == id }
         if page?.shows(.messages) != false { head.draw(sent, y, on: &canvas) }
         if let request = requests[id] {
-            head.draw(request, besideTile: !sent.isEmpty, y, on: &canvas)
+            head.draw(
+                request, term: log.status.term ?? 0, besideTile: !sent.isEmpty, y, on: &canvas)
         }
-        if page == nil {
-            notes.data = dataLine.draw(
-                id, on: axis, lines > 1 ? y + min(2, lines - 1) : nil, &canvas)
+        guard page == nil else { return note }
+        if lines > 1 {
+            dataLine.draw(
+                id, onRail: axis.start..<max(axis.start, limit), y + min(2, lines - 1), &canvas)
+        } else {
+            dataLine.draw(id, inColumn: axis.end..<max(axis.end, limit), y, &canvas)
         }
-        return notes
+        return note
     }
 
     /// - Returns: the label, if the gap after the log is too narrow for it.

@@ -13,8 +13,7 @@ struct TableSnapshots {
     init(_ world: Simulation, revealsNeed: Bool) {
         incoming = world.incomingSnapshots
         outgoing = world.snapshotAttempts.filter {
-            (.generating ... .sending).contains($0.attempt.stage) && !$0.attempt.isOver
-                && world.state(of: $0.attempt.sender).isUp
+            $0.attempt.stage >= .generating && world.isBusy(with: $0.attempt)
         }
         needed = revealsNeed ? world.nodesNeedingSnapshot : []
     }

@@ -44,7 +44,9 @@ struct WireHead {
     }
 
     /// Draws the client below the wire. It takes the place of a tile's second line if it has to.
-    func draw(_ request: UserRequest, besideTile: Bool, _ y: Int, on canvas: inout Canvas) {
+    func draw(
+        _ request: UserRequest, term: Term, besideTile: Bool, _ y: Int, on canvas: inout Canvas
+    ) {
         let row: Int = y + min(lines - 1, besideTile ? 2 : 1)
         let end: Int = columns.upperBound
         let free: Range<Int> = canvas.freeColumns(minColumn, columns.lowerBound, row, atEnd: true)
@@ -60,7 +62,7 @@ struct WireHead {
             switch request.outcome {
             case .waiting, .forwarded: (.messageSnapshot, .pale)
             case .unknown: (.noticeWarning, .bold)
-            default: (request.isSuccess ? .text : .messageReplyNo, [.solid, .bold])
+            default: (request.isSuccess ? .term(term) : .messageReplyNo, [.solid, .bold])
             }
         canvas.put(text, min(columns.lowerBound, end - canvas.width(text)), row, style, modifiers)
     }

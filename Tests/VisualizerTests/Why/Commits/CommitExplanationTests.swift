@@ -147,8 +147,9 @@ struct CommitExplanationTests {
         #expect(records.map(\.position?.index) == [3, 2])
         for record in records {
             let view = RequestViewModel(record, in: world, l10n)
-            let times = RequestStage.allCases.compactMap(view.time)
-            #expect(times.count == RequestStage.allCases.count && times == times.sorted())
+            let times = RequestChart(record, in: world, l10n).chart.stages.compactMap(
+                \.span?.upperBound)
+            #expect(times.count == 6 && times == times.sorted())
             #expect(view.holders.count == 3)
         }
     }

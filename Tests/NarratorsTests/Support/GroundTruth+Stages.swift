@@ -1,0 +1,52 @@
+import RaftSim
+import TestSupport
+
+@testable import Narrators
+
+/// What the records of stages say, checked against the nodes themselves.
+extension GroundTruth {
+    func confirms(_ claim: StageClaim) -> Bool {
+        switch claim {
+        case .ending(let request, let nodes): return !request.isWaiting && nodes.allSatisfy(isUp)
+        case .appliedByFollowers(_, let nodes):
+            guard let entry = world.latestUserRequest?.position else { return false }
+            return isCommitted(entry)
+                && nodes.allSatisfy { node($0).peer.machine.position.index >= entry.index }
+        case .compactionProposed(let compaction):
+            guard let entry = compaction.entry, has(compaction.node, entry) else { return false }
+            return KeyValueCommand(payload: log(compaction.node)[entry.index].payload)?.operations
+                .contains {
+                    if case .compactLog(let end) = $0 {
+                        end.index == compaction.index
+                    } else {
+                        false
+                    }
+                } == true
+        case .compactionCommitted(_, let index): return committed[index] != nil
+        case .truncated(let id, let index, _, let isOnDisk):
+            let compacted = max(log(id).base.index, node(id).pendingAdvance?.compacted ?? 0)
+            return compacted >= index && (!isOnDisk || NodeStatus(node(id)).deleted < compacted)
+        case .deleted(let id, let index): return log(id).base.index >= index
+        case .snapshot(let snapshot, _): return confirms(snapshot)
+        }
+    }
+
+    func confirms(_ snapshot: SnapshotProgress) -> Bool {
+        let attempt: SnapshotAttempt = snapshot.attempt
+        let (sender, receiver) = (node(attempt.sender).peer, node(attempt.receiver).peer)
+        guard let position = attempt.position else { return attempt.stage == .wanted }
+        guard attempt.failure == nil else { return !attempt.hasReplacedLog }
+        switch attempt.stage {
+        case .wanted: return false
+        case .generating:
+            guard case .generate(let state) = sender.regionWorker.current else { return false }
+            return state.position == position
+        case .generated, .chosen: return leads(attempt.sender) && isCommitted(position)
+        case .sending:
+            return attempt.chunkCount == nil || sender.outgoing.contains { $0.position == position }
+        case .received: return receiver.disk.file(at: position) != nil
+        case .installing, .installed: return log(attempt.receiver).base == position
+        case .loaded: return receiver.machine.position.index >= position.index
+        }
+    }
+}
