@@ -49,7 +49,7 @@ struct ArticleTests {
             """)
         let page = PageData.make(script, span: script.whole, name: "")
         for words in [
-            "<th>commit</th>", "<th>applied</th>", "<td>4</td>", "snapshot: 0 of 4 chunks",
+            "<th>commit</th>", "<th>applied</th>", "<td>4</td>", "snapshot from n1, 0/4",
         ] {
             #expect(page.article?.contains(words) == true, "\(words)")
         }
@@ -245,7 +245,7 @@ struct ArticleTests {
             + "run 100ms;compact n1 2;restart n3;run until transfers == 1;say \"a\";cut n3 -> n1;"
             + "run 100ms;say \"b\""
         let html = try #require(try article(script.replacing(";", with: "\n")))
-        #expect(html.contains("0 of 2 chunks") && !html.contains("2 of 2 chunks"))
+        #expect(html.contains(", 0/2") && !html.contains(", 2/2"))
     }
 
     @Test("a page keeps a conflict after the committed entry is compacted everywhere")

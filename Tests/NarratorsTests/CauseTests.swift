@@ -46,7 +46,10 @@ struct CauseTests {
                     move(&world, &events)
                 }
                 let kept = run.witness.events.suffix(events.count)
-                #expect(events == Array(kept), "seed \(seed), silent for \(start) moves")
+                // Milestones are left out, because a world that records nothing keeps no stages.
+                #expect(
+                    events.map { "\($0)" } == kept.map { "\($0)" },
+                    "seed \(seed), silent for \(start) moves")
             }
         }
     }

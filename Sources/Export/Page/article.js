@@ -176,7 +176,9 @@ function electionNewsOf({ election, quorum, nextTimeout }) {
 }
 
 function snapshotNote(nodes) {
+  const stuck = nodes.find((node) => node.card?.tone === 'interrupted');
   const receiver = nodes.find((node) => node.snapshot);
+  if (stuck && !receiver) return say('interrupted', { node: stuck.name, state: stuck.card.label });
   return receiver && say('receives', { node: receiver.name, progress: receiver.snapshot });
 }
 
@@ -239,7 +241,8 @@ function showSaid(frame, flights) {
 // The text alternative to the drawing, for screen readers.
 const stateOf = (node) => say('state', {
   node: node.name, role: node.spoken, term: node.term, committed: node.commit, entries: node.last,
-}) + (node.ballots && `, ${node.ballots}`) + (node.clients && `, ${node.clients}`);
+}) + [node.ballots, node.clients, node.card?.label, node.data].filter(Boolean)
+  .map((text) => `, ${text}`).join('');
 
 function showStates(frame) {
   const states = !isComparing() ? frame.nodes.map(stateOf) : article.sides.flatMap(

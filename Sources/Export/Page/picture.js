@@ -345,7 +345,9 @@ function pictureOf(frame, flights, time, place) {
   const left = place.x + place.ring + 14;
   const whole = place.width - left - 2;
   const hasDataColumn = place.row < TALL_ROW && whole > 2 * DATA_WIDTH
-    && frame.nodes.some((node) => node.data);
+    && frame.nodes.some((node) => node.data)
+    // The commands in the cells come first.
+    && columnsOf(frame, whole - 2 * DATA_WIDTH).textOf === columnsOf(frame, whole).textOf;
   const room = whole - (hasDataColumn ? DATA_WIDTH : 0);
   let columns = place.hasLogs ? columnsOf(frame, room) : { places: [] };
   // Reserve space for the entries before the first column, and more if there are no columns.

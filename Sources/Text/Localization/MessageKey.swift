@@ -57,6 +57,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "inspectNode", "truncated", "votedRival",
         ],
         "help.signs": [
+            "chunks", "snapshots",
             "boundaries", "changes", "conflict", "copies", "heartbeat", "log", "messages", "nodes",
             "onDisk", "progress", "roles", "truncated",
         ],
@@ -122,6 +123,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "grid.title": ["store"],
         "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
         "snapshots": [
+            "receiverHas", "receiverIsDown",
             "acked", "acknowledged", "again", "arrived", "begins", "fly", "inFlight", "isBeingMade",
             "isBeingMadeTry", "isBeingTakenOver", "isTakenOverNext", "missing", "noSnapshotIsUnder",
             "of", "onTheirWay", "sentAgain", "sentAgain2", "silenceOf", "takenOver", "there",

@@ -59,7 +59,8 @@ struct FrameAudit {
         case .fact(.election(.voteGranted(_, _, _, let candidate, false))):
             (kind, node, text) = ("vote", event.node, " \(candidate) applied")
         case .fact(.leader(.commitAdvanced(_, let to, _, _))):
-            (kind, node, text) = ("commit", event.node, "commit \(to.index) ")
+            let label = model.l10n.wording == .tinykv ? "committed" : "commit"
+            (kind, node, text) = ("commit", event.node, "\(label) \(to.index) ")
         case .fact(.follower(.conflictTruncated)):
             (kind, node, text) = ("deletion", event.node, "old entr")
         case .order(.crashed): (kind, node, text) = ("crash", event.node, "crashed")

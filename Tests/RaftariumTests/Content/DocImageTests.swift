@@ -29,12 +29,17 @@ struct DocImageTests {
             Repository.url("\(folder)/overview.raft").path, "--size", "120x36",
         ])
 
+    static let snapshot = Picture(
+        name: "snapshot",
+        arguments: [Repository.url("\(folder)/snapshot.raft").path, "--size", "80x24"])
+
     static let folder = "Sources/Documentation/Images"
 
     @Test(
         "each image matches its command's current output (UPDATE=1 regenerates it)",
         // The screens take seconds to export.
-        arguments: TestTier.isExtended || isUpdatingSnapshots ? all + [overview] : [ladder])
+        arguments: TestTier.isExtended || isUpdatingSnapshots
+            ? all + [overview, snapshot] : [ladder])
     func current(_ picture: Picture) throws {
         let output = try TemporaryFolder()
         try ExportCommand.parse(picture.arguments + ["--svg", output.path("picture.svg")]).run()

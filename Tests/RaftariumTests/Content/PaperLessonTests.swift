@@ -42,7 +42,14 @@ struct PaperLessonTests {
             model.trigger(.fault, at: try #require(model.world.leader ?? candidate?.id))
             model.handle(.character(" "))
             var hasElection = false
-            for _ in 0..<50 where !hasElection {
+            let first: Int = model.history.events.endIndex
+            var frames = 0
+            // Playback also rests for a second at each stage of a request or a snapshot.
+            while !hasElection,
+                frames < 50 + 10
+                    * model.history.events[first...].count(where: { $0.milestone != nil })
+            {
+                frames += 1
                 model.elapse(microseconds: 100_000)
                 hasElection = zip(model.world.states, before).contains {
                     $0.role == .candidate && $0.term != $1.term

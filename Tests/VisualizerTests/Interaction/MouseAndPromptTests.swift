@@ -77,10 +77,10 @@ struct MouseAndPromptTests {
     @Test("a click in the history selects that row and moves the terminal cursor to it")
     func row() throws {
         var model = model()
-        let point = try place(of: "n4 votes for n3", in: model)
-        try click("n4 votes for n3", on: &model)
+        let point = try place(of: "n3 commits entry 1", in: model)
+        try click("n3 commits entry 1", on: &model)
         let selected = try #require(model.selectedRow)
-        #expect(model.headline(of: model.story.rows[selected]).contains("n4 votes for n3"))
+        #expect(model.headline(of: model.story.rows[selected]).contains("n3 commits entry 1"))
         #expect(RootView(model).cursor(in: Rect(model.size))?.y == point.y)
     }
 
@@ -163,7 +163,7 @@ struct MouseAndPromptTests {
     @Test("the wheel scrolls the pane under the pointer without moving the focus")
     func wheel() throws {
         var model = model()
-        let point = try place(of: "n4 votes for n3", in: model)
+        let point = try place(of: "n3 commits entry 1", in: model)
         model.handle(.mouse(MouseEvent(.wheelUp, at: point)))
         #expect(model.selectedRow != nil && model.selection.focus == .nodes)
         let log = try place(of: "noop", in: model)

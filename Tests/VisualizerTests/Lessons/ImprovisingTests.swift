@@ -95,7 +95,7 @@ struct ImprovisingTests {
     @Test(
         "the screen names a fault's effect and the key that repairs it",
         arguments: [
-            ("isolate n1\npropose n1 put x 3\nrun 20ms", "x=3 is stuck"),
+            ("isolate n1\npropose n1 put x 3\nrun 20ms", "client waits: x=3"),
             ("isolate n1", "H heal"), ("crash n2", "X restart n2"),
             ("disk n2 full", "n2's disk runs out of space"),
             ("disk n2 latency=9ms", "n2's disk now writes at a different speed"),

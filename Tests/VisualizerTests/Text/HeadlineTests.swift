@@ -28,7 +28,10 @@ struct HeadlineTests {
                 "n3 starts a pre-vote for term 1", "it has 1 of 3 required pre-votes; "
             ),
             (led + "run 200ms", "n3 leads, and all logs match", "its heartbeats keep"),
-            (led + "propose n3 put x 1", "The write x=1 is not committed yet", "it has 0 of 3 req"),
+            (
+                led + "propose n3 put x 1", "n3 appends x=1 to its log as entry 2",
+                "it has 0 of 3 req"
+            ),
             (
                 led + "propose n3 put x 1\nrun until committed 2", "n3 commits entry 2",
                 "had stored the entry"
@@ -41,7 +44,10 @@ struct HeadlineTests {
                 "The write x=1 is not committed yet",
                 "it has 1 of 3 required acknowledgments"
             ),
-            (led + "propose n3 delete x", "Entry 2 is not committed yet", "it has 0 of 3 req"),
+            (
+                led + "propose n3 delete x", "n3 appends delete x to its log as entry 2",
+                "it has 0 of 3 req"
+            ),
             (
                 led + "run 200ms\nfreeze n3\nrun 101ms", "n3 is the leader, but it is frozen",
                 "it sends no heartbeats"

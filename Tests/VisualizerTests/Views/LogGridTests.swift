@@ -135,10 +135,10 @@ private struct GridReader {
         let text = String(String.UnicodeScalarView(all.map(\.scalar)))
         let rail = lines == 1 ? [] : columns.map { buffer[$0, y + (lines > 2 ? 2 : 1)] }
         let hasEntry = cells.contains { Character($0.scalar) != model.glyphs.inFlight }
-        // The hall layout brightens the fill.
+        // The hall layout brightens the fill. A note to the right of a log may have the same style.
         let isCompacted =
-            all.contains { [.logSnapshot, .messageSnapshot, .noticeWarning].contains($0.style) }
-            && (text.contains("1") || !text.contains { $0.isLetter })
+            columns.lowerBound <= axis.start + 1
+            && all.contains { [.logSnapshot, .messageSnapshot, .noticeWarning].contains($0.style) }
         let seen: Seen =
             if isCompacted {
                 .compacted

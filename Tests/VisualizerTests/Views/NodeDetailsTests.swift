@@ -97,7 +97,7 @@ struct NodeDetailsTests {
     @Test("a compaction has its own headline, and filler is not read out as a value")
     func compaction() {
         var model = model("campaign n1\nrun 100ms\npropose n1 put a @1KiB")
-        #expect(screen(of: model).text.contains("Entry 2 is not committed yet"))
+        #expect(screen(of: model).text.contains("appends put a @1KiB"))
         model.perform("run 50ms")
         model.perform("compact n1 1")
         #expect(screen(of: model).text.hasPrefix(" n1 compacts its log through index 1"))

@@ -33,7 +33,7 @@ struct RequestPictureTests {
     @Test("playback rests at each stage")
     func playback() {
         var model: Model = model("propose n3 put x 1")
-        press(" ", on: &model)
+        model.player.play()
         var frames: [String: Int] = [:]
         for _ in 0..<120 {
             model.elapse(microseconds: StageHold.duration / 10)

@@ -78,7 +78,13 @@ extension Simulation {
         let behind: [NodeID] = clusterConfiguration.members.filter {
             nodes.indices.contains($0.arrayIndex) && lacks(base, at: $0)
         }
-        return NodeSet(behind.filter { !mayStillReceive(base.index, $0) })
+        return NodeSet(
+            behind.filter { !mayStillReceive(base.index, $0) && !hasInstalled(base.index, $0) })
+    }
+
+    /// Whether a node has a snapshot with the entry, even if it crashed halfway through installing.
+    private func hasInstalled(_ index: LogIndex, _ id: NodeID) -> Bool {
+        nodes[id.arrayIndex].peer.disk.keyValue.durable.apply.truncated.index >= index
     }
 
     /// Whether an AppendEntries from before the compaction may bring the entry.
@@ -119,9 +125,11 @@ extension Simulation {
             let isMember: Bool = clusterConfiguration.members.contains(attempt.receiver)
             return receiver.commit ?? 0 < position.index && (isMember || !attempt.isOver)
         }
+        let base: LogIndex = receiver.log?.base.index ?? 0
+        // The log of a crashed or busy node may not show the snapshot yet.
+        guard attempt.stage == .loaded else { return base <= position.index }
         // A loaded snapshot is news until the node appends an entry.
-        let hasMovedOn: Bool = attempt.stage == .loaded && receiver.lastIndex != position.index
-        return receiver.log?.base.index == position.index && !hasMovedOn
+        return base == position.index && receiver.lastIndex == position.index
     }
 
     // MARK: Chunks

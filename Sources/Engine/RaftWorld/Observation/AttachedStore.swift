@@ -26,8 +26,6 @@ package struct AttachedStore: Sendable {
         /// The keys and values on `disk`.
         fileprivate(set) var data = KeyValueMap()
 
-        var isGenerating: Bool { tasks.contains("generate") }
-
         var hasUndeletedEntries: Bool {
             disk.applyState.map { disk.terms[$0.truncatedIndex] != nil } ?? false
         }

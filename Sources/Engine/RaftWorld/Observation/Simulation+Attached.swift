@@ -110,7 +110,7 @@ extension Simulation {
         for old in before { noteRole(after: old, timesOut: old.id == timedOut) }
         let request = received.flatMap { sent.onlyReply(to: $0.message) == nil ? nil : $0 }
         for part in parts[end...] { take(part, answering: request, into: &trace) }
-        for case .store(let node, .tasks) in parts { noteReportedGeneration(at: node) }
+        for case .store(let node, .tasks(let tasks)) in parts { noteReportedTasks(tasks, at: node) }
     }
 
     private mutating func take(

@@ -90,7 +90,7 @@ public struct Simulation: Sendable {
     /// Whether events and facts are recorded. If not, the world still moves but leaves no trace.
     public internal(set) var recordsEvents: Bool
 
-    /// Whether `campaigns` and `stages` are kept. A replay keeps them even while it skips the events.
+    /// Whether `campaigns` and `stages` are kept. A replay keeps them even if it skips the events.
     private(set) var recordsCampaigns: Bool
     package internal(set) var campaigns = CampaignRecord()
     @Shared var stages = StageRecords()

@@ -39,9 +39,21 @@ extension Simulation {
         attachedStore == nil && state(of: node).applied ?? 0 >= index
     }
 
-    /// Notes for whom a leader's store has scheduled the generation of a snapshot.
-    mutating func noteReportedGeneration(at node: NodeID) {
-        guard attachedStore?.nodes[node.arrayIndex].isGenerating == true else { return }
+    /// Notes what a store's waiting tasks reveal.
+    mutating func noteReportedTasks(_ tasks: [String], at node: NodeID) {
+        if tasks.contains("generate") { noteReportedGeneration(at: node) }
+        // A store schedules the loading while it installs, and usually reports no state until then.
+        let received: SnapshotAttempt? = stages.transfers.attempts.last {
+            $0.receiver == node && $0.stage == .received && !$0.isOver
+        }
+        guard tasks.contains("apply"), let index = received?.position?.index,
+            hasNewSnapshot(through: index, at: node)
+        else { return }
+        _ = advanceAttempt(at: node, index, to: .installing)
+    }
+
+    /// Notes for whom a leader generates a snapshot.
+    private mutating func noteReportedGeneration(at node: NodeID) {
         let leader: NodeState = state(of: node)
         guard let term = leader.term, let compacted = leader.log?.base.index else { return }
         for peer in NodeSet(first: nodes.count) {

@@ -150,7 +150,7 @@ extension Simulation {
         case .chunkSent(_, let transfer, let chunk, _):
             stages.transfers.update(where: { $0.carrier == .transfer(transfer) }) {
                 $0.sentChunks = max($0.sentChunks, chunk + 1)
-                if $0.sentChunks == $0.chunkCount { $0.times.lastSent = time }
+                if $0.sentChunks == $0.chunkCount { $0.times.lastSent = $0.times.lastSent ?? time }
             }
             return nil
         case .chunkDelivered(_, let transfer, let chunk, _):

@@ -18,7 +18,13 @@ struct PageStoreNotes {
             let isWhole: Bool = snapshot.attempt.hasReplacedLog
             // The diagram may be as narrow as a phone.
             let short: String = format.labels.dropFirst().first ?? format.labels[0]
-            label = isWhole ? short : ([short] + format.chunkCounts.suffix(1)).joined(separator: ", ")
+            let rest: [String] =
+                switch snapshot.attempt.stage {
+                case .installed: l10n.forms("data.notLoaded").suffix(1)
+                case .installing, .loaded: []
+                default: format.chunkCounts.suffix(1)
+                }
+            label = ([short] + rest).joined(separator: ", ")
             tone = isWhole ? .whole : snapshot.isInterrupted ? .interrupted : .partial
             percent = isWhole ? 100 : 100 * snapshot.receivedChunks / max(1, snapshot.chunks.count)
         }
@@ -97,7 +103,7 @@ struct PageStoreNotes {
         }
         for (id, snapshot) in world.incomingSnapshots {
             notes[id.arrayIndex].card = Card(snapshot, l10n)
-let (received, count) = (snapshot.receivedChunks, snapshot.chunks.count)
+            let (received, count) = (snapshot.receivedChunks, snapshot.chunks.count)
             if count > 0, snapshot.isOnItsWay {
                 notes[id.arrayIndex].chunks = l10n.say(
                     "export.chunks", ["received": received, "chunks": count])

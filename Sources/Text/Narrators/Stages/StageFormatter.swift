@@ -51,10 +51,7 @@ package struct StageFormatter: Localizing {
     package func reason(_ cause: Compaction.Cause) -> String? {
         guard case .length(let applied, let limit) = cause else { return nil }
         return say(
-            "compaction.overLimit",
-            [
-                "applied": applied, "limit": limit,
-                "option": l10n.wording == .tinykv ? "RaftLogGcCountLimit" : "gc-limit",
-            ])
+            l10n.wording == .tinykv ? "compaction.overTinyKVLimit" : "compaction.overLimit",
+            ["applied": applied, "limit": limit])
     }
 }

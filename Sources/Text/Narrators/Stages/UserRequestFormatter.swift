@@ -18,6 +18,7 @@ package struct UserRequestFormatter: Localizing {
             forms("ending.label.waits", count: count, ["client": client, "command": command])
         case .unknown: forms("ending.label.unknown", ["command": command])
         case .forwarded(let leader): forms("ending.label.forwarded", ["leader": leader])
+        case .refusal(.staleCommand): forms("ending.label.stale", ["reply": reply])
         case .success, .refusal, .reported:
             forms("ending.label.reply", ["client": client, "reply": reply])
         }

@@ -23,8 +23,6 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
 
     package var barFull: Character { pick("█", "#") }
     package var barRest: Character { pick("░", ".") }
-    /// Between empty and full: a part that is in flight.
-    package var barInFlight: Character { pick("▒", ">") }
     /// In a log: an entry in flight, the compacted range, and the line under applied entries.
     package var inFlight: Character { pick("▒", ":") }
     package var compacted: Character { pick("░", "/") }
@@ -58,7 +56,6 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     package var halfBox: Character { pick("▪", ":") }
     /// The dash in a range of numbers.
     package var dash: Character { pick("–", "-") }
-    package var barArrived: Character { pick("▓", "+") }
     /// The brackets around a bar. Unicode needs none, because the cells show where the bar ends.
     package var barOpen: String { pick("", "[") }
     package var barClose: String { pick("", "]") }

@@ -223,7 +223,12 @@ struct AxisPlanner {
         widenForCard(&columns, in: room)
         grow(&columns, in: room) { $0.indices.count > 1 ? Width.fold : 0 }
         let compacted: LogIndex = needs.logs.map(\.compacted).max() ?? 0
-        stretch(&columns, over: 0..<compacted, to: Width.labeledRange, in: room)
+        // A few compacted entries, such as TinyKV's first five, should not crowd out the commands.
+        stretch(&columns, over: 0..<compacted, to: min(Width.labeledRange, 2 * compacted), in: room)
+        // The newest entry is the one that most often has brackets.
+        grow(&columns, in: room) {
+            $0.indices.lowerBound == last && !isTall ? commandWidth(of: $0, digits) + "()".count : 0
+        }
         grow(&columns, in: room) { commandWidth(of: $0, digits) }
         grow(&columns, in: room) { $0.isCell && $0.width > Width.cell ? commandPitches[1] : 0 }
         for position in columns.indices.reversed() where columns[position].indices.count > 1 {

@@ -34,7 +34,7 @@ struct DataLine {
         }
         let free: Range<Int> = canvas.freeColumns(span.lowerBound, span.upperBound, y)
         let note: String = canvas.fitting(
-            forms.map { " " + format.say("data.labeled", ["data": $0]) }, free.count)
+            forms.map { " " + format.say("data.labeled", ["data": $0]) + " " }, free.count)
         guard note.isEmpty else {
             canvas.put(note, free.lowerBound, y, style)
             return

@@ -14,6 +14,9 @@ struct EntryCell {
     /// Whether it is only in memory, which `state` hides for a conflicting entry.
     var isUnwritten = false
 
+    /// The width of `t1 com…`. Less than that doesn't identify a command.
+    private static let minShortened = 7
+
     private var style: StyleRole { .term(term) }
     private var number: String { term > 0 ? "\(term)" : "?" }
 
@@ -57,7 +60,12 @@ struct EntryCell {
         }
         let name = canvas.fitting((isNarrow ? [] : ["t" + number]) + [number, "t"], right - left)
         let inline = height > 1 ? [] : captions.map { "\(name) \($0)" }
-        let top = canvas.fitting(inline + [name], right - left)
+        // Brackets come and go, and should not take the whole command with them.
+        let shortened: [String] = inline.filter {
+            captions.count == 1 && canvas.width($0) <= end - x && right - left >= Self.minShortened
+        }
+        .map { TextMetrics.truncated($0, columns: right - left, glyphs: canvas.glyphs) }
+        let top = canvas.fitting(inline + shortened + [name], right - left)
         let start =
             left + (right - left - canvas.width(top) + (end - x == 3 && !isNarrow ? 1 : 0)) / 2
         canvas.put(top, start, y, style, attributes)

@@ -39,6 +39,8 @@ enum LegendSymbol: String, CaseIterable {
             }
     }
 
+    private typealias Chunk = SnapshotProgress.Chunk
+
     /// How it looks, with `term` as the example of a term.
     func sample(
         term: Term, _ l10n: Localizer, _ glyphs: Glyphs, hasTints: Bool, isBare: Bool = false
@@ -50,9 +52,6 @@ enum LegendSymbol: String, CaseIterable {
             let tip = Span("\(isOutbound ? glyphs.arrowLeft : glyphs.arrowRight)", style)
             let block = Span(head, style, [.solid, .bold])
             return isOutbound ? [tip, block] : [block, tip]
-        }
-        func chunk(_ state: SnapshotProgress.Chunk) -> [Span] {
-            [Span("\(state.glyph(glyphs))", .messageSnapshot)]
         }
         func reply(_ yes: String) -> [Span] {
             packet("\(yes)/\(l10n.say("rows.no"))", isOutbound: false)
@@ -76,10 +75,10 @@ enum LegendSymbol: String, CaseIterable {
         case .stored: [Span(hasTints ? " \(name) " : "[\(name)]", style, [.pale, .bold])]
         case .conflicting: [Span("!", .logConflict, [.solid, .bold])]
         case .memory: [Span("(\(name))", style)]
-        case .chunkReceived: chunk(.received)
-        case .chunkInFlight: chunk(.inFlight)
-        case .chunkLost: chunk(.lost)
-        case .chunkUnsent: chunk(.unsent)
+        case .chunkReceived: [Span("\(Chunk.received.glyph(glyphs))", .messageSnapshot)]
+        case .chunkInFlight: [Span("\(Chunk.inFlight.glyph(glyphs))", .messageSnapshot)]
+        case .chunkLost: [Span("\(Chunk.lost.glyph(glyphs))", .messageSnapshot)]
+        case .chunkUnsent: [Span("\(Chunk.unsent.glyph(glyphs))", .messageSnapshot)]
         case .countedCopy: [Span("\(glyphs.check)", .text, .bold)]
         case .pendingApplied: [Span("*", .noticeWarning)]
         case .undeleted: [Span(twice(glyphs.compacted), .logSnapshot)]

@@ -43,15 +43,15 @@ struct NodeDetailFormatter: Localizing {
 
     /// Notes on a log: entries not yet on disk, compaction, and differences from the leader's log.
     func log(of status: NodeState, in world: Simulation) -> [String] {
-        guard let log = status.log, let standing = world.standing(of: status.id) else { return [] }
+        guard let standing = world.standing(of: status.id) else { return [] }
         var lines: [String] = []
         if let unwritten = standing.unwritten {
             let entries = l10n.entries(unwritten)
             lines.append(say("nodePage.notOnDisk", ["entries": entries]))
         }
-        if log.base.index > 0 {
-            lines.append(say("nodePage.truncated", ["index": log.base.index]))
-        }
+        let compacted: LogIndex = NodeLog(status, world.nodes[status.id.arrayIndex], standing)
+            .compacted
+        if compacted > 0 { lines.append(say("nodePage.truncated", ["index": compacted])) }
         if world.hasUndeletedEntries(at: status.id) { lines.append(say("nodePage.undeleted")) }
         if world.nodesNeedingSnapshot.contains(status.id) {
             lines.append(say("nodePage.needsSnapshot"))
@@ -129,13 +129,11 @@ struct NodeDetailFormatter: Localizing {
     /// Why replication is paused: to any peer if `node` is a leader, otherwise to `node`.
     func replication(of node: Node, in world: Simulation) -> [String] {
         let isLeader = world.leadership(of: node.id) != nil
-        let snapshots: [SnapshotProgress] =
-            world.incomingSnapshots.values.sorted { $0.attempt.receiver < $1.attempt.receiver }
-            + world.snapshotAttempts.filter { !$0.attempt.isSent }
-        var lines: [String] = snapshots.filter {
-            [$0.attempt.sender, $0.attempt.receiver].contains(node.id)
+        let outgoing: [SnapshotProgress] = world.snapshotAttempts.filter {
+            $0.attempt.sender == node.id && world.isBusy(with: $0.attempt)
         }
-        .flatMap { snapshot -> [String] in
+        let incoming: [SnapshotProgress] = world.incomingSnapshots[node.id].map { [$0] } ?? []
+        var lines: [String] = (incoming + outgoing).flatMap { snapshot -> [String] in
             let format = SnapshotFormatter(snapshot, l10n)
             return [format.status, format.obstacle].compactMap(\.self)
         }

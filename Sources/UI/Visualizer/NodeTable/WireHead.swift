@@ -47,6 +47,9 @@ struct WireHead {
     func draw(
         _ request: UserRequest, term: Term, besideTile: Bool, _ y: Int, on canvas: inout Canvas
     ) {
+        let coversTile: Bool = besideTile && lines < 3
+        // A snapshot is newer than the last OK.
+        if coversTile, request.isSuccess { return }
         let row: Int = y + min(lines - 1, besideTile ? 2 : 1)
         let end: Int = columns.upperBound
         let free: Range<Int> = canvas.freeColumns(minColumn, columns.lowerBound, row, atEnd: true)
@@ -57,11 +60,11 @@ struct WireHead {
         let text: String =
             fitting.isEmpty ? canvas.fitting(labels.suffix(1), end - minColumn) : fitting
         guard !text.isEmpty else { return }
-        if besideTile, lines < 3 { canvas.fill(" ", columns.lowerBound, end, row, .background) }
+        if coversTile { canvas.fill(" ", columns.lowerBound, end, row, .background) }
         let (style, modifiers): (StyleRole, Modifiers) =
             switch request.outcome {
             case .waiting, .forwarded: (.messageSnapshot, .pale)
-            case .unknown: (.noticeWarning, .bold)
+            case .unknown, .refusal(.staleCommand): (.noticeWarning, .bold)
             default: (request.isSuccess ? .term(term) : .messageReplyNo, [.solid, .bold])
             }
         canvas.put(text, min(columns.lowerBound, end - canvas.width(text)), row, style, modifiers)

@@ -115,14 +115,6 @@ package struct HelpTopicFormatter: Localizing {
             say(
                 "help.signs.links",
                 ["check": glyphs.check, "times": glyphs.times, "paused": glyphs.paused]),
-            say("help.signs.snapshots"),
-            say(
-                "help.signs.chunks",
-                [
-                    "barFull": glyphs.barFull, "barArrived": glyphs.barArrived,
-                    "barUnderWay": glyphs.barInFlight, "cross": glyphs.cross,
-                    "barRest": glyphs.barRest,
-                ]),
             say("help.signs.history"),
             say("help.signs.happenings"),
             say("help.signs.marks", ["mark": glyphs.mark, "next": glyphs.next]),

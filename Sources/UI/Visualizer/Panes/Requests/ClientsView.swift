@@ -14,7 +14,8 @@ struct ClientsView: View, ModelLocalizing {
         let records = model.world.requests.records.reversed().lazy.filter { $0.client == nil }
         return records.prefix(model.world.clients.isEmpty ? Self.maxDirectRequests : 1).map {
             let format = UserRequestFormatter(UserRequest($0), l10n)
-            let ending: String = format.reply.isEmpty ? format.labels.last ?? "" : format.reply
+            let ending: String =
+                $0.answer == .staleCommand ? format.labels[0] : format.labels.last ?? ""
             return say(
                 "clients.direct",
                 [

@@ -12,9 +12,7 @@ struct SnapshotChart: Localizing {
 
     var chart: StageChart {
         let format = SnapshotFormatter(progress, l10n)
-        let obstacle: String? = format.obstacle.map {
-            say("chart.because", ["status": format.status, "reason": $0])
-        }
+        let obstacle: String? = format.obstacle
         return StageChart(
             title: say(
                 "chart.snapshot",

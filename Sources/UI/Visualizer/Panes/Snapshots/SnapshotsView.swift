@@ -5,8 +5,11 @@ import TerminalUI
 /// The Snapshots pane: a chart for each snapshot, and one for the latest compaction.
 struct SnapshotsView: View, ModelLocalizing {
     @Shared var model: Model
-/// How many charts are scrolled out of sight.
-let offset: Int
+    /// How many charts are scrolled out of sight.
+    let offset: Int
+
+    /// A title, the current stage, and the one before it or the reason for a stall.
+    private static let minChartRows = 3
 
     /// What is under way comes first, because a small pane has room for only one chart.
     var charts: [StageChart] {
@@ -50,24 +53,27 @@ let offset: Int
             let hint: String = say("chart.noSnapshot", ["key": l10n.key(.proposeTen)])
             return ParagraphView(hint, .textDim).render(in: rect, on: &buffer)
         }
+        let shown = charts.dropFirst(min(offset, max(0, charts.count - 1)))
+        // The charts that are under way share the rows.
+        let share: Int = max(
+            Self.minChartRows, rect.height / max(1, shown.count(where: \.isUnderWay)))
         var rest: Rect = rect
-        for chart in charts.dropFirst(min(offset, max(0, charts.count - 1)))
-        where !rest.isEmpty {
+        for chart in shown where rest.height >= min(rect.height, Self.minChartRows) {
             let view = StageChartView(chart: chart, l10n: l10n)
-            // The blank row between two charts can take the end of a long status.
-            view.render(in: rest.prefix(rows: view.height + 1), on: &buffer)
-            rest = rest.dropFirst(
-                rows: view.height + (rest.height > view.height + 1 || chart.needsStatus ? 1 : 0))
+            // The blank row after a chart can take the end of a long status.
+            let rows: Int = min(share, view.height + 1)
+            view.render(in: rest.prefix(rows: rows), on: &buffer)
+            rest = rest.dropFirst(rows: rows)
         }
         buffer.write(tasks.map { StyledLine(" \($0)", .textDim) }, in: rest)
     }
 
-    }
+}
 
 extension SnapshotsView: SidePane {
-init(model: Model) { self.init(model: model, offset: model.selection.sideOffset) }
+    init(model: Model) { self.init(model: model, offset: model.selection.sideOffset) }
 
-static func note(_ model: Model) -> String {
+    static func note(_ model: Model) -> String {
         model.l10n.say(
             "screen.underWay", count: model.world.snapshotAttempts.count { !$0.attempt.isOver })
     }

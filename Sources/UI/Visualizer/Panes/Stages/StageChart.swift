@@ -24,6 +24,8 @@ struct StageChart {
     /// Whether the stages would mislead without that sentence.
     var needsStatus = false
 
+    var isUnderWay: Bool { stages.contains { [.here, .blocked].contains($0.progress) } }
+
     /// The time from a start to an end; nil if either is unknown.
     static func span(_ start: VirtualTime?, _ end: VirtualTime?) -> ClosedRange<VirtualTime>? {
         guard let start, let end else { return nil }
@@ -36,11 +38,14 @@ struct StageChart {
         let heading: [String] = [title, subtitle.capitalizedFirst].filter { !$0.isEmpty }.map(
             format.punctuated)
         let lines: [String] = stages.filter { ![.ahead, .skipped].contains($0.progress) }.map {
-            let state: String = l10n.say(
-                $0.progress == .passed ? "chart.spokenDone" : "chart.spokenOpen",
-                ["stage": $0.kind.name(l10n), "node": $0.node])
-            return ([state] + $0.details.prefix(1).map { format.punctuated($0.capitalizedFirst) })
-                .joined(separator: " ")
+            let (stage, node) = ($0.kind.name(l10n), $0.node)
+            let state: String =
+                switch $0.progress {
+                case .passed: l10n.say("chart.spokenDone", ["stage": stage, "node": node])
+                case .blocked: l10n.say("chart.spokenBlocked", ["stage": stage, "node": node])
+                default: l10n.say("chart.spokenOpen", ["stage": stage, "node": node])
+                }
+            return format.punctuated(([state] + $0.details.prefix(1)).joined(separator: ": "))
         }
         return [heading.joined(separator: " ")] + lines
             + (status.map { [format.line(.now, $0)] } ?? [])
