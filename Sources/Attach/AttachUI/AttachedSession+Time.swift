@@ -59,6 +59,6 @@ extension Event {
         if kind.finding != nil { return true }
         guard wanted == nil || node == wanted else { return false }
         if case .observed(.committed) = kind, node == leader { return true }
-        return milestone != nil || kind.level ?? .phases <= level
+        return milestone?.isStory == true || kind.level ?? .phases <= level
     }
 }

@@ -60,6 +60,7 @@ struct RequestPictureTests {
             ("propose n3 put x 7; run 30ms; propose n3 get x; run 30ms", 3, "value 7"),
             ("propose n3 put x 7; run 30ms; read n3 x; run 30ms", 3, "value 7"),
             ("propose n3 put x 1; run 3ms; crash n3", 3, "outcome unknown"),
+            ("isolate n3; read n3 x; run 600ms; heal; run 80ms", 3, "outcome unknown"),
             ("propose n1 put x 1", 1, "forwarded to n3"),
             ("set words=tinykv; client c1 put x 1; run 7ms", 1, "ErrNotLeader"),
         ])

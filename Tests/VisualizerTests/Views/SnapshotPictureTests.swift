@@ -131,6 +131,16 @@ struct SnapshotPictureTests {
         #expect(seen.count == 4)
     }
 
+    @Test("a generated snapshot is stalled while its receiver is down")
+    func deadReceiver() {
+        var model: Model = Self.restarted()
+        press("ss", on: &model)
+        model.perform("crash n5")
+        model.perform("run 1s")
+        #expect(model.headline.text == "n3's snapshot for n5 is stalled")
+        #expect(model.headline.more == "n5 is down")
+    }
+
     @Test("the Snapshots view keeps the last results")
     func charts() {
         let charts: [StageChart] = SnapshotsView(model: Self.restarted("run 1s")).charts

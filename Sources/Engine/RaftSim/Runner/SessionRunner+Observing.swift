@@ -52,11 +52,15 @@ extension SessionRunner {
         keepEngine()
         recordCurrentBranch()
         let microseconds = Double(time).flatMap { Int(exactly: ($0 * 1_000).rounded()) } ?? 0
-        let step = ObservedLine(number: line, time: microseconds, text: text, meaning: .note)
+        let step = ObservedLine(
+            number: line, time: min(microseconds, Self.latestTime), text: text, meaning: .note)
         let parts = text.split(separator: "\n").compactMap { part(String($0)) }
         history?.appendAttached(step, parts, of: name)
         return true
     }
+
+    /// About 30 years, in microseconds. Scaling a later time to the screen would overflow.
+    private static let latestTime = 1_000_000_000_000_000
 
     /// - Returns: nil for a line that changes nothing on the screen.
     private mutating func part(_ line: String) -> AttachedPart? {

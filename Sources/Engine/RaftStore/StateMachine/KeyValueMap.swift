@@ -68,7 +68,7 @@ public struct KeyValueMap: Sendable {
     /// At most this many keys, in the order of their bytes.
     package func firstKeys(_ limit: Int) -> [[UInt8]] { firstPairs(limit).map { $0.key } }
 
-    private func firstPairs(_ limit: Int) -> [(key: [UInt8], value: [UInt8])] {
+    package func firstPairs(_ limit: Int) -> [(key: [UInt8], value: [UInt8])] {
         var result: [(key: [UInt8], value: [UInt8])] = []
         var stack: [Node] = []
         var node = root

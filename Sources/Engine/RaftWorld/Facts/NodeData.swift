@@ -32,9 +32,14 @@ extension Simulation {
     /// The keys that a short description of a node's data should name, the most telling first:
     /// those whose values differ between nodes, those that some node lacks, and those just written.
     package var tellingKeys: [[UInt8]] {
+        // The data that a snapshot has just replaced counts, so that the same keys stay in view.
+        let replaced: [KeyValueMap] = stages.transfers.attempts.filter {
+            $0.stage == .loaded && concernsReceiver($0)
+        }.compactMap { $0.formerData }
+        let maps: [KeyValueMap] =
+            NodeSet(first: nodes.count).compactMap { data(of: $0)?.map } + replaced
         var versions: [KeyValueMap] = []
-        for id in NodeSet(first: nodes.count) where versions.count < KeyRanking.maxVersions {
-            guard let map = data(of: id)?.map else { continue }
+        for map in maps where versions.count < KeyRanking.maxVersions {
             if !versions.contains(where: { $0.pairSum == map.pairSum }) { versions.append(map) }
         }
         return KeyRanking(versions, recent: recentlyWrittenKeys).keys
@@ -60,7 +65,8 @@ private struct KeyRanking {
 
     /// These bound the work in each frame. In larger data, the recent writes are what differs.
     static let maxVersions = 6
-    private static let maxKeysPerVersion = 64
+    private static let maxComparedKeys = 256
+    private static let maxOtherKeys = 48
     /// More than any row has room for.
     static let maxKeys = 8
     /// This many keys fit in a row, so they can keep their alphabetical order.
@@ -73,7 +79,11 @@ private struct KeyRanking {
     init(_ versions: [KeyValueMap], recent: [[UInt8]]) {
         var seen: Set<[UInt8]> = []
         let first: [[UInt8]] = versions.contains { $0.count > Self.fewKeys } ? recent : []
-        let rest: [[UInt8]] = versions.flatMap { $0.firstKeys(Self.maxKeysPerVersion) }
+        let largest: KeyValueMap = versions.max { $0.count < $1.count } ?? KeyValueMap()
+        let differing: [[UInt8]] = versions.filter { $0.pairSum != largest.pairSum }.flatMap {
+            Self.keys(of: $0, thatDifferIn: largest) + Self.keys(of: largest, thatDifferIn: $0)
+        }
+        let rest: [[UInt8]] = differing + largest.firstKeys(Self.maxOtherKeys)
         let candidates: [[UInt8]] = (first + rest).filter { seen.insert($0).inserted }
         let order: [(rank: Rank, length: Int, offset: Int)] = candidates.indices.map { offset in
             let values: [[UInt8]] = versions.compactMap { $0[candidates[offset]] }
@@ -81,6 +91,15 @@ private struct KeyRanking {
             return (Self.rank(of: values, among: versions.count), isLong ? 1 : 0, offset)
         }
         keys = order.sorted { $0 < $1 }.prefix(Self.maxKeys).map { candidates[$0.offset] }
+    }
+
+    private static func keys(of map: KeyValueMap, thatDifferIn other: KeyValueMap) -> [[UInt8]] {
+        var keys: [[UInt8]] = []
+        for (key, value) in map.firstPairs(maxComparedKeys)
+        where keys.count < maxKeys && other[key] != value {
+            keys.append(key)
+        }
+        return keys
     }
 
     private static func rank(of values: [[UInt8]], among versions: Int) -> Rank {

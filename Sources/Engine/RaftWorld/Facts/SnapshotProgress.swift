@@ -67,34 +67,12 @@ extension Simulation {
     /// Whether the sender of a snapshot is still generating it, sending it or waiting for a reply.
     package func isBusy(with attempt: SnapshotAttempt) -> Bool {
         guard nodes[attempt.sender.arrayIndex].isUp, !attempt.isOver else { return false }
-        guard case .transfer(let number) = attempt.carrier else { return attempt.stage <= .sending }
-        return nodes[attempt.sender.arrayIndex].peer.transfer(number) != nil
+        return attempt.chunkCount == nil ? attempt.stage <= .sending : outgoing(attempt) != nil
     }
 
-    /// The members that lack an entry that the current leader has compacted.
-    package var nodesNeedingSnapshot: NodeSet {
-        guard let leader = currentLeader, let base = state(of: leader).log?.base, base.index > 0
-        else { return [] }
-        let behind: [NodeID] = clusterConfiguration.members.filter {
-            nodes.indices.contains($0.arrayIndex) && lacks(base, at: $0)
-        }
-        return NodeSet(
-            behind.filter { !mayStillReceive(base.index, $0) && !hasInstalled(base.index, $0) })
-    }
-
-    /// Whether a node has a snapshot with the entry, even if it crashed halfway through installing.
-    private func hasInstalled(_ index: LogIndex, _ id: NodeID) -> Bool {
-        nodes[id.arrayIndex].peer.disk.keyValue.durable.apply.truncated.index >= index
-    }
-
-    /// Whether an AppendEntries from before the compaction may bring the entry.
-    private func mayStillReceive(_ index: LogIndex, _ id: NodeID) -> Bool {
-        guard nodes[id.arrayIndex].isUp else { return false }
-        let queued: [Message] = nodes[id.arrayIndex].peer.queue.compactMap {
-            if case .message(let message) = $0 { message } else { nil }
-        }
-        return (queued + network.flights.map { $0.message }).contains {
-            $0.to == id && $0.kind == .append && $0.index < index
+    private func outgoing(_ attempt: SnapshotAttempt) -> OutgoingSnapshot? {
+        nodes[attempt.sender.arrayIndex].outgoingSnapshots.first {
+            attempt.carrier == .transfer($0.number)
         }
     }
 
@@ -115,16 +93,16 @@ extension Simulation {
         isObserved && attempt.stage == .received && !concernsReceiver(attempt)
     }
 
-    private func concernsReceiver(_ attempt: SnapshotAttempt) -> Bool {
+    /// Whether an attempt still says something about its receiver's present state.
+    func concernsReceiver(_ attempt: SnapshotAttempt) -> Bool {
         guard attempt.isSent else { return false }
         guard let position = attempt.position else {
             return attempt.stage == .sending && !attempt.isOver
         }
         let receiver: NodeState = state(of: attempt.receiver)
-        guard attempt.hasReplacedLog else {
-            let isMember: Bool = clusterConfiguration.members.contains(attempt.receiver)
-            return receiver.commit ?? 0 < position.index && (isMember || !attempt.isOver)
-        }
+        let isMember: Bool = clusterConfiguration.members.contains(attempt.receiver)
+        guard isMember || receiver.isUp && !attempt.isOver else { return false }
+        guard attempt.hasReplacedLog else { return (receiver.commit ?? 0) < position.index }
         let base: LogIndex = receiver.log?.base.index ?? 0
         // The log of a crashed or busy node may not show the snapshot yet.
         guard attempt.stage == .loaded else { return base <= position.index }
@@ -151,8 +129,10 @@ extension Simulation {
     private func chunks(of attempt: SnapshotAttempt, _ flights: [Flight])
         -> [SnapshotProgress.Chunk]
     {
+        // A sender that has gone back to an earlier chunk has yet to send the later ones again.
+        let sent: Int = outgoing(attempt)?.next ?? attempt.sentChunks
         var chunks: [SnapshotProgress.Chunk] = heldChunks(of: attempt).enumerated().map {
-            $1 ? .received : $0 < attempt.sentChunks ? .lost : .unsent
+            $1 ? .received : $0 < sent ? .lost : .unsent
         }
         for flight in flights {
             guard case .chunk(let chunk) = flight.cargo, chunks[chunk.number] != .received
@@ -165,19 +145,20 @@ extension Simulation {
     private func stall(of attempt: SnapshotAttempt, _ flights: [Flight]) -> SnapshotProgress.Stall?
     {
         guard !attempt.isOver else { return nil }
-        let worker: Node = nodes[(attempt.isSent ? attempt.receiver : attempt.sender).arrayIndex]
+        // A leader sends its generated snapshot when it next hears from the receiver.
+        let needsReceiver: Bool = attempt.isSent || attempt.stage == .generated
+        let worker: Node = nodes[(needsReceiver ? attempt.receiver : attempt.sender).arrayIndex]
         if !worker.isUp { return .down(worker.id) }
         if worker.isFrozen { return .frozen(worker.id) }
         let needsRoom: Bool = ![.generated, .chosen, .installed].contains(attempt.stage)
         if worker.isDiskFull, needsRoom { return .diskFull(worker.id) }
-        guard attempt.stage == .sending else { return nil }
-        let isCut: Bool = network[attempt.sender, attempt.receiver].isCut
-        if isCut { return .linkCut }
+        guard attempt.stage == .sending || attempt.stage == .generated else { return nil }
+        if network[attempt.sender, attempt.receiver].isCut { return .linkCut }
         if flights.contains(where: { !$0.isHeld && !$0.isWaiting && !$0.isBehind }) { return nil }
         if nodes[attempt.sender.arrayIndex].isFrozen { return .frozen(attempt.sender) }
         if network[attempt.receiver, attempt.sender].isCut { return .linkCut }
         if flights.contains(where: { $0.isHeld }) { return .held }
-        return flights.isEmpty ? .silence : nil
+        return flights.isEmpty && attempt.isSent ? .silence : nil
     }
 }
 

@@ -87,6 +87,10 @@ extension Simulation {
     /// A success is news for as long as any headline. Other endings stay through an election.
     private func isRecent(_ request: UserRequest) -> Bool {
         guard let end = request.endedAt else { return true }
+        // Beside a compaction command, an OK would seem to be about that entry.
+        if request.isSuccess, let compaction = latestCompaction, compaction.startedAt > end {
+            return false
+        }
         let ticks: Int = 2 * (request.isSuccess ? options.heartbeat : options.election)
         return now - end <= options.tick * ticks
     }

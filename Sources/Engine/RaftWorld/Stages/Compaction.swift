@@ -52,16 +52,19 @@ extension Simulation {
         case .store(.truncated(let index)): return noteTruncation(at: node, through: index)
         case .order(.compacted(let index)):
             // A node that compacts by itself has already begun, with its own cause.
-            beginCompaction(at: node, through: index, because: .user)
+            let isOrderedByUser: Bool = cause == 0 && index > 0
+            if isOrderedByUser { beginCompaction(at: node, through: index, because: .user) }
             return noteTruncation(at: node, through: index)
         case .observed(.logCompacted(let index)) where source.isAttached:
             beginCompaction(at: node, through: index, because: .unknown)
             _ = noteTruncation(at: node, through: index)
             return .truncated
         case .store(.logDeleted(_, let index)):
-            guard let compaction = stages.compaction, compaction.node == node,
-                compaction.deletedAt == nil, index >= compaction.index
-            else { return nil }
+            guard let compaction = stages.compaction, index >= compaction.index else { return nil }
+            guard compaction.node == node, compaction.deletedAt == nil else {
+                let isLast: Bool = !runningNodes.contains { hasUndeletedEntries(at: $0) }
+                return isLast ? .deletedEverywhere : nil
+            }
             stages.compaction?.deletedAt = time
             return .deleted
         default: return nil
@@ -73,13 +76,14 @@ extension Simulation {
         return .length(applied: log.applied - log.entries.base.index, limit: options.gcLimit)
     }
 
-    /// Starts a new record, unless another node has already got as far.
+    /// Starts a new record, unless it would only repeat or interrupt the present one.
     mutating func beginCompaction(
         at node: NodeID, through index: LogIndex, because cause: Compaction.Cause
     ) {
         if let known = stages.compaction, known.index >= index {
             let isOnlyProposed: Bool = known.entry != nil && known.truncatedAt == nil
-            guard isOnlyProposed else { return }
+            // A new proposal replaces one that got lost, but a user's order interrupts none.
+            guard cause == .user ? !isOnlyProposed : isOnlyProposed else { return }
         }
         stages.compaction = Compaction(node: node, index: index, cause: cause, startedAt: now)
     }

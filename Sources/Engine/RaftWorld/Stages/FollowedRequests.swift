@@ -17,6 +17,8 @@ struct FollowedRequests: Sendable {
     fileprivate var passed: [Milestone] = []
     /// The newest read that doesn't go through the log, until the user sends another request.
     fileprivate(set) var read: UserRequest?
+    /// The term of the read's node when it was asked.
+    fileprivate var readTerm: Term = 0
 
     fileprivate mutating func follow(_ request: Request) {
         latest.removeAll {
@@ -29,6 +31,7 @@ struct FollowedRequests: Sendable {
     }
 }
 
+/// Some of these methods are mutating only to avoid copying the world for every event.
 extension Simulation {
     /// The user's newest request that went through the log, or was meant to.
     package var latestUserRequest: RequestRecord? {
@@ -49,7 +52,10 @@ extension Simulation {
             return isAwaitedByUser(number) ? .replied : nil
         default: break
         }
-        if stages.requests.read?.isWaiting == true { noteReadProgress(kind, at: node) }
+        if stages.requests.read?.isWaiting == true {
+            noteReadProgress(kind, at: node)
+            if stages.requests.read?.isSuccess == true { return .replied }
+        }
         guard let request = stages.requests.current,
             let milestone = milestone(of: request, in: kind, at: node),
             !stages.requests.passed.contains(milestone)
@@ -103,6 +109,8 @@ extension Simulation {
     /// Notes the last element of `reads`.
     mutating func noteNewRead() {
         guard recordsCampaigns, let read = reads.last else { return }
+        stages.requests.latest.removeAll { $0.node == read.node }
+        stages.requests.readTerm = nodes[read.node.arrayIndex].peer.raft.term
         stages.requests.read = UserRequest(
             node: read.node, command: .payload(KeyValueCommand([.get(key: read.context)]).payload))
     }
@@ -110,7 +118,14 @@ extension Simulation {
     private mutating func noteReadProgress(_ kind: Event.Kind, at node: NodeID) {
         guard let read = reads.last, read.node == node else { return }
         let time: VirtualTime = now
-        if case .order(.crashed) = kind { stages.requests.read?.end(.unknown, at: time) }
+        // A node forgets its unconfirmed reads when its term changes.
+        var isLost: Bool =
+            read.index == nil && nodes[node.arrayIndex].peer.raft.term != stages.requests.readTerm
+        if case .order(.crashed) = kind { isLost = true }
+        guard !isLost else {
+            stages.requests.read?.end(.unknown, at: time)
+            return
+        }
         let machine: StateMachine = nodes[node.arrayIndex].peer.machine
         guard let index = read.index, machine.position.index >= index else { return }
         stages.requests.read?.end(.success([.value(machine.data[read.context])]), at: time)

@@ -4,7 +4,7 @@ import RaftCore
 /// Stepping stops at such an event, and playback rests there.
 package enum Milestone: UInt8, Hashable, Sendable {
     case proposed, persisted, entrySent, copied, committed, replied, appliedByFollowers
-    case compactionProposed, compactionCommitted, truncated, deleted
+    case compactionProposed, compactionCommitted, truncated, deleted, deletedEverywhere
     case generating, generated, snapshotSent, halfReceived, received, installed, loaded
     case snapshotFailed
 
@@ -12,8 +12,17 @@ package enum Milestone: UInt8, Hashable, Sendable {
     /// the rest of the story.
     package var isStory: Bool {
         switch self {
-        case .proposed, .persisted, .entrySent, .copied, .appliedByFollowers: false
+        case .proposed, .persisted, .entrySent, .copied, .appliedByFollowers, .deletedEverywhere:
+            false
         default: true
+        }
+    }
+
+    package var isAboutCompaction: Bool {
+        switch self {
+        case .compactionProposed, .compactionCommitted, .truncated, .deleted, .deletedEverywhere:
+            true
+        default: false
         }
     }
 }

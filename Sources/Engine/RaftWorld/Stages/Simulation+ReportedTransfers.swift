@@ -27,7 +27,7 @@ extension Simulation {
     /// Whether a node has received a snapshot that ends in an entry that its log did not have.
     private func hasNewSnapshot(through index: LogIndex, at node: NodeID) -> Bool {
         stages.transfers.attempts.contains { attempt in
-            guard attempt.receiver == node, attempt.stage >= .received, attempt.failure == nil,
+            guard attempt.receiver == node, attempt.stage >= .received,
                 let position = attempt.position, let log = attempt.formerState?.log
             else { return false }
             return position.index == index && !log.matches(position)
@@ -44,7 +44,7 @@ extension Simulation {
         if tasks.contains("generate") { noteReportedGeneration(at: node) }
         // A store schedules the loading while it installs, and usually reports no state until then.
         let received: SnapshotAttempt? = stages.transfers.attempts.last {
-            $0.receiver == node && $0.stage == .received && !$0.isOver
+            $0.receiver == node && $0.stage == .received
         }
         guard tasks.contains("apply"), let index = received?.position?.index,
             hasNewSnapshot(through: index, at: node)

@@ -135,7 +135,7 @@ extension Simulation {
         attempt.carrier = carrier
         attempt.chunkCount = chunks
         attempt.sentChunks = 1
-        attempt.times.lastSent = chunks ?? 1 == 1 ? now : nil
+        attempt.times.lastSent = (chunks ?? 1) == 1 ? now : nil
         attempt.formerState = state(of: message.to)
         attempt.formerData = data(of: message.to)?.map
         attempt.reach(.sending, at: now, event: eventCount)
@@ -227,7 +227,14 @@ extension Simulation {
         let isKnown: Bool = stages.transfers.update(where: isCarried) {
             $0.reach(.received, at: time, event: number)
         }
-        return isKnown ? .received : nil
+        guard isKnown else { return nil }
+        // Attached code may drop a stale message without a word. If it installs the snapshot after
+        // all, that revives the attempt.
+        guard isObserved, let term = state(of: node).term else { return .received }
+        let failure: Milestone? = failAttempt(.staleTerm, number: number) {
+            $0.carrier == .message(message) && (1..<max(1, term)).contains($0.term)
+        }
+        return failure ?? .received
     }
 
     mutating func advanceAttempt(

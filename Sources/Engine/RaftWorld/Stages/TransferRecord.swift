@@ -40,7 +40,7 @@ struct TransferRecord: Sendable {
         // A failure from before the receiver last caught up has nothing to do with this attempt.
         let failed: SnapshotAttempt? = attempts.last {
             $0.receiver == attempt.receiver && $0.failure != nil
-                && $0.position?.index ?? 0 > attempt.formerState?.commit ?? 0
+                && ($0.position?.index ?? 0) > (attempt.formerState?.commit ?? 0)
         }
         if !resumes, let failed, let failure = failed.failure {
             attempt.setback = SnapshotAttempt.Setback(

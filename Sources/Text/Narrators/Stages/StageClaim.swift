@@ -18,8 +18,8 @@ package enum StageClaim: Sendable {
         case .order(.compacted), .store(.truncated), .store(.generationFailed),
             .fact(.snapshot(.snapshotChosen)):
             return true
-        // The headline of the dropped proposal has the reason.
-        case .client(.answered(_, .dropped)): return false
+        // A dropped proposal and a read have headlines of their own.
+        case .client(.answered(_, .dropped)), .cluster(.readAnswered): return false
         default: break
         }
         return switch event.milestone {

@@ -27,7 +27,7 @@ struct DataLine {
         let line: Range<Int> = canvas.longestRun(
             of: .logApplied, span.lowerBound, span.upperBound, y)
         // A pair beside the line says more than a count inside it.
-        let pairs: [String] = forms.count == 2 ? [forms[0]] : forms
+        let pairs: [String] = cluster.world.data(of: id)?.map.count == 1 ? [forms[0]] : forms
         let text: String = canvas.fitting(pairs.map { " \($0) " }, line.count - 1)
         guard text.isEmpty else {
             return canvas.center(text, line.lowerBound, line.upperBound, y, style)

@@ -53,7 +53,7 @@ struct NodeDetailFormatter: Localizing {
             .compacted
         if compacted > 0 { lines.append(say("nodePage.truncated", ["index": compacted])) }
         if world.hasUndeletedEntries(at: status.id) { lines.append(say("nodePage.undeleted")) }
-        if world.nodesNeedingSnapshot.contains(status.id) {
+        if !world.needingSnapshot(among: [status.id]).isEmpty {
             lines.append(say("nodePage.needsSnapshot"))
         }
         return lines

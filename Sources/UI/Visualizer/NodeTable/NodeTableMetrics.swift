@@ -13,6 +13,9 @@ struct NodeTableMetrics: Hashable {
 
     static let headings = 2
 
+    /// The line of a band that runs below its cells, or its only line.
+    static func rail(of lines: Int) -> Int { min(2, lines - 1) }
+
     /// - Parameters:
     ///   - rows: the height that the table shares with everything below it.
     ///   - isAlone: whether nothing but the legend is below it.

@@ -305,7 +305,8 @@ struct NodeTableView: ModelLocalizing {
         if let pageNotes, pageNotes.page.isAbout(id, in: cluster.world) {
             let status = cluster.status(of: id)
             if shape.lines > 1 {
-                pageNotes.drawRail(of: status, y + min(2, shape.lines - 1), on: &canvas)
+                pageNotes.drawRail(
+                    of: status, y + NodeTableMetrics.rail(of: shape.lines), on: &canvas)
             }
             notes += pageNotes.notes(on: status, canvas.glyphs).map { ($0, .text) }
         }

@@ -66,7 +66,7 @@ struct SnapshotCard {
         let end: Int = lines > 1 ? limit : canvas.area.maxX - 2
         let start: Int = max(axis.start, end - Self.preferredWidth)
         tile(start..<max(start, end)).draw(
-            oneLineLabels, y + min(2, lines - 1), isBold: true, on: &canvas)
+            oneLineLabels, y + NodeTableMetrics.rail(of: lines), isBold: true, on: &canvas)
         return []
     }
 
@@ -84,7 +84,7 @@ struct SnapshotCard {
             let start: Int = axis.left(of: (progress.attempt.formerState?.applied ?? 0) + 1)
             let end: Int = min(limit, max(tile.columns.upperBound, start + Self.minWidth))
             Tile(columns: start..<max(start, end)).draw(
-                l10n.forms("data.notLoaded"), y + min(2, lines - 1), on: &canvas)
+                l10n.forms("data.notLoaded"), y + NodeTableMetrics.rail(of: lines), on: &canvas)
         }
         return canvas.fitting(format.labels, tile.columns.count).isEmpty ? format.labels : []
     }

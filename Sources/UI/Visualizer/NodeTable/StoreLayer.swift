@@ -63,7 +63,8 @@ struct StoreLayer {
         guard page == nil else { return note }
         if lines > 1 {
             dataLine.draw(
-                id, onRail: axis.start..<max(axis.start, limit), y + min(2, lines - 1), &canvas)
+                id, onRail: axis.start..<max(axis.start, limit),
+                y + NodeTableMetrics.rail(of: lines), &canvas)
         } else {
             dataLine.draw(id, inColumn: axis.end..<max(axis.end, limit), y, &canvas)
         }

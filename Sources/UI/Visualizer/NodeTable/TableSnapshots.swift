@@ -15,7 +15,7 @@ struct TableSnapshots {
         outgoing = world.snapshotAttempts.filter {
             $0.attempt.stage >= .generating && world.isBusy(with: $0.attempt)
         }
-        needed = revealsNeed ? world.nodesNeedingSnapshot : []
+        needed = revealsNeed ? world.needingSnapshot(among: NodeSet(first: world.nodes.count)) : []
     }
 
     var isEmpty: Bool { incoming.isEmpty && outgoing.isEmpty && needed.isEmpty }

@@ -146,7 +146,7 @@ struct Player: Sendable {
         let span = budget * factor / divisor
         guard span > 0 else { return false }
         let due = playMove(until: now + Duration(microseconds: span), isSingleStep: holdsStages)
-        if holdsStages { stageHold.note(since: event, in: history.events) }
+        if holdsStages { stageHold.note(since: event, in: history) }
         let spent =
             max(0, due.map { $0.microseconds - now.microseconds } ?? span) * divisor / factor
         budget -= spent

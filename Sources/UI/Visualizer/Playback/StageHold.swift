@@ -18,10 +18,12 @@ struct StageHold: Sendable {
     }
 
     /// Begins a rest if a new event is a milestone. Nodes that pass a stage in a row share one.
-    mutating func note(since first: Int, in events: Window<Event>) {
-        let new: Range<Int> = events.indices.suffix(max(0, events.endIndex - first))
-        guard let milestone = new.compactMap({ events[$0].milestone }).last, milestone != last
-        else { return }
+    mutating func note(since first: Int, in history: History) {
+        let new: Range<Int> = history.events.indices.suffix(max(0, history.events.endIndex - first))
+        guard let milestone = new.compactMap({ history.events[$0].milestone }).last else { return }
+        // A workload fills the log again and again.
+        if milestone.isAboutCompaction, history.world.workload != nil { return }
+        guard milestone != last || milestone == .replied else { return }
         last = milestone
         remaining = Self.duration
     }

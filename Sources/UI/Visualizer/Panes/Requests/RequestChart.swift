@@ -72,7 +72,7 @@ struct RequestChart: Localizing {
         case .persist: return forms("chart.persisted")
         case .replicate:
             let others: NodeSet = request.holders.subtracting([record.node])
-            return others.isEmpty
+            return others.isEmpty || !record.isOpen
                 ? forms("request.detail.sent")
                 : forms("request.detail.copied", ["others": l10n.list(others)])
         case .apply:
