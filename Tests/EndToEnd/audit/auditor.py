@@ -15,6 +15,7 @@ from .session import Session
 from .situations import SITUATIONS
 from .transcript import ask
 from .truth import Truth
+from .walkthrough import walk_through
 
 
 def audit(executable: Path, seeds: Iterable[int]) -> Report:
@@ -24,9 +25,10 @@ def audit(executable: Path, seeds: Iterable[int]) -> Report:
         catalog = Catalog(program.output("--print-language"))
         for seed in seeds:
             try:
-                audit_session(program, catalog, play(program, seed), report)
+                for session in (play(program, seed), walk_through(program, seed)):
+                    audit_session(program, catalog, session, report)
             except Exception as error:
-                error.add_note(f"in the session of seed {seed}")
+                error.add_note(f"in a session of seed {seed}")
                 raise
     return report
 
@@ -40,7 +42,7 @@ def audit_session(program: Program, catalog: Catalog, session: Session, report: 
             text = sentence.line.text
             statement = Statement(sentence.key, session, answer.moment, answer.question, text)
             report.add(statement, judge(sentence, truths[answer.moment.number]))
-    for statement, verdict in pictures.judge(program, session, truths):
+    for statement, verdict in pictures.judge(program, catalog, session, truths):
         report.add(statement, verdict)
 
     # A situation counts only if the user asked all the questions in it.

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from itertools import combinations
 from typing import Any, NamedTuple, Self
 
 # An object of a report, such as an event or a message.
@@ -10,6 +11,10 @@ Record = dict[str, Any]
 Link = tuple[int, int]
 # How many nodes count, and how many are needed, in each half of a configuration.
 Tally = list[tuple[int, int]]
+# The keys and values of a state machine or a snapshot.
+Data = dict[str, str]
+# On disk, this prefix separates the user's keys from the store's own.
+DATA_PREFIX = b"default_"
 
 
 def matching(records: Iterable[Record], **fields: object) -> list[Record]:
@@ -29,6 +34,15 @@ def required_part(tally: Tally) -> Tally:
 
 def same_tally(shown: Tally, true: Tally) -> bool:
     return shown in (true, required_part(true))
+
+
+def _data(records: list[Record]) -> Data:
+    pairs = ((bytes.fromhex(each["key"]), bytes.fromhex(each["value"])) for each in records)
+    return {
+        key.removeprefix(DATA_PREFIX).decode(): value.decode()
+        for key, value in pairs
+        if key.startswith(DATA_PREFIX)
+    }
 
 
 class Entry(NamedTuple):
@@ -78,6 +92,12 @@ class Configuration:
     def is_quorum(self, nodes: set[int]) -> bool:
         return all(count >= needed for count, needed in self.tally(nodes))
 
+    def shortfall(self, nodes: set[int]) -> int:
+        """The fewest further voters with which these nodes are a quorum."""
+        others = self.voters - nodes
+        choices = (more for count in range(len(others) + 1) for more in combinations(others, count))
+        return next(len(more) for more in choices if self.is_quorum(nodes.union(more)))
+
 
 @dataclass(frozen=True)
 class Node:
@@ -100,10 +120,20 @@ class Node:
     progress: dict[int, Record]
     # Whether its ready loop is in the middle of a round.
     is_busy: bool
+    # Like `compacted`, but according to its store, which Raft follows one step later.
+    truncated: int
+    # Whether its disk has an installed snapshot that is not loaded yet.
+    is_loading: bool
+    # The first index that it has not deleted from its disk.
+    first_on_disk: int
+    # The last entry that its state machine reflects, and its number of keys; None if it is down.
+    machine: Entry | None
+    key_count: int | None
+    data_on_disk: Data
 
     @classmethod
     def from_report(cls, report: Record) -> Self:
-        memory = report["memory"]
+        memory, store = report["memory"], report["disk"]["kv"]
         log = {
             Entry(index, term): f"change {change[0]}" if change else command or "no-op"
             for index, term, command, *change in report["log"]
@@ -124,6 +154,12 @@ class Node:
             last=Entry(*memory["last"]) if memory else last_on_disk,
             last_on_disk=last_on_disk,
             is_busy=bool(memory) and memory["phase"] != "idle",
+            truncated=max(report["firstIndex"] - 1, store["truncated"][0]),
+            is_loading=store["region"] == "applying",
+            first_on_disk=report["disk"]["raft"]["firstOnDisk"],
+            machine=Entry(*memory["machine"]) if memory else None,
+            key_count=memory["keys"] if memory else None,
+            data_on_disk=_data(store["records"]),
             received_snapshots={Entry(*file["position"]) for file in received},
             configuration=Configuration.from_report(report["conf"]),
             progress={peer["id"]: peer for peer in report["progress"]},
@@ -168,6 +204,7 @@ class Moment:
     events: list[Record]
     cuts: frozenset[Link]
     frozen: frozenset[int]
+    full_disks: frozenset[int]
 
     @property
     def leaders(self) -> list[Node]:

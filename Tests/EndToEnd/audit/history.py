@@ -1,12 +1,15 @@
 """The facts about a whole session, which follow from its reports alone."""
 
 import json
+import re
 from collections import defaultdict
 
-from .cluster import Configuration, Entry, Moment, Record, matching
+from .cluster import Configuration, Data, Entry, Moment, Record, matching
 from .program import Program
 from .sentence import CannotJudge
 from .session import Session
+
+DEFAULT_GC_LIMIT = 32
 
 
 class History:
@@ -27,6 +30,8 @@ class History:
         # The last entry of the snapshot that the cluster starts from.
         self.start = session.moments[0].nodes[1].last
         self.initial_configuration = session.moments[0].nodes[1].configuration
+        limit = re.search(r"gc-limit=(\d+)", session.moments[0].command)
+        self.gc_limit = int(limit[1]) if limit else DEFAULT_GC_LIMIT
         self.winners = {win["term"]: win["node"] for win in self.events("roleChanged", to="leader")}
         # A leader's last entry at its election links its term's entries to the earlier ones.
         self._predecessors = {
@@ -98,13 +103,18 @@ class History:
         roles = {change["node"]: change.get("to") for change in changes}
         return {id for id, role in roles.items() if role == "leader"}
 
+    def data(self, last: Entry) -> Data:
+        """The keys and values once a log is applied."""
+        indexes = range(self.start.index + 1, last.index + 1)
+        commands = [self.commands.get(self.entry_at(index, last)) for index in indexes]
+        # An entry can be appended and compacted between two reports, and it may be a write.
+        if None in commands:
+            raise CannotJudge
+        return dict(command.split()[1:] for command in commands if command.startswith("put "))
+
     def value(self, key: str, last: Entry) -> str | None:
         """A key's value once a log is applied. A session writes only one value to each key."""
         for entry, command in self.commands.items():
             if command.startswith(f"put {key} ") and self.includes(last, entry):
                 return command.split()[-1]
-        # An entry can be appended and compacted between two reports, and then it may be the write.
-        indexes = range(self.start.index + 1, last.index + 1)
-        if any(self.entry_at(index, last) not in self.commands for index in indexes):
-            raise CannotJudge
-        return None
+        return self.data(last).get(key)

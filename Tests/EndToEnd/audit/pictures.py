@@ -6,7 +6,11 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from . import predicates
+from .attempts import current_attempts
+from .catalog import Catalog
 from .cluster import Node, Record, majority_of, required_part
+from .labels import LabelReader
 from .program import Program
 from .report import Statement
 from .sentence import counts
@@ -14,7 +18,12 @@ from .session import Session
 from .truth import Truth
 
 FRAMES_PER_SESSION = 2
-NODE_ROW = re.compile(r"^. n(\d) (.*?) +(?:term |t)(\d+) +commit +(\d+)", re.M)
+NODE_ROW = re.compile(r"^. n(\d) (.*?) +(?:term |t)(\d+) +commit(?:ted)? +(\d+)", re.M)
+# A node's first line, and the indented ones below it.
+NODE_BLOCK = re.compile(r"^. n(\d) (.* commit.*(?:\n  (?!n\d ).*)*)", re.M)
+DATA_LINE = re.compile(r"━ (\d+ keys?[^━\n]*|k\d+=[^━\n]*) ━")
+LABEL_BORDER = re.compile(r"  +|[\n\[\]\u2500-\u259f]")
+CARD_SEPARATOR = re.compile(r", (?=\d+/|not loaded)")
 TITLE = re.compile(r"^─ term (\d+) ─.*?(?:majority|joint consensus): ([^─]*)", re.M)
 LETTERS = {"follower": "F", "candidate": "C", "precandidate": "P", "leader": "L", "down": "X"}
 
@@ -30,14 +39,35 @@ class Comparison(NamedTuple):
         return f"shows {self.shown}{subject}, and the truth is {self.true}"
 
 
+class Label(NamedTuple):
+    text: str
+    node: int
+    # A frame's rows have other texts too, but each note of a page must have a template.
+    must_be_known: bool = True
+
+
+Finding = Comparison | Label
+
+
 def judge(
-    program: Program, session: Session, truths: list[Truth]
-) -> Iterator[tuple[Statement, bool]]:
-    for view, compare in (("frame", _frames), ("html", _page)):
-        for truth, comparison in compare(program, session, truths):
-            key = f"{view}-{comparison.name}"
-            statement = Statement(key, session, truth.now, f"export --{view}", str(comparison))
-            yield statement, comparison.shown == comparison.true
+    program: Program, catalog: Catalog, session: Session, truths: list[Truth]
+) -> Iterator[tuple[Statement, bool | None]]:
+    reader = LabelReader(catalog)
+    for view, examine in (("frame", _frames), ("html", _page)):
+        for truth, finding in examine(program, session, truths):
+            for key, text, verdict in _verdicts(view, finding, reader, truth):
+                yield Statement(key, session, truth.now, f"export --{view}", text), verdict
+
+
+def _verdicts(
+    view: str, finding: Finding, reader: LabelReader, truth: Truth
+) -> Iterator[tuple[str, str, bool | None]]:
+    if isinstance(finding, Comparison):
+        yield f"{view}-{finding.name}", str(finding), finding.shown == finding.true
+    elif sentence := reader.read(finding.text, finding.node, truth.now):
+        yield sentence.key, sentence.line.text, predicates.judge(sentence, truth)
+    elif finding.must_be_known:
+        yield f"{view}-label", f"no template has the label '{finding.text}'", False
 
 
 def _current_term(truth: Truth) -> int:
@@ -49,14 +79,14 @@ def _current_term(truth: Truth) -> int:
 
 def _frames(
     program: Program, session: Session, truths: list[Truth]
-) -> Iterator[tuple[Truth, Comparison]]:
+) -> Iterator[tuple[Truth, Finding]]:
     highlights = [truths[number] for number in session.highlights]
     random.Random(session.seed).shuffle(highlights)
     for truth in highlights[:FRAMES_PER_SESSION]:
         script = session.script(truth.now)
         frame = program.output("export", "-", "--frame", "-", "--size", "160x60", input=script)
-        for comparison in _frame(frame, truth):
-            yield truth, comparison
+        for finding in (*_frame(frame, truth), *_frame_labels(frame)):
+            yield truth, finding
 
 
 def _frame(frame: str, truth: Truth) -> Iterator[Comparison]:
@@ -77,12 +107,20 @@ def _frame(frame: str, truth: Truth) -> Iterator[Comparison]:
             yield Comparison("stale", "stale" in role, node.id in truth.deposed, node.id)
 
 
+def _frame_labels(frame: str) -> Iterator[Label]:
+    for id, block in NODE_BLOCK.findall(frame):
+        if data := DATA_LINE.search(block):
+            yield Label(f"data: {data[1]}", int(id))
+        for text in LABEL_BORDER.split(block):
+            yield Label(text.strip(), int(id), must_be_known=False)
+
+
 # The web page
 
 
 def _page(
     program: Program, session: Session, truths: list[Truth]
-) -> Iterator[tuple[Truth, Comparison]]:
+) -> Iterator[tuple[Truth, Finding]]:
     html = program.output("export", "-", "--html", "-", input=session.script(session.moments[-1]))
     data = json.loads(html.partition('id="data">')[2].partition("</script>")[0])
     # Several commands can share a step, so compare the state after the last of them.
@@ -91,12 +129,12 @@ def _page(
         if step not in states:
             continue
         rows, facts = states[step]
-        comparisons = list(_cluster_facts(facts, truth))
+        findings: list[Finding] = list(_cluster_facts(facts, truth))
         for id, node in truth.nodes.items():
-            comparisons += _row(rows[id], node, truth)
-            comparisons += _notes(rows[id], data["texts"], node, truth)
-        for comparison in comparisons:
-            yield truth, comparison
+            findings += _row(rows[id], node, truth)
+            findings += _notes(rows[id], data["texts"], node, truth)
+        for finding in findings:
+            yield truth, finding
 
 
 def _states(data: Record) -> Iterator[tuple[int, tuple[dict[int, Record], Record]]]:
@@ -183,11 +221,22 @@ def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
         yield Comparison("unwritten", marked, unwritten, id)
 
 
-def _notes(row: Record, texts: list[str], node: Node, truth: Truth) -> Iterator[Comparison]:
+def _notes(row: Record, texts: list[str], node: Node, truth: Truth) -> Iterator[Finding]:
     def text(field: str) -> str:
         """A row refers to texts by numbers that count down from -2."""
         return texts[-2 - row[field]] if row.get(field) else ""
 
+    yield Label(text("d") or "data: empty", node.id)
+    # A burst has a single stop, which shows the client after its first write.
+    if text("c") and len(truth.history.at(truth.now.step, kind="proposed")) < 2:
+        yield Label(text("c"), node.id)
+    if row.get("n"):
+        label, tone, percent = row["n"]
+        yield from _card(texts[-2 - label], texts[-2 - tone], percent, node.id, truth)
+    else:
+        incoming = truth.incoming_transfer(node.id)
+        is_due = incoming is not None and node.commit < incoming["snapshot"][0]
+        yield Comparison("card", False, is_due and node.id in truth.configuration.members, node.id)
     if progress := counts(text("p")):
         transfer = truth.incoming_transfer(node.id)
         true = transfer and [truth.chunks_received(transfer), transfer["chunks"]]
@@ -198,6 +247,16 @@ def _notes(row: Record, texts: list[str], node: Node, truth: Truth) -> Iterator[
     if match := re.search(r"(\d+) votes?, needs (\d+) more", text("o")):
         has, lacks = map(int, match.groups())
         yield Comparison("ballot", [(has, has + lacks)], truth.vote_tally(node.id), node.id)
+
+
+def _card(label: str, tone: str, percent: int, id: int, truth: Truth) -> Iterator[Finding]:
+    yield from (Label(part, id) for part in CARD_SEPARATOR.split(label))
+    if "/" in label:
+        received, count = counts(label)[-2:]
+        yield Comparison("percent", percent, 100 * received // count, id)
+    if tone == "whole":
+        is_whole = any(attempt.has_replaced_log for attempt in current_attempts(id, truth))
+        yield Comparison("whole", (True, percent), (is_whole, 100), id)
 
 
 def _letter(node: Node, truth: Truth) -> str:

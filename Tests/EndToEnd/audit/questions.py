@@ -47,6 +47,30 @@ class Question(NamedTuple):
 
 
 def plan(session: Session) -> list[Question]:
+    return list(_plan_glances(session)) if session.is_walkthrough else _plan_at_random(session)
+
+
+def _plan_glances(session: Session) -> Iterator[Question]:
+    replayed = 0
+    for number, id in session.glances.items():
+        moment = session.moments[number]
+        for reached, command in session.commands(replayed + 1, number):
+            yield Question(reached, f":{command}")
+        typed = ["nodes", "snapshots", f"node n{id}", "out"]
+        # The first request is over by the time that a node crashes.
+        if all(node.is_up for each in session.moments[:number] for node in each.nodes.values()):
+            typed += ["request r1", "out", "clients"]
+        for sending in matching(moment.events, kind="clientSent"):
+            typed += [f"request r{sending['request']}", "out"]
+        yield from (Question(moment, text) for text in typed)
+        replayed = number
+    for kind in ("snapshotGenerated", "transferStarted"):
+        for event in matching(session.events, kind=kind)[-1:]:
+            typed = _about_an_event(event, causes=1)
+            yield from (Question(session.moments[replayed], text) for text in typed)
+
+
+def _plan_at_random(session: Session) -> list[Question]:
     dice = random.Random(session.seed)
     last = session.moments[-1]
     questions: list[Question] = []

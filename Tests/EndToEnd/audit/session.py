@@ -15,9 +15,12 @@ REFUSABLE = ("propose", "change", "read", "transfer", "client", "compact", "snap
 @dataclass
 class Session:
     seed: int
+    is_walkthrough: bool = False
     moments: list[Moment] = field(default_factory=list)
     # The moments that deserve every question, each with the node to ask about.
     highlights: dict[int, int] = field(default_factory=dict)
+    # A walkthrough asks only about stages, at these moments. Its highlights are for frames.
+    glances: dict[int, int] = field(default_factory=dict)
 
     @property
     def events(self) -> list[Record]:
@@ -51,6 +54,7 @@ class Recorder:
         self.session = session
         self.cuts: set[Link] = set()
         self.frozen: set[int] = set()
+        self.full_disks: set[int] = set()
         process.stdin.write(HEADER + "\n")
 
     @property
@@ -72,11 +76,15 @@ class Recorder:
             events=[event | {"moment": number} for event in report["events"]],
             cuts=frozenset(self.cuts),
             frozen=frozenset(self.frozen),
+            full_disks=frozenset(self.full_disks),
         )
         self.session.moments.append(moment)
 
     def highlight(self, id: int) -> None:
         self.session.highlights[self.now.number] = id
+
+    def glance(self, id: int) -> None:
+        self.session.glances[self.now.number] = id
 
     def cut(self, sender: int, receiver: int) -> None:
         self.cuts.add((sender, receiver))
@@ -100,6 +108,18 @@ class Recorder:
         self.frozen.add(id)
         self.do(f"freeze n{id}")
 
+    def thaw(self, id: int) -> None:
+        self.frozen.remove(id)
+        self.do(f"thaw n{id}")
+
+    def fill_disk(self, id: int) -> None:
+        self.full_disks.add(id)
+        self.do(f"disk n{id} full")
+
+    def free_disk(self, id: int) -> None:
+        self.full_disks.remove(id)
+        self.do(f"disk n{id} ok")
+
     def repair(self) -> None:
         """Ends every cut, crash and freeze."""
         self.heal()
@@ -107,8 +127,7 @@ class Recorder:
             if not node.is_up:
                 self.do(f"restart n{id}")
             elif id in self.frozen:
-                self.frozen.remove(id)
-                self.do(f"thaw n{id}")
+                self.thaw(id)
 
     def _send(self, command: str) -> Record:
         self.process.stdin.write(command + "\n")

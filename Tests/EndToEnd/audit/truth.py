@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from .cluster import Configuration, Entry, Moment, Node, Record, Tally, matching
+from .cluster import Configuration, Data, Entry, Moment, Node, Record, Tally, matching
 from .history import History
 
 # These events restart, stop or delay their node's election timer.
@@ -30,6 +30,9 @@ class Truth:
     def latest(self, kind: str, **fields: object) -> Record | None:
         events = self.past(kind, **fields)
         return events[-1] if events else None
+
+    def since(self, start: Record, kind: str, **fields: object) -> list[Record]:
+        return [event for event in self.past(kind, **fields) if event["event"] > start["event"]]
 
     def after(self, event: Record) -> "Truth":
         """The facts after the command that caused an event."""
@@ -177,7 +180,35 @@ class Truth:
     def conflicts_with_leader(self, entry: Entry) -> bool:
         return self.leader is not None and self.excludes(self.leader.last, entry)
 
+    def has_sent(self, id: int, entry: Entry) -> bool:
+        """Whether a leader's own entry is in flight, or is in another log."""
+        carried = (each for sent in self.now.in_flight(from_=id) for each in sent["entries"])
+        return bool(self.holders(entry) - {id}) or any(
+            Entry(*each[:2]) == entry for each in carried
+        )
+
+    def may_have_sent(self, id: int, entry: Entry) -> bool:
+        """A report has the entries only of the messages that are in flight at its moment."""
+        proposal = self.latest("requestProposed", at=list(entry))
+        for sending in self.since(proposal, "sent", node=id, type="MsgApp"):
+            seen = self.after(sending).now.in_flight(m=sending["m"])
+            if not seen or any(Entry(*each[:2]) == entry for each in seen[0]["entries"]):
+                return True
+        return False
+
+    def data(self, id: int) -> Data:
+        node = self.nodes[id]
+        # After a restart, the state machine has the snapshot's position before it has its data.
+        if not node.is_up or (node.is_loading and node.machine.index == node.truncated):
+            return node.data_on_disk
+        return self.history.data(node.machine)
+
     # Snapshots
+
+    def is_generating(self, id: int) -> bool:
+        start = self.latest("generationStarted", node=id)
+        ends = ("snapshotGenerated", "generationFailed", "crashed")
+        return start is not None and not any(self.since(start, end, node=id) for end in ends)
 
     @cached_property
     def transfers(self) -> list[Record]:

@@ -10,7 +10,10 @@ from . import (  # noqa: F401
     causes,
     clients,
     commitment,
+    compaction,
+    data,
     elections,
+    endings,
     entries,
     events,
     leaders,
@@ -20,6 +23,7 @@ from . import (  # noqa: F401
     nodes,
     reads,
     replication,
+    setbacks,
     snapshots,
     timers,
 )

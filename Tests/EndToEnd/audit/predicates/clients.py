@@ -6,7 +6,8 @@ from itertools import combinations
 from ..cluster import Entry, Record, matching
 from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
-from .membership import states_quorum
+from ..user_requests import user_requests
+from .charts import STAGE_LINES, reports_stage, title_of
 from .narration import is_hypothetical, narrated, narrates, qualifies
 from .registry import claim
 
@@ -44,17 +45,11 @@ def _replies(s: Sentence, truth: Truth) -> list[Record]:
     """The events whose reply a clause may be quoting."""
     if outer := s.enclosing("client.answeredBy", "client.answered"):
         return narrated(outer, truth)
-    if s.answer.question.startswith("request"):
+    if s.answer.question.startswith("request") or s.enclosing("clients.direct"):
         return truth.past("answered", request=Request(s, truth).number)
     if s.answer.question == "clients":
         return truth.past("clientAnswered", client=s.context("linear.client").values["id"])[-1:]
     return truth.past("answered")
-
-
-def _is_at_its_time(s: Sentence, events: list[Record]) -> bool:
-    """Whether one of these events has the time of a stage, which is given in whole milliseconds."""
-    shown_ms = s.context("linear.station").milliseconds("time")
-    return any(abs(event["time_ms"] - shown_ms) <= 1 for event in events)
 
 
 # Replies and refusals
@@ -89,7 +84,7 @@ def succeeded_at_index(s: Sentence, truth: Truth) -> bool:
 
 @claim("request.value", "request.noKey")
 def get_returns(s: Sentence, truth: Truth) -> bool:
-    key = re.search(r"get (k\d+)", s.context("linear.request").text)[1]
+    key = re.search(r"get (k\d+)", s.context("chart.request").text)[1]
     read_at = Entry(*Request(s, truth).reply["at"])
     return truth.history.value(key, read_at) == s.values.get("text")
 
@@ -97,6 +92,11 @@ def get_returns(s: Sentence, truth: Truth) -> bool:
 @claim("request.isAnswered")
 def is_answered(s: Sentence, truth: Truth) -> bool:
     return Request(s, truth).reply is not None
+
+
+@claim("request.outcomeUnknown")
+def connection_is_lost(s: Sentence, truth: Truth) -> bool:
+    return bool(matching(_replies(s, truth), answer="connectionLost", node=s["node"]))
 
 
 @claim("request.isRepeated", "request.detail.repeated")
@@ -119,65 +119,65 @@ def became_this_entry(s: Sentence, truth: Truth) -> bool:
     return request.entry == s.entry("entry") and request.node.id == s["to"]
 
 
-@claim("request.stage.proposed")
-def was_proposed(s: Sentence, truth: Truth) -> bool:
-    return _is_at_its_time(s, truth.past("requestProposed", request=Request(s, truth).number))
+@claim("chart.request")
+def has_this_command(s: Sentence, truth: Truth) -> bool:
+    [request] = [each for each in user_requests(truth) if each.number == s["title"]]
+    return s.text.endswith(request.command.replace("=", " "))
 
 
-@claim("request.stage.persisted")
+@claim(*STAGE_LINES)
+def request_is_at_this_stage(s: Sentence, truth: Truth) -> bool:
+    number = title_of(s, "chart.request")["title"]
+    [request] = [each for each in user_requests(truth) if each.number == number]
+    id, entry = request.node, request.entry
+    match s.values["stage"]:
+        case "propose":
+            is_done = entry is not None
+        case "persist":
+            is_done = was_persisted(s, truth)
+        case "send" if s.key == "chart.spokenDone":
+            is_done = truth.may_have_sent(id, entry)
+        case "send":
+            is_done = truth.has_sent(id, entry)
+        case "commit":
+            is_done = truth.is_committed(entry)
+        case "apply":
+            batches = truth.past("applied", node=id)
+            is_covered = any(batch["from"] <= entry.index <= batch["to"] for batch in batches)
+            is_done = is_covered and truth.is_committed(entry)
+        case _:
+            is_done = request.answer.get("answer") not in (None, "connectionLost")
+    return reports_stage(s, id, is_done)
+
+
+@claim("chart.appended")
+def was_appended(s: Sentence, truth: Truth) -> bool:
+    return Request(title_of(s, "chart.request"), truth).entry.index == s["index"]
+
+
+@claim("chart.persisted")
 def was_persisted(s: Sentence, truth: Truth) -> bool:
     request = Request(s, truth)
-    writes = truth.past("persisted", node=request.node.id)
-    index = request.entry.index
-    covering = [write for write in writes if 0 <= write["last"] - index < write["entries"]]
+    id, entry = request.node.id, request.entry
+    writes = truth.since(request.proposal, "persisted", node=id)
+    is_written = any(0 <= write["last"] - entry.index < write["entries"] for write in writes)
     # An unsynced write may survive a crash.
-    survivals = [
-        crash
-        for crash in truth.past("crashed", node=request.node.id)
-        if truth.after(crash).has_on_disk(request.node.id, request.entry)
-    ]
-    return _is_at_its_time(s, covering + survivals)
+    crashes = truth.since(request.proposal, "crashed", node=id)
+    return is_written or any(truth.after(crash).has_on_disk(id, entry) for crash in crashes)
+
+
+@claim("chart.counted")
+def has_counted(s: Sentence, truth: Truth) -> bool:
+    request = Request(s, truth)
+    counted = request.node.acknowledgments(request.entry.index)
+    missing = request.node.configuration.shortfall(counted)
+    return request.node.is_leader and (s.ids("nodes"), s["missing"]) == (counted, missing)
 
 
 @claim("request.detail.copied")
 def is_stored_on(s: Sentence, truth: Truth) -> bool:
     request = Request(s, truth)
     return s.ids("others") == truth.disks(request.entry) - {request.node.id}
-
-
-@claim("request.stage.committed")
-def was_committed(s: Sentence, truth: Truth) -> bool:
-    entry = Request(s, truth).entry
-    return truth.is_committed(entry) and _is_at_its_time(s, truth.history.commits(entry)[:1])
-
-
-@claim("request.held")
-def is_now_on_voters(s: Sentence, truth: Truth) -> bool:
-    """The voters are the cluster's, or those of the request's node while that node leads."""
-    request = Request(s, truth)
-    disks = truth.disks(request.entry)
-    configurations = [truth.configuration]
-    if request.node.is_leader:
-        configurations.append(request.node.configuration)
-    return any(
-        s.count == len(disks & each.voters) and states_quorum(s.values["quorum"], each)
-        for each in configurations
-    )
-
-
-@claim("request.stage.applied")
-def was_applied(s: Sentence, truth: Truth) -> bool:
-    request = Request(s, truth)
-    batches = truth.past("applied", node=request.node.id)
-    covering = [batch for batch in batches if batch["from"] <= request.entry.index <= batch["to"]]
-    return truth.is_committed(request.entry) and _is_at_its_time(s, covering)
-
-
-@claim("request.stage.answered")
-def was_answered(s: Sentence, truth: Truth) -> bool:
-    number = Request(s, truth).number
-    replies = truth.past("answered", request=number) + truth.past("clientAnswered", request=number)
-    return _is_at_its_time(s, replies)
 
 
 # What a request is waiting for

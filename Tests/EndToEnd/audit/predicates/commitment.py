@@ -3,24 +3,35 @@
 import re
 
 from ..cluster import Entry, Node, Tally, same_tally
-from ..sentence import CannotJudge, Sentence, node_ids
+from ..sentence import CannotJudge, Sentence, counts, node_ids
 from ..truth import Truth
 from .membership import states_quorum
 from .registry import claim
+
+# The headlines about an entry that is waiting for its commit.
+PENDING = (
+    "headline.news.pending",
+    "headline.writeAppended",
+    "headline.writePersisted",
+    "headline.writeSent",
+)
 
 
 def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
     """The entry that a headline is about, at each leader for which it can be waiting."""
     write = re.search(r"(k\d+)=(\d+)", headline.text)
-    if not write and "entr" not in headline.text.lower():
+    is_compaction = bool(headline.line.find("headline.compactionCommand"))
+    if not write and not is_compaction and "entr" not in headline.text.lower():
         raise CannotJudge
 
     def is_named(entry: Entry, command: str) -> bool:
         if write:
             return command == write.expand(r"put \1 \2")
-        return entry.index == headline.counts("what")[0]
+        if is_compaction:
+            return command.startswith("compact-log")
+        return entry.index == counts(headline.text)[0]
 
-    owners = headline.ids("what")
+    owners = headline.ids("what" if "what" in headline else "node")
     leaders = [leader for leader in truth.now.leaders if not owners or leader.id in owners]
     return [
         (leader, entry)
@@ -87,16 +98,21 @@ def is_not_committed_yet(s: Sentence, truth: Truth) -> bool:
     return any(not truth.is_committed(entry) and not truth.is_lost(entry) for entry in entries)
 
 
+@claim("headline.compactionCommand")
+def compaction_is_pending(s: Sentence, truth: Truth) -> bool:
+    return bool(_pending(s.parent, truth))
+
+
 @claim("headline.copies", "headline.copiesOfFirst", "headline.jointCopies")
 def has_acknowledgments(s: Sentence, truth: Truth) -> bool:
     shown = s.tally("share") if "share" in s else s.tally("new") + s.tally("old")
-    pending = _pending(s.context("headline.news.pending"), truth)
+    pending = _pending(s.context(*PENDING), truth)
     return any(same_tally(shown, _acknowledgments(leader, entry)) for leader, entry in pending)
 
 
 @claim("headline.isWritten")
 def is_not_on_the_leaders_disk(s: Sentence, truth: Truth) -> bool:
-    pending = _pending(s.context("headline.news.pending"), truth)
+    pending = _pending(s.context(*PENDING), truth)
     return any(truth.has_only_in_memory(s["node"], entry) for _, entry in pending)
 
 
@@ -111,7 +127,7 @@ def write_waits_for_a_majority(s: Sentence, truth: Truth) -> bool:
 
 @claim("headline.olderTerm")
 def needs_an_entry_of_its_term(s: Sentence, truth: Truth) -> bool:
-    pending = _pending(s.context("headline.news.pending"), truth)
+    pending = _pending(s.context(*PENDING), truth)
     return any(entry.term < leader.term == s["term"] for leader, entry in pending)
 
 

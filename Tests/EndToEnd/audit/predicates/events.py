@@ -5,6 +5,9 @@ from ..truth import Truth
 from .narration import narrated, narrates, qualifies
 from .registry import claim
 
+# Every level of detail lists these events.
+STORY = {"roleChanged", "commitAdvanced", "conflictTruncated", "snapshotRestored"}
+
 # Roles
 narrates(
     "fact.role.electionTimeout",
@@ -78,9 +81,16 @@ def logs_end_alike(s: Sentence, truth: Truth) -> bool:
     return any(vote["ours"] == vote["theirs"] for vote in narrated(s, truth))
 
 
+def _kinds_up_to(s: Sentence, truth: Truth) -> set[str]:
+    span_ms = max(1, int(s.milliseconds("time") - truth.now.time_ms))
+    return {event["kind"] for event in truth.replay(f"run {span_ms}ms")}
+
+
 @claim("linear.nothingButTimersAnd")
 def nothing_is_coming(s: Sentence, truth: Truth) -> bool:
-    end_ms = s.milliseconds("time")
-    events = truth.replay(f"run {max(1, int(end_ms - truth.now.time_ms))}ms")
-    news = ("roleChanged", "commitAdvanced", "conflictTruncated", "snapshotRestored", "applied")
-    return not any(event["kind"] in news for event in events)
+    return not _kinds_up_to(s, truth) & {*STORY, "applied"}
+
+
+@claim("linear.onlyDetailsUpTo")
+def only_details_are_coming(s: Sentence, truth: Truth) -> bool:
+    return not _kinds_up_to(s, truth) & STORY

@@ -10,6 +10,8 @@ from .registry import claim
 
 def described_node(s: Sentence, truth: Truth) -> Node:
     """The node in whose row, or on whose page, a sentence is."""
+    if s.answer.question == "export":
+        return truth.nodes[s.subject]
     return truth.nodes[s.context("linear.node2")["id"]]
 
 

@@ -1,15 +1,19 @@
-"""Log compaction, and snapshot transfers."""
+"""A snapshot's stages: it is needed, generated, sent, received, installed and loaded."""
 
-from ..cluster import Entry, matching
-from ..sentence import Sentence, node_ids
+from collections.abc import Callable
+
+from ..attempts import Attempt, current_attempts, sent_to
+from ..sentence import Sentence
 from ..truth import Truth
+from .charts import STAGE_LINES, reports_stage, title_of
+from .data import describes
 from .narration import narrates
 from .nodes import described_node
 from .registry import claim
 
 narrates("event.snapshotTaken", "snapshotTaken", "node place=snapshot")
-narrates("event.compacted", "compacted", "node index=to")
-narrates("store.truncated", "truncated", "node index=upTo")
+narrates("store.generationStarted", "generationStarted", "node place=at")
+narrates("store.snapshotGenerated", "snapshotGenerated", "node place=snapshot")
 narrates("fact.snapshotChosen", "snapshotChosen", "node peer snapshot next")
 narrates("transfer.started", "transferStarted", "node to snapshot count=chunks")
 narrates("transfer.chunkDelivered", "chunkDelivered", "node from")
@@ -20,58 +24,213 @@ narrates("fact.snapshotRestored", "snapshotRestored", "node leader snapshot")
 narrates("event.installed", "installed", "node snapshot")
 narrates("store.snapshotApplied", "snapshotApplied", "node place=snapshot count=keys")
 
+# These sentences name both ends of the attempt that the text after them is about.
+STATUSES = (
+    "chart.snapshot",
+    *(f"snapshot.{stage}" for stage in ("wanted", "generating", "generated", "chosen", "sending")),
+    *(f"snapshot.{stage}" for stage in ("receiving", "received", "installing", "installed")),
+    *(f"snapshot.{ending}" for ending in ("loaded", "ignored", "failed", "stalled")),
+)
+SENDER_LABELS = tuple(f"snapshot.label.{name}" for name in ("generating", "generated", "addressed"))
 
-@claim("headline.news.compacts")
-def has_compacted(s: Sentence, truth: Truth) -> bool:
-    by_itself = truth.past("compacted", node=s["node"], to=s["index"])
-    by_command = truth.past("truncated", node=s["node"], upTo=s["index"])
-    return bool(by_itself or by_command)
-
-
-@claim("nodePage.truncated")
-def is_compacted_through(s: Sentence, truth: Truth) -> bool:
-    return described_node(s, truth).compacted == s["index"]
-
-
-@claim("headline.more.needsSnapshot")
-def needs_a_compacted_entry(s: Sentence, truth: Truth) -> bool:
-    sender = truth.nodes[s["node"]]
-    peer = s.context("headline.news.needsSnapshot")["peer"]
-    lacks_entries = not truth.has(peer, truth.entry_at(sender.id, sender.compacted))
-    return lacks_entries and s["next"] <= s["truncated"] <= sender.compacted
+AttemptPredicate = Callable[[Sentence, Attempt], bool]
 
 
-@claim("headline.chunks")
-def has_chunks(s: Sentence, truth: Truth) -> bool:
-    start = truth.incoming_transfer(s.parent["peer"])
-    shown = (s["got"], s.count)
-    return start is not None and shown == (truth.chunks_received(start), start["chunks"])
+def attempt_claim(*keys: str) -> Callable[[AttemptPredicate], AttemptPredicate]:
+    """Registers a predicate that must hold for one of the attempts that a sentence can mean."""
+
+    def register(holds: AttemptPredicate) -> AttemptPredicate:
+        claim(*keys)(lambda s, truth: any(holds(s, attempt) for attempt in _meant(s, truth)))
+        return holds
+
+    return register
 
 
-@claim("nodePage.getsSnapshot")
-def is_sending_a_snapshot(s: Sentence, truth: Truth) -> bool:
-    progress = truth.nodes[s["leader"]].progress.get(s["peer"], {})
-    transfers = matching(truth.transfers, node=s["leader"], to=s["peer"])
-    is_under_way = any(Entry(*start["snapshot"]).index == s["index"] for start in transfers)
-    return is_under_way or progress.get("pendingSnapshot") == s["index"]
+def _meant(s: Sentence, truth: Truth) -> list[Attempt]:
+    if s.key in SENDER_LABELS:
+        ids = s.ids("nodes") if "nodes" in s else truth.nodes
+        attempts = [attempt for id in ids for attempt in current_attempts(id, truth)]
+        return _named(s, [attempt for attempt in attempts if attempt.sender.id == s.subject])
+    if s.answer.question == "export":
+        return _named(s, current_attempts(s.subject, truth))
+    if s.line.text.startswith("Why: "):
+        starts = truth.history.at(s.line.step, kind="transferStarted")
+        return _named(s, [each for start in starts for each in sent_to(start["to"], truth)])
+    if s.answer.question == "snapshots":
+        status = title_of(s, "chart.snapshot")
+    else:
+        status = s if s.key in STATUSES else s.context(*STATUSES)
+    if s.enclosing("snapshot.startedOver"):
+        return _named(s, sent_to(status["receiver"], truth))
+    return _named(s, _named(status, current_attempts(status["receiver"], truth)))
+
+
+def _named(s: Sentence, attempts: list[Attempt]) -> list[Attempt]:
+    """The attempts with the sender, the receiver and the snapshot that a sentence names."""
+    indexes = s.counts("name") if "name" in s else []
+    return [
+        attempt
+        for attempt in attempts
+        if ("sender" not in s or s["sender"] == attempt.sender.id)
+        and ("receiver" not in s or s["receiver"] == attempt.receiver.id)
+        and (not indexes or attempt.ends_at(indexes[-1]))
+    ]
+
+
+# The need
+
+
+@claim("nodePage.needsSnapshot", "snapshot.label.needed")
+def lacks_a_compacted_entry(s: Sentence, truth: Truth) -> bool:
+    leader, node = truth.leader, described_node(s, truth)
+    if leader is None or node.truncated >= leader.truncated:
+        return False
+    return not truth.has(node.id, truth.entry_at(leader.id, leader.truncated))
+
+
+@attempt_claim("snapshot.cause", "chart.wasCompacted")
+def next_entry_was_compacted(s: Sentence, attempt: Attempt) -> bool:
+    fields = {"node": attempt.sender.id, "peer": attempt.receiver.id, "next": s["index"]}
+    kinds = ("snapshotUnavailable", "snapshotChosen")
+    needs = (need for kind in kinds for need in attempt.truth.past(kind, **fields))
+    return any(s["index"] <= need["truncated"] for need in needs)
 
 
 @claim("linear.noSnapshotIsUnder")
 def no_transfer_is_in_progress(s: Sentence, truth: Truth) -> bool:
-    return not truth.transfers
+    attempts = (attempt for id in truth.nodes for attempt in current_attempts(id, truth))
+    return not any(attempt.is_under_way for attempt in attempts)
 
 
-@claim("linear.beingSentAs")
-def transfer_is_in_progress(s: Sentence, truth: Truth) -> bool:
-    sender, receiver = node_ids(s.line.text)[:2]
-    return bool(matching(truth.transfers, transfer=s["number"], node=sender, to=receiver))
+# Generating
 
 
-@claim("linear.ofReceived")
-def has_received_chunks(s: Sentence, truth: Truth) -> bool:
-    start = truth.latest("transferStarted", transfer=s.context("linear.beingSentAs")["number"])
-    arrived = truth.chunks_received(start)
+@attempt_claim("snapshot.generating", "snapshot.label.generating")
+def is_being_generated(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.is_generating
+
+
+@attempt_claim("snapshot.wanted")
+def is_not_generated(s: Sentence, attempt: Attempt) -> bool:
+    return not attempt.is_generated
+
+
+@claim("export.generating")
+def node_is_generating(s: Sentence, truth: Truth) -> bool:
+    return truth.is_generating(s.subject)
+
+
+@attempt_claim("snapshot.generated", "snapshot.label.generated", "chart.notStarted")
+def is_generated_but_unsent(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.is_generated and not attempt.is_sent
+
+
+@attempt_claim("snapshot.isCopy")
+def is_an_unsent_copy(s: Sentence, attempt: Attempt) -> bool:
+    is_applied = s["index"] <= attempt.sender.applied
+    return is_applied and attempt.ends_at(s["index"]) and not attempt.is_sent
+
+
+@claim("why.reason.snapshotIsCopy")
+def ends_at_the_last_applied_entry(s: Sentence, truth: Truth) -> bool:
+    history, id = truth.history, s["node"]
+    step = history.through(s.line.step, "generationStarted", node=id)[-1]["step"]
+    applied = [batch["to"] for batch in history.through(step, "applied", node=id)]
+    applied += [load["snapshot"][0] for load in history.through(step, "snapshotApplied", node=id)]
+    is_needed = bool(history.through(step, "snapshotUnavailable", node=id))
+    return is_needed and s["index"] == max(applied, default=history.start.index)
+
+
+@attempt_claim("chart.copied", "chart.loaded", "snapshot.brought")
+def carries_this_data(s: Sentence, attempt: Attempt) -> bool:
+    history = attempt.truth.history
+    return attempt.is_generated and describes(s.values["data"], history.data(attempt.snapshot))
+
+
+# Sending and receiving
+
+
+@attempt_claim("chart.snapshot", "snapshot.label.addressed")
+def exists(s: Sentence, attempt: Attempt) -> bool:
+    return True
+
+
+@attempt_claim("snapshot.chosen")
+def is_chosen(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.origin["kind"] == "snapshotChosen"
+
+
+@attempt_claim("snapshot.sending", "snapshot.receiving", "snapshot.label.from")
+def is_on_its_way(s: Sentence, attempt: Attempt) -> bool:
+    now, sender, receiver = attempt.truth.now, attempt.sender.id, attempt.receiver.id
+    can_arrive = receiver in now.running and not now.is_cut(sender, receiver)
+    return attempt.is_open and can_arrive and not attempt.is_received
+
+
+@attempt_claim("snapshot.unusable")
+def is_incomplete(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.ends_at(s["index"]) and not attempt.is_received
+
+
+@attempt_claim("chart.sentChunks")
+def has_sent_chunks(s: Sentence, attempt: Attempt) -> bool:
+    return (s["sent"], s.count) == (attempt.chunks_sent, attempt.chunk_count)
+
+
+@attempt_claim("snapshot.tally", "grid.chunks")
+def has_received_chunks(s: Sentence, attempt: Attempt) -> bool:
+    if attempt.chunk_count != (s["chunks"] if "chunks" in s else s.count):
+        return False
     # A receiver discards the chunks of a snapshot that it no longer needs, without an event.
-    is_needed = truth.nodes[start["to"]].commit < Entry(*start["snapshot"]).index
-    is_right = s["received"] == arrived if is_needed else s["received"] <= arrived
-    return is_right and s.count == start["chunks"]
+    if attempt.receiver.commit >= attempt.snapshot.index and not attempt.is_received:
+        return s["received"] <= attempt.chunks_received
+    return s["received"] == attempt.chunks_received
+
+
+@attempt_claim("snapshot.received", "snapshot.label.received")
+def is_received(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.is_received and not attempt.has_replaced_log
+
+
+# Installing and loading
+
+
+@attempt_claim("snapshot.installing", "snapshot.label.installing")
+def is_being_installed(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.has_replaced_log and not attempt.is_installed
+
+
+@attempt_claim("snapshot.replacesLog", "snapshot.label.inPlaceOfLog")
+def has_replaced_the_log(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.has_replaced_log and ("index" not in s or attempt.ends_at(s["index"]))
+
+
+@attempt_claim("snapshot.installed", "snapshot.label.installed")
+def is_installed(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.is_installed
+
+
+@attempt_claim("snapshot.dataIsOld", "data.notLoaded")
+def is_not_loaded(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.has_replaced_log and not attempt.is_loaded
+
+
+@attempt_claim("snapshot.loaded", "snapshot.label.loaded", "snapshot.label.intoData")
+def is_loaded(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.is_loaded
+
+
+@claim(*STAGE_LINES)
+def snapshot_is_at_this_stage(s: Sentence, truth: Truth) -> bool:
+    def fits(attempt: Attempt) -> bool:
+        sender, receiver = attempt.sender.id, attempt.receiver.id
+        stages = {
+            "generate": (sender, attempt.is_generated),
+            "send": (sender, attempt.is_received or attempt.chunks_sent == attempt.chunk_count),
+            "receive": (receiver, attempt.is_received),
+            "install": (receiver, attempt.is_installed),
+            "load": (receiver, attempt.is_loaded),
+        }
+        return reports_stage(s, *stages[s.values["stage"]])
+
+    return any(map(fits, _meant(title_of(s, "chart.snapshot"), truth)))

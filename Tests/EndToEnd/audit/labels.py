@@ -1,0 +1,57 @@
+"""Finds the templates in a picture's labels, so that the predicates can judge them.
+
+A picture can't use the tagged catalog, because the tags would change what fits.
+"""
+
+import re
+
+from .catalog import PLACEHOLDER, Catalog
+from .cluster import Moment
+from .sentence import Answer, Line, Sentence
+
+KEYS = re.compile(
+    r"(snapshot|ending)\.label\..*|data\.(labeled|notLoaded)|grid\.(chunks|onDisk)"
+    r"|export\.(generating|waiting)|snapshot\.startedOver"
+)
+# What a placeholder can stand for, unless it is a number or a node.
+VALUES = {
+    "name": r"snapshot(?: [\d–]+)?",
+    "nodes": r"n\d.*",
+    "client": r"client|c\d+",
+    "command": r"k\d+=\d+|get k\d+",
+    "data": r".+",
+    "reply": r"(?!get )[\w ]+",
+    "reason": r".+",
+}
+
+
+class LabelReader:
+    def __init__(self, catalog: Catalog) -> None:
+        self.patterns = [
+            (key, _pattern(variant))
+            for key in filter(KEYS.fullmatch, catalog.keys)
+            for variants in catalog.messages[key].values()
+            # A snapshot's shortest labels, such as "link cut", have other uses too.
+            for variant in (variants[:2] if key.startswith("snapshot") else variants)
+            # A bare placeholder would match any label.
+            if not PLACEHOLDER.fullmatch(variant)
+        ]
+
+    def read(self, label: str, id: int, moment: Moment) -> Sentence | None:
+        """The sentence that a label in a node's row is. Its line starts with the node."""
+        prefix = f"n{id}: "
+        for key, pattern in self.patterns:
+            if match := pattern.fullmatch(label):
+                sentence = Sentence(key, len(prefix), None, label, match.groupdict())
+                Answer(moment, "export").add(Line(prefix + label, [sentence], None))
+                return sentence
+        return None
+
+
+def _pattern(variant: str) -> re.Pattern[str]:
+    def group(name: str) -> str:
+        value = VALUES.get(name, r"n?\d+")
+        return f"(?P<{name}>{value})"
+
+    parts = enumerate(PLACEHOLDER.split(variant))
+    return re.compile("".join(group(part) if i % 2 else re.escape(part) for i, part in parts))

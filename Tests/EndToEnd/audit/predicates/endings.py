@@ -1,0 +1,121 @@
+"""The user's request in the headlines and in the picture, from its entry to its reply."""
+
+from ..cluster import matching
+from ..sentence import Sentence
+from ..truth import Truth
+from ..user_requests import UserRequest, user_requests
+from .nodes import described_node
+from .registry import claim
+
+ENDINGS = ("ending.replies", "ending.noReply", "ending.forwards")
+
+
+def _meant(s: Sentence, truth: Truth) -> list[UserRequest]:
+    """The requests that fit what a sentence says. A label means one of the newest."""
+    s = s.enclosing("clients.direct") or s
+    is_label = s.key.startswith("ending.label")
+    requests = [
+        request
+        for request in user_requests(truth)
+        if (not is_label or request.node == described_node(s, truth).id)
+        and ("node" not in s or request.node == s["node"])
+        and ("request" not in s or request.number == s["request"])
+        and ("client" not in s or request.client == s.values["client"])
+        and ("command" not in s or request.command == s.values["command"])
+    ]
+    reads = [request for request in requests if request.number is None]
+    others = [request for request in requests if request.number]
+    return reads[-1:] + others[-1:] if is_label else requests
+
+
+def _have_applied(ids: set[int], request: UserRequest, truth: Truth) -> bool:
+    machines = (truth.nodes[id].machine for id in ids)
+    return all(last and truth.history.includes(last, request.entry) for last in machines)
+
+
+# Before the reply
+
+
+@claim("headline.writeAppended")
+def is_appended(s: Sentence, truth: Truth) -> bool:
+    entry = truth.entry_at(s["node"], s["index"])
+    return entry is not None and any(request.entry == entry for request in _meant(s, truth))
+
+
+@claim("headline.writePersisted")
+def is_persisted(s: Sentence, truth: Truth) -> bool:
+    return any(truth.has_on_disk(s["node"], request.entry) for request in _meant(s, truth))
+
+
+@claim("headline.writeSent")
+def is_sent(s: Sentence, truth: Truth) -> bool:
+    entries = [request.entry for request in _meant(s, truth) if request.entry]
+    return any(truth.may_have_sent(s["node"], entry) for entry in entries)
+
+
+@claim("ending.label.waits")
+def is_waiting(s: Sentence, truth: Truth) -> bool:
+    if "count" not in s:
+        return any(request.is_waiting for request in _meant(s, truth))
+    place = (described_node(s, truth).id, s.values.get("client", "client"))
+    requests = (each for each in user_requests(truth) if (each.node, each.client) == place)
+    return s.count == sum(request.is_waiting for request in requests if request.number)
+
+
+# The reply
+
+
+@claim("ending.replies", "ending.label.reply")
+def has_this_reply(s: Sentence, truth: Truth) -> bool:
+    return any(request.has_reply(s.values["reply"]) for request in _meant(s, truth))
+
+
+@claim("ending.label.stale")
+def is_a_stale_command(s: Sentence, truth: Truth) -> bool:
+    return any(request.answer.get("answer") == "staleCommand" for request in _meant(s, truth))
+
+
+@claim("clients.direct")
+def is_a_direct_request(s: Sentence, truth: Truth) -> bool:
+    """An ending that is not a reply has a predicate of its own."""
+    has_label = any(each.key.startswith("ending.label") for each in s.line.sentences)
+    requests = (request for request in _meant(s, truth) if request.client == "client")
+    return any(has_label or request.has_reply(s.values["ending"]) for request in requests)
+
+
+@claim("ending.noReply", "ending.label.unknown")
+def has_no_reply(s: Sentence, truth: Truth) -> bool:
+    return any(request.has_no_reply for request in _meant(s, truth))
+
+
+@claim("ending.forwards", "ending.label.forwarded")
+def is_forwarded(s: Sentence, truth: Truth) -> bool:
+    answers = matching((request.answer for request in _meant(s, truth)), answer="forwarded")
+    return any("leader" not in s or answer["to"] == s["leader"] for answer in answers)
+
+
+@claim("ending.isUnknown")
+def outcome_is_unknown(s: Sentence, truth: Truth) -> bool:
+    return any(
+        request.has_no_reply or request.answer.get("answer") in ("forwarded", "staleCommand")
+        for request in _meant(s.context(*ENDINGS), truth)
+    )
+
+
+@claim("ending.namesLeader")
+def names_the_leader(s: Sentence, truth: Truth) -> bool:
+    requests = _meant(s.context(*ENDINGS), truth)
+    return any(request.answer.get("hint") == s["leader"] for request in requests)
+
+
+@claim("ending.appliedBy")
+def is_applied_by(s: Sentence, truth: Truth) -> bool:
+    requests = _meant(s.context(*ENDINGS), truth)
+    return any(_have_applied(s.ids("nodes"), request, truth) for request in requests)
+
+
+@claim("ending.followersApplied")
+def is_applied_by_others_too(s: Sentence, truth: Truth) -> bool:
+    others = s.ids("nodes")
+    requests = (request for request in _meant(s, truth) if request.node not in others)
+    return any(_have_applied(others, request, truth) for request in requests)
