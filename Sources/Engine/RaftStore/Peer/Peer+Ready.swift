@@ -35,6 +35,7 @@ extension Peer {
         while !drainQueue() { ringTimer() }
         guard raft.nextReady(into: &ready) else { return false }
         if ready.wantsSnapshot { regionWorker.isWanted = true }
+        softState.update(role: raft.role, leader: raft.leader)
         batches.persisted = ready.entries.count
         batches.sent = ready.messages.count
         batches.applied = ready.committed?.count ?? 0

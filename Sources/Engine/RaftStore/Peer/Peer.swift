@@ -44,6 +44,8 @@ public struct Peer: Sendable {
     @usableFromInline var queuedTicks = QueuedTicks()
     /// The sizes of the last batches, for display.
     public internal(set) var batches = BatchSizes()
+    /// The soft state as of the last Ready, for display.
+    package internal(set) var softState = SoftState()
     public internal(set) var proposals = Proposals()
     /// The responses since the caller last drained them.
     @usableFromInline var answers: [RequestAnswer] = []
@@ -237,6 +239,21 @@ public struct BatchSizes: Hashable, Sendable {
     public internal(set) var applied = 0
 
     public init() {}
+}
+
+/// The role and the known leader. TinyKV's Ready has them only if they changed.
+package struct SoftState: Sendable {
+    package private(set) var role = Role.follower
+    package private(set) var leader = NodeID.none
+    /// Whether either differs from that of the Ready before.
+    package private(set) var isChanged = false
+
+    @inline(__always)
+    mutating func update(role: Role, leader: NodeID) {
+        isChanged = role != self.role || leader != self.leader
+        self.role = role
+        self.leader = leader
+    }
 }
 
 #if _pointerBitWidth(_64)

@@ -100,6 +100,8 @@ public struct StoreOnDisk<Records: DiskRecords>: Sendable {
     public private(set) var writtenCount = 0
     /// Whether the last crash interrupted a batch, which was then lost completely.
     public private(set) var hasTornBatch = false
+    /// How many unsynced batches survived the last crash.
+    package private(set) var survivorCount = 0
 
     init(_ records: Records) { durable = records }
 
@@ -131,10 +133,12 @@ public struct StoreOnDisk<Records: DiskRecords>: Sendable {
 
     mutating func crash(keep: Int?, isTorn: Bool, random: inout Random) -> Int {
         hasTornBatch = false
+        survivorCount = 0
         guard !unsynced.isEmpty else { return 0 }
         let kept = min(keep ?? random.next(below: unsynced.count + 1), unsynced.count)
         let lost = unsynced.count - kept
         hasTornBatch = isTorn && lost > 0
+        survivorCount = kept
         unsynced.removeLast(lost)
         sync()
         return lost

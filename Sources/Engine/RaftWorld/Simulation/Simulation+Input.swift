@@ -174,6 +174,7 @@ extension Simulation {
     ) {
         let id = nodes[server].id
         attendNext(server)
+        recordDiskBeforeCrash(of: id)
         let lost = nodes[server].peer.crash(keep: kept, isTorn: isTorn, random: &random)
         nodes[server].isUp = false
         nodes[server].isFrozen = false

@@ -101,6 +101,7 @@ extension Simulation {
                 region: Region(
                     range: setup.options.region,
                     configuration: founders.members.contains(id) ? founders : Configuration())))
+        forgetDiskBeforeCrash(of: id)
         record(.cluster(.wiped), at: id, into: &trace)
         checker.wiped(server, in: nodes)
         hasHadBugOrWipe = true

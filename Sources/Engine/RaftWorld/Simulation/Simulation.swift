@@ -82,6 +82,8 @@ public struct Simulation: Sendable {
     /// How many steps were taken.
     public internal(set) var steps = 0
     public internal(set) var nodes: [Node] = []
+    /// At most one for each node. They are not in `nodes`, whose elements are copied more often.
+    var interruptedDisks: [InterruptedDisk] = []
     public internal(set) var network: Network
     /// The violation that stopped the simulation. No step is taken until the user continues.
     public internal(set) var violation: Violation?
