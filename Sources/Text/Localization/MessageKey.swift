@@ -60,6 +60,15 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "onDisk", "progress", "roles", "truncated",
         ],
         "legend": ["rival", "truncated"],
+        "loop.word": ["done", "last", "noRoom", "now", "waits"],
+        "loop.task": ["rests"],
+        "loop.count": ["entries"],
+        "loop": [
+            "aSnapshot", "commitOnly", "labCalls", "labOrder", "lastRound", "messages",
+            "queueTitle", "stepped", "thisRound", "toApply",
+        ],
+        "linear": ["disk", "it", "memory", "phase", "queue", "round", "unsynced", "waits"],
+        "disk": ["disk", "keys", "takingOver", "termVote", "tornBatch", "unsynced"],
         "log": [
             "commitApplied", "conflict", "fromASnapshot", "matchNext", "missing", "notOnDisk",
             "scroll", "truncatedStillOnDisk",

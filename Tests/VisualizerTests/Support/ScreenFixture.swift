@@ -89,13 +89,13 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
         ScreenFixture(
             name: "chunks-120x40", size: Size(width: 120, height: 40), session: transfer),
         ScreenFixture(
-            name: "loop-120x40-zoomed", size: Size(width: 120, height: 40), keys: "rrr→z",
+            name: "loop-120x40-zoomed", size: Size(width: 120, height: 40), keys: "rrrr→z",
             session: transfer),
         ScreenFixture(
-            name: "disk-80x24", size: Size(width: 80, height: 24), keys: "rrrr5→",
+            name: "disk-80x24", size: Size(width: 80, height: 24), keys: "rrrrr5→",
             session: transfer),
         ScreenFixture(
-            name: "disk-120x40-zoomed", size: Size(width: 120, height: 40), keys: "rrrr3→z",
+            name: "disk-120x40-zoomed", size: Size(width: 120, height: 40), keys: "rrrrr3→z",
             session: transfer),
         ScreenFixture(
             name: "request-80x24", size: Size(width: 80, height: 24), keys: "rrrrr→",

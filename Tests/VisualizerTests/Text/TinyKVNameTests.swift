@@ -43,7 +43,7 @@ struct TinyKVNameTests {
     }
 
     @Test(
-        "the ready loop shows every function of the lab",
+        "the ready loop uses the lab's names",
         arguments: [(80, 24), (120, 40), (200, 60)])
     func readyLoop(width: Int, height: Int) {
         var model = Self.model(words: "tinykv")
@@ -51,8 +51,8 @@ struct TinyKVNameTests {
         press(":look loop\n", on: &model)
         var app = LinearApp(model: model)
         let names = [
-            "HasReady", "SaveReadyState", "Append", "ApplySnapshot", "Send",
-            "processAdminRequest", "ScheduleCompactLog", "regionSched", "Advance",
+            "raftCh", "RaftLog", "stabled", "HandleRaftReady", "HardState", "CommittedEntries",
+            "SaveReadyState", "raftdb", "Send", "Advance",
         ]
         for text in [screen(of: model).text, app.answer("loop").joined()] {
             #expect(names.filter { !text.contains($0) } == [])

@@ -111,22 +111,6 @@ struct StoreViewTests {
         #expect(model.input.notice?.text == "get x: value 42")
     }
 
-    @Test("unsynced entries have their own column until they are synced")
-    func unsynced() throws {
-        var model = StoreViewTests.model(
-            "set disk=5ms..5ms\nrun until leader\nrun 50ms\npropose leader put x 1\nrun 1ms")
-        let node = try #require(model.world.leader.flatMap(model.world.node))
-        let entries = try #require(
-            DiskViewModel(node, model.l10n)?.rows.first { $0.name == "entries" })
-        #expect(entries.memory == "1-2" && entries.disk == "1-1" && entries.unsynced == "1-2")
-        #expect(DiskViewModel(node, model.l10n)?.records.contains { $0.isUnsynced } == true)
-        model.perform("run 50ms")
-        let later = try #require(model.world.leader.flatMap(model.world.node))
-        let row = try #require(
-            DiskViewModel(later, model.l10n)?.rows.first { $0.name == "entries" })
-        #expect(row.disk == "1-2" && row.unsynced.isEmpty)
-    }
-
     @Test("compacted entries look different before and after they are deleted from disk")
     func truncated() {
         var model = StoreViewTests.model(

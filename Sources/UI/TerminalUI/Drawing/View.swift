@@ -109,6 +109,8 @@ package struct PaneFrame: Hashable, Sendable {
     package var title: String
     /// The text at the right end of the title's row.
     package var note: String
+    /// The forms of a text after the title, longest first. It takes only the room that is left.
+    package var subtitles: [String] = []
     package var isFocused: Bool
     package var isBoxed: Bool
 
@@ -133,7 +135,7 @@ package struct PaneFrame: Hashable, Sendable {
         return isBoxed ? rect.inset(columns: 1, rows: 1) : rect.dropFirst(rows: 1)
     }
 
-    /// Draws the title and the note over the frame.
+    /// Draws the title, the note and the subtitle over the frame.
     private func renderTitle(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0, rect.width > 2 else { return }
         let mark = isFocused ? "\(buffer.glyphs.focus)" : " "
@@ -141,12 +143,18 @@ package struct PaneFrame: Hashable, Sendable {
             "\(mark)\(title) ", at: Point(x: rect.x + 1, y: rect.y),
             style: isFocused ? .titleFocus : .title, modifiers: isFocused ? .bold : [],
             maxWidth: rect.width - 2)
-        let room = rect.width - used - 4
+        var room = rect.width - used - 4
         if !note.isEmpty, room > 4 {
             let text =
                 " " + TextMetrics.truncated(note, columns: room - 2, glyphs: buffer.glyphs) + " "
             let width = TextMetrics.width(text, glyphs: buffer.glyphs)
             buffer.put(text, at: Point(x: rect.maxX - 1 - width, y: rect.y), style: .textDim)
+            room -= width
+        }
+        let glyphs = buffer.glyphs
+        let padded = subtitles.lazy.map { " \($0) " }
+        if let subtitle = padded.first(where: { TextMetrics.width($0, glyphs: glyphs) <= room }) {
+            buffer.put(subtitle, at: Point(x: rect.x + used + 2, y: rect.y), style: .textDim)
         }
     }
 }

@@ -47,6 +47,8 @@ package enum Glyphs: Hashable, Sendable, CaseIterable {
     /// Where that line, and where a wire, joins the trunk: at its top, middle and bottom.
     package var trunkJoints: [Character] { pick(["╗", "╣", "╝"], ["+", "+", "+"]) }
     package var wireJoints: [Character] { pick(["╖", "╢", "╜"], ["+", "+", "+"]) }
+    /// Where three lines merge into the middle one.
+    package var mergeJoints: [Character] { pick(["┐", "┼", "┘"], ["+", "+", "+"]) }
     /// A required vote or acknowledgment: received, and still missing.
     package var boxFull: Character { pick("■", "#") }
     package var boxEmpty: Character { pick("□", "_") }

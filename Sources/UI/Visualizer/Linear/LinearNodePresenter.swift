@@ -1,7 +1,7 @@
 import Narrators
 import RaftSim
 
-/// Presents the nodes with their ready loops and disks in linear mode.
+/// Presents the nodes in linear mode.
 struct LinearNodePresenter: ModelLocalizing {
     let model: Model
     private var world: Simulation { model.world }
@@ -55,55 +55,4 @@ struct LinearNodePresenter: ModelLocalizing {
         return format.line(.selected, row(of: node))
     }
 
-    func readyLoop(of id: NodeID) -> [String] {
-        guard let node = world.node(id) else { return [] }
-        guard node.isUp else {
-            return [format.line(.now, say("linear.isDownItsQueue", ["id": id]))]
-        }
-        guard let loop = LoopViewModel(node, in: world, l10n) else { return [] }
-        let workers = [LoopPhase.logGC, .region].map {
-            (header: loop.name(of: $0), value: loop.contents(of: $0).first ?? "")
-        }
-        let phase = loop.phase == .apply ? loop.name(of: .apply) : loop.format.name(loop.phase)
-        let fields: [(header: String, value: String)] = [
-            (say("linear.phase"), phase),
-            (say("linear.it"), loop.doing.first ?? ""),
-            (say("linear.waits"), loop.blocker?.first ?? loop.waiting.first ?? ""),
-            (say("linear.queue"), loop.contents(of: .queue).first ?? ""),
-            (say("linear.round"), loop.sizes.first ?? ""),
-        ]
-        return [say("linear.readyLoopOf", ["id": id]) + " " + format.fields(fields + workers)]
-            + (loop.format.usesLabNames ? [format.line(.note, say("loop.labOrder"))] : [])
-    }
-
-    /// The maximum number of disk records to list.
-    private static let recordLimit = 20
-
-    func disk(of id: NodeID, from first: Int) -> [String] {
-        guard let node = world.node(id) else { return [] }
-        guard let inspection = DiskViewModel(node, l10n) else { return [] }
-        let records = inspection.records
-        let start = min(first, max(0, records.count - 1))
-        let shown = records.dropFirst(start).prefix(Self.recordLimit)
-        return [say("linear.diskOf", ["id": id])]
-            + inspection.rows.map { row in
-                "\(row.name). "
-                    + format.fields([
-                        (say("linear.memory"), row.memory), (say("linear.disk"), row.disk),
-                        (say("linear.unsynced"), row.unsynced),
-                    ])
-            } + inspection.notes.map { format.line(.note, $0) }
-            + shown.map { record in
-                say("linear.record", ["name": record.name]) + " "
-                    + format.fields([
-                        (say("linear.contents"), record.contents),
-                        (say("linear.bytes"), record.size),
-                        (say("linear.checksum"), record.checksum), (say("linear.key2"), record.key),
-                        (say("linear.synced"), record.isUnsynced ? say("linear.no") : ""),
-                    ])
-            }
-            + (records.count > shown.count
-                ? [format.line(.note, say("linear.recordsUpAndDown", count: records.count))]
-                : [])
-    }
 }

@@ -22,7 +22,8 @@ extension Model {
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
                 lesson: lessonExtent,
-                wantsTimeline: focusedPage?.shows(.timeline)))
+                wantsTimeline: focusedPage?.shows(.timeline),
+                sideDiagram: selection.side.diagramSize(in: world)))
     }
 
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.

@@ -24,11 +24,29 @@ package enum SideView: String, Sendable, CaseIterable {
 
     /// The view that comes `step` positions after this one.
     func moved(by step: Int, in world: Simulation) -> SideView {
-        let all: [SideView] =
-            world.attachedStore == nil
-            ? SideView.allCases : [.messages, .snapshots, .disk, .clients]
+        let all = Self.cycle(in: world)
         let index = all.firstIndex(of: self) ?? 0
         return all[(index + step + all.count) % all.count]
+    }
+
+    /// The other views that have data, starting with the next one.
+    func others(in world: Simulation) -> [SideView] {
+        Self.cycle(in: world).indices.map { moved(by: $0 + 1, in: world) }
+            .filter { $0 != self && !$0.lacksData(in: world) }
+    }
+
+    private static func cycle(in world: Simulation) -> [SideView] {
+        world.attachedStore == nil ? allCases : [.messages, .snapshots, .disk, .clients]
+    }
+
+    /// The size below which this view's diagram folds, including its title; nil if the view needs
+    /// no more than any pane.
+    func diagramSize(in world: Simulation) -> Size? {
+        guard !world.isObserved else { return nil }
+        return switch self {
+        case .loop, .disk: Size(width: 80, height: 11)
+        case .messages, .network, .snapshots, .request, .clients: nil
+        }
     }
 
     /// Whether this view has no data because the cluster is read from a log: a log says nothing

@@ -120,9 +120,26 @@ struct PanesView: ModelLocalizing {
             case .invariants: say("screen.checkedAfterEveryStep")
             case .nodes, .log, .time: ""
             }
-        return PaneFrame(
+        var frame = PaneFrame(
             pane.title(side: model.selection.side, l10n), note: note,
             isFocused: model.selection.focus == pane, isBoxed: false)
+        if pane == .messages { frame.subtitles = otherSideViews }
+        return frame
+    }
+
+    /// The other side views in the order in which their key shows them, from the longest form of
+    /// that list to the shortest.
+    private var otherSideViews: [String] {
+        let others = model.selection.side.others(in: model.world)
+        guard model.preferences.showsKeys, !others.isEmpty else { return [] }
+        let names = others.map { say(.member($0.rawValue, of: "view.short")) }
+        let whole = [names.joined(separator: "  ")]
+        let shortened = names.indices.reversed().map { last in
+            let isCut = last < names.count - 1
+            return names[...last].joined(separator: " ") + (isCut ? "\(model.glyphs.ellipsis)" : "")
+        }
+        let key = l10n.key(.nextView)
+        return (whole + shortened).map { "\(key): \($0)" }
     }
 
     /// Level of detail, filter, and whether the newest row is followed.

@@ -95,6 +95,11 @@ package struct ScreenLayout: Sendable {
         var lesson: LessonExtent?
         /// Whether a focused page has the timeline; nil without one.
         var wantsTimeline: Bool?
+        /// The size that the side view's diagram needs, whether or not that view is shown.
+        var sideDiagram: Size?
+
+        /// The rows that the focused pane's diagram needs; nil if it has none.
+        var diagramRows: Int? { focus == .messages ? sideDiagram?.height : nil }
 
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
@@ -105,6 +110,8 @@ package struct ScreenLayout: Sendable {
         static let pane = 4
         /// What the pane that the user asked for keeps before the legend and the timeline get any.
         static let askedPane = 10
+        /// What a diagram keeps instead, so that it has room for its notes too.
+        static let askedDiagram = 13
         /// The timeline's lanes must leave History its title and two rows.
         static let historyBelowLanes = 3
         /// The lanes are a luxury, so they must leave a pane that was asked for much more.
@@ -130,6 +137,8 @@ package struct ScreenLayout: Sendable {
         static let lanes = 100
         /// In the `rows` arrangement, History gives up columns to Why only if it has plenty.
         static let whyBesideHistory = 160
+        /// If a side view's diagram leaves it less, Why is not readable.
+        static let whyBesideDiagram = 36
     }
 
     /// The most lines of a node that doesn't show the commands of its log.
@@ -165,13 +174,23 @@ package struct ScreenLayout: Sendable {
             nodes: needs.nodes, walls: needs.groups - 1, rows: body.height,
             isAlone: needs.isZoomed || arrangement == .hall,
             maxLines: hasTallNodes ? arrangement.maxLines : Self.compactNodeLines,
-            reserved: needsPaneBelowTable ? Rows.pane : 0)
+            reserved: needsPaneBelowTable ? Self.rowsForPane(among: body.height, needs) : 0)
         if paneReplacesTable {
             slots = [Slot(pane: needs.focus, rect: body)]
         } else {
             slots = [Slot(pane: .nodes, rect: body.prefix(rows: metrics.height))]
             placeBelowTable(in: body.dropFirst(rows: metrics.height), needs)
         }
+    }
+
+    /// The rows that the table leaves for the focused pane. For a diagram, the nodes shrink to a
+    /// line each. After that the diagram folds, unless some nodes are hidden anyway.
+    private static func rowsForPane(among rows: Int, _ needs: Needs) -> Int {
+        guard let diagramRows = needs.diagramRows else { return Rows.pane }
+        let walls = needs.groups - 1
+        let rowsBelowAllNodes = rows - NodeTableMetrics.headings - walls - needs.nodes
+        let fitsAllNodes = rowsBelowAllNodes >= Rows.pane
+        return min(diagramRows, fitsAllNodes ? rowsBelowAllNodes : max(Rows.pane, rows / 2))
     }
 
     /// On a short screen, the large letters make room for a pane below the table. A lesson keeps
@@ -234,7 +253,8 @@ package struct ScreenLayout: Sendable {
     /// priority; otherwise the history is dropped first, then the legend, then the timeline.
     private mutating func placeBelowTable(in rect: Rect, _ needs: Needs) {
         let isPaneAsked = isPaneAsked(for: needs, in: rect)
-        let spareRows = rect.height - (isPaneAsked ? Rows.askedPane : 0)
+        let askedRows = needs.diagramRows == nil ? Rows.askedPane : Rows.askedDiagram
+        let spareRows = rect.height - (isPaneAsked ? askedRows : 0)
         let isTableAlone = needs.isZoomed || (arrangement == .hall && needs.focus == .nodes)
         let legendRows = Self.legendRows(among: spareRows, isTableAlone: isTableAlone, needs)
         placeLegend(in: rect.prefix(rows: legendRows), needs)
@@ -258,7 +278,7 @@ package struct ScreenLayout: Sendable {
             rest = rest.dropLast(rows: Rows.timeline)
         }
         let fitsMoreThanTitle = rest.height > 1
-        if fitsMoreThanTitle { placePanes(in: rest, needs.isTableFocused ? .history : needs.focus) }
+        if fitsMoreThanTitle { placePanes(in: rest, needs) }
     }
 
     private mutating func place(_ pane: PaneName, in rect: Rect) {
@@ -286,7 +306,7 @@ package struct ScreenLayout: Sendable {
             case .messages, .snapshots, .invariants: arrangement == .large
             case .time: false
             }
-        return isCramped || !isShownAnyway
+        return isCramped || !isShownAnyway || needs.diagramRows != nil
     }
 
     /// The legend's first row must leave room for the timeline, and its second for a pane too.
@@ -313,14 +333,20 @@ package struct ScreenLayout: Sendable {
     }
 
     /// Places the history or the focused pane, with others beside it as the arrangement says.
-    private mutating func placePanes(in rect: Rect, _ pane: PaneName) {
+    private mutating func placePanes(in rect: Rect, _ needs: Needs) {
+        let pane = needs.isTableFocused ? .history : needs.focus
+        let diagramWidth = needs.sideDiagram?.width ?? 0
         // In percent. History and the messages have the longest lines, and Why has the most.
         let threeColumns: [Int] = [36, 36, 28]
         let whyOverInvariants: [Int] = [55, 45]
         let twoColumns: [Int] = [62, 38]
         let fitsStackedPanes = rect.height >= 2 * Rows.pane
         if arrangement == .large, fitsStackedPanes {
-            let columns = rect.columns(threeColumns, gap: 1)
+            var columns = rect.columns(threeColumns, gap: 1)
+            if columns[1].width < diagramWidth {
+                let rest = rect.width - diagramWidth - 2
+                columns = rect.columns([rest - rest / 2, diagramWidth, rest / 2], gap: 1)
+            }
             let right = columns[2].rows(whyOverInvariants)
             slots += [
                 Slot(pane: .history, rect: columns[0]),
@@ -328,7 +354,12 @@ package struct ScreenLayout: Sendable {
                 Slot(pane: .why, rect: right[0]), Slot(pane: .invariants, rect: right[1]),
             ]
         } else if hasWhyBesideHistory {
-            let columns = rect.columns(twoColumns, gap: 1)
+            var columns = rect.columns(twoColumns, gap: 1)
+            if pane == .messages, columns[0].width < diagramWidth {
+                let rest = rect.width - diagramWidth - 1
+                guard rest >= Columns.whyBesideDiagram else { return place(pane, in: rect) }
+                columns = rect.columns([diagramWidth, rest], gap: 1)
+            }
             slots += [
                 Slot(pane: pane == .why ? .history : pane, rect: columns[0]),
                 Slot(pane: .why, rect: columns[1]),

@@ -1,276 +1,174 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
-/// Memory and disk of one node side by side, in words.
+/// One of the two stores on a node's disk.
+enum Database: CaseIterable {
+    case raft, keyValue
+
+    func name(_ l10n: Localizer) -> String {
+        switch self {
+        case .raft: l10n.name(l10n.say("disk.raftStore"), lab: "raftdb")
+        case .keyValue: l10n.name(l10n.say("disk.keyValueStore"), lab: "kvdb")
+        }
+    }
+
+    func batchName(_ l10n: Localizer) -> String {
+        switch self {
+        case .raft: l10n.name(l10n.say("disk.raftBatch"), lab: "raftWB")
+        case .keyValue: l10n.name(l10n.say("disk.keyValueBatch"), lab: "kvWB")
+        }
+    }
+}
+
+/// What one node's databases hold durably, beside the same values in its memory.
 struct DiskViewModel: Localizing {
     struct Row {
+        /// TinyKV's name for the record that has this field; nil in plain words.
+        var record: String?
         var name: String
-        var memory: String
-        var disk: String
-        var unsynced: String
+        /// Each value goes from its longest form to its shortest.
+        var disk: [String]
+        /// Empty if the value exists only on disk.
+        var memory: [String] = []
+        /// Whether the node is up, and has a different value in memory.
+        var differs = false
     }
 
-    struct Record {
-        var name: String
-        var key = ""
-        var size = ""
-        var checksum = ""
-        var contents: String
-        var isUnsynced = false
-        var style = StyleRole.text
-    }
-
-    let node: Node
-    private let peer: Peer
     let l10n: Localizer
-    private let raft: StoreOnDisk<RaftRecords>
-    private let keyValue: StoreOnDisk<KeyValueRecords>
-    private let written: (raft: RaftRecords, keyValue: KeyValueRecords)
+    let batches: [WriteBatch]
+    private let isUp: Bool
+    @Shared private var peer: Peer
 
-    private var format: DiskRecordFormatter { DiskRecordFormatter(l10n) }
+    /// No box has room for more keys.
+    private static let mostPairs = 8
 
-    init?(_ node: Node, _ l10n: Localizer) {
-        guard let peer = node.simulatedPeer else { return nil }
-        (self.node, self.peer) = (node, peer)
+    init?(_ id: NodeID, in world: Simulation, _ l10n: Localizer) {
+        guard let node = world.node(id), let peer = node.simulatedPeer else { return nil }
         self.l10n = l10n
-        raft = peer.disk.raft
-        keyValue = peer.disk.keyValue
-        written = (raft.written, keyValue.written)
+        isUp = node.isUp
+        batches = WriteBatch.all(on: peer.disk, beforeCrash: world.diskBeforeCrash(of: id))
+        _peer = Shared(wrappedValue: peer)
     }
 
-    // MARK: The table
-
-    var rows: [Row] {
-        let local = raft.durable.local.hardState
-        let newLocal = written.raft.local.hardState
-        let apply = keyValue.durable.apply
-        let newApply = written.keyValue.apply
-        let memory = peer.raft
-        func row<Value: Equatable>(
-            _ name: String, _ here: Value, _ disk: Value, _ new: Value,
-            _ text: (Value) -> String
-        ) -> Row {
-            Row(
-                name: name, memory: node.isUp ? text(here) : say("disk.gone"),
-                disk: text(disk),
-                unsynced: new == disk ? "" : text(new))
-        }
-        let number = { (value: Int) in String(value) }
-        let position = { (value: Position) in value.description }
-        func ballot(_ state: HardState) -> HardState {
-            HardState(term: state.term, vote: state.vote)
-        }
-        return [
-            row(say("disk.termVote"), ballot(memory.hardState), ballot(local), ballot(newLocal)) {
-                "\($0.term) \($0.vote == .none ? "--" : l10n.name($0.vote))"
-            },
-            row(
-                say("disk.entries"), memory.log.entries.range, raft.durable.entries.range,
-                written.raft.entries.range, format.range),
-            row(say("disk.commit"), memory.log.committed, local.commit, newLocal.commit, number),
-            row(
-                say("disk.applied"), memory.log.applied, apply.applied.index,
-                newApply.applied.index,
-                number),
-            row(
-                say("disk.truncated"), memory.log.entries.base, apply.truncated,
-                newApply.truncated, position),
-            row(
-                say("disk.keys"), peer.machine.data.count, keyValue.durable.data.count,
-                written.keyValue.data.count, number),
-        ]
+    var records: [RecordListViewModel.Record] {
+        RecordListViewModel(disk: peer.disk, l10n: l10n).records
     }
 
-    /// Notes on what confuses students: how log indexes map to array positions, a snapshot that is
-    /// still being loaded, and a torn batch.
+    // MARK: The databases
+
+    func rows(of database: Database) -> [Row] {
+        let format = StateFormatter(l10n: l10n)
+        let log = peer.raft.log
+        switch database {
+        case .raft:
+            let stored = peer.disk.raft.durable
+            let (local, record) = (stored.local, "RaftLocalState")
+            return [
+                row(format.entries, stored.entries.range, log.entries.range),
+                row(format.commit, local.hardState.commit, log.committed, in: record),
+                row(format.termAndVote, local.hardState, peer.raft.hardState, in: record),
+                row(format.last, local.last.index, log.entries.lastIndex, in: record),
+            ]
+        case .keyValue:
+            let stored = peer.disk.keyValue.durable
+            let (apply, record) = (stored.apply, "RaftApplyState")
+            let status = format.status(stored.region.status)
+            return [
+                dataRow,
+                row(format.applied, apply.applied.index, peer.machine.position.index, in: record),
+                row(format.truncated, apply.truncated.index, log.entries.base.index, in: record),
+                Row(name: status.name, disk: [status.value]),
+            ]
+        }
+    }
+
+    private func row<Value>(
+        _ field: (Value) -> StateFormatter.Field, _ onDisk: Value, _ inMemory: Value,
+        in record: String? = nil
+    ) -> Row {
+        let (disk, memory) = (field(onDisk), field(inMemory))
+        return Row(
+            record: l10n.wording == .tinykv ? record : nil, name: disk.name, disk: [disk.value],
+            memory: [isUp ? memory.value : say("disk.gone")], differs: isUp && disk != memory)
+    }
+
+    private var dataRow: Row {
+        let (disk, memory) = (peer.disk.keyValue.durable.data, peer.machine.data)
+        var row = Row(name: say("disk.dataRow"), disk: describe(disk), memory: [say("disk.gone")])
+        guard isUp else { return row }
+        row.differs = disk.pairSum != memory.pairSum
+        row.memory = row.differs ? describe(memory) : [say("disk.same")]
+        // Equal numbers of keys would hide the difference.
+        if row.differs, disk.count == memory.count {
+            row.memory = row.memory.dropLast() + [say("disk.differs")]
+        }
+        return row
+    }
+
+    private func describe(_ data: KeyValueMap) -> [String] {
+        guard !data.isEmpty else { return [say("disk.none")] }
+        let pairs = data.pairs.prefix(Self.mostPairs).map(CommandFormatter(l10n).pair)
+        return l10n.shortenedLists(pairs, of: data.count)
+            + [say("disk.keyCount", count: data.count)]
+    }
+
+    // MARK: Notes
+
+    /// What else is on the disk: entries that are no longer part of the log, and snapshot files.
     var notes: [String] {
+        let raft = peer.disk.raft.durable
+        let indexes = LoopFormatter(l10n).indexes
         var notes: [String] = []
-        if node.isUp {
-            let base = peer.raft.log.entries.base
+        let truncated = peer.disk.keyValue.durable.apply.truncated.index
+        if let held = raft.entries.range, held.lowerBound <= truncated {
+            let range = held.lowerBound...min(truncated, held.upperBound)
             notes.append(
                 say(
-                    "disk.dummy",
-                    ["place": base, "index": base.index == 0 ? "i" : "\(base.index)+i"]))
+                    l10n.wording == .tinykv ? "disk.labUndeleted" : "disk.undeleted",
+                    ["indexes": indexes(range)]))
         }
-        if keyValue.durable.region.status == .applying {
-            notes.append(say("disk.takingOver"))
+        if let first = raft.orphans.first?.index, let last = raft.orphans.last?.index {
+            notes.append(say("disk.orphans", ["indexes": indexes(first...last)]))
         }
-        if raft.hasTornBatch || keyValue.hasTornBatch {
-            notes.append(say("disk.tornBatch"))
+        let files = peer.disk.files.reversed().map(describe)
+        if !files.isEmpty {
+            notes.append(
+                say("disk.files", count: files.count, ["files": files.joined(separator: ", ")]))
         }
         return notes
     }
 
-    // MARK: The records
-
-    /// The maximum number of entries, and of keys, that are listed.
-    private static let limit = 500
-
-    /// Unsynced changes, then the Raft store (newest entry first), the key-value store, the files.
-    var records: [Record] {
-        let disk = peer.disk
-        let truncated = keyValue.durable.apply.truncated.index
-        let last = raft.durable.local.last.index
-        var rows: [Record] = []
-        rows += raft.unsyncedChanges(RaftRecords.Batch.changes).joined().map(row)
-        rows += keyValue.unsyncedChanges(KeyValueRecords.Batch.changes).joined().map(row)
-        for record in raft.durable.stored(newest: Self.limit).reversed() {
-            var row = self.row(record)
-            if case .entry(_, let index) = record.key {
-                if index <= truncated {
-                    row.contents = say("disk.truncatedEntry", ["contents": row.contents])
-                    row.style = .textDim
-                } else if index > last {
-                    row.contents = say("disk.staleEntry", ["contents": row.contents])
-                    row.style = .logConflict
-                }
-            }
-            rows.append(row)
-        }
-        rows += keyValue.durable.stored(keys: Self.limit).map(row)
-        rows += disk.files.map { file in
-            Record(
-                name: say("disk.file"), key: file.name, size: String(file.bytes.count),
-                checksum: Self.hexadecimal(file.checksum),
-                contents: format.contents(file), style: .logSnapshot)
-        }
-        return rows
-    }
-
-    private func row(_ change: RecordChange) -> Record {
-        switch change {
-        case .put(let record):
-            var row = self.row(record)
-            row.isUnsynced = true
-            return row
-        case .delete(let key):
-            return Record(
-                name: format.name(key), key: Self.grouped(key),
-                contents: say("disk.deleted"),
-                isUnsynced: true)
+    private func describe(_ file: SnapshotFile) -> String {
+        let index = file.position.index
+        switch file.kind {
+        case .generated: return say("disk.fileGenerated", ["index": index])
+        case .received:
+            return say(file.isApplied ? "disk.fileLoaded" : "disk.fileReceived", ["index": index])
         }
     }
 
-    private func row(_ record: StoredRecord) -> Record {
-        Record(
-            name: format.name(record.key),
-            key: Self.grouped(record.key),
-            size: String(record.size), checksum: Self.hexadecimal(record.checksum),
-            contents: format.contents(record))
+    /// What to say in place of the batches: that there are none, and why memory may still be ahead.
+    var remarks: [String] {
+        guard batches.isEmpty else { return [] }
+        var remarks = [say("disk.allSynced")]
+        if !peer.isDurable { remarks.append(say("disk.volatileData")) }
+        if peer.raft.options.switches.contains(.volatileCommit) {
+            remarks.append(say("disk.volatileCommit"))
+        }
+        return remarks
     }
 
-    /// A key's bytes in groups: prefix, region, kind, index.
-    private static func grouped(_ key: RecordKey) -> String {
-        let bytes = key.bytes
-        if case .data = key { return bytes.hexadecimal }
-        return [0..<2, 2..<10, 10..<11, 11..<19].filter { $0.lowerBound < bytes.count }
-            .map { bytes[$0.clamped(to: bytes.indices)].hexadecimal }.joined(separator: " ")
-    }
-
-    private static func hexadecimal(_ number: UInt32) -> String {
-        number.zeroPadded(to: 8, radix: 16)
+    /// How log indexes map to the positions of the array in memory; nil if the node is down.
+    var dummyEntry: String? {
+        guard isUp else { return nil }
+        let base = peer.raft.log.entries.base
+        return say(
+            "disk.dummy", ["place": base, "index": base.index == 0 ? "i" : "\(base.index)+i"])
     }
 }
 
 extension EntryLog {
     /// The range of the entries' indexes; nil if there are no entries.
     var range: ClosedRange<LogIndex>? { isEmpty ? nil : firstIndex...lastIndex }
-}
-
-/// Formats the records and files on a node's disk.
-struct DiskRecordFormatter: Localizing {
-    let l10n: Localizer
-
-    init(_ l10n: Localizer) { self.l10n = l10n }
-
-    /// The indexes of a log, `4-9`.
-    func range(_ range: ClosedRange<LogIndex>?) -> String {
-        range.map { "\($0.lowerBound)-\($0.upperBound)" } ?? say("disk.none")
-    }
-
-    /// What a record is called; TinyKV's names.
-    func name(_ key: RecordKey) -> String {
-        switch key {
-        case .entry(_, let index): say("disk.entry", ["index": index])
-        case .raftLocalState: "RaftLocalState"
-        case .raftApplyState: "RaftApplyState"
-        case .regionLocalState: "RegionLocalState"
-        case .storeIdent: "StoreIdent"
-        case .session(_, let client): say("disk.session", ["client": client])
-        case .data(let key):
-            say("disk.data", ["key": String(decoding: key.prefix(40), as: UTF8.self)])
-        }
-    }
-
-    func contents(_ file: SnapshotFile) -> String {
-        let kind =
-            switch file.kind {
-            case .generated: say("disk.generated")
-            case .received: say("disk.received")
-            }
-        let (position, count) = (file.position, file.data.count)
-        return say(
-            file.isApplied ? "disk.fileTakenOver" : "disk.fileContents", count: count,
-            ["kind": kind, "place": position])
-    }
-
-    private func name(_ status: RegionLocalState.Status) -> String {
-        switch status {
-        case .normal: say("disk.normal")
-        case .applying: say("disk.applying")
-        case .tombstone: say("disk.tombstone")
-        }
-    }
-
-    /// A record's value in readable form.
-    func contents(_ record: StoredRecord) -> String {
-        switch record.key {
-        case .entry:
-            return Entry(encoded: record.value).map {
-                "t\($0.term) \(CommandFormatter(l10n).full($0.displayPayload))"
-            }
-                ?? say("disk.noEntry")
-        case .raftLocalState:
-            guard let state = RaftLocalState(encoded: record.value) else { break }
-            let vote = state.hardState.vote == .none ? "--" : l10n.name(state.hardState.vote)
-            return say(
-                "disk.localState",
-                [
-                    "term": state.hardState.term, "vote": vote, "commit": state.hardState.commit,
-                    "last": state.last,
-                ])
-        case .raftApplyState:
-            guard let state = RaftApplyState(encoded: record.value) else { break }
-            return say(
-                "disk.applyState", ["applied": state.applied, "truncated": state.truncated])
-        case .regionLocalState:
-            guard let state = RegionLocalState(encoded: record.value) else { break }
-            return say(
-                "disk.regionState",
-                [
-                    "status": name(state.status), "epoch": state.region.epoch,
-                    "voters": l10n.list(state.region.configuration.voters),
-                ])
-        case .storeIdent:
-            guard let ident = StoreIdent(encoded: record.value) else { break }
-            return say("disk.ident", ["cluster": ident.cluster, "store": ident.store])
-        case .session(_, let client):
-            guard let session = ClientSession(client: client, encoded: record.value) else { break }
-            return contents(session)
-        case .data: return String(decoding: record.value.prefix(200), as: UTF8.self)
-        }
-        return say("disk.unreadable")
-    }
-
-    /// A client's session as the disk holds it.
-    private func contents(_ session: ClientSession) -> String {
-        let answer = session.replies.compactMap(CommandFormatter(l10n).result).joined(
-            separator: "; ")
-        return answer.isEmpty
-            ? say("disk.sessionState", ["serial": session.serial, "place": session.position])
-            : say(
-                "disk.sessionAnswer",
-                ["serial": session.serial, "place": session.position, "answer": answer])
-    }
 }

@@ -3,6 +3,8 @@ import RaftSim
 
 /// Formats the state of the ready loop and of the background workers.
 struct LoopFormatter: Localizing {
+    typealias Envelope = (kind: MessageKind, to: NodeID)
+
     let l10n: Localizer
 
     init(_ l10n: Localizer) { self.l10n = l10n }
@@ -15,7 +17,7 @@ struct LoopFormatter: Localizing {
     private static let labNames = [
         "queue": "raftCh", "step": "Step", "ready": "HasReady", "install": "ApplySnapshot",
         "persist": "SaveReadyState", "send": "Send", "advance": "Advance",
-        "logGC": "ScheduleCompactLog", "region": "regionSched",
+        "logGC": "raftLogGCWorker", "region": "regionWorker",
     ]
 
     /// The name of a phase of the ready loop.
@@ -27,15 +29,12 @@ struct LoopFormatter: Localizing {
         (usesLabNames ? Self.labNames[member] : nil) ?? say(.member(member, of: "loop.name"))
     }
 
-    /// Marks the name of the current phase. Capitals would make a function's name hard to read.
-    func current(_ name: String) -> String { usesLabNames ? name : name.uppercased() }
-
     /// An item in the Raft worker's queue, in two or three words.
     func inbound(_ inbound: Inbound) -> String {
         switch inbound {
-        case .message(let message): "\(l10n.name(message.kind)) \(l10n.name(message.from))"
-        case .request(let request):
-            "r\(request.number) \(CommandFormatter(l10n).full(request.payload))"
+        case .message(let message):
+            say("loop.queue.message", ["kind": l10n.name(message.kind), "node": message.from])
+        case .request(let request): CommandFormatter(l10n).full(request.payload)
         }
     }
 
@@ -70,11 +69,35 @@ struct LoopFormatter: Localizing {
     }
 
     /// The messages of a Ready by kind and receivers: `AppendEntries to n2 n3, Vote to n1`.
-    func messages(_ messages: [Message]) -> String {
+    func messages(_ messages: [Envelope]) -> String {
         messages.map(\.kind).uniqued().map { kind in
             let receivers = NodeSet(messages.filter { $0.kind == kind }.map(\.to))
             return say("loop.message", ["kind": l10n.name(kind), "nodes": l10n.list(receivers)])
         }.joined(separator: ", ")
+    }
+
+    /// Messages with their number and their receivers, and then with their number alone.
+    func forms(of messages: [Envelope]) -> [String] {
+        let groups = messages.map(\.kind).uniqued().map { kind in
+            messages.filter { $0.kind == kind }
+        }
+        let long = groups.map { "\($0.count) \(self.messages($0))" }
+        let short = groups.map { "\($0.count) \(l10n.name($0[0].kind))" }
+        return [long, short].map { $0.joined(separator: ", ") }
+    }
+
+    /// An asynchronous write, with the number of replies that wait for it.
+    func write(_ write: WriteBeside) -> String {
+        let contents =
+            if write.entries > 0 {
+                entries((write.last - write.entries + 1)...write.last)
+            } else if write.hardState != nil {
+                l10n.name(say("loop.hardState"), lab: "HardState")
+            } else {
+                say("loop.nothing")
+            }
+        guard !write.answers.isEmpty else { return contents }
+        return say("loop.writeWithReplies", count: write.answers.count, ["contents": contents])
     }
 
     // MARK: Phases
@@ -88,17 +111,17 @@ struct LoopFormatter: Localizing {
 
     // MARK: The workers
 
-    /// What the log compaction worker does.
-    func task(_ worker: LogGCWorker) -> String {
+    /// What the log compaction worker does; nil if it is idle.
+    func task(_ worker: LogGCWorker) -> String? {
         if let task = worker.current { return say("loop.task.deletes", ["through": task.through]) }
         if let next = worker.waiting.first {
             return say("loop.task.willDelete", ["through": next.through])
         }
-        return say("loop.task.rests")
+        return nil
     }
 
-    /// What the region worker does.
-    func task(_ worker: RegionWorker) -> String {
+    /// What the region worker does; nil if it is idle.
+    func task(_ worker: RegionWorker) -> String? {
         switch worker.current {
         case .generate(let state):
             return worker.tries == 0
@@ -108,7 +131,7 @@ struct LoopFormatter: Localizing {
         case .apply(let position): return say("loop.task.takesOver", ["position": position])
         case nil:
             if worker.isApplying { return say("loop.task.takesOverNext") }
-            guard worker.isWanted else { return say("loop.task.rests") }
+            guard worker.isWanted else { return nil }
             return worker.tries == 0
                 ? say("loop.task.makesNext") : say("loop.task.makesAgainNext", count: worker.tries)
         }

@@ -1,31 +1,16 @@
 import Narrators
 import RaftSim
-import TerminalUI
 
 /// A part of the ready loop, in the order in which they run; the workers come last.
-enum LoopPhase: CaseIterable {
+enum LoopPhase: CaseIterable, Comparable {
     case queue, step, ready, persist, send, apply, advance, logGC, region
 
-    /// Those that the strip of boxes shows.
-    static let strip: [LoopPhase] = [.queue, .step, .persist, .send, .apply, .advance]
+    /// The calls that handle a Ready.
+    static let calls: [LoopPhase] = [.persist, .send, .apply, .advance]
 }
 
-/// The progress of something that takes time.
-struct TaskProgress {
-    let elapsed: Int
-    let total: Int
-
-    init(from start: VirtualTime, to end: VirtualTime, now: VirtualTime) {
-        total = max(1, (end - start).microseconds)
-        elapsed = min(total, max(0, (now - start).microseconds))
-    }
-
-    var left: Duration { Duration(microseconds: total - elapsed) }
-}
-
-/// What the ready loop of one node and the workers beside it do at this moment.
+/// What the ready loop of one node does at this moment.
 struct LoopViewModel: Localizing {
-    enum State { case idle, waiting, running, done }
 
     let node: Node
     private let access: SimulatorAccess
@@ -56,13 +41,12 @@ struct LoopViewModel: Localizing {
 
     /// The name of a part, after the kind of work that it has in this round.
     func name(of part: LoopPhase) -> String {
-        if part == .persist, phase == .install { return format.name(ReadyPhase.install) }
-        return part == .apply && format.usesLabNames && appliesCompaction
+        part == .apply && format.usesLabNames && appliesCompaction
             ? "processAdminRequest" : format.name(part)
     }
 
     private var appliesCompaction: Bool {
-        guard phase != .idle, let range = ready.committed else { return false }
+        guard let range = ready.committed else { return false }
         let log = peer.raft.log.entries
         return range.contains { index in
             guard index >= log.firstIndex, index <= log.lastIndex,
@@ -72,73 +56,58 @@ struct LoopViewModel: Localizing {
         }
     }
 
-    // MARK: Where each part is
+    // MARK: Where each call is
 
-    func state(of part: LoopPhase) -> State {
-        switch part {
-        case .queue: return peer.queue.isEmpty ? .idle : .waiting
-        case .step, .ready: return phase == .idle ? .idle : .done
-        case .persist: return persistState
-        case .send: return sendState
-        case .apply: return stateOfLast(.apply, after: [.install, .persist, .send])
-        case .advance: return stateOfLast(.advance, after: [.install, .persist, .send, .apply])
-        case .logGC: return peer.logGC.current == nil ? .idle : .running
-        case .region: return peer.regionWorker.current == nil ? .idle : .running
-        }
-    }
-
-    private var persistState: State {
-        guard asyncWriteCount == 0 else { return .running }
-        return switch phase {
-        case .idle: .idle
-        case .install, .persist: .running
-        case .send: peer.raft.isWriting ? .waiting : .done
-        case .apply, .advance: .done
-        }
-    }
-
-    private var sendState: State {
+    var currentCall: LoopPhase? {
         switch phase {
-        case .idle: .idle
-        case .install, .persist: hasSentBeforeDisk ? .done : .waiting
-        case .send: .running
-        case .apply, .advance: .done
+        case .idle: nil
+        case .install, .persist: .persist
+        case .send: .send
+        case .apply: .apply
+        case .advance: .advance
         }
     }
 
-    private func stateOfLast(_ own: ReadyPhase, after earlier: [ReadyPhase]) -> State {
-        if phase == own { return .running }
-        if phase == .idle { return .idle }
-        return earlier.contains(phase) ? .waiting : .done
+    /// Whether there is a Ready to show. A node that has just started has none.
+    var hasHadReady: Bool {
+        let hasFields = [.persist, .send, .apply].contains(where: hasWork)
+        return phase != .idle || hasFields || ready.cause > 0
     }
 
-    /// Whether messages were sent before the state they depend on was on disk, which Raft forbids.
-    var hasSentBeforeDisk: Bool {
-        (phase == .persist || phase == .install) && batches.sent > 0 && ready.messages.isEmpty
-    }
-
-    /// The progress of a phase or a worker's task; nil if it takes no time.
-    func elapsed(of part: LoopPhase) -> TaskProgress? {
-        switch part {
-        case .logGC:
-            guard peer.logGC.current != nil else { return nil }
-            return TaskProgress(from: node.deletion.start, to: node.deletion.end, now: now)
-        case .region:
-            guard peer.regionWorker.current != nil else { return nil }
-            return TaskProgress(from: node.regionTask.start, to: node.regionTask.end, now: now)
-        case .persist where asyncWriteCount > 0:
-            return node.write.end > now
-                ? TaskProgress(from: node.write.start, to: node.write.end, now: now) : nil
-        case .queue, .step, .ready, .persist, .send, .apply, .advance:
-            guard state(of: part) == .running, peer.isWaitingForDisk else { return nil }
-            return TaskProgress(from: node.phaseStartedAt, to: node.phaseEndsAt, now: now)
+    /// Whether the Ready has, or had, anything for a call.
+    func hasWork(for call: LoopPhase) -> Bool {
+        switch call {
+        case .persist: ready.hasWrite || batches.persisted > 0
+        case .send: batches.sent > 0
+        case .apply: ready.committed != nil
+        case .advance: hasHadReady
+        case .queue, .step, .ready, .logGC, .region: false
         }
     }
 
-    // MARK: What each part holds
+    /// Whether this round has yet to reach a call.
+    func isAhead(_ call: LoopPhase) -> Bool {
+        guard let currentCall else { return false }
+        return call > currentCall || (call == .persist && isWriteUnfinished)
+    }
+
+    /// Whether messages leave before the state they depend on is on disk, which Raft forbids.
+    var sendsBeforeSync: Bool {
+        let haveLeft = batches.sent > 0 && ready.messages.isEmpty
+        return isWriteUnfinished && ready.mustSync && (phase == .send || haveLeft)
+    }
+
+    /// Whether this round has a synchronous write that has not ended.
+    private var isWriteUnfinished: Bool { peer.raft.isWriting && !ready.isBeside }
+
+    /// The progress of a phase or a task; nil if it takes no time or stands still.
+    func progress(from start: VirtualTime, to end: VirtualTime) -> TaskProgress? {
+        guard end > start, !node.isFrozen else { return nil }
+        return TaskProgress(from: start, to: end, now: now)
+    }
 
     /// What is being written: the full description first, then shorter forms.
-    var writes: [String] {
+    private var writes: [String] {
         let snapshot = ready.snapshot.map { say("loop.snapshot", ["place": $0.position]) }
         if phase == .install, let snapshot { return [snapshot] }
         let parts = [snapshot, format.entries(ready.entries)].compactMap(\.self)
@@ -149,87 +118,12 @@ struct LoopViewModel: Localizing {
         return [all, parts.joined(separator: ", "), first]
     }
 
-    /// What a part holds, from the longest form to the shortest.
-    func contents(of part: LoopPhase) -> [String] {
-        let isBusy = phase != .idle
-        switch part {
-        case .queue:
-            let queue = peer.queue
-            guard !queue.isEmpty else { return l10n.forms("loop.queue.empty") }
-            let all = queue.map(format.inbound).joined(separator: ", ")
-            return l10n.forms("loop.queue.waits", count: queue.count, ["all": all])
-        case .step:
-            guard isBusy else { return [""] }
-            return l10n.forms("loop.stepped", count: batches.stepped)
-        case .ready: return [isBusy ? handedOut : ""]
-        case .persist where asyncWriteCount > 0:
-            return l10n.forms("loop.beside", count: asyncWriteCount)
-        case .persist:
-            if state(of: .persist) == .running || state(of: .persist) == .waiting {
-                return writes
-            }
-            if batches.persisted > 0 || ready.hardState == nil {
-                return size(batches.persisted, say("loop.count.entries", count: batches.persisted))
-            }
-            return l10n.forms(ready.mustSync ? "loop.hardState" : "loop.commitOnly")
-        case .send:
-            guard isBusy, !ready.messages.isEmpty else {
-                return size(batches.sent, say("loop.count.messages", count: batches.sent))
-            }
-            return l10n.forms(
-                "loop.messages", count: ready.messages.count,
-                ["messages": format.messages(ready.messages)])
-        case .apply:
-            guard isBusy else {
-                return size(batches.applied, say("loop.count.entries", count: batches.applied))
-            }
-            guard let range = ready.committed else { return nothing }
-            return [format.entries(range), format.indexes(range)]
-        case .advance: return [""]
-        case .logGC: return [format.task(peer.logGC)]
-        case .region: return [format.task(peer.regionWorker)]
-        }
-    }
-
-    /// A summary of what the Ready contained, including what has been handled already.
-    private var handedOut: String {
-        var parts: [String] = []
-        if ready.snapshot != nil { parts.append(say("loop.aSnapshot")) }
-        parts.append(say("loop.count.entries", count: batches.persisted))
-        if ready.hardState != nil { parts.append(say("loop.hardState")) }
-        parts.append(say("loop.count.messages", count: batches.sent))
-        parts.append(say("loop.toApply", count: batches.applied))
-        return parts.joined(separator: ", ")
-    }
-
-    /// The size of a finished batch; while the loop is idle, that of the last round.
-    private func size(_ number: Int, _ text: String) -> [String] {
-        if number == 0 { return phase == .idle ? [""] : nothing }
-        return [text, "\(number)"]
-    }
-
     private var nothing: [String] { l10n.forms("loop.nothing") }
-
-    /// The state as one word for the lower row of a box.
-    func word(_ part: LoopPhase, _ glyphs: Glyphs) -> String {
-        switch state(of: part) {
-        case .idle:
-            guard [.persist, .send, .apply].contains(part) else { return "" }
-            return contents(of: part).first == "" ? "" : say("loop.word.last")
-        case .waiting:
-            return part == .queue || contents(of: part) == nothing ? "" : say("loop.word.waits")
-        case .running: return say(node.lacksRoom ? "loop.word.noRoom" : "loop.word.now")
-        case .done:
-            let isSilent = part == .step || part == .ready
-            return isSilent || contents(of: part) == nothing
-                ? "" : say("loop.word.done", ["check": glyphs.check])
-        }
-    }
 }
 
 /// What the loop does now and what waits for it, each in forms from long to short.
 extension LoopViewModel {
-    /// What the current phase does, for the row with its bar.
+    /// What the current phase does.
     var doing: [String] {
         switch phase {
         case .idle where asyncWriteCount > 0:
@@ -239,10 +133,12 @@ extension LoopViewModel {
             return l10n.forms("loop.doing.installs", ["snapshot": writes.first ?? ""])
         case .persist: return writes.map { say("loop.doing.writes", ["parts": $0]) }
         case .send:
-            let messages = format.messages(ready.messages)
+            let messages = format.messages(ready.messages.map { ($0.kind, $0.to) })
             return l10n.forms(
                 "loop.doing.sends", count: ready.messages.count, ["messages": messages])
-        case .apply: return contents(of: .apply).map { say("loop.doing.applies", ["entries": $0]) }
+        case .apply:
+            let entries = ready.committed.map { [format.entries($0)] } ?? nothing
+            return entries.map { say("loop.doing.applies", ["entries": $0]) }
         case .advance: return l10n.forms("loop.doing.tells")
         }
     }
@@ -276,28 +172,17 @@ extension LoopViewModel {
 
     private var leaving: [String] {
         let number = ready.messages.count
-        if peer.raft.isWriting { return l10n.forms("loop.leaveBeforeDisk", count: number) }
+        if ready.isBeside { return waitingBeside }
+        if sendsBeforeSync { return l10n.forms("loop.leaveBeforeDisk", count: number) }
         return l10n.forms(ready.mustSync ? "loop.leave" : "loop.leaveUnsynced", count: number)
     }
 
     private var waitingForDisk: [String] {
-        if hasSentBeforeDisk { return l10n.forms("loop.leftBeforeDisk") }
+        if sendsBeforeSync { return l10n.forms("loop.leftBeforeDisk") }
         let next = ready.committed.map { say("loop.thenApply", ["indexes": format.indexes($0)]) }
         return ready.messages.isEmpty
             ? l10n.forms("loop.waitsForDisk.nobody", ["next": next ?? ""])
             : l10n.forms(
                 "loop.waitsForDisk.messages", count: ready.messages.count, ["next": next ?? ""])
-    }
-
-    /// The sizes of the batches, in forms from long to short.
-    var sizes: [String] {
-        let (written, sent, applied) = (batches.persisted, batches.sent, batches.applied)
-        guard phase != .idle else {
-            return l10n.forms(
-                "loop.lastRound", ["written": written, "sent": sent, "applied": applied])
-        }
-        return l10n.forms(
-            "loop.thisRound",
-            ["stepped": batches.stepped, "written": written, "sent": sent, "applied": applied])
     }
 }
