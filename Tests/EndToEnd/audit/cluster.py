@@ -100,6 +100,9 @@ class Node:
     progress: dict[int, Record]
     # Whether its ready loop is in the middle of a round.
     is_busy: bool
+    # The reports of its disk and, unless it is down, of its memory.
+    disk: Record
+    memory: Record | None
 
     @classmethod
     def from_report(cls, report: Record) -> Self:
@@ -124,6 +127,8 @@ class Node:
             last=Entry(*memory["last"]) if memory else last_on_disk,
             last_on_disk=last_on_disk,
             is_busy=bool(memory) and memory["phase"] != "idle",
+            disk=report["disk"],
+            memory=memory,
             received_snapshots={Entry(*file["position"]) for file in received},
             configuration=Configuration.from_report(report["conf"]),
             progress={peer["id"]: peer for peer in report["progress"]},

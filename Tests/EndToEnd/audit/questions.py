@@ -80,6 +80,7 @@ def _about_the_present(
 ) -> Iterator[str]:
     index = max(1, min(node.commit + 1, node.last.index))
     yield from ["W", "log", "snapshots", f"node n{node.id}", "W", "out"]
+    yield from [f"loop n{node.id}", f"disk n{node.id}"]
     yield f":why not n{dice.choice(list(moment.nodes))}"
     yield f":entry {index} n{node.id}"
     if moment.messages:

@@ -21,6 +21,7 @@ from . import (  # noqa: F401
     reads,
     replication,
     snapshots,
+    storage,
     timers,
 )
 from .registry import PREDICATES, judge
