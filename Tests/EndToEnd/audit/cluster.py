@@ -130,6 +130,9 @@ class Node:
     machine: Entry | None
     key_count: int | None
     data_on_disk: Data
+    # The reports of its disk and, unless it is down, of its memory.
+    disk: Record
+    memory: Record | None
 
     @classmethod
     def from_report(cls, report: Record) -> Self:
@@ -160,6 +163,8 @@ class Node:
             machine=Entry(*memory["machine"]) if memory else None,
             key_count=memory["keys"] if memory else None,
             data_on_disk=_data(store["records"]),
+            disk=report["disk"],
+            memory=memory,
             received_snapshots={Entry(*file["position"]) for file in received},
             configuration=Configuration.from_report(report["conf"]),
             progress={peer["id"]: peer for peer in report["progress"]},

@@ -25,6 +25,7 @@ from . import (  # noqa: F401
     replication,
     setbacks,
     snapshots,
+    storage,
     timers,
 )
 from .registry import PREDICATES, judge
