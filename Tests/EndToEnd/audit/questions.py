@@ -30,6 +30,7 @@ NEWS = {
     "snapshotIgnored",
     "snapshotRestored",
     "termLost",
+    "transferDone",
     "transferFailed",
     "transferResent",
     "voteCounted",

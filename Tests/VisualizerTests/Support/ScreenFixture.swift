@@ -78,14 +78,14 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
 
     static let all: [ScreenFixture] = [
         ScreenFixture(
-            name: "snapshots-80x24", size: Size(width: 80, height: 24), keys: "rr→",
+            name: "snapshots-80x24", size: Size(width: 80, height: 24), keys: "rrr→",
             session: transfer),
         ScreenFixture(
-            name: "snapshots-120x40", size: Size(width: 120, height: 40), keys: "rr",
+            name: "snapshots-120x40", size: Size(width: 120, height: 40), keys: "rrr",
             session: transfer),
         ScreenFixture(
             name: "snapshots-ascii-zoomed", size: Size(width: 80, height: 24), glyphs: .ascii,
-            keys: "rr→z", session: transfer),
+            keys: "rrr→z", session: transfer),
         ScreenFixture(
             name: "chunks-120x40", size: Size(width: 120, height: 40), session: transfer),
         ScreenFixture(
@@ -98,13 +98,13 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
             name: "disk-120x40-zoomed", size: Size(width: 120, height: 40), keys: "rrrrr3→z",
             session: transfer),
         ScreenFixture(
-            name: "request-80x24", size: Size(width: 80, height: 24), keys: "rrrrr→",
+            name: "request-80x24", size: Size(width: 80, height: 24), keys: "rrrrrr→",
             session: transfer),
         ScreenFixture(
             name: "request-120x40-zoomed", size: Size(width: 120, height: 40),
-            keys: "rrrrr→z", session: transfer),
+            keys: "rrrrrr→z", session: transfer),
         ScreenFixture(
-            name: "clients-120x40", size: Size(width: 120, height: 40), keys: "rrrrrr",
+            name: "clients-120x40", size: Size(width: 120, height: 40), keys: "rrrrrrr",
             session: transfer),
 
         ScreenFixture(name: "start-80x24", size: Size(width: 80, height: 24), session: ""),

@@ -18,7 +18,7 @@ extension Simulation {
         if campaigns.isListening {
             campaigns.note(kind, at: node, number: eventCount, cause: cause ?? self.cause)
         }
-        if recordsCampaigns, kind.mayBeStage,
+        if keepsRecords, kind.mayBeStage,
             let milestone = noteStage(kind, at: node, number: eventCount), recordsEvents
         {
             trace[trace.endIndex - 1].milestone = milestone
@@ -47,7 +47,7 @@ extension Simulation {
     }
 
     mutating func drainFacts(of server: Int, into trace: inout [Event]) {
-        if recordsCampaigns, !nodes[server].peer.raft.facts.isEmpty {
+        if keepsRecords, !nodes[server].peer.raft.facts.isEmpty {
             let id = nodes[server].id
             let step = steps
             let time = now

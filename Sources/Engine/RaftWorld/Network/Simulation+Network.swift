@@ -65,7 +65,7 @@ extension Simulation {
             .sent(message: number, kind: message.kind, to: message.to), at: message.from,
             because: message.cause, into: &trace)
         let event = eventCount
-        if recordsCampaigns, message.kind.isAboutVotes { noteBallot(message, number: number) }
+        if keepsRecords, message.kind.isAboutVotes { noteBallot(message, number: number) }
         if message.kind == .snapshot {
             noteSnapshotSent(message, message.snapshot?.position, as: .message(number), in: &trace)
         }

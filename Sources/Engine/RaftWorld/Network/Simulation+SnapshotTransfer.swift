@@ -105,7 +105,7 @@ extension Simulation {
         if let position = taken.finished {
             record(.snapshotReceived(position, from: chunk.message.from), at: id, into: &trace)
         }
-        if recordsCampaigns, taken.passesMessage, taken.refusal != .notNewer {
+        if keepsRecords, taken.passesMessage, taken.refusal != .notNewer {
             noteWholeSnapshot(chunk.message)
         }
         drainFacts(of: server, into: &trace)

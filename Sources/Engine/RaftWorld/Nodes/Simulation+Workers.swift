@@ -204,7 +204,7 @@ extension Simulation {
         let limit = compactionLimit(of: nodes[server].peer)
         let length: Compaction.Cause = excessLength(at: id)
         guard let reached = nodes[server].peer.compact(to: limit, atMost: limit) else { return }
-        if recordsCampaigns { beginCompaction(at: id, through: reached, because: length) }
+        if keepsRecords { beginCompaction(at: id, through: reached, because: length) }
         record(.compacted(to: reached), at: id, because: cause, into: &trace)
         nodes[server].truncatedBy = eventCount
     }

@@ -93,7 +93,7 @@ public struct Simulation: Sendable {
     public internal(set) var recordsEvents: Bool
 
     /// Whether `campaigns` and `stages` are kept. A replay keeps them even if it skips the events.
-    private(set) var recordsCampaigns: Bool
+    private(set) var keepsRecords: Bool
     package internal(set) var campaigns = CampaignRecord()
     @Shared var stages = StageRecords()
 
@@ -142,7 +142,7 @@ public struct Simulation: Sendable {
         precondition((1...63).contains(setup.nodeCount), "a cluster has 1…63 nodes")
         self.setup = setup
         engine = setup.engine
-        (self.recordsEvents, recordsCampaigns) = (recordsEvents, recordsEvents)
+        (self.recordsEvents, keepsRecords) = (recordsEvents, recordsEvents)
         options = setup.options
         peerNumbers = PeerNumbers(setup.configuration)
         network = Network(nodeCount: setup.nodeCount)
@@ -187,7 +187,7 @@ public struct Simulation: Sendable {
         var peer = try Peer(
             id: id, disk: disk, options: options.raft(in: setup.pace),
             isDurable: setup.options.machine == .durable, founders: setup.founders,
-            bugs: bugs, recordsFacts: recordsCampaigns, seed: random.next(), event: event)
+            bugs: bugs, recordsFacts: keepsRecords, seed: random.next(), event: event)
         peer.stepsWhileBusy = options.stepsWhileBusy
         peer.endsWithMembership = destroysPeers
         peer.sessionLifetime = setup.options.remember
@@ -196,7 +196,7 @@ public struct Simulation: Sendable {
 
     /// Turns the recording of events and facts on or off. This does not affect the simulation.
     package mutating func setRecording(_ isOn: Bool) {
-        (recordsEvents, recordsCampaigns) = (isOn, isOn)
+        (recordsEvents, keepsRecords) = (isOn, isOn)
         if !isOn {
             campaigns = CampaignRecord()
             stages = StageRecords()

@@ -15,7 +15,7 @@ struct FollowedRequests: Sendable {
     /// so a burst stops only for its last write.
     fileprivate var current: Request?
     fileprivate var passed: [Milestone] = []
-    /// The newest read that doesn't go through the log, until the user sends another request.
+    /// The newest read that doesn't go through the log, until its node gets another request.
     fileprivate(set) var read: UserRequest?
     /// The term of the read's node when it was asked.
     fileprivate var readTerm: Term = 0
@@ -27,7 +27,7 @@ struct FollowedRequests: Sendable {
         latest.append(request)
         current = request
         passed = []
-        read = nil
+        if read?.node == request.node { read = nil }
     }
 }
 
@@ -108,7 +108,7 @@ extension Simulation {
 
     /// Notes the last element of `reads`.
     mutating func noteNewRead() {
-        guard recordsCampaigns, let read = reads.last else { return }
+        guard keepsRecords, let read = reads.last else { return }
         stages.requests.latest.removeAll { $0.node == read.node }
         stages.requests.readTerm = nodes[read.node.arrayIndex].peer.raft.term
         stages.requests.read = UserRequest(

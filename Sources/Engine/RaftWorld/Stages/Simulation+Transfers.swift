@@ -130,7 +130,7 @@ extension Simulation {
         _ message: Message, _ position: Position?, as carrier: SnapshotAttempt.Carrier,
         chunks: Int? = nil, in trace: inout [Event]
     ) {
-        guard recordsCampaigns, nodes.indices.contains(message.to.arrayIndex) else { return }
+        guard keepsRecords, nodes.indices.contains(message.to.arrayIndex) else { return }
         var attempt = attempt(from: message.from, to: message.to, term: message.term, position)
         attempt.carrier = carrier
         attempt.chunkCount = chunks

@@ -28,7 +28,7 @@ package struct UserRequestFormatter: Localizing {
         let node: NodeID = request.node
         switch request.outcome {
         case .waiting:
-            return Headline(text: say("ending.waits", ["node": node, "command": command]))
+            return Headline(text: labels[0])
         case .unknown:
             return Headline(
                 text: say("ending.noReply", ["node": node, "command": command]),

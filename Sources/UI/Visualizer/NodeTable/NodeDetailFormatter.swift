@@ -44,6 +44,10 @@ struct NodeDetailFormatter: Localizing {
     /// Notes on a log: entries not yet on disk, compaction, and differences from the leader's log.
     func log(of status: NodeState, in world: Simulation) -> [String] {
         guard let standing = world.standing(of: status.id) else { return [] }
+        // After a crash during an installation, the disk may still have the log that was replaced.
+        let snapshot: SnapshotAttempt? =
+            status.isUp ? nil : world.incomingSnapshots[status.id]?.attempt
+        if snapshot?.stage == .installed { return [] }
         var lines: [String] = []
         if let unwritten = standing.unwritten {
             let entries = l10n.entries(unwritten)

@@ -60,7 +60,8 @@ struct WireHead {
         let text: String =
             fitting.isEmpty ? canvas.fitting(labels.suffix(1), end - minColumn) : fitting
         guard !text.isEmpty else { return }
-        if coversTile { canvas.fill(" ", columns.lowerBound, end, row, .background) }
+        // Half of a tile or of a message would be unreadable.
+        if lines > 1 { canvas.fill(" ", columns.lowerBound, end, row, .background) }
         let (style, modifiers): (StyleRole, Modifiers) =
             switch request.outcome {
             case .waiting, .forwarded: (.messageSnapshot, .pale)

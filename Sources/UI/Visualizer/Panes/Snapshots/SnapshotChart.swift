@@ -49,6 +49,7 @@ struct SnapshotChart: Localizing {
             .install, from: .received, isDone: attempt.stage >= .installed, times.received,
             times.installed)
         if attempt.hasReplacedLog { install.details = forms("snapshot.label.inPlaceOfLog") }
+        if attempt.failure?.isIgnored == true { install.details = forms("snapshot.label.ignored") }
         var load = stage(
             .load, from: .installed, isDone: attempt.stage == .loaded, times.installed, times.loaded
         )
