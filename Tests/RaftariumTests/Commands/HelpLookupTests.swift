@@ -137,7 +137,7 @@ struct HelpLookupTests {
             ("gc40", "log compaction"), ("what is t2?", "is a term"), ("n4", "is a node"),
             ("what does \"m39\" in the history mean", "is a message"), ("r12", "client request"),
             ("s3", "snapshot transfer"), ("AE+", "AppendEntries"), ("k=17", "sets the key"),
-            ("42 t4", "log entry at index"), ("░░░░", "chunk"), ("what does E do", "Transfer"),
+            ("42 t4", "log entry at index"), ("░░░░", "compacted"), ("what does E do", "Transfer"),
         ])
     func symbol(question: String, expected: String) {
         let opening = HelpCommandTests.opening(question)
