@@ -235,7 +235,7 @@ const TALL_ROW = 56;
 function drawStore(node, columns, place, left, line) {
   const last = columns.places.get(node.last);
   const start = left + (last ? last.x + last.width + GAP : node.last ? 0 : -columns.shift);
-  const hasCard = node.card && node.card.tone !== 'whole';
+  const hasCard = node.card && (node.card.tone !== 'whole' || !node.gone);
   const x = Math.min(start, place.width - 2 - CARD_WIDTH);
   const end = hasCard ? x + CARD_WIDTH : left + columns.end;
   const hasData = node.data && place.row < TALL_ROW && end + node.data.length * 5.6 <= place.width;

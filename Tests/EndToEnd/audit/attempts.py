@@ -59,8 +59,8 @@ class Attempt:
 
     @property
     def chunks_sent(self) -> int:
-        """The first chunk has no event of this kind."""
-        return self.is_sent + len({sending["chunk"] for sending in self.events("chunkSent")})
+        """A resumed transfer skips what the previous one sent. Chunk 0 has no such event."""
+        return self.is_sent + max((sent["chunk"] for sent in self.events("chunkSent")), default=0)
 
     @property
     def chunks_received(self) -> int:
@@ -119,7 +119,12 @@ class Attempt:
     def refusals(self) -> set[str]:
         """The reasons for which the receiver has turned down the snapshot itself."""
         events = self.outcomes("snapshotIgnored", leader=self.sender.id)
-        return {each["reason"] for each in events + self.events("chunkRefused", reason="notNewer")}
+        events += self.events("chunkRefused", reason="notNewer")
+        # It may already have installed the same snapshot from another sender.
+        has_file = self.events("chunkRefused", reason="fileThere")
+        if has_file and not self.has_replaced_log and self.receiver.commit >= self.snapshot.index:
+            return {"notNewer"}
+        return {each["reason"] for each in events}
 
 
 def sent_to(id: int, truth: Truth) -> list[Attempt]:

@@ -76,6 +76,8 @@ struct SnapshotPictureTests {
             ("crash n5; run 5ms", "lost in crash"), ("freeze n5; run 5ms", "n5 frozen"),
             ("crash n5; run 2s", "n3 gave up"), ("disk n5 full; run 5ms", "disk full"),
             ("campaign n5; run 25ms", "ignored"),
+            ("run until n5.last == 44; crash n5 keep=0", "not installed"),
+            ("run until n5.last == 44; crash n5 keep=1", "1–44 installed"),
         ])
     func interruption(fault: String, reason: String) throws {
         var model: Model = Self.restarted(Self.midway + fault)

@@ -18,11 +18,7 @@ extension Simulation {
         if campaigns.isListening {
             campaigns.note(kind, at: node, number: eventCount, cause: cause ?? self.cause)
         }
-        if keepsRecords, kind.mayBeStage,
-            let milestone = noteStage(kind, at: node, number: eventCount), recordsEvents
-        {
-            trace[trace.endIndex - 1].milestone = milestone
-        }
+        if keepsRecords { noteLastEvent(kind, at: node, in: &trace) }
         if kind.isTrigger { self.cause = eventCount }
     }
 

@@ -36,8 +36,18 @@ struct StageRecords: Sendable {
 }
 
 extension Simulation {
-    /// Updates the records with an event.
-    mutating func noteStage(_ kind: Event.Kind, at node: NodeID, number: Int) -> Milestone? {
+    /// Updates the records with the event that has just been numbered, and marks it if it is a
+    /// milestone. It is not inlined, so that `record` stays small.
+    @inline(never)
+    mutating func noteLastEvent(_ kind: Event.Kind, at node: NodeID, in trace: inout [Event]) {
+        guard kind.mayBeStage, let milestone = noteStage(kind, at: node, number: eventCount) else {
+            return
+        }
+        if recordsEvents { trace[trace.endIndex - 1].milestone = milestone }
+    }
+
+    private mutating func noteStage(_ kind: Event.Kind, at node: NodeID, number: Int) -> Milestone?
+    {
         let transfer: Milestone? = noteTransfer(kind, at: node, number: number)
         // Attached code reports an installed snapshot as if it had compacted its log.
         let compaction: Milestone? = transfer == nil ? noteCompaction(kind, at: node) : nil

@@ -23,6 +23,7 @@ extension Simulation {
         case .network(.lost(let message, .snapshot, _, _, _)):
             return noteLoss(ofMessage: message)
         case .order(.crashed), .observed(.killed):
+            noteSurvivingInstallation(at: node)
             stages.transfers.noteCrash(of: node, at: now, event: number)
         case .cluster(.wiped), .cluster(.destroyed):
             stages.transfers.remove { $0.receiver == node && $0.stage >= .received }
@@ -159,6 +160,13 @@ extension Simulation {
             return failAttempt(.refused(.notNewer), number: eventCount) {
                 $0.carrier == .transfer(transfer)
             }
+        case .chunkRefused(let transfer, _, .fileThere):
+            // Another sender was faster with the same snapshot.
+            let commit: LogIndex = state(of: node).commit ?? 0
+            return failAttempt(.refused(.notNewer), number: eventCount) {
+                $0.carrier == .transfer(transfer) && $0.stage == .sending
+                    && ($0.position?.index ?? 0) <= commit
+            }
         case .transferFailed(_, let receiver, isFileGone: true):
             stages.transfers.remove { $0.sender == node && $0.receiver == receiver && !$0.isSent }
             return nil
@@ -235,6 +243,13 @@ extension Simulation {
             $0.carrier == .message(message) && (1..<max(1, term)).contains($0.term)
         }
         return failure ?? .received
+    }
+
+    /// The write that installs a snapshot may survive a crash without an event of its own.
+    private mutating func noteSurvivingInstallation(at node: NodeID) {
+        let records = nodes[node.arrayIndex].peer.disk.keyValue.durable
+        guard records.region.status == .applying else { return }
+        _ = advanceAttempt(at: node, records.apply.applied.index, to: .installed)
     }
 
     mutating func advanceAttempt(

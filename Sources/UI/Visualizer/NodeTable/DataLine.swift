@@ -16,9 +16,12 @@ struct DataLine {
         leaderData = cluster.currentLeader.flatMap(cluster.world.data)
     }
 
+    /// In a narrower table, the logs cannot spare a column for the data.
+    static let minTableWidth = 80
+
     /// The width of the column that holds the data where rows have no line for it.
     static func columnWidth(in width: Int) -> Int {
-        width < 100 ? "x=10… ".count : "41 keys: x=10… ".count
+        width < 100 ? "41 keys ".count : "41 keys: x=10… ".count
     }
 
     /// Draws the data into the applied line or, if that is too short, into the free space after it.

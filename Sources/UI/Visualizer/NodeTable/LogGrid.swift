@@ -10,6 +10,8 @@ struct LogGrid {
     private let page: FocusedPage?
     /// The number of lines in a node's band. With two or more, the last is the rail.
     private let lines: Int
+    /// The last index of the longest log. The axis may also have those of a replaced one.
+    private let longest: LogIndex
     let cursor: (node: NodeID, index: LogIndex)?
     /// The AppendEntries requests with entries that are in flight, by receiver.
     private let appends: [NodeID: [Message]]
@@ -19,6 +21,7 @@ struct LogGrid {
     init(_ model: Model, _ cluster: NodeTableViewModel, _ axis: LogAxis, lines: Int) {
         (self.cluster, self.axis, self.lines, l10n) = (cluster, axis, lines, model.l10n)
         page = model.focusedPage
+        longest = cluster.logs.map(\.last).max() ?? 0
         let index = model.selection.focus == .log ? model.selection.logCursor : nil
         cursor = index.map { (model.target, $0) }
         let messages = cluster.flights.lazy.map(\.message).filter {
@@ -134,7 +137,9 @@ struct LogGrid {
     /// Draws the entries that the node lacks: hatched if they are in flight to it, else as dots.
     private func drawMissing(_ log: NodeLog, _ y: Int, on canvas: inout Canvas) {
         for column in axis.columns
-        where page == nil && column.isCell && column.indices.lowerBound > log.last {
+        where page == nil && column.isCell && column.indices.lowerBound > log.last
+            && column.indices.lowerBound <= longest
+        {
             let x = axis.middle(of: column.indices.lowerBound)
             canvas.put(canvas.glyphs.missing, at: x, y, .logMissing)
         }
@@ -176,8 +181,11 @@ struct LogGrid {
             (isOnDisk && height == 1 ? l10n.forms("grid.undeleted", ["range": range]) : [name]) + [
                 range
             ]
+        // Without a blank after the range, its last digit would run into the next term.
+        let touchesEntry: Bool = end == axis.left(of: log.compacted + 1) && log.knownRange != nil
         let label = canvas.fitting(
-            names.flatMap { isOnDisk ? [$0] : [" \($0) ", $0] }, end - axis.start)
+            names.flatMap { isOnDisk ? [$0] : [" \($0) ", $0] },
+            end - axis.start - (touchesEntry ? 1 : 0))
         // Hatching stands for entries that are still on the disk.
         let fill: Modifiers = isOnDisk ? [] : .pale
         let ground: Character =

@@ -113,7 +113,7 @@ struct NodeTableView: ModelLocalizing {
 
     /// Whether there is data to show, but no line below the logs to show it in.
     private var hasDataColumn: Bool {
-        shape.lines == 1 && page == nil
+        shape.lines == 1 && page == nil && rect.width >= DataLine.minTableWidth
             && cluster.statuses.contains { cluster.world.data(of: $0.id)?.map.isEmpty == false }
     }
 

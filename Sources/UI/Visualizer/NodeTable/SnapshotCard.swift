@@ -18,6 +18,7 @@ struct SnapshotCard {
     static let preferredWidth = 19
     /// Room for the shortest labels.
     private static let minWidth = 13
+    private static let minCountWidth = "[10/12]".count
     private static let minSlots = 4
 
     private var format: SnapshotFormatter { SnapshotFormatter(progress, l10n) }
@@ -30,7 +31,11 @@ struct SnapshotCard {
         let end: Int = min(
             limit,
             max(axis.right(of: index), start + (lines > 1 ? Self.preferredWidth : Self.minWidth)))
-        guard end - start >= Self.minWidth else { return drawBelowLog(y, on: &canvas) }
+        // In one line, a card that shows only its count is better than one over the ballots.
+        let showsOnlyCount: Bool = lines == 1 && progress.isOnItsWay && !progress.chunks.isEmpty
+        guard end - start >= (showsOnlyCount ? Self.minCountWidth : Self.minWidth) else {
+            return drawBelowLog(y, on: &canvas)
+        }
         let tile: Tile = tile(start..<end)
         guard lines > 1 else {
             tile.draw(oneLineLabels, y, isBold: true, on: &canvas)

@@ -37,7 +37,8 @@ def disk_is_full(s: Sentence, attempt: Attempt) -> bool:
 @attempt_claim("snapshot.reason.linkCut", "snapshot.label.linkCut")
 def link_is_cut(s: Sentence, attempt: Attempt) -> bool:
     now, sender, receiver = attempt.truth.now, attempt.sender.id, attempt.receiver.id
-    return attempt.is_open and (now.is_cut(sender, receiver) or now.is_cut(receiver, sender))
+    is_pending = attempt.is_open or not attempt.is_sent
+    return is_pending and (now.is_cut(sender, receiver) or now.is_cut(receiver, sender))
 
 
 @attempt_claim("snapshot.reason.held", "snapshot.label.held")
