@@ -85,7 +85,7 @@ class Attempt:
 
     @property
     def is_received(self) -> bool:
-        had_it = self.events("chunkRefused", reason="fileThere")
+        had_it = self.events("chunkRefused", reason="fileThere") and not self.refusals
         return bool(had_it or self.outcomes("snapshotReceived", from_=self.sender.id))
 
     @property

@@ -209,7 +209,9 @@ def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
         for entry in node.log
         if truth.is_lost(entry) or truth.conflicts_with_leader(entry)
     ]
-    yield Comparison("conflict", row.get("k", 0), min(conflicts, default=0), id)
+    # After a crash during an installation, the disk may still have the log that was replaced.
+    if node.is_up or not node.is_loading:
+        yield Comparison("conflict", row.get("k", 0), min(conflicts, default=0), id)
     if node.is_up:
         has_leader = any(leader.term == node.term for leader in truth.now.leaders)
         awaits_leader = id in truth.configuration.voters and not has_leader

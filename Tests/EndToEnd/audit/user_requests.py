@@ -66,11 +66,20 @@ class UserRequest:
     def has_no_reply(self) -> bool:
         """Whether its client has stopped waiting without a reply."""
         has_timed_out = bool(self.truth.past("clientTimedOut", request=self.number))
-        return has_timed_out or self.answer.get("answer") == "connectionLost"
+        is_cut_off = self.answer.get("answer") == "connectionLost"
+        return has_timed_out or is_cut_off or self.is_forgotten_read
+
+    @property
+    def is_forgotten_read(self) -> bool:
+        """Whether it is an unanswered read whose node has moved on to another term."""
+        changes = self.truth.since(self.sending, "roleChanged", node=self.node)
+        has_new_term = any(change["term"] > change["oldTerm"] for change in changes)
+        return self.number is None and not self.answer and has_new_term
 
     @property
     def is_waiting(self) -> bool:
-        return not self.answer and not self.has_no_reply
+        """Nothing tells a client at once that its read is forgotten."""
+        return not self.answer and (self.is_forgotten_read or not self.has_no_reply)
 
     def has_reply(self, text: str) -> bool:
         kind = self.answer.get("answer")

@@ -12,6 +12,8 @@ struct SnapshotCard {
     let lines: Int
     /// The column at which the wires or the ballots start.
     let limit: Int
+    /// Whether it should end at the snapshot's last index, even if its labels then get shorter.
+    let isToScale: Bool
     let l10n: Localizer
 
     /// Room for `ignored: old term` in brackets, or for a dozen slots and their count.
@@ -19,6 +21,7 @@ struct SnapshotCard {
     /// Room for the shortest labels.
     private static let minWidth = 13
     private static let minCountWidth = "[10/12]".count
+    private static let minNameWidth = "[snapshot]".count
     private static let minSlots = 4
 
     private var format: SnapshotFormatter { SnapshotFormatter(progress, l10n) }
@@ -28,14 +31,8 @@ struct SnapshotCard {
     func draw(_ y: Int, on canvas: inout Canvas) -> [String] {
         guard !progress.attempt.hasReplacedLog else { return drawInPlaceOfLog(y, on: &canvas) }
         let start: Int = axis.left(of: log.last + 1)
-        let end: Int = min(
-            limit,
-            max(axis.right(of: index), start + (lines > 1 ? Self.preferredWidth : Self.minWidth)))
-        // In one line, a card that shows only its count is better than one over the ballots.
-        let showsOnlyCount: Bool = lines == 1 && progress.isOnItsWay && !progress.chunks.isEmpty
-        guard end - start >= (showsOnlyCount ? Self.minCountWidth : Self.minWidth) else {
-            return drawBelowLog(y, on: &canvas)
-        }
+        let end: Int = min(limit, max(axis.right(of: index), start + widths.wanted))
+        guard end - start >= widths.least else { return drawBelowLog(y, on: &canvas) }
         let tile: Tile = tile(start..<end)
         guard lines > 1 else {
             tile.draw(oneLineLabels, y, isBold: true, on: &canvas)
@@ -50,6 +47,16 @@ struct SnapshotCard {
             SnapshotFormatter(progress, brief).restart ?? restart,
             l10n.say("snapshot.label.startedOver"),
         ]
+    }
+
+    private var widths: (least: Int, wanted: Int) {
+        guard lines > 1 else {
+            // A card that shows only its count is better than one over the ballots.
+            let hasCount: Bool = progress.isOnItsWay && !progress.chunks.isEmpty
+            return (hasCount ? Self.minCountWidth : Self.minWidth, Self.minWidth)
+        }
+        if isToScale, progress.isOnItsWay { return (Self.minNameWidth, Self.minNameWidth) }
+        return (Self.minWidth, Self.preferredWidth)
     }
 
     private func tile(_ columns: Range<Int>) -> Tile {
@@ -110,7 +117,7 @@ struct SnapshotCard {
         let form: Int = widths.firstIndex { $0 + chunks.count <= inside.count } ?? widths.count - 1
         let room: Int = inside.count - widths[form]
         let slots: [SnapshotProgress.Chunk] = Self.slots(
-            for: chunks, atMost: room < Self.minSlots ? 0 : room)
+            for: chunks, atMost: room < min(chunks.count, Self.minSlots) ? 0 : room)
         let start: Int = inside.lowerBound + max(0, room - slots.count) / 2
         for (offset, chunk) in slots.enumerated() {
             canvas.put(chunk.glyph(canvas.glyphs), at: start + offset, y, tile.style, tile.fill)

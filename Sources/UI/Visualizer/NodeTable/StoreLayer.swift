@@ -49,7 +49,8 @@ struct StoreLayer {
         var note: [String]?
         if let progress = snapshots.incoming[id] {
             let card = SnapshotCard(
-                progress: progress, log: log, axis: axis, lines: lines, limit: limit, l10n: l10n)
+                progress: progress, log: log, axis: axis, lines: lines, limit: limit,
+                isToScale: page != nil, l10n: l10n)
             note = card.draw(y, on: &canvas)
         } else if snapshots.needed.contains(id) {
             note = drawNeed(after: log, y, on: &canvas)

@@ -44,7 +44,8 @@ struct SnapshotChart: Localizing {
             attempt.chunkCount == nil ? times.firstSent : times.firstReceived
         var receive = stage(
             .receive, from: .sending, isDone: attempt.stage >= .received, arrival, times.received)
-        receive.details = format.chunkCounts
+        // The chunks of a snapshot that wasn't needed may have come from another sender.
+        if attempt.failure != .refused(.notNewer) { receive.details = format.chunkCounts }
         var install = stage(
             .install, from: .received, isDone: attempt.stage >= .installed, times.received,
             times.installed)
