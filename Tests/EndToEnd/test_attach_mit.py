@@ -282,6 +282,18 @@ def test_the_story_names_the_paused_goroutine_and_what_overtook_it(find, bug, wa
     assert overtaker in pause and failure["repeatable"] and failure["harshFaults"] == []
 
 
+def test_the_reply_to_a_snapshot_keeps_its_name(program, attach, folder):
+    commands = write(
+        folder / "commands",
+        "cluster nodes=3 seed=1 faults=lab\n"
+        "crash n1; elect; propose leader; run 300ms; compact n2; compact n3\n"
+        "restart n1; tick until sent; deliver to n1; deliver from n1",
+    )
+    attach("--replay", commands, "--save", folder / "run.raft")
+    frame = program.output("export", folder / "run.raft", "--frame", "-", "--size", "130x40")
+    assert "receives InstallSnapshot reply" in frame
+
+
 def test_a_pause_replays_after_an_edit_has_moved_its_line(attach, folder):
     bug, saved = "own-vote-in-a-goroutine", folder / "pause.raft"
     attach("--fuzz", "--runs", 500, "--save", saved, bug=bug, code=1)

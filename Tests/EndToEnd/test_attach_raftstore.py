@@ -3,6 +3,7 @@
 Without --long, the only raftstore that is compiled is `variants`.
 """
 
+import re
 import statistics
 
 import pytest
@@ -336,6 +337,27 @@ def test_a_saved_failure_opens_without_go_and_is_gone_after_a_fix(program, varia
 
 
 # The screen
+
+
+def test_the_rows_follow_a_store_from_a_reply_to_a_loaded_snapshot(program, variants, folder):
+    commands = write(
+        folder / "commands",
+        "cluster nodes=3 seed=1 layer=raftstore snapshot-every=5\n"
+        "timeout n1; settle; isolate n3; burst leader 7; settle; run 30ms; heal; run 80ms",
+    )
+    saved = folder / "run.raft"
+    attach(program, variants, "--replay", commands, "--save", saved)
+    events = program.output("export", saved, "--text", "-")
+
+    def frame(event):
+        step = re.findall(rf"step (\d+),.*{event}", events)[-1]
+        return program.output("export", saved, "--to", f"@{step}", "--frame", "-", "--size=80x24")
+
+    assert 'n1 replies "OK"' in frame("n1 answers request")
+    assert re.search(r"n1 LEADER .* on disk", frame("n1 compacts its log"))
+    assert re.search(r"n3 follower .*snapshot.*\n.*in flight", frame("sends its snapshot to n3"))
+    assert re.search(r"n3 follower .*installing", frame("n3 receives MsgSnapshot"))
+    assert re.search(r"n3 follower .*loaded.*\n.* n=7", frame("n3 has loaded"))
 
 
 def type_commands(pane, *commands):

@@ -143,6 +143,20 @@ struct SnapshotPictureTests {
         #expect(model.headline.more == "n5 is down")
     }
 
+    @Test(
+        "a snapshot that is a single message is in flight, and then lost or loaded",
+        arguments: [("drop", "snapshot lost"), ("deliver", "loaded")])
+    func singleMessage(command: String, label: String) throws {
+        let script =
+            "cluster nodes=3 pace=manual disk=0; campaign n1; deliver m1; deliver m3; "
+            + "deliver m4; deliver m6; snapshot n1; snapshot n1 to n3"
+        var model: Model = modelAfter(script.replacing("; ", with: "\n"))
+        let flight = try #require(model.world.network.flights.first { $0.carriesSnapshot })
+        #expect(try model.band(of: 3).contains("in flight"))
+        model.perform("\(command) m\(flight.number)")
+        #expect(try model.band(of: 3).contains(label))
+    }
+
     @Test("the Snapshots view keeps the last results")
     func charts() {
         let charts: [StageChart] = SnapshotsView(model: Self.restarted("run 1s")).charts
