@@ -1,11 +1,12 @@
 """Audits the sessions of some seeds."""
 
 import tempfile
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from . import pictures
+from . import pictures, small_frames
 from .catalog import Catalog
+from .closeup import look_closely
 from .episodes import play
 from .history import History
 from .predicates import judge
@@ -17,6 +18,9 @@ from .transcript import ask
 from .truth import Truth
 from .walkthrough import walk_through
 
+# It shares no factor with the numbers of rule sets and settings, so that every pair of them meets.
+SEEDS_PER_CLOSEUP = 5
+
 
 def audit(executable: Path, seeds: Iterable[int]) -> Report:
     report = Report()
@@ -25,12 +29,19 @@ def audit(executable: Path, seeds: Iterable[int]) -> Report:
         catalog = Catalog(program.output("--print-language"))
         for seed in seeds:
             try:
-                for session in (play(program, seed), walk_through(program, seed)):
+                for session in _sessions(program, seed):
                     audit_session(program, catalog, session, report)
             except Exception as error:
                 error.add_note(f"in a session of seed {seed}")
                 raise
     return report
+
+
+def _sessions(program: Program, seed: int) -> Iterator[Session]:
+    yield play(program, seed)
+    yield walk_through(program, seed)
+    if seed % SEEDS_PER_CLOSEUP == 0:
+        yield look_closely(program, seed)
 
 
 def audit_session(program: Program, catalog: Catalog, session: Session, report: Report) -> None:
@@ -42,8 +53,9 @@ def audit_session(program: Program, catalog: Catalog, session: Session, report: 
             text = sentence.line.text
             statement = Statement(sentence.key, session, answer.moment, answer.question, text)
             report.add(statement, judge(sentence, truths[answer.moment.number]))
-    for statement, verdict in pictures.judge(program, catalog, session, truths):
-        report.add(statement, verdict)
+    for examiner in (small_frames,) if session.is_closeup else (pictures, small_frames):
+        for statement, verdict in examiner.judge(program, catalog, session, truths):
+            report.add(statement, verdict)
 
     # A situation counts only if the user asked all the questions in it.
     examined = [truths[answer.moment.number] for answer in answers if answer.question == "log"]

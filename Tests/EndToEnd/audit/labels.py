@@ -4,6 +4,7 @@ A picture can't use the tagged catalog, because the tags would change what fits.
 """
 
 import re
+from collections.abc import Iterator
 
 from .catalog import PLACEHOLDER, Catalog
 from .cluster import Moment
@@ -21,15 +22,17 @@ VALUES = {
     "command": r"k\d+=\d+|get k\d+",
     "data": r".+",
     "reply": r"(?!get )[\w ]+",
+    "range": r"\d+(?:–\d+)?",
+    "key": r"\S+",
     "reason": r".+",
 }
 
 
 class LabelReader:
-    def __init__(self, catalog: Catalog) -> None:
+    def __init__(self, catalog: Catalog, keys: re.Pattern[str] = KEYS) -> None:
         self.patterns = [
             (key, _pattern(variant))
-            for key in filter(KEYS.fullmatch, catalog.keys)
+            for key in filter(keys.fullmatch, catalog.keys)
             for variants in catalog.messages[key].values()
             # A snapshot's shortest labels, such as "link cut", have other uses too.
             for variant in (variants[:2] if key.startswith("snapshot") else variants)
@@ -46,6 +49,13 @@ class LabelReader:
                 Answer(moment, "export").add(Line(prefix + label, [sentence], None))
                 return sentence
         return None
+
+    def search(self, text: str, id: int, moment: Moment) -> Iterator[Sentence]:
+        """The sentences anywhere in a text."""
+        for _, pattern in self.patterns:
+            for match in pattern.finditer(text):
+                if sentence := self.read(match[0], id, moment):
+                    yield sentence
 
 
 def _pattern(variant: str) -> re.Pattern[str]:

@@ -48,7 +48,20 @@ class Question(NamedTuple):
 
 
 def plan(session: Session) -> list[Question]:
+    if session.is_closeup:
+        return list(_plan_closeup(session))
     return list(_plan_glances(session)) if session.is_walkthrough else _plan_at_random(session)
+
+
+def _plan_closeup(session: Session) -> Iterator[Question]:
+    replayed = 0
+    for number, id in session.glances.items():
+        for reached, command in session.commands(replayed + 1, number):
+            yield Question(reached, f":{command}")
+        for view in ("loop", "disk"):
+            yield Question(session.moments[number], f"{view} n{id}")
+        replayed = number
+    yield Question(session.moments[replayed], "snapshots")
 
 
 def _plan_glances(session: Session) -> Iterator[Question]:

@@ -16,11 +16,14 @@ REFUSABLE = ("propose", "change", "read", "transfer", "client", "compact", "snap
 class Session:
     seed: int
     is_walkthrough: bool = False
+    is_closeup: bool = False
     moments: list[Moment] = field(default_factory=list)
     # The moments that deserve every question, each with the node to ask about.
     highlights: dict[int, int] = field(default_factory=dict)
     # A walkthrough asks only about stages, at these moments. Its highlights are for frames.
     glances: dict[int, int] = field(default_factory=dict)
+    # The frames for `small_frames`: a moment, a size, and the view to zoom in on, if any.
+    frames: list[tuple[int, str, str | None]] = field(default_factory=list)
 
     @property
     def events(self) -> list[Record]:
@@ -85,6 +88,9 @@ class Recorder:
 
     def glance(self, id: int) -> None:
         self.session.glances[self.now.number] = id
+
+    def draw(self, size: str = "80x24", view: str | None = None) -> None:
+        self.session.frames.append((self.now.number, size, view))
 
     def cut(self, sender: int, receiver: int) -> None:
         self.cuts.add((sender, receiver))

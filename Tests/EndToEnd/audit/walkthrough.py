@@ -70,8 +70,14 @@ def _watch(player: Player, id: int, *ends: str, stages: set[str] = STAGES) -> No
             player.glance(id)
         if kinds & DRAWN_STAGES:
             player.highlight(id)
+        if "transferStarted" in kinds and _is_second_transfer(player):
+            player.draw()
         if kinds.intersection(ends):
             return
+
+
+def _is_second_transfer(player: Player) -> bool:
+    return len(matching(player.session.events, kind="transferStarted")) == 2
 
 
 def _look_after(player: Player, *spans_ms: int) -> None:

@@ -2,7 +2,7 @@
 
 import re
 
-from ..cluster import Node
+from ..cluster import Entry, Node
 from ..sentence import CannotJudge, Sentence, counts, numbers
 from ..truth import Truth
 from .registry import claim
@@ -261,3 +261,34 @@ def has_snapshot_files(s: Sentence, truth: Truth) -> bool:
         state = "generated" if file["name"].startswith("gen") else received
         true.append(f"index {file['position'][0]} ({state})")
     return sorted(s.values["files"].split(", ")) == sorted(true)
+
+
+@claim("disk.putEntries")
+def batch_has_entries_of_the_log(s: Sentence, truth: Truth) -> bool:
+    node, last = shown_node(s, truth), s.indexes("entries")[-1]
+    if node.is_up:
+        return truth.has_only_in_memory(node.id, truth.entry_at(node.id, last))
+    if s.enclosing("disk.spokenBatch").values["fate"] != "survived":
+        raise CannotJudge
+    return last <= node.last_on_disk.index
+
+
+@claim("disk.putPair")
+def batch_has_a_committed_write(s: Sentence, truth: Truth) -> bool:
+    key, _, value = s.values["pair"].partition("=")
+    return truth.history.value(key, truth.last_committed) == value
+
+
+@claim("disk.volatileData")
+def disk_has_only_a_snapshots_data(s: Sentence, truth: Truth) -> bool:
+    node = shown_node(s, truth)
+    kinds = ("snapshotTaken", "snapshotRestored")
+    ends = [event["snapshot"] for kind in kinds for event in truth.past(kind, node=node.id)]
+    stored = node.data_on_disk
+    return not stored or any(stored == truth.history.data(Entry(*end)) for end in ends)
+
+
+@claim("disk.volatileCommit")
+def stored_commit_follows_a_change(s: Sentence, truth: Truth) -> bool:
+    is_stored = shown_node(s, truth).disk["raft"]["commit"] > truth.history.start.index
+    return not is_stored or bool(truth.past("changeProposed"))

@@ -1,0 +1,38 @@
+"""Judges the labels that appear only in a small frame, in a side view, or inside a longer label."""
+
+import re
+from collections.abc import Iterator
+
+from . import predicates
+from .catalog import Catalog
+from .labels import LabelReader
+from .pictures import NODE_BLOCK
+from .program import Program
+from .report import Statement
+from .session import Session
+from .truth import Truth
+
+ROW_KEYS = re.compile(
+    r"grid\.(compacted|truncatedRange|undeleted|ticksLeft)"
+    r"|snapshot\.label\.(startedOver|ignored|notMember)"
+)
+VIEW_KEYS = re.compile(r"chart\.noSnapshot")
+
+
+def judge(
+    program: Program, catalog: Catalog, session: Session, truths: list[Truth]
+) -> Iterator[tuple[Statement, bool | None]]:
+    for number, size, view in session.frames:
+        truth = truths[number]
+        looks = [f"look zoom {view}"] if view else []
+        script = session.script(truth.now, *looks)
+        frame = program.output("export", "-", "--frame", "-", "--size", size, input=script)
+        question = "; ".join([*looks, f"export --frame --size {size}"])
+        reader = LabelReader(catalog, VIEW_KEYS if view else ROW_KEYS)
+        # A view wraps its sentences, and belongs to no node.
+        blocks = [("0", " ".join(frame.split()))] if view else NODE_BLOCK.findall(frame)
+        for id, block in blocks:
+            for sentence in reader.search(block, int(id), truth.now):
+                text = sentence.line.text
+                statement = Statement(sentence.key, session, truth.now, question, text)
+                yield statement, predicates.judge(sentence, truth)
