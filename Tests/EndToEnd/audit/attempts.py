@@ -71,9 +71,7 @@ class Attempt:
     @property
     def in_flight(self) -> set[int]:
         """The numbers of its chunks and replies that are in flight."""
-        firsts = self.since("sent", type="MsgSnap", node=self.sender.id, to=self.receiver.id)
-        sendings = firsts + self.events("chunkSent") + self.events("replySent")
-        return {sent["m"] for sent in sendings if self.truth.now.in_flight(m=sent["m"])}
+        return self.truth.messages_of(self.origin) if self.is_sent else set()
 
     # At the receiver
 
@@ -85,7 +83,7 @@ class Attempt:
 
     @property
     def is_received(self) -> bool:
-        had_it = self.events("chunkRefused", reason="fileThere") and not self.refusals
+        had_it = self.events("chunkRefused", reason="fileThere", chunk=0) and not self.refusals
         return bool(had_it or self.outcomes("snapshotReceived", from_=self.sender.id))
 
     @property

@@ -234,12 +234,22 @@ class Truth:
         }
         return len(chunks)
 
+    def messages_of(self, start: Record) -> set[int]:
+        """The numbers of a transfer's chunks and replies that are in flight."""
+        sendings = [
+            *self.since(start, "sent", type="MsgSnap", node=start["node"], to=start["to"]),
+            *self.since(start, "chunkSent", transfer=start["transfer"]),
+            *self.since(start, "replySent", transfer=start["transfer"]),
+        ]
+        return {sent["m"] for sent in sendings if self.now.in_flight(m=sent["m"])}
+
     def incoming_transfer(self, id: int) -> Record | None:
         """The newest transfer to a node, preferring those whose chunks can still reach it."""
 
-        def rank(start: Record) -> tuple[bool, int]:
+        def rank(start: Record) -> tuple[bool, bool, int]:
             sender = start["node"]
-            return sender in self.now.running and not self.now.is_cut(sender, id), start["event"]
+            can_reach = sender in self.now.running and not self.now.is_cut(sender, id)
+            return can_reach, bool(self.messages_of(start)), start["event"]
 
         return max(matching(self.transfers, to=id), key=rank, default=None)
 

@@ -26,8 +26,11 @@ package struct AttachedStore: Sendable {
         /// The keys and values on `disk`.
         fileprivate(set) var data = KeyValueMap()
 
-        var hasUndeletedEntries: Bool {
-            disk.applyState.map { disk.terms[$0.truncatedIndex] != nil } ?? false
+        var undeletedEntries: ClosedRange<LogIndex>? {
+            guard let last = disk.applyState?.truncatedIndex, disk.terms[last] != nil else {
+                return nil
+            }
+            return (disk.terms.keys.min() ?? last)...last
         }
 
         fileprivate mutating func take(_ write: StoreWrite) {

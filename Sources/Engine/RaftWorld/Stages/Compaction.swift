@@ -26,22 +26,25 @@ package struct Compaction: Sendable {
 extension Simulation {
     package var latestCompaction: Compaction? { stages.compaction }
 
-    /// Whether entries that a node has compacted are known to be still on its disk.
-    package func hasUndeletedEntries(at id: NodeID) -> Bool {
-        if let store = attachedStore { return store.nodes[id.arrayIndex].hasUndeletedEntries }
-        guard !isObserved else { return false }
+    /// The entries that a node has compacted, and that are known to be still on its disk.
+    package func undeletedEntries(at id: NodeID) -> ClosedRange<LogIndex>? {
+        if let store = attachedStore { return store.nodes[id.arrayIndex].undeletedEntries }
+        guard !isObserved else { return nil }
         let truncated = nodes[id.arrayIndex].peer.disk.keyValue.durable.apply.truncated
         let stored: EntryLog = nodes[id.arrayIndex].peer.disk.raft.durable.entries
-        return stored.base.index < truncated.index && stored.matches(truncated)
+        guard stored.base.index < truncated.index, stored.matches(truncated) else { return nil }
+        return stored.firstIndex...truncated.index
     }
+
+    package func hasUndeletedEntries(at id: NodeID) -> Bool { undeletedEntries(at: id) != nil }
 
     mutating func noteCompaction(_ kind: Event.Kind, at node: NodeID) -> Milestone? {
         let time: VirtualTime = now
         switch kind {
         case .store(.compactionProposed(let target)):
-            beginCompaction(at: node, through: target.index, because: excessLength(at: node))
-            let entry: Position = nodes[node.arrayIndex].peer.raft.log.entries.last
-            stages.compaction?.entry = entry
+            stages.compaction = Compaction(
+                node: node, index: target.index, cause: excessLength(at: node), startedAt: now,
+                entry: nodes[node.arrayIndex].peer.raft.log.entries.last)
             return .compactionProposed
         case .fact(.leader(.commitAdvanced(_, let commit, _, _))):
             guard let compaction = stages.compaction, compaction.committedAt == nil,
@@ -82,8 +85,7 @@ extension Simulation {
     ) {
         if let known = stages.compaction, known.index >= index {
             let isOnlyProposed: Bool = known.entry != nil && known.truncatedAt == nil
-            // A new proposal replaces one that got lost, but a user's order interrupts none.
-            guard cause == .user ? !isOnlyProposed : isOnlyProposed else { return }
+            guard cause == .user, !isOnlyProposed else { return }
         }
         stages.compaction = Compaction(node: node, index: index, cause: cause, startedAt: now)
     }

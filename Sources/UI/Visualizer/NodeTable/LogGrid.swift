@@ -174,11 +174,15 @@ struct LogGrid {
         guard log.compacted > 0 else { return [] }
         let end = axis.rangeEnd(at: log.compacted)
         let range = (1...log.compacted).text(canvas.glyphs)
-        let isOnDisk: Bool = cluster.world.hasUndeletedEntries(at: log.status.id)
+        let undeleted: [String] =
+            cluster.world.undeletedEntries(at: log.status.id).map {
+                l10n.forms("grid.undeleted", ["range": $0.text(canvas.glyphs)])
+            } ?? []
+        let isOnDisk: Bool = !undeleted.isEmpty
         let name = l10n.say(
             l10n.wording == .tinykv ? "grid.truncatedRange" : "grid.compacted", ["range": range])
         let names: [String] =
-            (isOnDisk && height == 1 ? l10n.forms("grid.undeleted", ["range": range]) : [name]) + [
+            (isOnDisk && height == 1 ? undeleted : [name]) + [
                 range
             ]
         // Without a blank after the range, its last digit would run into the next term.
