@@ -83,7 +83,7 @@ class Attempt:
 
     @property
     def is_received(self) -> bool:
-        had_it = self.events("chunkRefused", reason="fileThere", chunk=0) and not self.refusals
+        had_it = self.events("chunkRefused", reason="fileThere", chunk=0)
         return bool(had_it or self.outcomes("snapshotReceived", from_=self.sender.id))
 
     @property

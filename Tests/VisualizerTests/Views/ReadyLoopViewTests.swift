@@ -95,6 +95,6 @@ struct ReadyLoopViewTests {
         #expect(!screen(of: model).text.contains("Bug"))
         model.perform("run 7ms")
         model.perform("look n2")
-        expectOnScreen("writing entry 2 (1 reply waits)", in: model)
+        expectOnScreen("writing entry 2 (1 message waits)", in: model)
     }
 }

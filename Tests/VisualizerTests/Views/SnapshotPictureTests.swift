@@ -148,13 +148,14 @@ struct SnapshotPictureTests {
         arguments: [("drop", "snapshot lost"), ("deliver", "loaded")])
     func singleMessage(command: String, label: String) throws {
         let script =
-            "cluster nodes=3 pace=manual disk=0; campaign n1; deliver m1; deliver m3; "
-            + "deliver m4; deliver m6; snapshot n1; snapshot n1 to n3"
+            "cluster nodes=3 pace=manual disk=0 ordered=off; campaign n1; deliver m1; "
+            + "deliver m3; deliver m4; deliver m6; snapshot n1; snapshot n1 to n3"
         var model: Model = modelAfter(script.replacing("; ", with: "\n"))
         let flight = try #require(model.world.network.flights.first { $0.carriesSnapshot })
         #expect(try model.band(of: 3).contains("in flight"))
         model.perform("\(command) m\(flight.number)")
-        #expect(try model.band(of: 3).contains(label))
+        let band: String = try model.band(of: 3)
+        #expect(band.contains(label))
     }
 
     @Test("the Snapshots view keeps the last results")

@@ -17,6 +17,8 @@ struct WireHead {
     private static let maxTileWidth = 26
     /// Room for `snapshot`.
     private static let minTileWidth = 8
+    /// What a second and a third trunk take from the end of the wires.
+    private static let trunksWidth = 4
 
     /// Draws one tile for a node's attempts. Several receivers share a snapshot.
     func draw(_ attempts: [SnapshotProgress], _ y: Int, on canvas: inout Canvas) {
@@ -50,7 +52,11 @@ struct WireHead {
         let coversTile: Bool = besideTile && lines < 3
         // A snapshot is newer than the last OK.
         if coversTile, request.isSuccess { return }
-        let row: Int = y + min(lines - 1, besideTile ? 2 : 1)
+        let isSecondLineFree: Bool =
+            lines > 2
+            && canvas.freeColumns(columns.lowerBound, columns.upperBound, y + 1).count >= columns
+                .count - Self.trunksWidth
+        let row: Int = y + min(lines - 1, isSecondLineFree && !besideTile ? 1 : 2)
         let end: Int = columns.upperBound
         let free: Range<Int> = canvas.freeColumns(minColumn, columns.lowerBound, row, atEnd: true)
         let labels: [String] = UserRequestFormatter(request, l10n).labels
@@ -61,7 +67,7 @@ struct WireHead {
             fitting.isEmpty ? canvas.fitting(labels.suffix(1), end - minColumn) : fitting
         guard !text.isEmpty else { return }
         // Half of a tile or of a message would be unreadable.
-        if lines > 1 { canvas.fill(" ", columns.lowerBound, end, row, .background) }
+        if lines == 2 { canvas.fill(" ", columns.lowerBound, end, row, .background) }
         let (style, modifiers): (StyleRole, Modifiers) =
             switch request.outcome {
             case .waiting, .forwarded: (.messageSnapshot, .pale)

@@ -230,7 +230,7 @@ def entries_are_being_written(s: Sentence, truth: Truth) -> bool:
 
 
 @claim("loop.writeWithReplies")
-def replies_follow_the_write(s: Sentence, truth: Truth) -> bool:
+def messages_follow_the_write(s: Sentence, truth: Truth) -> bool:
     id, history = shown_node(s, truth).id, truth.history
     writes = history.events("persisted", node=id)
     ends = [write["step"] for write in writes if write["moment"] > truth.now.number]
@@ -238,7 +238,7 @@ def replies_follow_the_write(s: Sentence, truth: Truth) -> bool:
     if not ends or not s.line.text[: s.start].endswith(": "):
         raise CannotJudge
     sendings = history.at(ends[0], kind="sent", node=id)
-    return s.count == sum(sent["type"].endswith("Resp") for sent in sendings)
+    return s.count == len(sendings)
 
 
 # The snapshot worker

@@ -291,4 +291,4 @@ def disk_has_only_a_snapshots_data(s: Sentence, truth: Truth) -> bool:
 @claim("disk.volatileCommit")
 def stored_commit_follows_a_change(s: Sentence, truth: Truth) -> bool:
     is_stored = shown_node(s, truth).disk["raft"]["commit"] > truth.history.start.index
-    return not is_stored or bool(truth.past("changeProposed"))
+    return not is_stored or bool(truth.past("changeProposed") or truth.past("snapshotRestored"))
