@@ -18,12 +18,12 @@ def make_the_change(folder):
     """Follows the numbered steps, and returns the files that they edit."""
     guide = GUIDE.read_text()
     value, slot, drawing = re.findall(r"^   ```swift\n(.*?)   ```", guide, re.M | re.S)
-    label = re.search(r"add `(.*?)` to `labels`", guide)[1]
+    label = re.search(r"add `(.*?)` to `usual`", guide)[1]
     # Each edit has a text to find, and its replacement, in which @ stands for that text.
     steps = {
         "NodeField.swift": {"case role\n": "@case retained\n", "case .role: .text(": value + "@"},
         "NodeTableColumns.swift": {"case term,": "@ retained,", " grid = end": slot + "@"},
-        "NodeSummary.swift": {"labels = [": "@" + label, "case .commit: draw(": drawing + "@"},
+        "NodeSummary.swift": {".term: [Node": label + "@", "case .commit: draw(": drawing + "@"},
     }
     for name, edits in steps.items():
         for old, new in edits.items():

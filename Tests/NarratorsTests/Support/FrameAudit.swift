@@ -62,7 +62,7 @@ struct FrameAudit {
             let label = model.l10n.wording == .tinykv ? "committed" : "commit"
             (kind, node, text) = ("commit", event.node, "\(label) \(to.index) ")
         case .fact(.follower(.conflictTruncated)):
-            (kind, node, text) = ("deletion", event.node, "old entr")
+            (kind, node, text) = ("deletion", event.node, " deleted ")
         case .order(.crashed): (kind, node, text) = ("crash", event.node, "crashed")
         default: return
         }
