@@ -7,7 +7,7 @@ package struct SnapshotProgress: Sendable {
     /// that is going to be lost still counts as in flight.
     package enum Chunk: Sendable { case unsent, inFlight, lost, received }
 
-    /// What keeps an attempt that has not failed from going on.
+    /// What keeps an attempt that has not failed from continuing.
     package enum Stall: Hashable, Sendable {
         case down(NodeID)
         case frozen(NodeID)

@@ -1,7 +1,7 @@
 import RaftCore
 import RaftStore
 
-/// The requests of the user, as opposed to those of a workload.
+/// The user's own requests. A workload's requests are not followed.
 struct FollowedRequests: Sendable {
     struct Request: Sendable {
         let number: Int

@@ -65,7 +65,7 @@ extension Simulation {
 }
 
 extension Event.Kind {
-    /// A quick test that spares the records most events, such as those of heartbeats.
+    /// A quick test that spares the records most events, such as heartbeats.
     @inline(__always)
     var mayBeStage: Bool {
         switch self {

@@ -82,7 +82,7 @@ struct TransferRecord: Sendable {
         update(where: { $0.receiver == node && !$0.isOver }) { attempt in
             switch attempt.stage {
             case .sending where attempt.times.firstReceived != nil:
-                // The sender goes on, but the chunks were only in the receiver's memory.
+                // The sender continues, but the chunks were only in the receiver's memory.
                 attempt.setback = SnapshotAttempt.Setback(
                     failure: .receiverCrashed, sender: attempt.sender, event: event)
                 attempt.times.firstReceived = nil

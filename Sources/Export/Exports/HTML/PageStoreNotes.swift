@@ -33,7 +33,7 @@ struct PageStoreNotes {
     struct Notes: Equatable {
         var data: String?
         var card: Card?
-        /// How many chunks it has of a snapshot that is on its way.
+        /// How many chunks it has of a snapshot that is in flight.
         var chunks: String?
         /// The user's client, or else the snapshot that it generates.
         var activity: String?

@@ -9,7 +9,7 @@ struct StageHold: Sendable {
     private var last: Milestone?
 
     /// Spends real microseconds on the rest, if there is one.
-    /// - Returns: whether playback may go on.
+    /// - Returns: whether playback may continue.
     mutating func wait(_ budget: inout Int) -> Bool {
         let spent: Int = min(remaining, max(0, budget))
         remaining -= spent

@@ -25,7 +25,7 @@ struct WriteBatch {
         }
     }
 
-    /// The batches of the Raft store and then those of the key-value store, each oldest first.
+    /// The Raft store's batches and then the key-value store's, each oldest first.
     static func all(on disk: Disk, beforeCrash: Disk?) -> [WriteBatch] {
         all(in: disk.raft, beforeCrash: beforeCrash?.raft, Contents.raft)
             + all(in: disk.keyValue, beforeCrash: beforeCrash?.keyValue, Contents.keyValue)
