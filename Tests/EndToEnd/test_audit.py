@@ -5,6 +5,7 @@ from audit.auditor import audit
 from audit.catalog import Catalog
 from audit.predicates import PREDICATES
 from audit.report import Report
+from audit.scenes import SCENES
 from audit.situations import SITUATIONS
 from support import ROOT, Program
 
@@ -32,6 +33,10 @@ def test_every_statement_is_true(report: Report) -> None:
 
 def test_sessions_reach_every_situation(report: Report) -> None:
     assert [name for name in SITUATIONS if not report.situations[name]] == []
+
+
+def test_scenes_show_their_templates(report: Report) -> None:
+    assert [key for keys in SCENES.values() for key in keys if not report.judged[key]] == []
 
 
 @pytest.mark.long

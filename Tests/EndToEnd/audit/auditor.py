@@ -1,4 +1,4 @@
-"""Audits the sessions of some seeds."""
+"""Audits the fixed scenes, and the sessions of some seeds."""
 
 import tempfile
 from collections.abc import Iterable, Iterator
@@ -12,6 +12,7 @@ from .history import History
 from .predicates import judge
 from .program import Program
 from .report import Report, Statement
+from .scenes import play_scenes
 from .session import Session
 from .situations import SITUATIONS
 from .transcript import ask
@@ -27,6 +28,8 @@ def audit(executable: Path, seeds: Iterable[int]) -> Report:
     with tempfile.TemporaryDirectory() as folder:
         program = Program(executable, Path(folder))
         catalog = Catalog(program.output("--print-language"))
+        for session in play_scenes(program):
+            audit_session(program, catalog, session, report)
         for seed in seeds:
             try:
                 for session in _sessions(program, seed):
@@ -50,6 +53,8 @@ def audit_session(program: Program, catalog: Catalog, session: Session, report: 
     answers = list(ask(program, catalog, session))
     for answer in answers:
         for sentence in answer.sentences:
+            if not session.covers(sentence.key):
+                continue
             text = sentence.line.text
             statement = Statement(sentence.key, session, answer.moment, answer.question, text)
             report.add(statement, judge(sentence, truths[answer.moment.number]))

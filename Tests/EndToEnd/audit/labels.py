@@ -12,7 +12,7 @@ from .sentence import Answer, Line, Sentence
 
 KEYS = re.compile(
     r"(snapshot|ending)\.label\..*|data\.(labeled|notLoaded)|grid\.(chunks|onDisk)"
-    r"|export\.(generating|waiting)|snapshot\.startedOver"
+    r"|export\.(generating|waiting)|snapshot\.startedOver|page\.interrupted"
 )
 # What a placeholder can stand for, unless it is a number or a node.
 VALUES = {
@@ -25,6 +25,9 @@ VALUES = {
     "range": r"\d+(?:–\d+)?",
     "key": r"\S+",
     "reason": r".+",
+    "state": r".+",
+    "value": r"[^)]+",
+    "fates": r"\d+ \w+(?:, \d+ \w+)*",
 }
 
 
@@ -40,9 +43,9 @@ class LabelReader:
             if not PLACEHOLDER.fullmatch(variant)
         ]
 
-    def read(self, label: str, id: int, moment: Moment) -> Sentence | None:
+    def read(self, label: str, id: int, moment: Moment, before: str = "") -> Sentence | None:
         """The sentence that a label in a node's row is. Its line starts with the node."""
-        prefix = f"n{id}: "
+        prefix = f"n{id}: {before}"
         for key, pattern in self.patterns:
             if match := pattern.fullmatch(label):
                 sentence = Sentence(key, len(prefix), None, label, match.groupdict())
@@ -54,7 +57,8 @@ class LabelReader:
         """The sentences anywhere in a text."""
         for _, pattern in self.patterns:
             for match in pattern.finditer(text):
-                if sentence := self.read(match[0], id, moment):
+                before = " ".join([*text[: match.start()].split(), ""])
+                if sentence := self.read(match[0], id, moment, before):
                     yield sentence
 
 
@@ -64,4 +68,6 @@ def _pattern(variant: str) -> re.Pattern[str]:
         return f"(?P<{name}>{value})"
 
     parts = enumerate(PLACEHOLDER.split(variant))
-    return re.compile("".join(group(part) if i % 2 else re.escape(part) for i, part in parts))
+    body = "".join(group(part) if i % 2 else re.escape(part) for i, part in parts)
+    # "1 key" must not match the end of "21 keys".
+    return re.compile(rf"(?<!\d){body}")

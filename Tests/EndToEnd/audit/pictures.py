@@ -21,6 +21,7 @@ FRAMES_PER_SESSION = 2
 NODE_ROW = re.compile(r"^. n(\d) (.*?) +(?:term |t)(\d+) +commit(?:ted)? +(\d+)", re.M)
 # A node's first line, and the indented ones below it.
 NODE_BLOCK = re.compile(r"^. n(\d) (.* commit.*(?:\n  (?!n\d ).*)*)", re.M)
+BALLOT_HEADING = re.compile(r"^(.*?)(?:would )?(?:vote )?(?:for )?n\d\?", re.M)
 DATA_LINE = re.compile(r"━ (\d+ keys?[^━\n]*|k\d+=[^━\n]*) ━")
 LABEL_BORDER = re.compile(r"  +|[\n\[\]\u2500-\u259f]")
 CARD_SEPARATOR = re.compile(r", (?=\d+/|not loaded)")
@@ -107,8 +108,19 @@ def _frame(frame: str, truth: Truth) -> Iterator[Comparison]:
             yield Comparison("stale", "stale" in role, node.id in truth.deposed, node.id)
 
 
+def node_blocks(frame: str) -> list[tuple[str, str]]:
+    """Each node's lines. An "ignored" in a ballot is removed, because it isn't about a snapshot."""
+    if heading := BALLOT_HEADING.search(frame):
+        column = len(heading[1])
+        frame = "\n".join(
+            line[:column] + re.sub(r"(?<!snapshot )ignored", "", line[column:])
+            for line in frame.splitlines()
+        )
+    return NODE_BLOCK.findall(frame)
+
+
 def _frame_labels(frame: str) -> Iterator[Label]:
-    for id, block in NODE_BLOCK.findall(frame):
+    for id, block in node_blocks(frame):
         if data := DATA_LINE.search(block):
             yield Label(f"data: {data[1]}", int(id))
         for text in LABEL_BORDER.split(block):
@@ -130,9 +142,10 @@ def _page(
             continue
         rows, facts = states[step]
         findings: list[Finding] = list(_cluster_facts(facts, truth))
+        senders = {arrow["to"]: arrow["from"] for arrow in facts["snapshots"]}
         for id, node in truth.nodes.items():
             findings += _row(rows[id], node, truth)
-            findings += _notes(rows[id], data["texts"], node, truth)
+            findings += _notes(rows[id], data["texts"], node, senders.get(id), truth)
         for finding in findings:
             yield truth, finding
 
@@ -166,7 +179,7 @@ def _cluster_facts(facts: Record, truth: Truth) -> Iterator[Comparison]:
         true = (len(voters), len(running), configuration.is_quorum(running))
         yield Comparison("side", shown, true, min(side["nodes"]))
     for arrow in facts["snapshots"]:
-        transfer = truth.incoming_transfer(arrow["to"])
+        transfer = truth.incoming_transfer(arrow["to"], arrow["from"])
         yield Comparison("sender", arrow["from"], transfer and transfer["node"], arrow["to"])
     if truth.leader:
         yield from _copies(facts["copies"] or [], truth.leader, truth)
@@ -223,7 +236,9 @@ def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
         yield Comparison("unwritten", marked, unwritten, id)
 
 
-def _notes(row: Record, texts: list[str], node: Node, truth: Truth) -> Iterator[Finding]:
+def _notes(
+    row: Record, texts: list[str], node: Node, sender: int | None, truth: Truth
+) -> Iterator[Finding]:
     def text(field: str) -> str:
         """A row refers to texts by numbers that count down from -2."""
         return texts[-2 - row[field]] if row.get(field) else ""
@@ -240,7 +255,7 @@ def _notes(row: Record, texts: list[str], node: Node, truth: Truth) -> Iterator[
         is_due = incoming is not None and node.commit < incoming["snapshot"][0]
         yield Comparison("card", False, is_due and node.id in truth.configuration.members, node.id)
     if progress := counts(text("p")):
-        transfer = truth.incoming_transfer(node.id)
+        transfer = truth.incoming_transfer(node.id, sender)
         true = transfer and [truth.chunks_received(transfer), transfer["chunks"]]
         yield Comparison("chunks", progress, true, node.id)
     if votes := counts(text("w")):
@@ -256,6 +271,9 @@ def _card(label: str, tone: str, percent: int, id: int, truth: Truth) -> Iterato
     if "/" in label:
         received, count = counts(label)[-2:]
         yield Comparison("percent", percent, 100 * received // count, id)
+    if tone == "interrupted":
+        # The page's script makes this sentence from the card.
+        yield Label(f"n{id} cannot use its snapshot ({label}).", id)
     if tone == "whole":
         is_whole = any(attempt.has_replaced_log for attempt in current_attempts(id, truth))
         yield Comparison("whole", (True, percent), (is_whole, 100), id)

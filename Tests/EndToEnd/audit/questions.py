@@ -58,6 +58,8 @@ def _plan_closeup(session: Session) -> Iterator[Question]:
     for number, id in session.glances.items():
         for reached, command in session.commands(replayed + 1, number):
             yield Question(reached, f":{command}")
+        if session.only_keys:
+            yield Question(session.moments[number], "nodes")
         for view in ("loop", "disk"):
             yield Question(session.moments[number], f"{view} n{id}")
         replayed = number

@@ -22,8 +22,13 @@ class Session:
     highlights: dict[int, int] = field(default_factory=dict)
     # A walkthrough asks only about stages, at these moments. Its highlights are for frames.
     glances: dict[int, int] = field(default_factory=dict)
-    # The frames for `small_frames`: a moment, a size, and the view to zoom in on, if any.
-    frames: list[tuple[int, str, str | None]] = field(default_factory=list)
+    # The frames for `small_frames`: a moment, a size, the view to zoom in on, and its node or 0.
+    frames: list[tuple[int, str, str | None, int]] = field(default_factory=list)
+    # The templates that a scene is for. Other sessions have all of theirs judged.
+    only_keys: set[str] | None = None
+
+    def covers(self, key: str) -> bool:
+        return self.only_keys is None or key in self.only_keys
 
     @property
     def events(self) -> list[Record]:
@@ -64,9 +69,9 @@ class Recorder:
     def now(self) -> Moment:
         return self.session.moments[-1]
 
-    def do(self, command: str) -> None:
+    def do(self, command: str, may_fail: bool = False) -> None:
         report = self._send(command)
-        if "error" in report and not command.startswith(REFUSABLE):
+        if "error" in report and not (may_fail or command.startswith(REFUSABLE)):
             raise RuntimeError(f"seed {self.session.seed}, '{command}': {report['error']}")
         number = len(self.session.moments)
         moment = Moment(
@@ -89,8 +94,8 @@ class Recorder:
     def glance(self, id: int) -> None:
         self.session.glances[self.now.number] = id
 
-    def draw(self, size: str = "80x24", view: str | None = None) -> None:
-        self.session.frames.append((self.now.number, size, view))
+    def draw(self, size: str = "80x24", view: str | None = None, id: int = 0) -> None:
+        self.session.frames.append((self.now.number, size, view, id))
 
     def cut(self, sender: int, receiver: int) -> None:
         self.cuts.add((sender, receiver))

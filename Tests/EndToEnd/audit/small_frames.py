@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from . import predicates
 from .catalog import Catalog
 from .labels import LabelReader
-from .pictures import NODE_BLOCK
+from .pictures import node_blocks
 from .program import Program
 from .report import Statement
 from .session import Session
@@ -16,21 +16,25 @@ ROW_KEYS = re.compile(
     r"grid\.(compacted|truncatedRange|undeleted|ticksLeft)"
     r"|snapshot\.label\.(startedOver|ignored|notMember)"
 )
-VIEW_KEYS = re.compile(r"chart\.noSnapshot")
+VIEW_KEYS = {
+    "snapshots": re.compile(r"chart\.noSnapshot"),
+    "disk": re.compile(r"disk\.(inMemory|keyCount|differs|batches|moreBatches)"),
+}
 
 
 def judge(
     program: Program, catalog: Catalog, session: Session, truths: list[Truth]
 ) -> Iterator[tuple[Statement, bool | None]]:
-    for number, size, view in session.frames:
+    for number, size, view, selected in session.frames:
         truth = truths[number]
-        looks = [f"look zoom {view}"] if view else []
+        looks = [f"look n{selected}"] if selected else []
+        looks += [f"look zoom {view}"] if view else []
         script = session.script(truth.now, *looks)
         frame = program.output("export", "-", "--frame", "-", "--size", size, input=script)
         question = "; ".join([*looks, f"export --frame --size {size}"])
-        reader = LabelReader(catalog, VIEW_KEYS if view else ROW_KEYS)
-        # A view wraps its sentences, and belongs to no node.
-        blocks = [("0", " ".join(frame.split()))] if view else NODE_BLOCK.findall(frame)
+        reader = LabelReader(catalog, VIEW_KEYS[view] if view else ROW_KEYS)
+        # A view wraps its sentences.
+        blocks = [(selected, " ".join(frame.split()))] if view else node_blocks(frame)
         for id, block in blocks:
             for sentence in reader.search(block, int(id), truth.now):
                 text = sentence.line.text

@@ -243,13 +243,13 @@ class Truth:
         ]
         return {sent["m"] for sent in sendings if self.now.in_flight(m=sent["m"])}
 
-    def incoming_transfer(self, id: int) -> Record | None:
-        """The newest transfer to a node, preferring those whose chunks can still reach it."""
+    def incoming_transfer(self, id: int, shown_sender: int | None = None) -> Record | None:
+        """A transfer to a node, preferring one in motion. Of several, a picture may show any."""
 
         def rank(start: Record) -> tuple[bool, bool, int]:
             sender = start["node"]
-            can_reach = sender in self.now.running and not self.now.is_cut(sender, id)
-            return can_reach, bool(self.messages_of(start)), start["event"]
+            is_moving = not self.now.is_cut(sender, id) and bool(self.messages_of(start))
+            return is_moving, is_moving and sender == shown_sender, start["event"]
 
         return max(matching(self.transfers, to=id), key=rank, default=None)
 

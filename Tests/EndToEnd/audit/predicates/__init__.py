@@ -24,6 +24,7 @@ from . import (  # noqa: F401
     nodes,
     reads,
     ready,
+    records,
     replication,
     setbacks,
     snapshots,

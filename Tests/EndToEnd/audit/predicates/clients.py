@@ -125,6 +125,20 @@ def has_this_command(s: Sentence, truth: Truth) -> bool:
     return s.text.endswith(request.command.replace("=", " "))
 
 
+def _has_applied(id: int, entry: Entry, truth: Truth) -> bool:
+    batches = truth.past("applied", node=id)
+    is_covered = any(batch["from"] <= entry.index <= batch["to"] for batch in batches)
+    return is_covered and truth.is_committed(entry)
+
+
+def _has_learned_of_commit(id: int, entry: Entry, truth: Truth) -> bool:
+    """A later leader can commit an entry without its first leader knowing."""
+    moments = truth.history.session.moments[: truth.now.number + 1]
+    states = (moment.nodes[id] for moment in moments if id in moment.nodes)
+    was_covered = any(node.compacted <= entry.index <= node.commit for node in states)
+    return (was_covered and truth.is_committed(entry)) or _has_applied(id, entry, truth)
+
+
 @claim(*STAGE_LINES)
 def request_is_at_this_stage(s: Sentence, truth: Truth) -> bool:
     number = title_of(s, "chart.request")["title"]
@@ -140,11 +154,9 @@ def request_is_at_this_stage(s: Sentence, truth: Truth) -> bool:
         case "send":
             is_done = truth.has_sent(id, entry)
         case "commit":
-            is_done = truth.is_committed(entry)
+            is_done = _has_learned_of_commit(id, entry, truth)
         case "apply":
-            batches = truth.past("applied", node=id)
-            is_covered = any(batch["from"] <= entry.index <= batch["to"] for batch in batches)
-            is_done = is_covered and truth.is_committed(entry)
+            is_done = _has_applied(id, entry, truth)
         case _:
             is_done = request.answer.get("answer") not in (None, "connectionLost")
     return reports_stage(s, id, is_done)

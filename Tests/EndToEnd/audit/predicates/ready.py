@@ -117,6 +117,12 @@ def call_is_frozen(s: Sentence, truth: Truth) -> bool:
     return distance_to_call(s, truth) == 0 and shown_node(s, truth).id in truth.now.frozen
 
 
+@claim("loop.status.tooEarly")
+def sends_before_the_write(s: Sentence, truth: Truth) -> bool:
+    sendings, writes = _round_events("sending", s, truth), _round_events("persisted", s, truth)
+    return any(sent["event"] < write["event"] for sent in sendings for write in writes)
+
+
 @claim("loop.installs", "loop.labInstalls")
 def is_installing(s: Sentence, truth: Truth) -> bool:
     node = shown_node(s, truth)
@@ -189,6 +195,14 @@ def has_this_soft_state(s: Sentence, truth: Truth) -> bool:
     if value == "unchanged":
         raise CannotJudge
     state = _state_in_ready(s, truth)
+    node = shown_node(s, truth)
+    # A node can step down without a new Ready, as when it loses an election.
+    end = None if node.is_busy else truth.latest("advanced", node=node.id)
+    if end and (changes := truth.since(end, "roleChanged", node=node.id)):
+        role = changes[0]["from"]
+        if role == "follower":
+            raise CannotJudge
+        state = {"role": role, "lead": node.id if role == "leader" else 0}
     leader, *_ = [*node_ids(value), 0]
     return value.startswith(f"state{state['role']},") and leader == state["lead"]
 
@@ -209,7 +223,10 @@ def role_is_unchanged(s: Sentence, truth: Truth) -> bool:
     # Such a node's changes during a round belong to the next Ready.
     if _has_setting("async=on", truth):
         raise CannotJudge
-    return all(change["from"] == change["to"] for change in _round_events("roleChanged", s, truth))
+    # Queued inputs are handled in one step, and their changes can cancel out.
+    changes = _round_events("roleChanged", s, truth)
+    steps = (matching(changes, step=each["step"], moment=each["moment"]) for each in changes)
+    return all(step[0]["from"] == step[-1]["to"] for step in steps)
 
 
 # Writes in the background

@@ -25,10 +25,11 @@ PLAIN_NAMES = {
     "RaftApplyState AppliedIndex": "applied",
     "RaftApplyState TruncatedState": "compacted",
 }
-DATA_PREFIX = b"default_"
 
 
 def shown_node(s: Sentence, truth: Truth) -> Node:
+    if s.answer.question == "export":
+        return truth.nodes[s.subject]
     return truth.nodes[s.context("linear.readyLoopOf", "linear.diskOf")["id"]]
 
 
@@ -156,12 +157,7 @@ def row_name(s: Sentence) -> str:
 
 
 def stored_pairs(node: Node) -> set[str]:
-    pairs = set()
-    for record in node.disk["kv"]["records"]:
-        key, value = bytes.fromhex(record["key"]), bytes.fromhex(record["value"])
-        if key.startswith(DATA_PREFIX):
-            pairs.add(f"{key.removeprefix(DATA_PREFIX).decode()}={value.decode()}")
-    return pairs
+    return {f"{key}={value}" for key, value in node.data_on_disk.items()}
 
 
 @claim("disk.spokenRow")
@@ -184,6 +180,18 @@ def is_on_disk(s: Sentence, truth: Truth) -> bool:
     return numbers(shown.replace("--", "0")) == true[row_name(s)]
 
 
+def memory_rows(node: Node) -> dict[str, list[int]]:
+    memory = node.memory
+    return {
+        "entries": bounds(memory["dummy"][0] + 1, memory["last"][0]),
+        "commit": [memory["commit"]],
+        "term, vote": [memory["term"], memory["vote"]],
+        "last index": memory["last"][:1],
+        "applied": memory["machine"][:1],
+        "compacted": memory["dummy"][:1],
+    }
+
+
 @claim("disk.spokenRow")
 def is_in_memory(s: Sentence, truth: Truth) -> bool:
     node = shown_node(s, truth)
@@ -193,15 +201,7 @@ def is_in_memory(s: Sentence, truth: Truth) -> bool:
     if row_name(s) == "data":
         # A session writes only one value to each key.
         return (shown == "same") == (memory["keys"] == len(stored_pairs(node)))
-    true = {
-        "entries": bounds(memory["dummy"][0] + 1, memory["last"][0]),
-        "commit": [memory["commit"]],
-        "term, vote": [memory["term"], memory["vote"]],
-        "last index": memory["last"][:1],
-        "applied": memory["machine"][:1],
-        "compacted": memory["dummy"][:1],
-    }
-    return numbers(shown.replace("--", "0")) == true[row_name(s)]
+    return numbers(shown.replace("--", "0")) == memory_rows(node)[row_name(s)]
 
 
 @claim("disk.spokenDiskRow")
@@ -279,16 +279,26 @@ def batch_has_a_committed_write(s: Sentence, truth: Truth) -> bool:
     return truth.history.value(key, truth.last_committed) == value
 
 
+def _snapshot_ends(id: int, truth: Truth) -> list[Entry]:
+    kinds = ("snapshotTaken", "snapshotGenerated", "snapshotRestored")
+    return [Entry(*event["snapshot"]) for kind in kinds for event in truth.past(kind, node=id)]
+
+
 @claim("disk.volatileData")
 def disk_has_only_a_snapshots_data(s: Sentence, truth: Truth) -> bool:
     node = shown_node(s, truth)
-    kinds = ("snapshotTaken", "snapshotRestored")
-    ends = [event["snapshot"] for kind in kinds for event in truth.past(kind, node=node.id)]
-    stored = node.data_on_disk
-    return not stored or any(stored == truth.history.data(Entry(*end)) for end in ends)
+    stored, ends = node.data_on_disk, _snapshot_ends(node.id, truth)
+    return not stored or any(stored == truth.history.data(end) for end in ends)
 
 
 @claim("disk.volatileCommit")
-def stored_commit_follows_a_change(s: Sentence, truth: Truth) -> bool:
-    is_stored = shown_node(s, truth).disk["raft"]["commit"] > truth.history.start.index
-    return not is_stored or bool(truth.past("changeProposed") or truth.past("snapshotRestored"))
+def stored_commit_is_a_change_or_a_snapshot(s: Sentence, truth: Truth) -> bool:
+    node, history = shown_node(s, truth), truth.history
+    index = node.disk["raft"]["commit"]
+    ends = _snapshot_ends(node.id, truth)
+    if index <= history.start.index or any(end.index == index for end in ends):
+        return True
+    command = history.commands.get(truth.entry_at(node.id, index))
+    if command is None:
+        raise CannotJudge
+    return command.startswith("change")
