@@ -139,7 +139,7 @@ extension Schedule {
         return sketch
     }
 
-    /// The default action kinds, plus up to two repeats of each other kind of input in this
+    /// The default action kinds, plus up to two repeats of each other command in this
     /// schedule.
     var actionKinds: [ActionKind] {
         var counts: [String: Int] = [:]
@@ -149,8 +149,7 @@ extension Schedule {
                     return nil
                 }
                 guard !input.isAmongDefaultKinds else { return nil }
-                // Inputs that read alike but for their numbers are repeats of each other.
-                let name = input.description.filter { !$0.isNumber }
+                let name: String = Command(input).name
                 counts[name, default: 0] += 1
                 return counts[name, default: 0] <= 2 ? .again(action) : nil
             }
