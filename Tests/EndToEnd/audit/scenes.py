@@ -87,7 +87,7 @@ def send_before_the_write(player: Player) -> None:
 
 SCENES = {
     align_the_timers: {"why.nobodyLeadsTimersTie"},
-    overwrite_a_key: {"disk.inMemory", "disk.keyCount", "disk.differs"},
+    overwrite_a_key: {"disk.inMemory", "grid.keys", "disk.differs"},
     crash_with_many_batches: {"disk.inMemory", "disk.batches", "disk.moreBatches"},
     omit_the_commit_index: {"disk.noChange"},
     leave_a_stale_suffix: {"disk.orphans"},

@@ -18,7 +18,7 @@ ROW_KEYS = re.compile(
 )
 VIEW_KEYS = {
     "snapshots": re.compile(r"chart\.noSnapshot"),
-    "disk": re.compile(r"disk\.(inMemory|keyCount|differs|batches|moreBatches)"),
+    "disk": re.compile(r"disk\.(inMemory|differs|batches|moreBatches)|grid\.keys"),
 }
 
 

@@ -71,7 +71,7 @@ struct DiskViewTests {
         model.perform("run 30ms")
         expectOnScreen("delete entry 6", "RegionLocalState Applying", "data none", in: model)
         model.perform("run 60ms")
-        expectOnScreen("index 8 (loaded)", "data x=1, y=2 │ same", in: model)
+        expectOnScreen("index 8 (loaded)", "data x=1 y=2 │ same", in: model)
     }
 
     @Test("a volatile state machine has its data only in memory")

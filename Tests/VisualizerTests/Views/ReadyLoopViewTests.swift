@@ -49,6 +49,15 @@ struct ReadyLoopViewTests {
         expectOnScreen("SoftState unchanged", in: model)
     }
 
+    @Test("SoftState changes when a node campaigns again after losing an election")
+    func softStateAfterDefeat() throws {
+        let behind = "isolate n3\npropose n1 put x 1\nrun 50ms\nheal\n"
+        var model = try StoreScene.model(
+            behind + "campaign n3\nrun 50ms\ncampaign n3\nlook n3", showing: .loop)
+        press("z", on: &model)
+        expectOnScreen("SoftState StateCandidate", in: model)
+    }
+
     @Test("a snapshot goes into kvdb, then into raftdb, and then to the worker")
     func snapshot() throws {
         var model = try StoreScene.model(StoreScene.installing, showing: .loop)

@@ -158,6 +158,24 @@ struct SnapshotPictureTests {
         #expect(band.contains(label))
     }
 
+    @Test("a deletion is not done until it is synced")
+    func unsyncedDeletion() throws {
+        let script = StoreScene.deleting + "\nrun 10ms\npropose n1 put z 3\nrun 25ms"
+        var model = try StoreScene.model(script, showing: .snapshots)
+        #expect(SnapshotsView.spoken(model).contains("Stage delete at n1, not done."))
+        model.perform("run 10ms")
+        #expect(SnapshotsView(model: model).charts.last?.stages.last?.progress == .passed)
+    }
+
+    @Test("a truncation that survives a crash is done")
+    func survivingTruncation() throws {
+        let puts = "propose n1 put x 1\npropose n1 put y 2\npropose n1 put z 3\n"
+        let model = try StoreScene.model(
+            puts + "run until n1.commit == 10\nrun 0.5ms\ncrash n1 keep=9", showing: .snapshots,
+            cluster: "nodes=3 rules=tinykv gc-limit=3")
+        #expect(SnapshotsView.spoken(model).contains("Stage delete at n1, stopped: n1 is down."))
+    }
+
     @Test("the Snapshots view keeps the last results")
     func charts() {
         let charts: [StageChart] = SnapshotsView(model: Self.restarted("run 1s")).charts

@@ -28,6 +28,7 @@ extension Peer {
         if ready.hasWrite { disk.raft.write(writeBatch()) }
         if raft.bugs.contains(.acknowledgeBeforeSync) {
             ready.messages.append(contentsOf: ready.answers)
+            batches.sent = ready.messages.count
             ready.answers.removeAll()
         }
         writes.append(

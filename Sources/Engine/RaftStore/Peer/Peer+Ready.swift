@@ -50,6 +50,11 @@ extension Peer {
         return true
     }
 
+    /// Remembers a role change for the next Ready. Losing an election causes no Ready of its own.
+    package mutating func noteRole() {
+        if raft.role != softState.role { softState.hasLeftRole = true }
+    }
+
     /// Ends the current phase and begins the next one.
     /// - Parameter outbox: the messages that leave are appended here.
     /// - Precondition: a phase is in progress.

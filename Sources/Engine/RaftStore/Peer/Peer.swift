@@ -245,12 +245,15 @@ public struct BatchSizes: Hashable, Sendable {
 package struct SoftState: Sendable {
     package private(set) var role = Role.follower
     package private(set) var leader = NodeID.none
-    /// Whether either differs from that of the Ready before.
+    /// Whether either has changed since the Ready before.
     package private(set) var isChanged = false
+    /// Whether the node has had another role since this Ready.
+    var hasLeftRole = false
 
     @inline(__always)
     mutating func update(role: Role, leader: NodeID) {
-        isChanged = role != self.role || leader != self.leader
+        isChanged = hasLeftRole || role != self.role || leader != self.leader
+        hasLeftRole = false
         self.role = role
         self.leader = leader
     }

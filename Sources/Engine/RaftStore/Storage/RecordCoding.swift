@@ -204,7 +204,7 @@ extension RaftRecords.Batch {
             changes += indexes.map { .delete(.entry(region: region, index: $0)) }
         }
         if let replacement {
-            if first <= last { delete(first...last) }
+            if first <= last, !leavesOldEntries { delete(first...last) }
             last = replacement.position.index
         }
         for entry in entries {

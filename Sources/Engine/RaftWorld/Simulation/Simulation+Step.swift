@@ -205,6 +205,7 @@ extension Simulation {
     private mutating func finishStep(_ server: Int, into trace: inout [Event]) {
         // The checker must learn what is committed before it sees the answers.
         check(server, into: &trace)
+        nodes[server].peer.noteRole()
         let role = nodes[server].peer.raft.role
         if role == .candidate || (role == .leader && !openElections.isEmpty) {
             recordElection(server)

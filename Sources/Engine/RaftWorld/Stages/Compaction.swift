@@ -70,6 +70,12 @@ extension Simulation {
             }
             stages.compaction?.deletedAt = time
             return .deleted
+        case .order(.crashed):
+            // The write that truncates the log may survive a crash without an event of its own.
+            if let range = undeletedEntries(at: node) {
+                _ = noteTruncation(at: node, through: range.upperBound)
+            }
+            return nil
         default: return nil
         }
     }

@@ -35,7 +35,7 @@ def data_differs(s: Sentence, truth: Truth) -> bool:
     return truth.data(node.id) != node.data_on_disk
 
 
-@claim("disk.keyCount")
+@claim("grid.keys")
 def has_this_many_keys(s: Sentence, truth: Truth) -> bool:
     before = s.line.text[: s.start]
     if before.endswith("(memory "):

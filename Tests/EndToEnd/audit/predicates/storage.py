@@ -3,8 +3,9 @@
 import re
 
 from ..cluster import Entry, Node
-from ..sentence import CannotJudge, Sentence, counts, numbers
+from ..sentence import CannotJudge, Sentence, numbers
 from ..truth import Truth
+from .data import describes
 from .registry import claim
 
 # The phases of the loop that each call stands for, in plain words and in TinyKV's.
@@ -156,18 +157,12 @@ def row_name(s: Sentence) -> str:
     return PLAIN_NAMES.get(s.values["name"], s.values["name"])
 
 
-def stored_pairs(node: Node) -> set[str]:
-    return {f"{key}={value}" for key, value in node.data_on_disk.items()}
-
-
 @claim("disk.spokenRow")
 def is_on_disk(s: Sentence, truth: Truth) -> bool:
     node = shown_node(s, truth)
     shown = s.values["disk"]
     if row_name(s) == "data":
-        listed = set(re.findall(r"\w+=\w+", shown))
-        omitted = sum(counts(shown.partition("+")[2]))
-        return listed <= stored_pairs(node) and len(listed) + omitted == len(stored_pairs(node))
+        return describes(shown, node.data_on_disk)
     raft, kv = node.disk["raft"], node.disk["kv"]
     true = {
         "entries": bounds(raft["firstOnDisk"], raft["last"][0]),
@@ -200,7 +195,7 @@ def is_in_memory(s: Sentence, truth: Truth) -> bool:
         return shown == "lost"
     if row_name(s) == "data":
         # A session writes only one value to each key.
-        return (shown == "same") == (memory["keys"] == len(stored_pairs(node)))
+        return (shown == "same") == (memory["keys"] == len(node.data_on_disk))
     return numbers(shown.replace("--", "0")) == memory_rows(node)[row_name(s)]
 
 

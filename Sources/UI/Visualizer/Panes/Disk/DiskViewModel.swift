@@ -38,15 +38,16 @@ struct DiskViewModel: Localizing {
     let l10n: Localizer
     let batches: [WriteBatch]
     private let isUp: Bool
+    private let undeletedEntries: ClosedRange<LogIndex>?
+    private let dataFormat: DataFormatter
     @Shared private var peer: Peer
-
-    /// No box has room for more keys.
-    private static let mostPairs = 8
 
     init?(_ id: NodeID, in world: Simulation, _ l10n: Localizer) {
         guard let node = world.node(id), let peer = node.simulatedPeer else { return nil }
         self.l10n = l10n
         isUp = node.isUp
+        undeletedEntries = world.undeletedEntries(at: id)
+        dataFormat = DataFormatter(l10n, naming: world.tellingKeys)
         batches = WriteBatch.all(on: peer.disk, beforeCrash: world.diskBeforeCrash(of: id))
         _peer = Shared(wrappedValue: peer)
     }
@@ -98,19 +99,19 @@ struct DiskViewModel: Localizing {
         var row = Row(name: say("disk.dataRow"), disk: describe(disk), memory: [say("disk.gone")])
         guard isUp else { return row }
         row.differs = disk.pairSum != memory.pairSum
-        row.memory = row.differs ? describe(memory) : [say("disk.same")]
-        // Equal numbers of keys would hide the difference.
-        if row.differs, disk.count == memory.count {
-            row.memory = row.memory.dropLast() + [say("disk.differs")]
+        guard row.differs else {
+            row.memory = [say("disk.same")]
+            return row
         }
+        // A form that also describes the disk would hide the difference.
+        let onDisk: [String] = row.disk
+        row.memory = describe(memory).filter { !onDisk.contains($0) }
+        if disk.count == memory.count { row.memory.append(say("disk.differs")) }
         return row
     }
 
     private func describe(_ data: KeyValueMap) -> [String] {
-        guard !data.isEmpty else { return [say("disk.none")] }
-        let pairs = data.pairs.prefix(Self.mostPairs).map(CommandFormatter(l10n).pair)
-        return l10n.shortenedLists(pairs, of: data.count)
-            + [say("disk.keyCount", count: data.count)]
+        data.isEmpty ? [say("disk.none")] : dataFormat.forms(data)
     }
 
     // MARK: Notes
@@ -120,9 +121,7 @@ struct DiskViewModel: Localizing {
         let raft = peer.disk.raft.durable
         let indexes = LoopFormatter(l10n).indexes
         var notes: [String] = []
-        let truncated = peer.disk.keyValue.durable.apply.truncated.index
-        if let held = raft.entries.range, held.lowerBound <= truncated {
-            let range = held.lowerBound...min(truncated, held.upperBound)
+        if let range = undeletedEntries {
             notes.append(
                 say(
                     l10n.wording == .tinykv ? "disk.labUndeleted" : "disk.undeleted",

@@ -35,16 +35,21 @@ struct CompactionChart: Localizing {
                 .truncate, compaction.truncatedAt,
                 forms("chart.truncated", ["index": compaction.index])
             ))
-        steps.append(
-            (.delete, compaction.deletedAt, forms("chart.deleted", ["index": compaction.index])))
+        // A deletion may have to wait for the sync of another write, and a crash can lose it.
+        let deletedAt: VirtualTime? = awaitsDeletion ? nil : compaction.deletedAt
+        steps.append((.delete, deletedAt, forms("chart.deleted", ["index": compaction.index])))
         return steps
+    }
+
+    private var awaitsDeletion: Bool {
+        world.undeletedEntries(at: compaction.node)?.contains(compaction.index) == true
     }
 
     /// Whether the node has stopped following it: the command is lost, or a snapshot got ahead.
     private var isAbandoned: Bool {
         if let entry = compaction.entry, world.fate(of: entry).isSuperseded { return true }
         let base: LogIndex = world.state(of: compaction.node).log?.base.index ?? 0
-        return base >= compaction.index && !world.hasUndeletedEntries(at: compaction.node)
+        return base >= compaction.index && (compaction.truncatedAt == nil || !awaitsDeletion)
     }
 
     private func stage(_ step: Step, from start: VirtualTime?) -> StageChart.Stage {
