@@ -44,7 +44,8 @@ final class AttachedScreen {
     /// `⎋` is escape.
     func press(_ keys: String) {
         for key in keys {
-            model.handle(key == "\n" ? .enter : key == "⎋" ? .escape : .character(key))
+            let special: [Character: Key] = ["\n": .enter, "⎋": .escape, "⇞": .pageUp]
+            model.handle(special[key] ?? .character(key))
             catchUp()
         }
     }

@@ -38,10 +38,10 @@ struct AttachedWhatIfTests {
     func intent() throws {
         let screen = try lostElection()
         let digest = screen.model.world.digest
-        screen.press("=;\n")
+        screen.press("=⇞;\n")
         finish(screen)
         #expect(screen.model.history.branches.count == 2 && screen.model.world.digest == digest)
-        screen.press("⎋=")
+        screen.press("⎋=⇞")
         screen.model.change(screen.model.selectedEntry, to: "campaign n2")
         finish(screen)
         #expect(screen[1].isAlive && !screen[2].isAlive)
@@ -52,11 +52,11 @@ struct AttachedWhatIfTests {
         let screen = try AttachedScreen()
         screen.type("campaign n1;run 20ms;crash n3;crash n2;propose n1 put x 1;restart n3;crash n3")
         let steps = screen.model.history.tipMoves
-        screen.press("=j-")
+        screen.press("=⇞j-")
         finish(screen)
         #expect(screen.text.contains("skipped restart n3: n3 is up"), "\(screen.text)")
         #expect(screen.text.contains("Neither branch has settled"), "\(screen.text)")
-        screen.press("u=jj-")
+        screen.press("u=⇞jj-")
         finish(screen)
         #expect(screen.text.contains("crash of n2, x=1 is committed"), "\(screen.text)")
         #expect(screen.model.history.branches.allSatisfy { $0.tip.moves <= steps })

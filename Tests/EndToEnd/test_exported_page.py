@@ -14,7 +14,6 @@ ANSWER = "Answer: no"
 NO_LEADER = "No leader"
 N3_LEADS = "n3 leads term 1"
 N3_STATE = "n3, leader, term 1"
-SIMULTANEOUS_TIMEOUT = "n2, n3 are set to time out together"
 PLAYER_HEADING = "Messages"
 THIRD_OF_FIVE = "3 of 5"
 MESSAGE_NAMES = {"RequestVote", "AppendEntries", "reply"}
@@ -192,10 +191,8 @@ def test_article_hides_what_follows_a_question_until_it_is_answered(page):
     page.visit("#at=1")
     assert page.run(is_hidden)
     page.visit("#at=4")
-    hint = page.run("newsOf(frameOf(stateAt(stopOf(3))))[1]")
-    assert hint not in page.text("#said")
-    page.run("moments[3].querySelector('summary').click()")
-    page.until(f"!{is_hidden} && $('said').textContent.includes({json.dumps(hint)})")
+    page.press("ArrowRight")
+    page.until(f"!{is_hidden} && article.at === 3")
 
 
 def test_next_shows_the_answer_before_it_leaves_a_question(page):
@@ -405,12 +402,17 @@ def test_article_shows_tallies_and_refusals(page, program, module_folder):
     assert "no to n1: voted n4" in page.text("#states")
 
 
-def test_article_names_timers_that_expire_together(page, program, module_folder):
-    file = module_folder / "tie.html"
-    script = 'raftarium 1\ncluster nodes=3\ncrash n1\ntimers align\nsay "A tie."\n'
+def test_article_shows_a_side_view_only_on_its_page(page, program, module_folder):
+    file = module_folder / "side.html"
+    script = 'raftarium 1\ncluster nodes=3\nrun 1s\nshowing n2 disk say "磁盘 `a`"\nsay "没有了"\n'
     program.output("export", "-", "--html", file, input=script)
     page.open(f"file://{file}")
-    assert SIMULTANEOUS_TIMEOUT in page.text("#said")
+    assert "raftdb" in page.text("#side") and page.text(".moment code") == "a"
+    assert page.run("document.documentElement.lang") == "zh"
+    visible = "[...$('side').querySelectorAll('svg')].filter((svg) => svg.clientHeight).length"
+    assert page.run(visible) == 1
+    page.click("#later")
+    page.until(f"{visible} === 0")
 
 
 def test_the_end_of_joint_consensus_is_not_drawn_as_a_no_op(page, program, module_folder):

@@ -7,49 +7,49 @@ import Testing
 
 @Suite("Animated SVG")
 struct AnimatedSVGTests {
-    private static func svg() throws -> String {
-        let text = """
-            raftarium 1
-            cluster nodes=3 seed=7
-            say "Three followers."
-            run until leader
-            say "One of them leads."
-            """
-        let walkthrough = try Walkthrough(script: text)
-        let script = try ExportSource(walkthrough)
-        var settings = ScreenAnimation.Settings()
+    private let script: ExportSource
+    private var settings = ScreenAnimation.Settings()
+    private var frames: [(time: Int, screen: ScreenBuffer)] = []
+
+    init() throws {
+        script = try ExportSourceTests.script(
+            "cluster nodes=3 seed=7\nsay First\nrun until leader\nsay Second")
         settings.size = Size(width: 80, height: 24)
         settings.framesPerSecond = 2
-        return AnimatedSVG(
-            script, span: try script.span(from: nil, to: nil), settings: settings,
-            theme: TerminalEncoderTests.theme, title: "Three"
-        ).svg
+        for scene in ScreenAnimation(script, span: script.whole, settings: settings) {
+            if case .frame(let screen) = scene.change { frames.append((scene.time, screen)) }
+        }
     }
 
-    @Test("keyframes start at zero, increase, and leave time to read the last frame")
-    func moments() throws {
-        let svg = try Self.svg()
-        let shares = svg.matches(of: #/([\d.]+)%\{transform/#).compactMap { Double($0.1) }
-        #expect(shares.count > 5)
-        #expect(shares.first == 0)
-        #expect(zip(shares, shares.dropFirst()).allSatisfy { $0 < $1 })
-        // The last frame stays long enough to be read.
-        let last = try #require(shares.last)
-        #expect(last > 20 && last < 100)
+    private func film(limit: Int = AnimatedSVG.elementLimit) -> AnimatedSVG {
+        AnimatedSVG(
+            script, span: script.whole, settings: settings, theme: .plain, title: "",
+            elementLimit: limit)
     }
 
-    @Test("a row shared by many frames is defined once, and every row reference resolves")
-    func rows() throws {
-        let svg = try Self.svg()
-        let drawn = svg.matches(of: #/id="r(\d+)"/#).map { $0.1 }
-        let used = svg.matches(of: #/href="\#r(\d+)"/#).map { $0.1 }
-        #expect(Set(drawn) == Set(used))
-        #expect(used.count > 4 * drawn.count / 3)
+    private func texts(of screen: ScreenBuffer) -> [String] {
+        FilmPlayer.texts(ofStill: ScreenSVG(theme: .plain, title: "").svg(screen))
     }
 
-    @Test("with reduced motion, the animation is turned off")
-    func reducedMotion() throws {
-        let svg = try Self.svg()
-        #expect(svg.contains("prefers-reduced-motion:reduce){.film{animation:none;transform"))
+    @Test("it shows each frame at its time, and the last one without the animation")
+    func everyFrame() throws {
+        let film: AnimatedSVG = film()
+        let player = FilmPlayer(film.svg)
+        #expect(frames.count > 5 && film.droppedFrames == 0)
+        for frame in frames {
+            #expect(player.texts(at: frame.time + 1_000) == texts(of: frame.screen))
+        }
+        #expect(player.texts(at: nil) == texts(of: try #require(frames.last).screen))
+        #expect(film.svg.contains("prefers-reduced-motion:reduce){.film&gt;g{animation:none"))
+    }
+
+    @Test("a film that is too heavy drops frames, but none with a caption's picture")
+    func dropping() {
+        let film: AnimatedSVG = film(limit: 1)
+        let pages = frames.filter { !$0.screen.text.contains("Earlier") }
+        #expect(film.droppedFrames > 0 && pages.count >= 2)
+        for page in pages {
+            #expect(FilmPlayer(film.svg).texts(at: page.time + 1_000) == texts(of: page.screen))
+        }
     }
 }

@@ -214,7 +214,7 @@ struct ArticleTests {
         }
         let parts: Set = [
             "language", "title", "colors", "articleStyle", "articleMedia", "playerStyle",
-            "playerMedia", "article", "data", "script", "engineAllowed",
+            "playerMedia", "article", "data", "script", "engineAllowed", "authorLanguage",
         ]
         let inTables: Set = [
             "node", "log", "cell", "answer", "task", "taskWithin", "compactedThrough",

@@ -78,7 +78,7 @@ struct ExportSourceTests {
             case .item(let item): stops.append("\(step) \(item.narration)")
             case .input(let input): stops.append("\(step) \(input.line)")
             case .jump: stops.append("\(step) on \(branch)")
-            case .switchBranch, .move, .skip: break
+            case .page, .switchBranch, .move, .skip: break
             }
         }
         stops.append("\(playhead.history.branch.name) \(playhead.history.stepCount)")

@@ -65,7 +65,7 @@ struct ScreenAnimationTests {
         let long = String(repeating: "word ", count: 40)
         let said = try captions(
             scenes("cluster nodes=3 seed=1\nsay \"\(long)\"\nsay \"short\"\nrun 1ms\n"))
-        #expect(said.map(\.text) == [long, "short"])
+        #expect(said.map(\.text) == [long, "short", nil])
         #expect(said[1].time == ExportCaption(.narration, long).readingTime)
         #expect(said[1].time == 800_000 + 200 * 55_000)
     }
@@ -75,7 +75,7 @@ struct ScreenAnimationTests {
         let said = try captions(
             scenes("cluster nodes=3 seed=1\nask \"Who leads?\" answer nobody\nrun 1ms\n"))
         #expect(
-            said.map(\.text) == ["Question: Who leads?", "Who leads? Answer: nobody"])
+            said.map(\.text) == ["Question: Who leads?", "Who leads? Answer: nobody", nil])
         #expect(said[1].time >= 6_000_000)
     }
 
@@ -121,7 +121,7 @@ struct ScreenAnimationTests {
         let part = try script.span(from: nil, to: "@20")
         let frame = ScreenAnimation.lastFrame(script, span: part, settings: settings)
         let rows = frame.text.split(separator: "\n", omittingEmptySubsequences: false)
-        #expect(rows[23].contains("◆ 1/2 election"))
+        #expect(rows[23].contains("◆ 1/1 election"))
         #expect(rows.count == 24)
     }
 

@@ -21,8 +21,8 @@ struct HardCodedTextTests {
     /// Allowed literals: their file, their prefix and the reason.
     static let allowed: [(path: String, start: String, reason: String)] = [
         ("Exports/SVG/LadderSVG.swift", "system-ui", "names of fonts"),
-        ("Exports/SVG/AnimatedSVG.swift", "@keyframes", "a style sheet"),
-        ("Exports/SVG/AnimatedSVG.swift", ".film", "a style sheet"),
+        ("Exports/Markdown/MarkdownArticle.swift", "<details>", "tags"),
+        ("raftarium/IO/SignedText.swift", "<!--", "a comment that later exports read"),
         ("Exports/HTML/HTMLPage.swift", "", "style sheets"),
         ("Exports/SVG/ScreenSVG.swift", "ui-monospace", "names of fonts"),
         ("Exports/Text/Transcript.swift", "", "fields of a node as the language spells them"),

@@ -60,7 +60,7 @@ struct SessionReplay {
             for item in narration where item.place.branch == old.id {
                 let moment = Moment.step(new.step(like: item.step, of: old))
                 _ = runner.run(
-                    SessionLine(moment: moment, item.narration, isUnchecked: item.isUnchecked))
+                    SessionLine(moment: moment, repeating: item))
             }
             replayed.append(new)
         }

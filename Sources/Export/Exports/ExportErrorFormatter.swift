@@ -20,6 +20,7 @@ package struct ExportErrorFormatter: Localizing {
         switch reason {
         case .beforeStart(let start): say("export.beforeStart", ["start": start])
         case .afterEnd(let step): say("export.endsAt", ["step": step])
+        case .noPage(let count): say("export.noPage", count: count)
         case .noMark([]): say("export.noMarks")
         case .noMark(let marks):
             nearest(to: name, among: marks) ?? say("export.marks", ["names": list(marks)])

@@ -25,12 +25,18 @@ package struct ExportSource: Sendable {
     enum Leg: Sendable {
         /// A line of narration.
         case item(Narrated)
+        /// The point at which a page is complete.
+        case page(ScriptPage)
         /// Every move on the current branch, up to this move number.
         case moves(Int)
         /// A jump to an earlier point, or to another branch.
         case jump(Place)
         /// A switch to another branch that has the same past.
         case switchBranch(BranchID)
+
+        var item: Narrated? { if case .item(let item) = self { item } else { nil } }
+        var page: ScriptPage? { if case .page(let page) = self { page } else { nil } }
+        var mark: String? { if case .mark(let name)? = item?.narration { name } else { nil } }
     }
 
     /// Follows the script's route: its lines in order, each preceded by the moves that lead to it.
@@ -43,18 +49,42 @@ package struct ExportSource: Sendable {
         self.history = history
         title = walkthrough.title
         guard name != nil || walkthrough.isLinear else {
-            legs = RouteBuilder(history, through: walkthrough.items).legs
+            let route: [Leg] = RouteBuilder(history, through: walkthrough.items).legs
+            legs = ExportSource.addingPages(to: route, end: history.exactTip)
             return
         }
         guard let branch = name.map(history.branch(named:)) ?? history.branch else {
             throw .notFound(name ?? "", .noBranch(among: history.branches.map(\.name)))
         }
-        legs =
-            [.switchBranch(branch.id)]
-            + history.itemsOnPath(walkthrough.items, on: branch)
+        let items: [Leg] = history.itemsOnPath(walkthrough.items, on: branch)
             .flatMap { [.moves($0.place.moves), .item($0)] }
-            + [.moves(branch.tip.moves)]
+        if branch.id != history.current { history.switchBranch(to: branch.id) }
+        legs = ExportSource.addingPages(
+            to: [.switchBranch(branch.id)] + items + [.moves(branch.tip.moves)],
+            end: history.exactTip)
     }
+
+    /// Puts each page after the last line that its words or its picture depend on.
+    private static func addingPages(to route: [Leg], end: ExactPlace) -> [Leg] {
+        let items: [Narrated] = route.compactMap(\.item).filter(\.narration.isPresented)
+        var pages: ArraySlice<ScriptPage> = ScriptPage.pages(of: items, end: end)[...]
+        var (legs, index): ([Leg], Int) = ([], 0)
+        for leg in route {
+            legs.append(leg)
+            guard let item = leg.item, item.narration.isPresented else { continue }
+            index += 1
+            guard let page = pages.first, index > page.items.lowerBound,
+                item.exactPlace == page.moment
+            else { continue }
+            let isComplete: Bool = page.lines[index...].allSatisfy {
+                if case .look = $0.narration { false } else { !$0.narration.isCaption }
+            }
+            if isComplete { legs.append(.page(pages.removeFirst())) }
+        }
+        return legs + pages.map(Leg.page)
+    }
+
+    var pages: [ScriptPage] { legs.compactMap(\.page) }
 }
 
 extension ExportSource {
@@ -126,97 +156,6 @@ private struct RouteBuilder {
     }
 }
 
-extension ExportSource {
-    /// A part of a script, from one mark or step to another.
-    package struct Span: Sendable {
-        var start: Place
-        /// The index of its first leg in the script.
-        var firstLeg = 0
-        var legs: [Leg]
-
-        /// Its captions that were written for another branch.
-        package var uncheckedCaptions: [Narrated] {
-            legs.compactMap { if case .item(let item) = $0, item.isUnchecked { item } else { nil } }
-        }
-
-        /// How many moves its legs make.
-        var moveCount: Int {
-            var (count, here) = (0, start.moves)
-            for leg in legs {
-                if case .jump(let place) = leg { here = place.moves }
-                if case .moves(let end) = leg, end > here {
-                    (count, here) = (count + end - here, end)
-                }
-            }
-            return count
-        }
-    }
-
-    /// The span of the whole script.
-    package var whole: Span {
-        Span(start: Place(branch: history.branches[0].id, moves: 0), legs: legs)
-    }
-
-    /// The span between two marks or steps.
-    /// - Parameters:
-    ///   - start: the name of a mark, or `@231` for the point after step 231; nil: the start.
-    ///   - end: the same; nil: the end.
-    package func span(from start: String?, to end: String?) throws(ExportError) -> Span {
-        var span = whole
-        if let start { (span.firstLeg, span.start) = try find(start) }
-        if let end {
-            let (leg, place) = try find(end)
-            guard (span.firstLeg, span.start.moves) <= (leg, place.moves) else {
-                throw .notFound(end, .beforeStart(start ?? "@0"))
-            }
-            // A mark that ends a part is included in it; a step cuts a leg short.
-            span.legs.removeSubrange((leg + 1)...)
-            if case .moves = legs[leg] { span.legs[leg] = .moves(place.moves) }
-        }
-        span.legs.removeFirst(span.firstLeg)
-        return span
-    }
-
-    /// Refuses a span with more than `limit` moves, not counting idle ones that can be skipped.
-    package func checkSize(of span: Span, limit: Int, skipsIdle: Bool) throws(ExportError) {
-        guard span.moveCount > limit else { return }
-        guard skipsIdle else { throw .tooLong(limit: limit) }
-        var (playhead, count) = (Playhead(self, span, reportsProgress: false), 0)
-        while let stop = playhead.next(skippingIdle: true) {
-            if case .move = stop { count += 1 }
-            if count > limit { throw .tooLong(limit: limit) }
-        }
-    }
-
-    private func find(_ name: String) throws(ExportError) -> (leg: Int, place: Place) {
-        var here = whole.start
-        let step = name.hasPrefix("@") ? Int(name.dropFirst()) : nil
-        for (number, leg) in legs.enumerated() {
-            switch leg {
-            case .item(let item):
-                if step == nil, item.narration == .mark(name) { return (number, here) }
-            case .switchBranch(let branch): here.branch = branch
-            case .jump(let place): here = place
-            case .moves(let end):
-                if let step, let branch = history.branch(here.branch) {
-                    let moves = branch.moves(atStep: step)
-                    if step <= branch.tip.steps, (here.moves...end).contains(moves) {
-                        here.moves = moves
-                        return (number, here)
-                    }
-                }
-                here.moves = end
-            }
-        }
-        if step != nil { throw .notFound(name, .afterEnd(step: history.tipStepCount)) }
-        var marks: [String] = []
-        for case .item(let item) in legs {
-            if case .mark(let mark) = item.narration { marks.append(mark) }
-        }
-        throw .notFound(name, .noMark(among: marks))
-    }
-}
-
 /// Why an export cannot be made.
 package enum ExportError: Error, Hashable, Sendable {
     case noCluster
@@ -228,6 +167,7 @@ package enum ExportError: Error, Hashable, Sendable {
     package enum Reason: Hashable, Sendable {
         case beforeStart(String)
         case afterEnd(step: Int)
+        case noPage(count: Int)
         case noMark(among: [String])
         case noBranch(among: [String])
     }

@@ -5,6 +5,7 @@ import RaftSim
 struct Playhead {
     enum Stop {
         case item(Narrated)
+        case page(ScriptPage)
         /// A user input, as a line of script; the move that applies it comes next.
         case input(ScriptedInput)
         /// A move, with the indexes of its events in `history`.
@@ -30,7 +31,7 @@ struct Playhead {
 
     init(_ script: ExportSource, _ span: ExportSource.Span, reportsProgress: Bool = true) {
         history = script.history
-        history.switchBranch(to: span.start.branch, moves: span.start.moves)
+        history.go(to: ExactPlace(span.start, later: span.later))
         legs = span.legs[...]
         moves = (0, span.moveCount)
         progress = reportsProgress ? script.progress : nil
@@ -46,7 +47,12 @@ struct Playhead {
             idleMoves = 0
             switch leg {
             case .moves: break
-            case .item(let item): return .item(item)
+            case .item(let item):
+                if item.narration.isPresented { history.go(to: item.exactPlace) }
+                return .item(item)
+            case .page(let page):
+                history.go(to: page.moment)
+                return .page(page)
             case .switchBranch(let id):
                 history.switchBranch(to: id, moves: history.moves)
                 return .switchBranch
@@ -93,6 +99,13 @@ struct Playhead {
         }
         isInputShown = false
         history.stepForward()
+        // At the tip, the clock jumps to the branch's end, which may be after the next caption.
+        if history.isAtTip,
+            let next = legs.lazy.compactMap(\.item).first(where: \.narration.isPresented),
+            next.place == history.place
+        {
+            history.go(to: next.exactPlace)
+        }
         let events = history.lastMove
         idleMoves = areIdle(history.events[events]) ? idleMoves + 1 : 0
         moves.done += 1

@@ -8,7 +8,8 @@ struct ScriptOutline {
     /// A line of narration, a command, a jump or a skip, with the point at which it occurs.
     struct Item {
         enum Content {
-            case narration(Narration)
+            case narration(Narrated)
+            case page(ScriptPage)
             /// A command, as a line of script.
             case command(String)
             case jump(branch: String)
@@ -84,7 +85,8 @@ struct ScriptOutline {
             nodeCount = max(nodeCount, world.nodes.count)
             switch stop {
             case .switchBranch: break
-            case .item(let item): add(.narration(item.narration), world, observe)
+            case .item(let item): add(.narration(item), world, observe)
+            case .page(let page): add(.page(page), world, observe)
             case .input(let input): add(.command(input.readable(l10n)), world, observe)
             case .skip(let steps, let time): add(.skip(steps: steps, time), world, observe)
             case .jump:

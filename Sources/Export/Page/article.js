@@ -84,7 +84,7 @@ function arrive() {
   const moment = moments[article.at];
   if (isAsking() || article.at === moments.length - 1) article.isPlaying = false;
   if (article.isPlaying) {
-    const standing = 1500 + moment.querySelector('p, details').textContent.length * 40;
+    const standing = readingTime(moment.querySelector('p, details').textContent);
     article.timer = setTimeout(() => read(article.at + 1, { hasScroll: true }), standing);
   }
   showControls();
@@ -127,6 +127,10 @@ function playOrStop() {
     return;
   }
   article.isPlaying = true;
+  if (revealAnswer()) {
+    arrive();
+    return;
+  }
   const isEnd = article.at === moments.length - 1;
   read(isEnd ? 0 : article.at + 1, { isJump: isEnd, hasScroll: true });
 }
@@ -152,42 +156,14 @@ function showControls() {
   $('later').disabled = !live && article.at === moments.length - 1 && !isAsking();
 }
 
-// The headline: who leads, and what the picture's symbols mean right now. It replaces a legend.
-function newsOf(frame, flights = []) {
+// The headline says who leads. Explaining the picture is left to the author.
+function newsOf(frame) {
   const [leader, stale] = [frame.leader, frame.stale[0]].map(
     (id) => frame.nodes.find((node) => node.id === id));
-  if (!leader && stale) {
-    return [say('noCurrentLeader'), say('onlyStale', { node: stale.name, term: stale.term })];
-  }
-  if (!leader) return electionNewsOf(frame);
-  const joint = frame.quorum.isJoint && say('joint');
-  if (stale) {
-    return [say('leadsToo', { node: leader.name, other: stale.name }),
-      joint || snapshotNote(frame.nodes) || say('leadsTooWhy', frame.quorum)];
-  }
-  const headline = [leadership(frame), ...troublesOf(frame)].join('; ');
-  return [headline, joint || legendOf(frame, leader, flights)];
-}
-
-function electionNewsOf({ election, quorum, nextTimeout }) {
-  if (!election) return [say('nobody'), quorum.isJoint ? say('joint') : timerNote(nextTimeout)];
-  if (election.isJoint) return [say('nobodyYet'), say('joint')];
-  return [say('nobodyYet'), election.hasVote ? say('votesNeeded', election) : say('ownVote', election)];
-}
-
-function snapshotNote(nodes) {
-  const stuck = nodes.find((node) => node.card?.tone === 'interrupted');
-  const receiver = nodes.find((node) => node.snapshot);
-  if (stuck && !receiver) return say('interrupted', { node: stuck.name, state: stuck.card.label });
-  return receiver && say('receives', { node: receiver.name, progress: receiver.snapshot });
-}
-
-// Explains the rarest thing in the picture of a cluster that has a leader.
-function legendOf({ nodes }, leader, flights) {
-  if (snapshotNote(nodes)) return snapshotNote(nodes);
-  if (nodes.some((node) => node.gone)) return say('compactedNote');
-  if (leader.entries.some((entry) => !entry.isEmpty && entry.isCommitted)) return say('green');
-  return flights.some((flight) => !flight.word) ? say('heartbeats') : say('rings');
+  if (!leader && stale) return say('noCurrentLeader');
+  if (!leader) return say('nobody');
+  if (stale) return say('leadsToo', { node: leader.name, other: stale.name });
+  return [leadership(frame), ...troublesOf(frame)].join('; ');
 }
 
 // What the picture shows besides the leader: a snapshot in flight, crashes and partitions.
@@ -201,32 +177,25 @@ function troublesOf(frame) {
   ].filter(Boolean);
 }
 
-function timerNote(ids) {
-  if (!ids) return '';
-  const first = ids.map(nameOf);
-  if (first.length > 1) return say('timers', { nodes: first.join(', ') });
-  return first.length ? say('timer', { node: first[0] }) : say('noTimerRuns');
-}
-
-// The sentence at which the reader first saw each second line. No other sentence repeats it.
-const explainedAt = new Map();
-
-function headlineOf(frame, flights) {
+function headlineOf(frame) {
   if (article.live) return [article.live.view.headline, article.live.view.more];
-  // The second line explains or predicts, which could answer the question.
-  if (isAsking()) return [isComparing() ? say('sideBySide') : newsOf(frame)[0], say('asking')];
-  if (!isComparing()) {
-    const [headline, note] = newsOf(frame, flights);
-    if (!article.isMoving && !explainedAt.has(note)) explainedAt.set(note, article.at);
-    return [headline, (explainedAt.get(note) ?? article.at) === article.at ? note : ''];
-  }
+  if (isAsking()) return [isComparing() ? say('sideBySide') : newsOf(frame), say('asking')];
+  if (!isComparing()) return [newsOf(frame), ''];
   return [say('sideBySide'),
-    article.sides.map((side) => `${side.name}: ${newsOf(side.frame)[0]}.`).join(' ')];
+    article.sides.map((side) => `${side.name}: ${newsOf(side.frame)}.`).join(' ')];
 }
 
-function showSaid(frame, flights) {
+// A side view was drawn for its sentence's moment, so it waits until the picture has arrived.
+function showSideView() {
+  const figure = article.isMoving || article.live ? null : moments[article.at].querySelector('.side');
+  if (figure === article.sideView) return;
+  article.sideView = figure;
+  $('side').replaceChildren(figure?.cloneNode(true) ?? '');
+}
+
+function showSaid(frame) {
   const isAuthors = isEmbedded() && !article.live;
-  const [headline, reason] = headlineOf(frame, flights);
+  const [headline, reason] = headlineOf(frame);
   const key = isAuthors ? article.at : `${headline}\n${reason}`;
   if (key === article.said) return;
   article.said = key;
@@ -259,11 +228,18 @@ function highestRow() {
   return isFew ? 116 : 88;
 }
 
+// The largest ratio of height to width among the side views.
+const sideViewShape = Math.max(0, ...[...document.querySelectorAll('.side svg')].map(
+  (svg) => svg.getAttribute('height') / svg.getAttribute('width')));
+const sideViewHeight = () => (isNarrow() ? 0 : sideViewShape * $('board').clientWidth);
+
 // The height does not depend on partitions or logs, so the buttons below stay in place.
 function boardHeight(frame) {
   if (isEmbedded()) return $('board').clientHeight;
   const room = window.innerHeight * (isNarrow() ? 0.5 : 1) - (isNarrow() ? 90 : data.live ? 420 : 200);
-  return Math.min(room, 28 + highestRow() * Math.max(data.nodes, frame.nodes.length));
+  const count = Math.max(data.nodes, frame.nodes.length);
+  const aboveSideView = Math.max(room - sideViewHeight(), 28 + TALL_ROW * count);
+  return Math.min(room, aboveSideView, 28 + highestRow() * count);
 }
 
 function rowHeight(frame) {
@@ -294,8 +270,8 @@ function draw(passed) {
   const time = article.live?.view.time ?? article.time;
   const frame = source.frame(time);
   const flights = source.flights(time);
-  // While the picture moves, the headline ignores the messages, so that it does not flicker.
-  showSaid(frame, article.isMoving ? [] : flights);
+  showSaid(frame);
+  showSideView();
   showStates(frame);
   $('board').style.minHeight = isEmbedded() ? '' : `${boardHeight(frame)}px`;
   // On a live page the reader can write at any time, and the headlines also mention no-op entries.
@@ -415,7 +391,7 @@ function beginArticle() {
     question.open = question.dataset.open === 'yes';
   }));
   moments.forEach((moment, place) => moment.addEventListener('click', (event) => {
-    if (place !== article.at && !event.target.closest('summary')) read(place, { hasScroll: true });
+    if (place !== article.at && !event.target.closest('summary, a')) read(place, { hasScroll: true });
   }));
   $('earlier').addEventListener('click', () => turn(-1));
   $('later').addEventListener('click', () => turn(1));

@@ -182,10 +182,11 @@ class Ladder {
     const { from, to, arrives, label, name } = row.arrow;
     const start = [this.lane(from), this.leaving(row, place)];
     const goal = [this.lane(to), this.middle(place)];
-    const way = [goal[0] - start[0], goal[1] - start[1]];
+    // A lost message stops short of its receiver, at the height of the row that says so.
+    const way = [(goal[0] - start[0]) * (arrives ? 1 : 0.8), goal[1] - start[1]];
     const length = Math.hypot(...way) || 1;
     const unit = [way[0] / length, way[1] / length];
-    let reach = arrives ? length - (row.sign ? 13 : 3) : length * 0.7;
+    let reach = arrives ? length - (row.sign ? 13 : 3) : length;
     if (isLater) {
       // A message in flight is drawn down to the current time.
       const now = (this.current + 1) * this.height;

@@ -351,7 +351,9 @@ function pictureOf(frame, flights, time, place) {
   const room = whole - (hasDataColumn ? DATA_WIDTH : 0);
   let columns = place.hasLogs ? columnsOf(frame, room) : { places: [] };
   // Reserve space for the entries before the first column, and more if there are no columns.
-  const block = room > 280 ? 140 : 70;
+  // The block gives up its long label before the cells give up their commands.
+  const hasRoom = room > 280 && columnsOf(frame, room - 140).textOf === columnsOf(frame, room - 70).textOf;
+  const block = hasRoom || (room > 280 && frame.nodes.some((node) => node.card)) ? 140 : 70;
   const before = frame.nodes.some((node) => node.gone) ? block : 24;
   const shift = columns.first === Infinity ? 140 : columns.first > 1 ? before : 0;
   if (shift) columns = columnsOf(frame, room - shift);

@@ -51,6 +51,9 @@ function writeAddress() {
   }
 }
 
+// The step as the program counts it, without the suffix that tells its stops apart in a URL.
+const stepAt = (stop) => names[stop].replace(/\.\d+$/, '');
+
 function here() { return lastAtMost(player.halts, player.stop); }
 
 function step(change) {
@@ -95,7 +98,7 @@ function show() {
   const place = here();
   $('slider').value = `${place}`;
   $('place').value = say('place', { place, count: player.halts.length - 1 });
-  $('slider').setAttribute('aria-valuetext', `${say('step')} ${names[player.stop]}, ${seconds(time)}`);
+  $('slider').setAttribute('aria-valuetext', `${say('step')} ${stepAt(player.stop)}, ${seconds(time)}`);
   for (const id of ['first', 'back']) $(id).disabled = player.stop === 0;
   const isEnd = place === player.halts.length - 1;
   for (const id of ['last', 'forward']) $(id).disabled = isEnd;
@@ -107,7 +110,7 @@ function showStatus(state, time) {
   const { leader, stale, term, committed } = state.facts;
   const bold = (text) => element('b', {}, text);
   $('status').replaceChildren(
-    `${say('step')} `, bold(names[player.stop]), '  ·  ', bold(seconds(time)), '  ·  ',
+    `${say('step')} `, bold(stepAt(player.stop)), '  ·  ', bold(seconds(time)), '  ·  ',
     leader ? leadership(state.facts)
       : `${stale.length ? say('noCurrentLeader') : say('nobody')}  ·  ${say('term', { term: told(term) })}`,
     `  ·  ${say('committed')} `, bold(told(committed)),
@@ -131,7 +134,7 @@ function showCaption() {
     const question = row.kind === 'answer'
       && said.filter((other) => other.kind === 'question').pop();
     if (question) parts.push(element('p', { class: 'question' }, question.text));
-    const line = element('p', { class: row.kind },
+    const line = element('p', { class: row.stop === player.stop ? row.kind : `${row.kind} earlier` },
       row.kind === 'answer' ? say('answer', { answer: row.text }) : row.text);
     if (row.kind === 'question' && row.stop === player.stop) {
       const button = element('button', { type: 'button' }, say('showAnswer'));
@@ -146,7 +149,7 @@ function showCaption() {
   }
   $('caption').replaceChildren(...parts);
   const shown = player.shown.filter((row) => row.stop === player.stop).map((row) => row.text);
-  $('voice').textContent = `${say('step')} ${names[player.stop]}. ${shown.join('. ')}`;
+  $('voice').textContent = `${say('step')} ${stepAt(player.stop)}. ${shown.join('. ')}`;
   for (const button of document.querySelectorAll('#marks button')) {
     const isHere = Number(button.dataset.mark) === chapter;
     button.setAttribute('aria-current', isHere ? 'true' : 'false');
@@ -163,11 +166,14 @@ function pause() {
   $('play').setAttribute('aria-label', say('play'));
 }
 
+// In milliseconds. A character of Chinese, Japanese or Korean takes as long as three letters.
+const readingTime = (text) => 1200 + 55 * text.replace(/[\u2e80-\ud7af]/g, '...').length;
+
 // How long to show a stop, in milliseconds. Captions stay long enough to be read.
 function standing() {
   const text = rows.filter((row) => row.stop === player.stop && SPOKEN.includes(row.kind))
     .map((row) => row.text).join(' ');
-  if (text) return 1200 + text.length * 55;
+  if (text) return readingTime(text);
   return [900, 500, 180][player.detail];
 }
 

@@ -96,7 +96,11 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "nodePage": ["conflicts", "getsSnapshot", "known", "knownWaiting"],
         "notice": ["faster", "slower"],
-        "page": ["commit", "upTo", "votes"],
+        "page": [
+            "nobodyYet", "ownVote", "timers", "leadsTooWhy", "receives", "heartbeats",
+            "compactedNote", "votesNeeded", "green", "timer", "noTimerRuns", "rings", "joint",
+            "commit", "upTo", "votes",
+        ],
         "request": ["byYou", "held"],
         "request.detail": ["persisted", "proposed", "queued", "waits"],
         "request.stage": [

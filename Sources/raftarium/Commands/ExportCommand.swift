@@ -30,6 +30,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     @Option(help: .say("cli.export.html"))
     var html: String?
 
+    @Option(help: .say("cli.export.markdown"))
+    var markdown: String?
+
     @Option(help: .say("cli.export.live"))
     var live: String?
 
@@ -46,7 +49,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     var ladder = false
 
     @Option(help: .say("cli.export.detail"))
-    var detail = Detail.messages
+    var detail: Detail?
 
     @Option(help: .say("cli.export.from"))
     var from: String?
@@ -110,7 +113,8 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         {
             throw ValidationError(say("cli.export.isText", ["file": file]))
         }
-        try reject(say("cli.export.ladderAlone"), if: ladder && svg == nil)
+        try reject(say("cli.export.ladderAlone"), if: ladder && svg == nil && markdown == nil)
+        try reject(say("cli.export.markdownNeedsFile"), if: markdown == "-")
         try reject(say("cli.export.compareAlone"), if: compare != nil && html == nil && live == nil)
         try reject(say("cli.export.badFPS"), if: !(1...60).contains(fps ?? 1))
         try reject(say("cli.export.badColor"), if: ColorDepth(name: color) == nil)
@@ -127,13 +131,13 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         return absolute(target) == absolute(other) || TextFile.isSame(target, asAnyOf: [other])
     }
 
-    private enum Kind { case cast, vtt, film, svg, html, live, text, ndjson, frame }
+    private enum Kind { case cast, vtt, film, svg, html, live, text, ndjson, frame, markdown }
 
     /// The requested outputs and their destinations.
     private var outputs: [(kind: Kind, target: String)] {
         let all: [(Kind, String?)] = [
             (.cast, cast), (.vtt, vtt), (.film, film), (.svg, svg), (.html, html), (.live, live),
-            (.text, text), (.ndjson, ndjson), (.frame, frame),
+            (.text, text), (.ndjson, ndjson), (.frame, frame), (.markdown, markdown),
         ]
         return all.compactMap { kind, target in target.map { (kind, $0) } }
     }
@@ -141,7 +145,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     // MARK: Exporting
 
     func run() throws {
-        for (kind, target) in outputs { try OutputFile.check(target, for: format(of: kind)) }
+        for (kind, target) in outputs { try check(target, for: kind) }
         let theme = try chosenTheme()
         let loaded = try file.map { try ScriptSource.load($0, chapter: from) } ?? .playground()
         let source = try loaded.running(under: rules)
@@ -183,13 +187,37 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }
             for (kind, target) in outputs {
-                let content = progress.showing(target == "-" ? source.name : target) {
+                let product: Product = progress.showing(target == "-" ? source.name : target) {
                     make(kind, script, span, named: name, page, theme)
                 }
-                try OutputFile.write(content, to: target, as: format(of: kind))
+                try save(product, to: target, as: kind)
             }
         } catch let error as ExportError {
             throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
+        }
+    }
+
+    private enum Product {
+        case text(String)
+        case film(AnimatedSVG)
+        case article(MarkdownArticle)
+    }
+
+    private func check(_ target: String, for kind: Kind) throws {
+        guard kind == .markdown else { return try OutputFile.check(target, for: format(of: kind)) }
+        try MarkdownFiles(path: target).checkArticle()
+    }
+
+    private func save(_ product: Product, to target: String, as kind: Kind) throws {
+        switch product {
+        case .text(let text): try OutputFile.write(text, to: target, as: format(of: kind))
+        case .article(let article): try MarkdownFiles(path: target).write(article)
+        case .film(let film):
+            try OutputFile.write(film.svg, to: target, as: format(of: kind))
+            guard film.droppedFrames > 0 else { return }
+            let all: Int = film.droppedFrames + film.frameCount
+            printError(
+                say("cli.export.droppedFrames", ["dropped": film.droppedFrames, "all": all]))
         }
     }
 
@@ -197,11 +225,11 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private func checkSize(_ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span) throws {
         switch kind {
         case .html, .live: try script.checkSize(of: span, limit: 500_000, skipsIdle: true)
-        case .svg where ladder:
+        case .svg where ladder, .markdown where ladder:
             try script.checkSize(of: span, limit: 500_000, skipsIdle: detail != .phases)
         case .cast, .vtt, .film: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: true)
         case .text, .ndjson: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: false)
-        case .svg, .frame: break
+        case .svg, .frame, .markdown: break
         }
     }
 
@@ -209,7 +237,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         switch kind {
         case .film, .svg, .html, .live: .markup
         case .frame: .frame(rows: size.height)
-        case .cast, .vtt, .text, .ndjson: .other
+        case .cast, .vtt, .text, .ndjson, .markdown: .other
         }
     }
 
@@ -227,7 +255,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private func make(
         _ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span, named name: String,
         _ page: LivePage?, _ chosen: Theme?
-    ) -> String {
+    ) -> Product {
         let theme = chosen ?? Theme.builtIn("default-dark")
         var settings = ScreenAnimation.Settings()
         settings.size = size
@@ -239,28 +267,40 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         settings.hasCaptions = captions
         let depth = kind == .cast ? ColorDepth(name: color) ?? .trueColor : .trueColor
         settings.hasTints = kind != .frame && theme.hasTints(at: depth)
+        let story: ExportSource.Span = from == nil ? script.skippingSetup(of: span) : span
+        let title: String = script.title ?? name
         switch kind {
         case .cast:
-            return ScreenAnimation.asciicast(
-                script, span: span, settings: settings, theme: theme, depth: depth)
-        case .vtt: return ScreenAnimation.subtitles(script, span: span, settings: settings)
+            return .text(
+                ScreenAnimation.asciicast(
+                    script, span: story, settings: settings, theme: theme, depth: depth))
+        case .vtt: return .text(ScreenAnimation.subtitles(script, span: story, settings: settings))
         case .film:
-            return AnimatedSVG(
-                script, span: span, settings: settings, theme: theme, title: script.title ?? name
-            ).svg
+            return .film(
+                AnimatedSVG(script, span: story, settings: settings, theme: theme, title: title))
+        case .markdown:
+            let folder: String = MarkdownFiles(path: markdown ?? "").folderName
+            return .article(
+                MarkdownArticle(
+                    script, span: story, settings: settings, theme: theme, folder: folder,
+                    ladders: ladder ? detail.map { [$0] } ?? [.messages, .story] : []))
         case .svg where ladder:
-            return LadderSVG(theme: theme, detail: detail).svg(script, span: span)
+            return .text(
+                LadderSVG(theme: theme, detail: detail ?? .messages).svg(script, span: span))
         case .svg:
-            return ScreenSVG(theme: theme, title: script.title ?? name)
-                .svg(ScreenAnimation.lastFrame(script, span: span, settings: settings))
+            let screen = ScreenAnimation.lastFrame(script, span: span, settings: settings)
+            return .text(ScreenSVG(theme: theme, title: title).svg(screen))
         case .html, .live:
-            return HTMLPage.html(
-                script, span: span, name: name, dark: .builtIn("default-dark"),
-                light: .builtIn("default-light"), chosen: chosen, live: kind == .live ? page : nil)
-        case .text: return Transcript.text(script, span: span)
-        case .ndjson: return Transcript.json(script, span: span)
+            return .text(
+                HTMLPage.html(
+                    script, span: span, name: name, dark: .builtIn("default-dark"),
+                    light: .builtIn("default-light"), chosen: chosen,
+                    live: kind == .live ? page : nil))
+        case .text: return .text(Transcript.text(script, span: span))
+        case .ndjson: return .text(Transcript.json(script, span: span))
         case .frame:
-            return ScreenAnimation.lastFrame(script, span: span, settings: settings).text + "\n"
+            return .text(
+                ScreenAnimation.lastFrame(script, span: span, settings: settings).text + "\n")
         }
     }
 
@@ -281,30 +321,3 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 }
 
 extension Detail: ExpressibleByArgument {}
-
-/// The engine for live pages, which is compiled separately from the program.
-enum EngineFile {
-    /// The folders to search, relative to the program's own: in an archive, in an installation, and
-    /// in the source tree after a release build or after `swift build`.
-    private static let folders = [
-        ".", "../share/raftarium", "../../.build-static", "../../../.build-static",
-    ]
-
-    /// Returns the engine's bytes in Base64.
-    /// - Throws: `ExitCode(2)` after explaining how to build the engine.
-    static func load() throws -> String {
-        let named = ProcessInfo.processInfo.environment["RAFTARIUM_PAGE_ENGINE"] ?? ""
-        let programFolder = URL(fileURLWithPath: Raftarium.path).deletingLastPathComponent().path
-        let usual = folders.map { "\(programFolder)/\($0)/engine.wasm.gz" }
-        guard let path = named.isEmpty ? usual.first(where: { access($0, F_OK) == 0 }) : named
-        else {
-            throw reportError(say("cli.export.noEngine"))
-        }
-        guard let bytes = FileManager.default.contents(atPath: path),
-            bytes.starts(with: [0x1F, 0x8B])
-        else {
-            throw reportError(say("cli.export.badEngine", ["file": path]))
-        }
-        return bytes.base64EncodedString()
-    }
-}

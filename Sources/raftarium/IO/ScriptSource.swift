@@ -93,11 +93,32 @@ struct ScriptSource {
             }
             throw ExitCode(2)
         }
+        warnOfAbsentNodes()
         guard let lastLine else { return }
         printError(
             say(
                 isWhole ? "cli.file.unfinishedButWhole" : "cli.file.unfinished",
                 ["file": name, "line": lastLine]))
+    }
+
+    /// Earlier versions accepted a `focus` on a node that doesn't exist, so it is not an error.
+    private func warnOfAbsentNodes() {
+        let count: Int = session.lines.reduce(1) { count, line in
+            switch line.command {
+            case .cluster(let plan): max(count, plan.nodes)
+            case .add(let node): max(count, Int(node.rawValue))
+            default: count
+            }
+        }
+        for line in session.lines {
+            guard case .narration(let narration) = line.command,
+                let node = narration.focus?.absentNode(among: count)
+            else { continue }
+            printError(
+                say(
+                    "cli.file.focusOnAbsentNode",
+                    ["file": name, "line": line.number, "node": node, "last": NodeID(count)]))
+        }
     }
 
     /// The limits for a run: a recording may hold hours of work; any other script must end soon.

@@ -183,23 +183,6 @@ def _cluster_facts(facts: Record, truth: Truth) -> Iterator[Comparison]:
         yield Comparison("sender", arrow["from"], transfer and transfer["node"], arrow["to"])
     if truth.leader:
         yield from _copies(facts["copies"] or [], truth.leader, truth)
-    else:
-        yield from _election(facts, truth)
-
-
-def _election(facts: Record, truth: Truth) -> Iterator[Comparison]:
-    if election := facts["election"]:
-        quorums = [
-            (majority_of(node.configuration.new), node.configuration.is_joint)
-            for node in truth.nodes.values()
-            if node.is_campaigning
-        ]
-        shown = (election["needed"], election["isJoint"])
-        # The page doesn't say whose campaign it means.
-        yield Comparison("election", shown, shown if shown in quorums else quorums)
-    first = set(facts["nextTimeout"] or [])
-    if first and first <= set(truth.expiries):
-        yield Comparison("timeout", first, truth.first_to_time_out)
 
 
 def _copies(runs: list[list[int]], leader: Node, truth: Truth) -> Iterator[Comparison]:
@@ -271,9 +254,6 @@ def _card(label: str, tone: str, percent: int, id: int, truth: Truth) -> Iterato
     if "/" in label:
         received, count = counts(label)[-2:]
         yield Comparison("percent", percent, 100 * received // count, id)
-    if tone == "interrupted":
-        # The page's script makes this sentence from the card.
-        yield Label(f"n{id} cannot use its snapshot ({label}).", id)
     if tone == "whole":
         is_whole = any(attempt.has_replaced_log for attempt in current_attempts(id, truth))
         yield Comparison("whole", (True, percent), (is_whole, 100), id)

@@ -59,7 +59,7 @@ struct WhatIfTests {
         var model = recorded(Self.lostElection)
         model.clearNotice()
         #expect(screen(of: model).text.contains("= what if"))
-        press("=j-", on: &model)
+        press("=⇞j-", on: &model)
         let text = screen(of: model).text
         #expect(text.contains("Without the isolation of n3,") && text.contains("n3 wins term 2"))
         #expect(text.contains("heal has no effect"), "\(text)")
@@ -224,7 +224,7 @@ struct WhatIfTests {
     func cancel() throws {
         var model = recorded("crash n5\nrun 30s")
         let place = model.history.place
-        press("=-", on: &model)
+        press("=⇞-", on: &model)
         #expect(model.isSearching)
         press("⎋", on: &model)
         #expect(model.history.place == place && model.history.branches.count == 1)
@@ -245,7 +245,7 @@ struct WhatIfTests {
         var model = recorded("say \"Nobdy\"\nsay \"second\"\nrun 9ms\ncrash n2\ncrash n3\nrun 9ms")
         try change("crash n3", to: nil, in: &model)
         let place = model.history.place
-        press("⎋=;", on: &model)
+        press("⎋=⇞;", on: &model)
         for _ in "dy" { model.handle(.backspace) }
         press("ody\n", on: &model)
         #expect(model.history.place == place && model.history.branches.count == 2)

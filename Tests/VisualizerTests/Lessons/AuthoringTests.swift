@@ -120,6 +120,46 @@ struct AuthoringTests {
         #expect(try published() == [#"0 say "x""#])
     }
 
+    @Test("u and ctrl-r undo and redo adding, editing and removing a caption")
+    mutating func undoing() throws {
+        var texts: [String] { model.runner.narrationHere.compactMap(\.narration.removableText) }
+        type("crash n1", "mark top", "say one", "say two")
+        press(";!\n=-=-=-⎋", on: &model)
+        let stages: [[String]] = [
+            [], ["top"], ["top", "one"], ["top", "one", "two!"], ["top", "one", "two"],
+            ["top", "one"],
+        ]
+        for stage in stages {
+            #expect(texts == stage)
+            press("u", on: &model)
+        }
+        for _ in 1...3 { model.handle(.control("r")) }
+        #expect(model.history.branches.count == 1)
+        #expect(try published() == [#"0 mark "top""#, #"0 say "one""#, #"0 say "two!""#])
+    }
+
+    @Test("at the prompt, # is text, and Chinese needs no blanks")
+    mutating func typedText() throws {
+        type(
+            "say MsgAppend #3 is lost.", "ask 谁会赢？answer n2", "ask \"Which?\" answer see #3",
+            "say “快照”来了")
+        #expect(
+            try recording().items.map(\.narration) == [
+                .say("MsgAppend #3 is lost."), .ask("谁会赢？", answer: "n2"),
+                .ask("Which?", answer: "see #3"), .say("“快照”来了"),
+            ])
+    }
+
+    @Test("a focus is refused with a reason, and a headline without large letters still shows")
+    mutating func focusing() {
+        type("focus Logs repaired")
+        #expect(model.input.notice?.text.contains("quotes") == true)
+        type("focus \"x\" n9")
+        #expect(model.input.hasError && model.runner.narration.isEmpty)
+        type("layout hall", "focus \"日志已修复\"", "say Done.")
+        #expect(screen(of: model).text.contains("日志已修复"))
+    }
+
     @Test("a second title replaces the first")
     mutating func title() throws {
         type("title Lab 2B", "step 3", "title Lab 2A")

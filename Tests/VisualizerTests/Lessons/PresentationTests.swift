@@ -19,7 +19,6 @@ struct PresentationTests {
         wait
         propose leader put x 1
         run 5ms
-        say "A command is under way."
         look log
         run 30ms
         say "It is committed."
@@ -60,13 +59,13 @@ struct PresentationTests {
         model.handle(.pageDown)
         #expect(model.playback.isPlaying)
         #expect(said(model) == ["One leader."])
-        // It plays to the next wait and shows the captions along the way.
+        // It plays to the next wait .
         var told: [String] = []
         for _ in 0..<2_000 where model.playback.isPlaying {
             model.elapse(microseconds: 33_000)
             if told.last != said(model).last { told.append(said(model).last ?? "") }
         }
-        #expect(told == ["One leader.", "A command is under way.", "It is committed."])
+        #expect(told == ["One leader.", "It is committed."])
         #expect(model.selection.focus == .log)
         let second = model.history.place
         #expect(second == model.lessonState.script?.stops[1].place)

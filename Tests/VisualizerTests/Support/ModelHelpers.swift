@@ -23,6 +23,7 @@ func press(_ keys: String, on model: inout Model) {
         switch key {
         case "\n": model.handle(.enter)
         case "⎋": model.handle(.escape)
+        case "⇞": model.handle(.pageUp)
         default: model.handle(.character(key))
         }
     }

@@ -95,7 +95,7 @@ struct ComparisonViewTests {
     @Test("it opens on the outcome, which no branch has reached, and w explains both runs")
     func opening() throws {
         var model = Model(setup: ClusterSetup(nodeCount: 3, seed: 7))
-        press("ssss3i⎋p\n:run 100ms\nxH3es=-", on: &model)
+        press("ssss3i⎋p\n:run 100ms\nxH3es=⇞-", on: &model)
         let text = screen(of: model).text
         #expect(text.contains("Without the isolation of n3, n1 votes for n3, and n3 wins term 2."))
         #expect(text.contains("▼ n1 refuses n3") && !text.contains("chance"), "\(text)")
@@ -112,12 +112,12 @@ struct ComparisonViewTests {
         let (start, put) = ("campaign n1\nrun 40ms\n", "propose n1 put x 1\nrun 40ms\n")
         var model = modelAfter(
             start + put + "compact n1\ncompact n2\ncompact n3\nrun 1s\n" + put, nodes: 3)
-        press("=jjjjj-", on: &model)
+        press("=⇞jjjjj-", on: &model)
         let text = screen(of: model).text
         #expect(text.contains("x=1 is committed 2 times") && !text.contains("never"), "\(text)")
         // The crash loses the reply, so the client retries.
         model = modelAfter(start + "client c1 put x 1\nrun until committed 2\ncrash n1", nodes: 3)
-        press("=jj-", on: &model)
+        press("=⇞jj-", on: &model)
         #expect(screen(of: model).text.contains("Without the crash of n1, n1 stays leader."))
     }
 
@@ -147,7 +147,7 @@ struct ComparisonViewTests {
     @Test("s extends a run that has not settled")
     func unsettled() throws {
         var model = modelAfter("campaign n1\nrun 40ms\ncrash n1\ncrash n2", nodes: 3)
-        press("=j-", on: &model)
+        press("=⇞j-", on: &model)
         #expect(screen(of: model).text.contains("main has not settled after ten election timeouts"))
         let time = try #require(sides(model)?.time)
         press("s", on: &model)
@@ -159,7 +159,7 @@ struct ComparisonViewTests {
     func chance() {
         var model = Model(setup: ClusterSetup(nodeCount: 5, seed: 10))
         model.acceptLines("run 400ms\nbeat leader\nrun 1s\ncrash leader\nrun 20ms\ntimers align")
-        press("=-", on: &model)
+        press("=⇞-", on: &model)
         #expect(screen(of: model).text.contains("This may be chance"))
     }
 

@@ -45,11 +45,7 @@ extension TokenReader {
             guard let count = parts.first.flatMap(Quantity.integer),
                 count <= TokenReader.numberLimit
             else { throw start.fail(.isNo(.position), expected: .a(.moment)) }
-            guard parts.count == 2 else {
-                return take("after")
-                    ? .amongInputs(step: count, inputs: try number(.number))
-                    : .step(count)
-            }
+            guard parts.count == 2 else { return .step(count) }
             guard let later = Duration(parts[1]) else {
                 throw start.fail(.isNo(.position), expected: .a(.moment))
             }

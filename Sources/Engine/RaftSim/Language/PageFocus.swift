@@ -15,6 +15,12 @@ public struct PageFocus: Hashable, Sendable {
     package var entries: ClosedRange<LogIndex>?
     package var fields: Set<Field> = []
 
+    /// The first node that it names by number and that a cluster of this size lacks.
+    package func absentNode(among count: Int) -> NodeID? {
+        let named: NodeSet = (nodes?.items ?? []).reduce([]) { $0.union($1.numbered) }
+        return named.first { $0.arrayIndex >= count }
+    }
+
     /// The command's arguments in canonical form.
     var words: [String] {
         let log = entries.map {
@@ -30,6 +36,13 @@ extension TokenReader {
     mutating func pageFocus() throws(ParseError) -> PageFocus {
         var focus = PageFocus()
         if case .quoted = token?.kind { focus.headline = try text(.text) }
+        // Fields and nodes are in lowercase ASCII, so any other word is meant as the headline.
+        if focus.headline == nil, let first = bareWord?.unicodeScalars.first,
+            !first.isASCII || ("A"..."Z").contains(first),
+            bareWord.map(TokenReader.looksLikeNodes) != true
+        {
+            throw fail(.misplaced, expected: .a(.quotesAround))
+        }
         while !isAtEnd {
             if focus.nodes == nil, bareWord.map(TokenReader.looksLikeNodes) == true {
                 focus.nodes = NodeSetReference(try locatedNodeSet().map { $0.item })

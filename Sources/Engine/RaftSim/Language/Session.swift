@@ -28,6 +28,10 @@ public struct SessionLine: Hashable, Sendable {
     var mayViolate = false
     /// Whether the line is a caption that was written for another branch, and may be false here.
     package var isUnchecked = false
+    /// What was on the screen when the caption was added.
+    package var view: ShownView?
+    /// The time since the step, for a moment that counts inputs: `@231+3ms after 0`.
+    var laterAmongInputs = Duration.zero
 
     public init(number: Int = 0, column: Int = 1, moment: Moment? = nil, _ command: Command) {
         self.number = number
@@ -36,10 +40,25 @@ public struct SessionLine: Hashable, Sendable {
         self.command = command
     }
 
-    package init(moment: Moment? = nil, _ narration: Narration, isUnchecked: Bool) {
-        self.init(moment: moment, .narration(narration))
-        self.isUnchecked = isUnchecked
+    /// The line that adds the same narration again.
+    package init(moment: Moment? = nil, repeating item: Narrated) {
+        self.init(moment: moment, .narration(item.narration))
+        isUnchecked = item.isUnchecked
+        view = item.view
     }
+
+    /// The line that adds the same narration again, at its own moment on a branch.
+    package init(repeating item: Narrated, on branch: Branch) {
+        self.init(moment: branch.moment(atMove: item.place.moves), repeating: item)
+        if case .step(let count, _) = moment {
+            moment = .step(count, later: item.later)
+        } else {
+            laterAmongInputs = item.later
+        }
+    }
+
+    /// The time since the step that its moment names.
+    var later: Duration { if case .step(_, let later) = moment { later } else { laterAmongInputs } }
 }
 
 extension Session {
@@ -56,7 +75,14 @@ extension Session {
 
 extension SessionLine: CustomStringConvertible {
     public var description: String {
-        (moment.map { "\($0) " } ?? "") + (isUnchecked ? "unchecked " : "") + command.description
+        var position: String? = moment?.description
+        if case .amongInputs(let step, let inputs) = moment {
+            position = "\(Moment.step(step, later: later)) after \(inputs)"
+        }
+        let parts: [String?] = [
+            position, isUnchecked ? "unchecked" : nil, view?.description, command.description,
+        ]
+        return parts.compactMap { $0 }.joined(separator: " ")
     }
 
     /// The canonical text, but keeping options that were explicitly set to their default.
@@ -153,69 +179,5 @@ extension SessionLine {
         if case .narration(.check) = command { return true }
         if case .step = moment { return true }
         return false
-    }
-}
-
-/// Why a script cannot be trimmed.
-public enum TrimError: Error, Hashable, Sendable {
-    /// `among` lists the marks that do exist.
-    case noSuchMark(String, among: [String])
-    /// The second mark comes before the first one.
-    case wrongOrder(first: String, last: String)
-}
-
-extension Session {
-    /// Returns the part of the script between two marks. Commands before the first mark are kept,
-    /// but narration before it and everything after the second mark are dropped.
-    /// - Parameters:
-    ///   - first: The first mark, or nil for the start of the script.
-    ///   - last: The second mark, or nil for the end of the script.
-    public func trimmed(from first: String?, to last: String?) throws(TrimError) -> Session {
-        let start = try first.map { name throws(TrimError) in try index(ofMark: name) } ?? 0
-        let end =
-            try last.map { name throws(TrimError) in try index(ofMark: name) }
-            ?? lines.count - 1
-        guard start <= end else { throw .wrongOrder(first: first ?? "", last: last ?? "") }
-        return Session(
-            lines: lines.enumerated().compactMap { index, line in
-                guard index <= end else { return nil }
-                return index >= start || !line.command.isPureNarration ? line : nil
-            })
-    }
-
-    /// Whether a line takes back narration, or goes back to an earlier step or another branch.
-    package var goesBack: Bool {
-        let steps: [Int] = lines.compactMap {
-            if case .step(let count, _)? = $0.moment { count } else { nil }
-        }
-        return steps != steps.sorted()
-            || lines.contains {
-                switch $0.command {
-                case .branch, .narration(.unsay): true
-                default: false
-                }
-            }
-    }
-
-    private func index(ofMark name: String) throws(TrimError) -> Int {
-        if let index = lines.firstIndex(where: { $0.command == .narration(.mark(name)) }) {
-            return index
-        }
-        let names = lines.compactMap { line -> String? in
-            if case .narration(.mark(let name)) = line.command { name } else { nil }
-        }
-        throw .noSuchMark(name, among: names)
-    }
-}
-
-extension Command {
-    /// Whether the command is pure narration; assertions and exercises are not.
-    fileprivate var isPureNarration: Bool {
-        switch self {
-        case .narration(.say), .narration(.mark), .narration(.wait), .narration(.ask),
-            .narration(.look), .narration(.unsay):
-            true
-        default: false
-        }
     }
 }

@@ -139,10 +139,16 @@ public struct SessionParser: Sendable {
         guard !tokens.isEmpty else { return nil }
         if range.count > SessionLimits.lineBytes / 8 { try SessionParser.checkLength(tokens) }
         var reader = TokenReader(tokens, endColumn: lexer.column)
-        let moment = try reader.moment()
+        var moment = try reader.moment()
+        var laterAmongInputs = Duration.zero
+        if case .step(let count, let later) = moment, reader.take("after") {
+            moment = .amongInputs(step: count, inputs: try reader.number(.number))
+            laterAmongInputs = later
+        }
         let column = reader.column
         let isUnchecked = reader.take("unchecked")
-        if isUnchecked, reader.bareWord != "say", reader.bareWord != "ask" {
+        let view: ShownView? = reader.take("showing") ? try reader.shownView() : nil
+        if isUnchecked || view != nil, reader.bareWord != "say", reader.bareWord != "ask" {
             throw reader.fail(.misplaced, expected: .oneOf(["say", "ask"]))
         }
         let command = try Grammar.command(&reader)
@@ -151,6 +157,8 @@ public struct SessionParser: Sendable {
         }
         var line = SessionLine(number: number, column: column, moment: moment, command)
         line.isUnchecked = isUnchecked
+        line.view = view
+        line.laterAmongInputs = laterAmongInputs
         switch moment {
         case .mark, .first, .amongInputs:
             if !command.isNarration {

@@ -1,31 +1,3 @@
-/// A narration line together with its place in the history.
-public struct Narrated: Hashable, Sendable {
-    /// The line number in the script, or 0 if the line was typed at the prompt.
-    public let line: Int
-    /// The line's rank among the narration lines of the script.
-    public let order: Int
-    public let place: Place
-    /// The number of steps before its place.
-    public let step: Int
-    public let narration: Narration
-    /// Whether it was written for another branch, and its author has not confirmed it here.
-    package var isUnchecked = false
-
-    /// A copy at another place within the same step.
-    package func moved(to place: Place) -> Narrated {
-        Narrated(
-            line: line, order: order, place: place, step: step, narration: narration,
-            isUnchecked: isUnchecked)
-    }
-}
-
-/// A place in the history that was named with `mark`.
-public struct Mark: Hashable, Sendable {
-    public let name: String
-    public let place: Place
-    public let step: Int
-}
-
 extension SessionRunner {
     /// A line that waits for the moment that it names.
     struct Pending: Sendable {
@@ -61,7 +33,9 @@ extension SessionRunner {
 
     /// Finds a line's place in the history, now or later, and runs the line there.
     mutating func narrate(_ narration: Narration, _ line: SessionLine) throws(Failure) {
-        if case .unsay(let text) = narration { return try unsay(text, at: line.moment) }
+        if case .unsay(let text) = narration {
+            return try unsay(text, at: line.moment, later: line.later)
+        }
         let order = takeOrder(for: narration, at: line.moment)
         switch line.moment {
         case nil:
@@ -149,11 +123,12 @@ extension SessionRunner {
         _ command: Narration, _ line: SessionLine, order: Int, at place: Place
     ) throws(Failure) {
         let branch = history?.branch(place.branch)
-        narration.append(
-            Narrated(
-                line: line.number, order: order, place: place,
-                step: branch?.steps(atMove: place.moves) ?? 0, narration: command,
-                isUnchecked: line.isUnchecked))
+        let item = Narrated(
+            line: line.number, order: order, place: place,
+            step: branch?.steps(atMove: place.moves) ?? 0, narration: command,
+            isUnchecked: line.isUnchecked, later: later(of: line, order: order, at: place),
+            view: line.view)
+        narration.append(item)
         switch command {
         case .mark(let name):
             lastMarks[name] = place
@@ -184,7 +159,25 @@ extension SessionRunner {
             if !forbidden.contains(name) { forbidden.append(name) }
         case .title, .teaches, .say, .wait, .ask, .unsay, .look, .goal: break
         }
-        recordNarration(command, at: place, isUnchecked: line.isUnchecked)
+        recordNarration(item)
+    }
+
+    /// The time from the last step before a place to a line that belongs there.
+    private mutating func later(of line: SessionLine, order: Int, at place: Place) -> Duration {
+        guard let branch = history?.branch(place.branch) else { return .zero }
+        if line.moment == nil { return history?.exactPlace.later ?? .zero }
+        guard line.later == .zero, case .narration(let command) = line.command, command.isPresented
+        else { return line.later }
+        if case .mark(let name) = line.moment {
+            return narration.last { $0.narration == .mark(name) }?.later ?? .zero
+        }
+        if let later = vacancies.last(where: { $0.order == order })?.impliedLater { return later }
+        // The line names no time, so it belongs right after the last move, which may be an input.
+        let step: Int = branch.steps(atMove: place.moves)
+        guard let input = branch.journal.prefix(place.moves - step).last, input.step == step,
+            let lastStepAt = world(at: place)?.lastStepAt
+        else { return .zero }
+        return input.time - lastStepAt
     }
 
     mutating func world(at place: Place) -> Simulation? {

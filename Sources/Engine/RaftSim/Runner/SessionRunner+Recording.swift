@@ -106,23 +106,19 @@ extension SessionRunner {
     }
 
     /// Records narration as it was given.
-    mutating func recordNarration(
-        _ narration: Narration, at place: Place, isUnchecked: Bool = false
-    ) {
+    mutating func recordNarration(_ item: Narrated) {
         guard record != nil else { return }
-        if case .check = narration { return }
-        guard let history, let branch = history.branch(place.branch) else {
-            record?.append(SessionLine(narration, isUnchecked: isUnchecked))
+        if case .check = item.narration { return }
+        guard let history, let branch = history.branch(item.place.branch) else {
+            record?.append(SessionLine(repeating: item))
             return
         }
-        let isHere = place == history.place && history.isAtTip
-        let moment = isHere ? history.moment : branch.moment(atMove: place.moves)
-        if place.branch == history.current {
+        if item.place.branch == history.current {
             recordCurrentBranch()
         } else {
             recordSwitch(on: branch)
         }
-        record?.append(SessionLine(moment: moment, narration, isUnchecked: isUnchecked))
+        record?.append(SessionLine(repeating: item, on: branch))
     }
 
     /// Records an `unsay`; `step` refers to the cursor's branch.
@@ -222,7 +218,7 @@ extension SessionRunner {
     private mutating func recordTip(of id: BranchID) {
         guard let history, let branch = history.branch(id), let checked = record?.checkedAt,
             checked.branch != id || branch.tip.moves > checked.moves,
-            branch.tip.moves > 0,
+            branch.tip.moves > 0 || branch.tip.time > .start,
             let world = history.world(at: Place(branch: id, moves: branch.tip.moves))
         else { return }
         let moment = Moment.step(world.steps, later: world.now - world.lastStepAt)

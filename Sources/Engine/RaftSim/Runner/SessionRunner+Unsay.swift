@@ -1,21 +1,37 @@
 /// The `unsay` command, which removes a `say`, `mark` or `ask` line, often to replace it.
 extension SessionRunner {
-    /// The position of the most recently removed line.
+    /// The position of a removed line, for the line that replaces or restores it.
     struct Vacancy: Sendable {
-        /// `say`, `mark` or `ask`.
-        let name: String
+        let narration: Narration
         let step: Int?
         let order: Int
+        /// Its time since the step, if `unsay` named none, as in recordings of earlier versions.
+        var impliedLater: Duration?
+        /// Whether no line has been added since, so that the next one may be its correction.
+        var isFresh = true
+        var isTaken = false
+    }
+
+    /// As many removals as the screen can undo.
+    private static let vacancyLimit = 200
+
+    private mutating func vacate(_ vacancy: Vacancy) {
+        vacancies.append(vacancy)
+        if vacancies.count > SessionRunner.vacancyLimit { vacancies.removeFirst() }
     }
 
     /// The last `say`, `mark` or `ask` on the path to the cursor, or the last one with this text.
     /// This is the line that a user means after going back to a mistake.
     package func lastRemovable(_ text: String?) -> Narrated? {
         guard let history else { return nil }
-        return narration.filter { item in
+        let lines: [Narrated] = narration.filter { item in
             item.narration.matches(text) && item.place.moves <= history.moves
                 && history.isPast(item.place, of: history.branch)
-        }.max { ($0.place.moves, $0.order) < ($1.place.moves, $1.order) }
+        }.sorted { ($0.place.moves, $0.later, $0.order) < ($1.place.moves, $1.later, $1.order) }
+        // `goto` reaches a line's step, but not the time after it.
+        return lines.last {
+            $0.place.moves == history.moves && $0.later <= history.exactPlace.later
+        } ?? lines.last
     }
 
     /// Whether the newest line is one that still waits for its moment.
@@ -25,25 +41,36 @@ extension SessionRunner {
 
     /// Removes the last line with this text, or with any if nil. The line may still be pending.
     /// - Parameter moment: If it names a step, lines at that step on the current branch come first.
-    mutating func unsay(_ text: String?, at moment: Moment?) throws(Failure) {
+    mutating func unsay(_ text: String?, at moment: Moment?, later: Duration = .zero)
+        throws(Failure)
+    {
         let step = moment?.step
         let last = narration.last { item in
-            guard item.narration.matches(text) else { return false }
+            guard item.narration.matches(text), later == .zero || item.later == later else {
+                return false
+            }
             guard let step, let history else { return true }
             return item.step == step && history.isPast(item.place, of: history.branch)
         }
         let waiting = pending.lastIndex { item in
             item.narration.matches(text) && (step == nil || item.line.moment?.step == step)
+                && (later == .zero || item.line.later == later)
         }
         let removed: Narration
         if let waiting, pending[waiting].order > last?.order ?? -1 {
             let item = removePending(at: waiting)
             removed = item.narration
-            vacancy = Vacancy(name: removed.name, step: item.line.moment?.step, order: item.order)
+            vacate(
+                Vacancy(
+                    narration: removed, step: item.line.moment?.step, order: item.order,
+                    impliedLater: item.line.later > later ? item.line.later : nil))
         } else if let last {
             narration.removeAll { $0.order == last.order }
             removed = last.narration
-            vacancy = Vacancy(name: removed.name, step: last.step, order: last.order)
+            vacate(
+                Vacancy(
+                    narration: removed, step: last.step, order: last.order,
+                    impliedLater: last.later > later ? last.later : nil))
             // Only in this case: a pending line was never recorded, so its removal is not either.
             recordUnsay(removed.removableText, step: step)
         } else {
@@ -53,32 +80,50 @@ extension SessionRunner {
         if case .mark(let name) = removed { forgetMark(name) }
     }
 
-    /// Replaces a line where it is, on whichever branch; nil removes it. The cursor stays.
-    package mutating func replace(_ item: Narrated, with new: Narration?) throws(Failure) {
-        guard let index = narration.firstIndex(of: item) else { throw .neverSaid(nil) }
-        try checkRecordingLimits(for: SessionLine(.narration(new ?? item.narration)))
-        narration.remove(at: index)
-        recordNarration(.unsay(item.narration.removableText), at: item.place)
+    /// Removes a line, adds one that was removed, or both, on whichever branch. The cursor stays.
+    package mutating func replace(_ old: Narrated?, with new: Narrated?) throws(Failure) {
+        guard let item = new ?? old, history?.branch(item.place.branch) != nil else {
+            throw .neverSaid(nil)
+        }
+        try checkRecordingLimits(for: SessionLine(repeating: item))
+        var index: Int = narration.endIndex
+        if let old {
+            guard let found = narration.firstIndex(where: { $0.order == old.order }) else {
+                throw .neverSaid(nil)
+            }
+            index = found
+            narration.remove(at: index)
+            vacate(Vacancy(narration: old.narration, step: old.step, order: old.order))
+            recordNarration(old.saying(.unsay(old.narration.removableText)))
+        }
         if let new {
-            let line = Narrated(
-                line: item.line, order: item.order, place: item.place, step: item.step,
-                narration: new)
-            narration.insert(line, at: index)
-            recordNarration(new, at: item.place)
+            // A replay does the same, so both give later lines the same order.
+            _ = takeOrder(for: new.narration, at: .step(new.step))
+            narration.insert(new, at: index)
+            recordNarration(new)
         }
         // The line may belong to an ancestor, and a recording is read up to its last branch.
         if item.place.branch != history?.current { recordCurrentBranch() }
-        for case .mark(let name)? in [item.narration, new] { forgetMark(name) }
+        for case .mark(let name)? in [old?.narration, new?.narration] { forgetMark(name) }
     }
 
-    /// The order number for a new line. A line that replaces the one just removed gets its number,
-    /// so that a corrected mark stays above its captions.
+    /// The order number for a new line. A line that corrects or restores a removed one gets its
+    /// number, so that a mark stays above its captions.
     mutating func takeOrder(for command: Narration, at moment: Moment?) -> Int {
-        if command.removableText != nil, let free = vacancy.take(), free.name == command.name,
-            free.step == (moment == nil ? history?.stepCount ?? 0 : moment?.step),
-            free.step != nil
-        {
-            return free.order
+        if command.removableText != nil, let last = vacancies.indices.last {
+            let step: Int? = moment == nil ? history?.stepCount ?? 0 : moment?.step
+            let isCorrection: Bool =
+                vacancies[last].isFresh && vacancies[last].narration.name == command.name
+            vacancies[last].isFresh = false
+            let found: Int? = vacancies.indices.last { index in
+                let free: Vacancy = vacancies[index]
+                guard !free.isTaken, step != nil, free.step == step else { return false }
+                return free.narration == command || isCorrection && index == last
+            }
+            if let found {
+                vacancies[found].isTaken = true
+                return vacancies[found].order
+            }
         }
         narrationCount += 1
         return narrationCount - 1

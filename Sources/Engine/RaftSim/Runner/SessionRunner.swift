@@ -37,7 +37,8 @@ public struct SessionRunner: Sendable {
     private var unpinnedPlan: ClusterPlan?
     /// How many narration lines are placed or pending, including those that `unsay` removed.
     var narrationCount = 0
-    var vacancy: Vacancy?
+    /// The positions of the latest removed lines, oldest first.
+    var vacancies: [Vacancy] = []
     /// Parses the log lines in a script. It is kept because a line may depend on earlier ones.
     var lineReader: LineReader?
     /// The recording in progress; nil if the session is not being recorded.

@@ -9,8 +9,16 @@ extension Walkthrough {
     /// - Returns: nil if no such script leads to the same end.
     package func tidied() -> Session? {
         guard let history = runner.history, history.world.source != .log else { return nil }
+        // What a script teaches rests on all of its expectations.
+        let keepsExpectations: Bool = items.allSatisfy {
+            if case .expect = $0.narration {
+                history.isOnPath($0, to: history.branch)
+            } else {
+                true
+            }
+        }
         let teachesLines = presentedItems.map(\.narration).filter {
-            if case .teaches = $0 { true } else { false }
+            if case .teaches = $0 { keepsExpectations } else { false }
         }
         let header = ((title.map { [.title($0)] } ?? []) + teachesLines).map {
             SessionLine(.narration($0))
@@ -47,7 +55,8 @@ extension Walkthrough {
                 lines.append(SessionLine(.observe(line: step, "\(time) \(text)")))
             }
             lines += (items[step] ?? []).map {
-                SessionLine($0.narration, isUnchecked: $0.isUnchecked)
+                SessionLine(
+                    moment: $0.later > .zero ? .step(step, later: $0.later) : nil, repeating: $0)
             }
         }
         return lines
@@ -55,7 +64,8 @@ extension Walkthrough {
 
     /// The narration after the `cluster` line: all but the header and what the recorder adds.
     private var bodyItems: [Narrated] {
-        presentedItems.filter { item in
+        guard let history = runner.history else { return [] }
+        return history.itemsOnPath(items, on: history.branch).filter { item in
             switch item.narration {
             case .title, .teaches, .check, .expect(.violation): false
             default: true
@@ -90,7 +100,7 @@ private struct LinearizedBranch {
         for (number, entry) in history.journal.enumerated() {
             let moves = entry.step + number
             while next < items.count, items[next].place.moves <= moves {
-                append(items[next])
+                append(items[next], notAfter: entry.time)
                 next += 1
             }
             guard let world = world(at: moves) else { continue }
@@ -102,7 +112,7 @@ private struct LinearizedBranch {
                 if isEarly { now = entry.time }
             }
         }
-        for item in items[next...] { append(item) }
+        for item in items[next...] { append(item, notAfter: history.branch.tip.time) }
         if let end = history.end { advance(to: max(end.now, history.branch.tip.time), in: end) }
     }
 
@@ -110,10 +120,11 @@ private struct LinearizedBranch {
         history.world(at: Place(branch: history.current, moves: moves))
     }
 
-    private mutating func append(_ item: Narrated) {
-        guard let world = world(at: item.place.moves) else { return }
-        advance(to: max(now, world.now), in: world)
-        lines.append(SessionLine(item.narration, isUnchecked: item.isUnchecked))
+    private mutating func append(_ item: Narrated, notAfter limit: VirtualTime) {
+        guard var world = world(at: item.place.moves) else { return }
+        let nextMove: VirtualTime = min(limit, world.nextStepTime() ?? limit)
+        advance(to: max(now, min(world.lastStepAt + item.later, nextMove)), in: world)
+        lines.append(SessionLine(repeating: item))
     }
 
     /// Advances with `run`, or with `step` where more events are due at the same instant.

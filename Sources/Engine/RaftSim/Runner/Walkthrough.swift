@@ -98,10 +98,10 @@ public struct Walkthrough: Sendable {
         var result: [Narrated] = []
         for item in narration.sorted(by: { $0.order < $1.order }) {
             let after = result.lastIndex {
-                $0.place.branch == item.place.branch && $0.place.moves <= item.place.moves
+                $0.place.branch == item.place.branch && !item.exactPlace.isBefore($0.exactPlace)
             }
             let isLate = result.last.map {
-                $0.place.branch == item.place.branch && $0.place.moves > item.place.moves
+                $0.place.branch == item.place.branch && item.exactPlace.isBefore($0.exactPlace)
             }
             result.insert(item, at: isLate == true ? (after ?? -1) + 1 : result.count)
         }
@@ -175,11 +175,22 @@ extension History {
     /// The items on the path from the start to the tip of a branch, in order, with their places
     /// moved onto that branch. Lines at the same moment keep their order.
     package func itemsOnPath(_ items: [Narrated], on branch: Branch) -> [Narrated] {
-        items.filter { isPast($0.place, of: branch) }
+        items.filter { isOnPath($0, to: branch) }
             .map { $0.moved(to: Place(branch: branch.id, moves: $0.place.moves)) }
-            .enumerated()
-            .sorted { ($0.element.place.moves, $0.offset) < ($1.element.place.moves, $1.offset) }
-            .map(\.element)
+            .sorted { ($0.place.moves, $0.later, $0.order) < ($1.place.moves, $1.later, $1.order) }
+    }
+
+    /// Whether a branch passes through a line's moment. It may share the line's place, but leave it
+    /// by an input at an earlier time.
+    package func isOnPath(_ item: Narrated, to branch: Branch) -> Bool {
+        guard isPast(item.place, of: branch) else { return false }
+        guard item.later > .zero, item.place.branch != branch.id,
+            let input = branch.journal.dropFirst(item.place.moves - item.step).first,
+            input.step == item.step, let own = self.branch(item.place.branch),
+            own.journal.dropFirst(item.place.moves - item.step).first != input,
+            let lastStepAt = world(at: item.place)?.lastStepAt
+        else { return true }
+        return lastStepAt + item.later <= input.time
     }
 
     /// Returns whether `place`, possibly on another branch, is on the path to the tip of `branch`.

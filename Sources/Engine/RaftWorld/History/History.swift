@@ -299,8 +299,9 @@ extension History {
             // The clock may have advanced before the first move.
             let start = branches[branchIndex].checkpoints.first
             if let start, time < world.now { take(start) }
-        } else {
-            go(toMove: target < moves || time < world.now ? target - 1 : target)
+        } else if target != moves || time < world.now {
+            // Going to the tip itself would set the clock to the tip's time.
+            go(toMove: target - 1)
         }
         while moves < target { replayMove(keepsClock: true) }
         let limit = isAtTip ? branches[branchIndex].tip.time : nextMoveTime() ?? time

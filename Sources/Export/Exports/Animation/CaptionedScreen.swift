@@ -13,28 +13,19 @@ struct CaptionedScreen {
     /// The number of rows that the longest caption needs, so that the layout never jumps.
     private let captionRows: Int
 
-    private static let maxCaptionRows = 4
+    private static let maxCaptionRows = 6
     /// The fewest rows that captions must leave for the screen.
     private static let minScreenHeight = Arrangement.rows.smallest.height
 
     init(_ script: ExportSource, _ size: Size, hasCaptions: Bool = true) {
         self.size = size
-        let narration = script.legs.compactMap { leg -> Narration? in
-            if case .item(let item) = leg { item.narration } else { nil }
-        }
-        let captions = narration.flatMap { command -> [ExportCaption] in
-            switch command {
-            case .say(let text): [ExportCaption(.narration, text)]
-            case .ask(let question, let answer):
-                [.question(question), .answer(answer, to: question)]
-            default: []
-            }
-        }
+        let captions: [ExportCaption] = script.pages.flatMap(ExportCaption.all)
         let longest =
             hasCaptions
             ? captions.map { CaptionedScreen.lines($0, size.width).count }.max() ?? 0 : 0
         captionRows = max(0, min(longest, Self.maxCaptionRows, size.height - Self.minScreenHeight))
-        chapterCount = narration.count { if case .mark = $0 { true } else { false } }
+        chapterCount =
+            script.legs.count { $0.mark != nil } - (script.whole.closingMark == nil ? 0 : 1)
     }
 
     mutating func enter(_ mark: String) {
@@ -88,14 +79,13 @@ struct CaptionedScreen {
 package typealias ExportCaption = CaptionView.Piece
 
 extension ExportCaption {
-    /// Microseconds needed to read the caption: time to notice it, plus time for each character.
-    package var readingTime: Int {
-        max(Self.minReadingTime, Self.reactionTime + text.unicodeScalars.count * Self.perCharacter)
+    /// What a page says, in the order in which an animation shows it.
+    static func all(of page: ScriptPage) -> [ExportCaption] {
+        let sentences: [ExportCaption] = page.sentences.map { ExportCaption(.narration, $0) }
+        guard let asked = page.question else { return sentences }
+        return sentences + [.question(asked.text), .answer(asked.answer, to: asked.text)]
     }
 
-    static let minReadingTime = 2_000_000
-    private static let reactionTime = 800_000
-    private static let perCharacter = 55_000
     /// Time to think after a question was read.
     static let thinkingTime = 4_000_000
 

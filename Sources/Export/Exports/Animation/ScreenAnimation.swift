@@ -6,7 +6,7 @@ import Visualizer
 /// always produces the same animation, frame by frame.
 ///
 /// Virtual time passes as it does on the screen (slowly while something is happening). Idle
-/// stretches are shortened, and captions stay long enough to be read.
+/// stretches are shortened, and a page's picture stays until its caption has been read.
 package struct ScreenAnimation: Sequence, IteratorProtocol {
     package struct Settings: Hashable, Sendable {
         package var size = Size(width: 120, height: 40)
@@ -48,7 +48,8 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     /// Where the animation is. While it plays the time before a move, `playhead` is one move ahead.
     private var moment: (place: Place, time: VirtualTime)
     /// Catches up with `moment` only when a frame is drawn.
-    private var model: Model
+    private var camera: PageCamera
+    private let closingMark: Narrated?
     private var screen: CaptionedScreen
     private var queue: [Scene] = []
     private var isFinished = false
@@ -63,7 +64,6 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     /// When the next frame may be drawn.
     private var nextFrame = 0
     private var isDirty = true
-    private var captionStart = 0
     /// The inputs that were shown together with an earlier one, and are still to come.
     private var burst = 0
 
@@ -71,16 +71,10 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         self.settings = settings
         playhead = Playhead(script, span, reportsProgress: settings.hasFrames)
         moment = (span.start, playhead.history.world.now)
-        let runner = SessionRunner(history: playhead.history)
-        model = Model(showing: runner, size: settings.size, glyphs: settings.glyphs)
-        model.setCatalog(script.catalog)
-        model.preferences.layout = .rows
-        model.preferences.hasTints = settings.hasTints
+        camera = PageCamera(script, span, settings: settings)
+        closingMark = span.closingMark
         screen = CaptionedScreen(script, settings.size, hasCaptions: settings.hasCaptions)
-        for case .item(let item) in script.legs[..<span.firstLeg] {
-            if case .look(let target) = item.narration { model.look(at: target) }
-            if case .mark(let name) = item.narration { screen.enter(name) }
-        }
+        for name in script.legs[..<span.firstLeg].compactMap(\.mark) { screen.enter(name) }
     }
 
     package mutating func next() -> Scene? {
@@ -92,26 +86,32 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         let slowdown = slowdown
         // Once the idle limit is used up, idle moves take no time.
         switch playhead.next(skippingIdle: idle >= settings.idleLimit) {
-        case .item(let item): show(item.narration)
+        case .item(let item):
+            catchUp(slowdown)
+            show(item)
+        case .page(let page):
+            catchUp(slowdown)
+            show(page)
         case .input where burst > 0: burst -= 1
         case .input(let input):
+            leavePage()
             burst = playhead.restOfBurst
-            let command = ":" + input.readable(model.l10n)
+            let command = ":" + input.readable(camera.model.l10n)
             screen.command =
                 burst == 0
-                ? command : model.l10n.say("export.burst", ["command": command, "count": burst])
+                ? command
+                : camera.model.l10n.say("export.burst", ["command": command, "count": burst])
             (isDirty, idle) = (true, 0)
             hold(ScreenAnimation.commandHold)
         case .move(let events): move(events, slowdown)
         case .switchBranch, .skip: arrive()
         case .jump:
-            finishCaption()
-            clearCaption()
-            screen.command = model.l10n.say("export.goesBack")
+            leavePage()
+            screen.caption = nil
+            screen.command = camera.model.l10n.say("export.goesBack")
             arrive()
             pause(ScreenAnimation.commandHold)
         case nil:
-            finishCaption()
             isPlaying = false
             isDirty = true
             hold(ScreenAnimation.finalHold)
@@ -125,6 +125,8 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     private static let finalHold = 1_500_000
     /// How long a command is shown before its effect, in microseconds.
     private static let commandHold = 700_000
+    /// How long a `wait` without a duration or a caption lasts, in microseconds.
+    private static let bareWaitHold = 1_000_000
 
     // MARK: Time
 
@@ -138,10 +140,21 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     }
 
     /// Catches up with the playhead.
-    private mutating func arrive() { moment = (playhead.history.place, playhead.history.world.now) }
+    private mutating func arrive() {
+        if playhead.history.moves != moment.place.moves { leavePage() }
+        moment = (playhead.history.place, playhead.history.world.now)
+    }
+
+    /// Plays the time that has passed without a move.
+    private mutating func catchUp(_ slowdown: (times: Int, over: Int)) {
+        guard playhead.history.world.now != moment.time else { return }
+        let end: Int = playhead.history.events.endIndex
+        move(end..<end, slowdown)
+    }
 
     /// Plays the time up to the move that the playhead has just made.
     private mutating func move(_ new: Range<Int>, _ slowdown: (times: Int, over: Int)) {
+        leavePage()
         let (start, events) = (moment.time, playhead.history.events[new])
         // At the tip the clock may have run past the last event, so use that event's time.
         let end = (playhead.history.isAtTip ? events.last?.time : nil) ?? playhead.history.world.now
@@ -188,10 +201,10 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     }
 
     private mutating func frame() -> ScreenBuffer {
-        model.playback.isPlaying = isPlaying
-        model.show(moment.place, at: moment.time, speed: settings.speed)
-        model.scanWholeBranch()
-        return screen.frame(of: model, settings.glyphs)
+        camera.model.playback.isPlaying = isPlaying
+        camera.model.show(moment.place, at: moment.time, speed: settings.speed)
+        camera.model.scanWholeBranch()
+        return screen.frame(of: camera.model, settings.glyphs)
     }
 
     /// The target length of an animation, in microseconds, when no speed was given.
@@ -216,29 +229,41 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
 
     // MARK: Script lines
 
-    private mutating func show(_ command: Narration) {
-        switch command {
-        case .say(let text): put(ExportCaption(.narration, text))
-        case .mark(let name):
-            finishCaption()
-            clearCaption()
-            screen.enter(name)
-            queue.append(Scene(time: now, change: .marker(name)))
-            isDirty = true
-        case .wait(let span):
-            pause(span?.microseconds ?? Swift.max(1_000_000, remainingReadingTime))
-        case .ask(let question, let answer):
-            put(.question(question))
-            pause(remainingReadingTime + ExportCaption.thinkingTime)
-            put(.answer(answer, to: question))
-            pause(remainingReadingTime)
-        case .look(let target):
-            model.show(moment.place, at: moment.time, speed: settings.speed)
-            model.look(at: target)
-            isDirty = true
-        // Commands that change the cluster arrive as inputs. Other narration is not shown.
-        default: break
+    private mutating func show(_ item: Narrated) {
+        camera.note(item)
+        guard case .mark(let name) = item.narration else { return }
+        queue.append(Scene(time: now, change: .marker(name)))
+        guard item != closingMark else { return }
+        leavePage()
+        screen.caption = nil
+        screen.enter(name)
+        isDirty = true
+    }
+
+    /// Holds a page's picture until its captions are read, and for as long as its `wait` says.
+    private mutating func show(_ page: ScriptPage) {
+        camera.show(page)
+        isDirty = true
+        let start: Int = now
+        for caption in ExportCaption.all(of: page) {
+            screen.caption = caption
+            queue.append(Scene(time: now, change: .caption(caption)))
+            pause(
+                caption.readingTime + (caption.kind == .question ? ExportCaption.thinkingTime : 0))
         }
+        for case .wait(let span) in page.lines.map(\.narration) {
+            pause(start + (span?.microseconds ?? ScreenAnimation.bareWaitHold) - now)
+        }
+    }
+
+    /// The cluster moves on, so the caption is no longer about the picture.
+    private mutating func leavePage() {
+        camera.leavePage()
+        guard let caption = screen.caption, caption.kind != .aside else { return }
+        screen.caption = ExportCaption(
+            .aside, camera.model.l10n.say("export.earlier", ["caption": caption.text]))
+        queue.append(Scene(time: now, change: .caption(nil)))
+        isDirty = true
     }
 
     /// Holds the simulation for a while, and shows it as paused.
@@ -247,31 +272,6 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         isDirty = true
         hold(microseconds)
         isPlaying = true
-        isDirty = true
-    }
-
-    /// The reading time that the current caption still needs, in microseconds.
-    private var remainingReadingTime: Int {
-        guard let caption = screen.caption else { return 0 }
-        return Swift.max(0, captionStart + caption.readingTime - now)
-    }
-
-    private mutating func finishCaption() {
-        if remainingReadingTime > 0 { pause(remainingReadingTime) }
-    }
-
-    private mutating func clearCaption() {
-        guard screen.caption != nil else { return }
-        screen.caption = nil
-        queue.append(Scene(time: now, change: .caption(nil)))
-        isDirty = true
-    }
-
-    private mutating func put(_ caption: ExportCaption) {
-        finishCaption()
-        screen.caption = caption
-        captionStart = now
-        queue.append(Scene(time: now, change: .caption(caption)))
         isDirty = true
     }
 }
@@ -285,7 +285,8 @@ extension ScreenAnimation {
     ) -> String {
         let encoder = TerminalEncoder(theme: theme, depth: depth)
         var cast = AsciicastWriter(
-            size: settings.size, title: script.title, idleLimit: targetLength, theme: theme)
+            size: settings.size, title: script.title, idleLimit: targetLength, theme: theme,
+            depth: depth)
         var shown: ScreenBuffer?
         let settings = ScreenAnimation.spedUp(settings, for: script, span)
         for scene in ScreenAnimation(script, span: span, settings: settings) {

@@ -18,7 +18,10 @@ struct AsciicastWriter {
 
     /// - Parameter idleLimit: the longest pause that players keep, in microseconds. Without it,
     ///   some players choose their own limit, and the subtitles come too late.
-    init(size: Size, title: String?, idleLimit: Int, theme: Theme) {
+    init(size: Size, title: String?, idleLimit: Int, theme: Theme, depth: ColorDepth = .trueColor) {
+        // A theme chooses its indexed colors for the usual palette.
+        let usual: [String] = (0..<16).compactMap { Color.indexed($0).hex }
+        let palette: [String] = depth == .trueColor ? Self.palette.map(theme.hexColor) : usual
         var json = JSONText()
         json.object { json in
             json.field("version", 2)
@@ -30,7 +33,7 @@ struct AsciicastWriter {
             json.object("theme") { json in
                 json.field("fg", theme.paper.text.hex ?? "#ffffff")
                 json.field("bg", theme.hexBackground)
-                json.field("palette", Self.palette.map(theme.hexColor).joined(separator: ":"))
+                json.field("palette", palette.joined(separator: ":"))
             }
         }
         text = json.text + "\n"

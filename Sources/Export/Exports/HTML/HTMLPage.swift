@@ -17,10 +17,15 @@ package enum HTMLPage {
     ) -> String {
         // A catalog's code may be written like a locale, with `_`; HTML needs `-`.
         let language = script.catalog.code.replacing("_", with: "-")
-        let (data, article) = PageData.make(script, span: span, name: name, live: live)
+        let sideViews = PageSideViews(
+            script, span, dark: chosen ?? dark,
+            light: chosen?.kind == .light ? chosen ?? light : light)
+        let (data, article) = PageData.make(
+            script, span: span, name: name, live: live, sideViews: sideViews)
         let (shown, hidden) = ("all", "not all")
         let parts: [(name: String, content: String)] = [
             ("language", SVGWriter.escaped(language)),
+            ("authorLanguage", SVGWriter.escaped(authorLanguage(of: script) ?? language)),
             ("engineAllowed", live == nil ? "" : " 'wasm-unsafe-eval'"),
             ("title", SVGWriter.escaped(script.title ?? name)),
             ("colors", colors(dark: dark, light: light, chosen: chosen)),
@@ -33,6 +38,18 @@ package enum HTMLPage {
             ("script", self.script),
         ]
         return fill(file("page.html"), parts, script.catalog)
+    }
+
+    /// The language of the captions, if their script tells it. Browsers choose fonts by it.
+    private static func authorLanguage(of script: ExportSource) -> String? {
+        let text: String = script.legs.compactMap { $0.item?.narration.removableText }.joined()
+        let scripts: KeyValuePairs<String, ClosedRange<UInt32>> = [
+            "ja": 0x3040...0x30FF, "ko": 0xAC00...0xD7AF, "zh": 0x4E00...0x9FFF,
+        ]
+        // Identifiers take many letters, so a tenth of the characters is enough.
+        return scripts.first { _, range in
+            10 * text.unicodeScalars.count { range.contains($0.value) } > text.unicodeScalars.count
+        }?.key
     }
 
     private static var script: String {
@@ -100,6 +117,9 @@ package enum HTMLPage {
         // Color-blind-safe colors have less contrast to spare.
         let tint = !theme.accessibility.colorVisions.isEmpty ? 6 : theme.kind == .dark ? 24 : 16
         text += " --ink: \(theme.hexBackground); --tint: \(tint)%; color-scheme: \(theme.kind);"
+        text +=
+            theme.kind == .dark
+            ? " --if-dark: block; --if-light: none;" : " --if-dark: none; --if-light: block;"
         for term in 1...StyleRole.logTerms.count {
             text += " --term\(term): \(theme.hexColor(.term(term)));"
         }

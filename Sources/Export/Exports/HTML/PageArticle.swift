@@ -14,8 +14,8 @@ struct PageArticle {
     private let l10n: Localizer
     private var text = SVGWriter()
     private var lastTable = ""
-    /// The marks since the last sentence. A mark after the final sentence gets no heading.
-    private var headings: [String] = []
+    /// The side view of the next sentences, as HTML.
+    var sideView: String?
     /// Whether the article has any narration besides marks.
     private(set) var hasNarration = false
     /// The branches that the next sentences compare, and the same as JSON for the picture.
@@ -24,10 +24,10 @@ struct PageArticle {
 
     init(l10n: Localizer) { self.l10n = l10n }
 
-    mutating func add(heading: String) { headings.append(heading) }
+    mutating func add(heading: String) { text.element("h2", caption: heading) }
 
     mutating func add(sentence: String, stop: Int, _ world: Simulation) {
-        addMoment(stop, world) { $0.element("p", words: sentence) }
+        addMoment(stop, world) { $0.element("p", caption: sentence) }
     }
 
     /// Adds a question. Its answer is visible until the page's JavaScript hides it.
@@ -35,25 +35,18 @@ struct PageArticle {
         let answer = l10n.say("page.answer", ["answer": answer])
         addMoment(stop, world) { text in
             text.element("details", ["open": ""]) { text in
-                text.element("summary", words: question)
-                text.element("p", words: answer)
+                text.element("summary", caption: question)
+                text.element("p", caption: answer)
             }
         }
     }
 
-    /// - Returns: the task in words.
-    mutating func add(goal: Condition, within time: Duration?, stop: Int, _ world: Simulation)
-        -> String
-    {
-        let task =
-            time.map { l10n.say("page.taskWithin", ["goal": goal, "time": $0]) }
-            ?? l10n.say("page.task", ["goal": goal])
+    mutating func add(task: String, stop: Int, _ world: Simulation) {
         addMoment(stop, world) { $0.element("p", ["class": "task"], words: task) }
-        return task
     }
 
     /// Adds the takeaway, which ends the article.
-    mutating func add(point: String) { text.element("p", ["class": "point"], words: point) }
+    mutating func add(point: String) { text.element("p", ["class": "point"], caption: point) }
 
     // MARK: Moments
 
@@ -61,22 +54,18 @@ struct PageArticle {
         _ stop: Int, _ world: Simulation, _ body: (inout SVGWriter) -> Void
     ) {
         hasNarration = true
-        for heading in headings {
-            let isName = world.nodes.contains { heading.hasPrefix(l10n.name($0.id)) }
-            text.element("h2", ["class": isName ? "node" : nil], words: heading)
-        }
-        headings = []
         // A table is left out if it is the same as the one before.
         let new =
             comparison?.sides.map { table(of: $0.world, caption: $0.name) }.joined()
             ?? table(of: world)
         let isChanged = new != lastTable
         lastTable = new
-        let sides = comparison?.json
+        let (sides, sideView) = (comparison?.json, sideView)
         text.element("div", ["class": "moment", "data-stop": "\(stop)", "data-sides": sides]) {
             text in
             body(&text)
             if isChanged { text.add(drawn: new) }
+            if let sideView { text.add(drawn: sideView) }
         }
     }
 
@@ -180,88 +169,5 @@ struct PageArticle {
             (log.base.index > 0
             ? [l10n.say("page.compactedThrough", ["index": log.base.index])] : [])
             + (hidden > 0 ? [l10n.say("page.moreEntries", count: hidden)] : [])
-    }
-}
-
-/// Two branches side by side on a page.
-struct PageComparison {
-    struct Side {
-        let name: String
-        @Shared var world: Simulation
-    }
-
-    let sides: [Side]
-
-    init(_ compared: ComparisonViewModel) {
-        sides = [compared.other, compared.one].map { Side(name: $0.name, world: $0.world) }
-    }
-
-    /// What `look branches` shows: a branch and its parent, at the latest time that both reach.
-    /// - Returns: nil for the first branch, which has no parent.
-    init?(_ id: BranchID, in history: History) {
-        guard let branch = history.branch(id), let parent = branch.parent.flatMap(history.branch)
-        else { return nil }
-        let time = min(branch.tip.time, parent.tip.time)
-        sides = [parent, branch].compactMap { branch in
-            history.world(of: branch.id, at: time).map { Side(name: branch.name, world: $0) }
-        }
-    }
-
-    static func isSame(_ id: NodeID, on sides: [Side]) -> Bool {
-        let nodes = sides.compactMap { $0.world.node(id) }
-        return nodes.count == 2 && BranchComparison.differences(nodes[0], nodes[1]).isEmpty
-            && NodeState(nodes[0]).log?.base == NodeState(nodes[1]).log?.base
-    }
-
-    /// Writes both runs on one time axis, as a grid of 100 columns.
-    static func writeTimeline(
-        _ sides: ComparisonViewModel, _ l10n: Localizer, to text: inout SVGWriter
-    ) {
-        let timeline = ComparisonTimeline(sides, columns: 100, l10n)
-        text.element("div", ["class": "runs"]) { text in
-            func put(_ words: String, _ row: Int, _ columns: Range<Int>, _ style: String) {
-                let area =
-                    "grid-area:\(row)/\(columns.lowerBound + 1)/auto/\(columns.upperBound + 1)"
-                text.element("span", ["class": style, "style": area, "title": words], words: words)
-            }
-            for (side, away) in [(1, -1), (0, 1)] {
-                put(sides.runs[side].name, 5 + 4 * away, 0..<100, "name")
-                for (columns, term, leads, labels) in timeline.reigns(of: sides.runs[side]) {
-                    let label = labels.first { 2 * $0.count <= columns.count } ?? ""
-                    put(
-                        label, 5 + away, columns,
-                        "\(leads ? "solid" : "pale") \(HTMLPage.termClass(term))")
-                }
-                for mark in OutcomeFormatter(sides, l10n).marks(of: side) {
-                    let (x, row) = (
-                        timeline.column(of: mark.time), 5 + (mark.isAction ? 3 : 2) * away
-                    )
-                    put(
-                        mark.text, row, x < 50 ? x..<100 : 0..<x + 1,
-                        (x < 50 ? "from" : "until") + (mark.isAction ? " changed" : ""))
-                }
-            }
-            for x in stride(from: 0, to: 100, by: 25) {
-                put(l10n.time(timeline.time(ofColumn: x)), 5, x..<x + 25, "tick")
-            }
-        }
-    }
-
-    /// Name, time, nodes and facts of each side.
-    func json(_ texts: inout PageStringTable) -> String {
-        var json = JSONText()
-        json.array { json in
-            for side in sides {
-                var state = PageState()
-                json.array { json in
-                    json.value(TextMetrics.escaped(side.name))
-                    json.value(side.world.now.microseconds)
-                    let change = state.difference(to: side.world, &texts)
-                    json.value(raw: change.nodes ?? "{}")
-                    json.value(raw: change.facts ?? "{}")
-                }
-            }
-        }
-        return json.text
     }
 }

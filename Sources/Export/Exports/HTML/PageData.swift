@@ -35,7 +35,8 @@ struct PageData {
     /// The stop of each jump.
     private var stopOfJump: [Int] = []
     private var commands: [String] = []
-    private var canJoin = false
+    /// The place and time of the last stop, if that is for a line to read.
+    private var lastTextStop: (place: Place, time: VirtualTime)?
     private let l10n: Localizer
     /// The names of the branches, in the order in which the script visits them.
     private var branches: [String]
@@ -43,12 +44,17 @@ struct PageData {
     @Shared private var script: ExportSource
     private var place: Place
     private var live: LivePage?
+    private var sideViews = PageSideViews()
+    private var closingMark: Narrated?
 
     /// - Returns: the data and the article. The article is nil if there is no narration.
     static func make(
-        _ script: ExportSource, span: ExportSource.Span, name: String, live: LivePage? = nil
+        _ script: ExportSource, span: ExportSource.Span, name: String, live: LivePage? = nil,
+        sideViews: PageSideViews = PageSideViews()
     ) -> (json: String, article: String?) {
         var data = PageData(script, from: span.start, live: live)
+        data.sideViews = sideViews
+        data.closingMark = span.closingMark
         let timeline = ScriptOutline(script, span) { update, timeline in
             data.note(update, timeline)
         }
@@ -57,7 +63,8 @@ struct PageData {
         if let point = script.takeaway { data.article.add(point: point) }
         // A real cluster's log gets no article: it is for looking things up, not for reading.
         let isArticle =
-            script.compared != nil || data.article.hasNarration && !script.history.world.isObserved
+            script.compared != nil
+            || data.article.hasNarration && script.history.world.source != .log
         return (
             data.text(timeline, title: script.title, name: name),
             isArticle ? data.article.html : nil
@@ -102,35 +109,14 @@ struct PageData {
             commands = []
             rows += new.map { Row(kind: .event, stop: stops.count, eventRow: $0) }
             addStop(step: timeline.events[events.lowerBound].step, world, isRead: false)
-            canJoin = false
+            lastTextStop = nil
         }
     }
 
     private mutating func note(_ item: ScriptOutline.Item, _ world: Simulation) {
         switch item.content {
-        case .narration(.mark(let name)):
-            article.add(heading: name)
-            addTextStop(.mark, name, item, world)
-        case .narration(.say(let text)):
-            // Narration right after a mark shares the mark's stop.
-            if canJoin, let last = rows.last, last.kind == .mark {
-                rows.append(Row(kind: .narration, stop: last.stop, text: text))
-            } else {
-                addTextStop(.narration, text, item, world)
-            }
-            article.add(sentence: text, stop: stops.count - 1, world)
-        case .narration(.ask(let question, let answer)):
-            article.add(question: question, answer: answer, stop: stops.count, world)
-            addTextStop(.question, question, item, world)
-            addTextStop(.answer, answer, item, world)
-        case .narration(.goal(let goal, let time)):
-            let task = article.add(goal: goal, within: time, stop: stops.count, world)
-            addTextStop(.narration, task, item, world)
-        case .narration(.look(let target)):
-            let found = target == .branches ? PageComparison(place.branch, in: script.history) : nil
-            let comparison = found.map { ($0.sides, $0.json(&texts)) }
-            article.comparison = comparison
-        case .narration: break
+        case .narration(let line): note(line, item, world)
+        case .page(let page): note(page, item, world)
         case .command(let line):
             commands.append(line)
             changed = nil
@@ -147,12 +133,49 @@ struct PageData {
         }
     }
 
+    private mutating func note(_ line: Narrated, _ item: ScriptOutline.Item, _ world: Simulation) {
+        switch line.narration {
+        case .mark(let name):
+            if line != closingMark { article.add(heading: name) }
+            addTextStop(.mark, name, item, world)
+        case .look(let target):
+            let found = target == .branches ? PageComparison(place.branch, in: script.history) : nil
+            let comparison = found.map { ($0.sides, $0.json(&texts)) }
+            article.comparison = comparison
+        default:
+            guard let task = line.narration.task(l10n) else { return }
+            article.add(task: task, stop: stops.count, world)
+            addTextStop(.narration, task, item, world)
+        }
+    }
+
+    private mutating func note(_ page: ScriptPage, _ item: ScriptOutline.Item, _ world: Simulation)
+    {
+        article.sideView = sideViews.html(of: page)
+        defer { article.sideView = nil }
+        for text in page.sentences {
+            // Narration right after a mark shares the mark's stop.
+            if let lastTextStop, lastTextStop == (place, world.now), let last = rows.last,
+                last.kind == .mark
+            {
+                rows.append(Row(kind: .narration, stop: last.stop, text: text))
+            } else {
+                addTextStop(.narration, text, item, world)
+            }
+            article.add(sentence: text, stop: stops.count - 1, world)
+        }
+        guard let question = page.question else { return }
+        article.add(question: question.text, answer: question.answer, stop: stops.count, world)
+        addTextStop(.question, question.text, item, world)
+        addTextStop(.answer, question.answer, item, world)
+    }
+
     private mutating func addTextStop(
         _ kind: Row.Kind, _ text: String, _ item: ScriptOutline.Item, _ world: Simulation
     ) {
         rows.append(Row(kind: kind, stop: stops.count, text: text))
         addStop(step: item.step, world, isRead: true)
-        canJoin = true
+        lastTextStop = (place, world.now)
     }
 
     private mutating func addStop(step: Int, _ world: Simulation, isRead: Bool) {

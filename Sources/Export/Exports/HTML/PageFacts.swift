@@ -17,20 +17,10 @@ struct PageFacts: Equatable {
     private let snapshots: [Transfer]
     /// Nil without a current leader, or if a voter's log is unknown.
     private let copies: [ReplicaCount]?
-    /// Without a current leader: the newest running campaign, or else who is next to time out.
-    private var election: Election?
-    /// Nil if that is unknown.
-    private var nextTimeout: [NodeID]? = []
 
     private struct Transfer: Equatable {
         let from: NodeID
         let to: NodeID
-    }
-
-    private struct Election: Equatable {
-        /// The candidate's own, which may differ from the cluster's.
-        let quorum: Quorum
-        let hasVote: Bool
     }
 
     init(_ world: Simulation, _ table: NodeTableViewModel) {
@@ -46,14 +36,6 @@ struct PageFacts: Equatable {
             Transfer(from: $0.attempt.sender, to: $0.attempt.receiver)
         }.sorted { $0.to < $1.to }
         copies = leader == nil ? nil : ReplicaCount.all(table.standings, in: quorum)
-        guard leader == nil else { return }
-        let running = world.campaigns.all.filter { $0.outcome == .running }
-        if let newest = running.last {
-            election = Election(
-                quorum: newest.quorum, hasVote: running.contains { !$0.votes.granted.isEmpty })
-        } else {
-            nextTimeout = world.isNextTimeoutUncertain ? nil : world.nextTimeout?.nodes ?? []
-        }
     }
 
     /// The facts that differ from earlier ones, as JSON; nil if none does.
@@ -74,8 +56,6 @@ struct PageFacts: Equatable {
                 json.array("snapshots", of: snapshots) { write($1, to: &$0) }
             }
             if changed(\.copies) { writeCopies(to: &json) }
-            if changed(\.election) { writeElection(to: &json) }
-            if changed(\.nextTimeout) { writeNextTimeout(to: &json) }
         }
     }
 
@@ -111,19 +91,6 @@ struct PageFacts: Equatable {
         guard let copies else { return json.field("copies", raw: "null") }
         json.array("copies", of: copies) { json, count in
             json.value(raw: "[\(count.lastIndex),\(count.voters),\(count.isQuorum ? 1 : 0)]")
-        }
-    }
-
-    private func writeNextTimeout(to json: inout JSONText) {
-        guard let nextTimeout else { return json.field("nextTimeout", raw: "null") }
-        write(nextTimeout, as: "nextTimeout", to: &json)
-    }
-
-    private func writeElection(to json: inout JSONText) {
-        guard let election else { return json.field("election", raw: "null") }
-        json.object("election") { json in
-            write(election.quorum, to: &json)
-            json.field("hasVote", election.hasVote)
         }
     }
 }

@@ -5,26 +5,28 @@ import TerminalUI
 struct LadderGeometry {
     static let margin = 28
     static let time = 58
-    static let textColumns = 86
     private static let halfRow = 20
-    private static let wordWidth = 610
+    /// The width of ten average letters.
+    private static let tenLetters = 74
     /// The gap between the lanes and the text on either side.
     private static let gap = 44
 
-    let top = 128
+    let top: Int
     let laneGap: Int
     let width: Int
     let height: Int
     private let firstLane: Int
     let textX: Int
 
-    init(_ layout: LadderLayout) {
+    init(_ layout: LadderLayout, isFigure: Bool = false) {
+        // A figure has no title, and must be narrow.
+        top = isFigure ? 76 : 128
         // Even an arrow between neighboring lanes has room for its message's name.
         let longest = layout.arrows.map(\.viewModel.label.count).max() ?? 0
-        laneGap = max(layout.nodes.count <= 5 ? 150 : 104, 7 * longest + 48)
+        laneGap = max(layout.nodes.count <= 5 && !isFigure ? 150 : 104, 7 * longest + 48)
         firstLane = LadderGeometry.margin + LadderGeometry.time + LadderGeometry.gap
         textX = firstLane + (layout.nodes.count - 1) * laneGap + LadderGeometry.gap
-        width = textX + LadderGeometry.wordWidth + LadderGeometry.margin
+        width = textX + layout.textColumns * LadderGeometry.tenLetters / 10 + LadderGeometry.margin
         height = top + layout.end * LadderGeometry.halfRow + 2 * LadderGeometry.margin
     }
 
@@ -44,7 +46,8 @@ struct ArrowLine {
     let drawn: Int
 
     init(from: (x: Int, y: Int), to: (x: Int, y: Int), _ arrow: LadderLayout.Arrow) {
-        let delta = (x: to.x - from.x, y: to.y - from.y)
+        // A lost message stops short of its receiver, at the height of the row that says so.
+        let delta = (x: (to.x - from.x) * (arrow.viewModel.arrives ? 10 : 8) / 10, y: to.y - from.y)
         let length = max(1, Int(Double(delta.x * delta.x + delta.y * delta.y).squareRoot()))
         (self.delta, self.length) = (delta, length)
         func point(_ distance: Int) -> (x: Int, y: Int) {
@@ -52,7 +55,7 @@ struct ArrowLine {
         }
         start = point(4)
         // Stop short of a marker, which has a circle around it.
-        drawn = arrow.viewModel.arrives ? length - (arrow.hasMarker ? 16 : 4) : length * 7 / 10
+        drawn = arrow.viewModel.arrives ? length - (arrow.hasMarker ? 16 : 4) : length
         end = point(drawn)
     }
 

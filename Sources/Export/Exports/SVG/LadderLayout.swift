@@ -1,5 +1,6 @@
 import RaftSim
 import Narrators
+import TerminalUI
 
 /// The contents of a ladder diagram in order, without coordinates. Vertical positions are counted
 /// in half rows from the top.
@@ -13,6 +14,8 @@ struct LadderLayout {
         let time: String
         let viewModel: EventRowViewModel
         let isStory: Bool
+        /// Its sentence, wrapped.
+        let lines: [String]
     }
 
     struct Arrow {
@@ -21,9 +24,12 @@ struct LadderLayout {
         /// The positions at which the message was sent and delivered.
         let start: Int
         let end: Int
-        let label: String
+        var label: String
         /// Whether there is a marker at the end of the arrow.
         let hasMarker: Bool
+        var style: StyleRole
+        /// If it stands for several chunks, where the first of them was sent and delivered.
+        var band: (start: Int, end: Int)?
     }
 
     struct Segment {
@@ -36,6 +42,10 @@ struct LadderLayout {
 
     let nodes: [NodeID]
     let l10n: Localizer
+    /// The width of the sentences, in characters.
+    let textColumns: Int
+    static let wideText = 82
+    static let narrowText = 46
     private(set) var slots: [Slot] = []
     private(set) var arrows: [Arrow] = []
     private(set) var segments: [Segment] = []
@@ -48,7 +58,8 @@ struct LadderLayout {
     /// Each event's position: at its own row, or between the neighboring rows.
     private var positions: [Int] = []
 
-    init(_ timeline: ScriptOutline, detail: Detail) {
+    init(_ timeline: ScriptOutline, detail: Detail, textColumns: Int = LadderLayout.wideText) {
+        self.textColumns = textColumns
         nodes = Array(NodeSet(first: timeline.nodeCount))
         l10n = timeline.l10n
         layOut(timeline, detail)
@@ -60,6 +71,8 @@ struct LadderLayout {
         positions = Array(repeating: 1, count: timeline.events.count)
         var items = timeline.items[...]
         var position = 0
+        let breaks: Set<Int> = Set(items.filter { name(of: $0) != nil }.map(\.event))
+        let chunks: ChunkRuns? = detail == .phases ? nil : ChunkRuns(timeline, breaks: breaks)
         for row in timeline.eventList.rows {
             while let item = items.first, item.event <= row.events.lowerBound {
                 items.removeFirst()
@@ -67,29 +80,63 @@ struct LadderLayout {
             }
             // A hidden row is between the last visible row and the next one.
             for index in row.events { positions[index] = position + 1 }
-            guard row.level <= detail else { continue }
+            let run: ChunkRuns.Run? = chunks?.run(of: row)
+            // A band needs room between its first chunk and its last, which has the row.
+            if let run, row != run.rows.last {
+                if row == run.rows.first { position += 1 }
+                continue
+            }
+            guard run != nil || isShown(row, of: timeline, at: detail) else { continue }
             let viewModel = EventRowViewModel(row, of: timeline.events, l10n)
             guard detail == .phases || viewModel.arrow?.isLostHeartbeat != true else { continue }
+            var sentence: String = viewModel.sentence
+            if let run, run.rows.count > 1, run.fate != .received {
+                sentence = l10n.say(
+                    "export.lastOf", ["sentence": sentence, "count": run.rows.count])
+            }
+            let lines: [String] = TextMetrics.wrap(sentence, columns: textColumns)
             position += 2
             slots.append(
                 Slot(
                     position: position, time: l10n.time(row.time), viewModel: viewModel,
-                    isStory: row.level == .story))
+                    isStory: row.level == .story, lines: lines))
             for index in row.events { positions[index] = position }
             connect(viewModel, timeline.arrivals[row.events.lowerBound], at: position)
+            if let run { widenLastArrow(for: run, timeline) }
+            // A row has room for two lines.
+            position += max(0, lines.count - 2)
         }
         for item in items { position = note(item, after: position) }
         end = position + 2
     }
 
-    private mutating func note(_ item: ScriptOutline.Item, after position: Int) -> Int {
-        let name: String
+    /// Each node's deletion is a worker's task, which a ladder shows like those for a snapshot.
+    private func isShown(_ row: EventRow, of timeline: ScriptOutline, at detail: Detail) -> Bool {
+        if case .store(.logDeleted) = timeline.events[row.headline].kind { return true }
+        return row.level <= detail
+    }
+
+    private mutating func widenLastArrow(for run: ChunkRuns.Run, _ timeline: ScriptOutline) {
+        guard let index = arrows.indices.last else { return }
+        if case .rejected = run.fate { arrows[index].style = .messageReplyNo }
+        guard run.rows.count > 1, let first = run.rows.first?.events.lowerBound else { return }
+        let start: Int = timeline.arrivals[first].map { position(of: $0.departure) } ?? 0
+        arrows[index].band = (min(start, arrows[index].start), positions[first])
+        arrows[index].label = l10n.say(
+            run.fate == .lost ? "export.lostCount" : "export.chunkCount", ["count": run.rows.count])
+    }
+
+    /// What is written on the line across the diagram; nil if the item has none.
+    private func name(of item: ScriptOutline.Item) -> String? {
         switch item.content {
-        case .narration(.mark(let mark)): name = mark
-        case .jump(let branch):
-            name = l10n.say("export.fromStep", ["branch": branch, "step": item.step])
-        case .narration, .command, .skip: return position
+        case .narration(let line): if case .mark(let mark) = line.narration { mark } else { nil }
+        case .jump(let branch): l10n.say("export.fromStep", ["branch": branch, "step": item.step])
+        case .page, .command, .skip: nil
         }
+    }
+
+    private mutating func note(_ item: ScriptOutline.Item, after position: Int) -> Int {
+        guard let name = name(of: item) else { return position }
         marks.append((position + 2, name))
         if case .jump = item.content { jumps.append((item.event, position + 2, item.roles)) }
         return position + 2
@@ -104,7 +151,7 @@ struct LadderLayout {
         arrows.append(
             Arrow(
                 viewModel: arrow, start: start, end: end, label: message?.contents ?? arrow.label,
-                hasMarker: row.marker != nil))
+                hasMarker: row.marker != nil, style: arrow.style))
     }
 
     private func position(of departure: ScriptOutline.Departure) -> Int {

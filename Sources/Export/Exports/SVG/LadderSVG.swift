@@ -7,6 +7,8 @@ import TerminalUI
 package struct LadderSVG {
     package let theme: Theme
     package let detail: Detail
+    /// Whether it is part of an article, which is narrow and has its own title.
+    var isFigure = false
 
     package init(theme: Theme, detail: Detail) {
         self.theme = theme
@@ -14,10 +16,19 @@ package struct LadderSVG {
     }
 
     package func svg(_ script: ExportSource, span: ExportSource.Span) -> String {
+        svg(script, layout(script, span: span))
+    }
+
+    func layout(_ script: ExportSource, span: ExportSource.Span) -> LadderLayout {
         let outline = ScriptOutline(script, span, skippingIdle: detail != .phases)
-        let layout = LadderLayout(outline, detail: detail)
+        return LadderLayout(
+            outline, detail: detail,
+            textColumns: isFigure ? LadderLayout.narrowText : LadderLayout.wideText)
+    }
+
+    func svg(_ script: ExportSource, _ layout: LadderLayout) -> String {
         var svg = SVGWriter()
-        let size = LadderGeometry(layout)
+        let size = LadderGeometry(layout, isFigure: isFigure)
         svg.element(
             "svg",
             [
@@ -29,7 +40,7 @@ package struct LadderSVG {
         ) { svg in
             svg.element("title", words: script.title ?? layout.l10n.say("export.messages"))
             svg.background(width: size.width, height: size.height, theme)
-            if let title = script.title {
+            if let title = script.title, !isFigure {
                 svg.words(
                     title, at: (LadderGeometry.margin, 40),
                     ["font-size": "21", "font-weight": "bold", "fill": theme.hexColor(.text)])
@@ -113,7 +124,13 @@ package struct LadderSVG {
     private func arrow(_ arrow: LadderLayout.Arrow, _ size: LadderGeometry, in svg: inout SVGWriter)
     {
         let line = line(of: arrow, size)
-        let paint = theme.hexColor(arrow.viewModel.style)
+        let paint = theme.hexColor(arrow.style)
+        if let band = arrow.band {
+            let corners: String =
+                "M\(line.start.x) \(size.y(band.start))L\(line.end.x) \(size.y(band.end))"
+                + "V\(line.end.y)L\(line.start.x) \(line.start.y)Z"
+            svg.element("path", ["d": corners, "fill": paint, "fill-opacity": "0.25"])
+        }
         let dashes = arrow.viewModel.arrives ? nil : "5 5"
         svg.line(from: line.start, to: line.end, paint, width: "2", dashes: dashes)
         if arrow.viewModel.arrives {
@@ -137,7 +154,7 @@ package struct LadderSVG {
                 "transform": line.labelTransform(distance: labels.place(words, on: line)),
                 "font-size": "12.5",
                 "text-anchor": line.goesRight ? "end" : "start",
-                "fill": theme.hexColor(arrow.viewModel.style), "stroke": theme.hexBackground,
+                "fill": theme.hexColor(arrow.style), "stroke": theme.hexBackground,
                 "stroke-width": "6", "stroke-linejoin": "round", "paint-order": "stroke",
             ], words: words)
     }
@@ -169,11 +186,9 @@ package struct LadderSVG {
                     "fill": theme.hexColor(.textDim),
                 ])
         }
-        let lines = TextMetrics.wrap(slot.viewModel.sentence, columns: LadderGeometry.textColumns)
         let paint = theme.hexColor(slot.isStory ? slot.viewModel.style : .textDim)
-        let top = y + (lines.count > 1 ? -3 : 5)
-        for (number, line) in lines.prefix(2).enumerated() {
-            let text = number == 1 && lines.count > 2 ? line + " …" : line
+        let top = y + (slot.lines.count > 1 ? -3 : 5)
+        for (number, text) in slot.lines.enumerated() {
             svg.words(
                 text, at: (size.textX, top + number * 17), ["fill": paint, "font-size": "14"])
         }

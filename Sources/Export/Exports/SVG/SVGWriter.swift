@@ -31,6 +31,12 @@ struct SVGWriter {
         text += ">\(SVGWriter.escaped(words))</\(name)>\n"
     }
 
+    /// Writes an HTML element that contains what an author wrote, with its markup.
+    mutating func element(_ name: String, _ attributes: Attributes = [:], caption: String) {
+        open(name, attributes)
+        text += ">\(CaptionMarkup(caption).html)</\(name)>\n"
+    }
+
     mutating func words(_ words: String, at point: (x: Int, y: Int), _ attributes: Attributes) {
         open("text", ["x": "\(point.x)", "y": "\(point.y)"])
         add(attributes)

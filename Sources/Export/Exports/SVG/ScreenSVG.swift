@@ -25,15 +25,25 @@ package struct ScreenSVG {
             let rows = 0..<buffer.size.height
             for y in rows { drawBackgrounds(of: y, buffer, at: y, in: &svg) }
             drawShapes(rows, buffer, in: &svg)
-            for y in rows { drawText(of: y, buffer, at: y, in: &svg) }
+            for y in rows {
+                drawText(of: y, buffer, at: y, columns: 0..<buffer.size.width, in: &svg)
+            }
         }
     }
 
-    /// One row of a screen, drawn as if it were the first.
-    func draw(row y: Int, of buffer: ScreenBuffer, in svg: inout SVGWriter) {
+    /// The backgrounds and lines of a row, drawn as if it were the first.
+    func ground(of y: Int, _ buffer: ScreenBuffer) -> String {
+        var svg = SVGWriter()
         drawBackgrounds(of: y, buffer, at: 0, in: &svg)
         drawShapes(y..<y + 1, buffer, in: &svg)
-        drawText(of: y, buffer, at: 0, in: &svg)
+        return svg.text
+    }
+
+    /// The runs of text that begin in some columns of a row, drawn as if it were the first.
+    func text(of y: Int, columns: Range<Int>, _ buffer: ScreenBuffer) -> String {
+        var svg = SVGWriter()
+        drawText(of: y, buffer, at: 0, columns: columns, in: &svg)
+        return svg.text
     }
 
     /// The size of a screen in SVG units, without margins.
@@ -143,10 +153,12 @@ package struct ScreenSVG {
     // MARK: Letters
 
     /// Draws each run of same-styled text in a row, stretched to fit its columns in any font.
-    private func drawText(of y: Int, _ buffer: ScreenBuffer, at line: Int, in svg: inout SVGWriter)
-    {
+    private func drawText(
+        of y: Int, _ buffer: ScreenBuffer, at line: Int, columns: Range<Int>,
+        in svg: inout SVGWriter
+    ) {
         var x = 0
-        while x < buffer.size.width {
+        while x < columns.upperBound {
             let first = buffer[x, y]
             guard first.isLetter else {
                 x += 1
@@ -159,11 +171,13 @@ package struct ScreenSVG {
                 buffer[x, y].write(to: &run)
                 x += max(1, Int(buffer[x, y].width))
             } while joins(first, x, y, buffer, style)
+            guard columns.contains(start) else { continue }
             svg.words(
                 run, at: (start * Self.cell.width, line * Self.cell.height + Self.baseline),
                 [
                     "textLength": "\((x - start) * Self.cell.width)",
-                    "lengthAdjust": "spacingAndGlyphs", "fill": paint(style),
+                    "lengthAdjust": first.isWide ? "spacing" : "spacingAndGlyphs",
+                    "fill": paint(style),
                     "font-weight": style.modifiers.contains(.bold) ? "bold" : nil,
                     "font-style": style.modifiers.contains(.italic) ? "italic" : nil,
                     "text-decoration": style.modifiers.contains(.underlined) ? "underline" : nil,
@@ -176,6 +190,7 @@ package struct ScreenSVG {
     private func joins(_ first: Cell, _ x: Int, _ y: Int, _ buffer: ScreenBuffer, _ style: Style)
         -> Bool
     {
+        if first.isWide { return buffer[x, y].isWide && buffer[x, y].hasStyle(of: first) }
         guard first.isSingleColumn, x < buffer.size.width else { return false }
         let next = buffer[x, y]
         let letter = next.scalar == " " && next.width == 1 ? buffer[x + 1, y] : next
@@ -190,6 +205,9 @@ extension Cell {
     fileprivate var isLetter: Bool {
         width > 0 && GlyphPath.of(scalar) == nil && (scalar != " " || firstMark != "\0")
     }
+
+    /// Whether it is square, like a Chinese character, and would look wrong if it were stretched.
+    fileprivate var isWide: Bool { width == 2 && firstMark == "\0" }
 
     /// Whether every monospace font gives it exactly one column.
     fileprivate var isSingleColumn: Bool {

@@ -1,7 +1,7 @@
 import LogEvents
 import RaftSim
 
-/// Writes the first branch of a run as a log in the lab format, which `raftarium explain` reads.
+/// Writes the last branch of a run as a log in the lab format, which `raftarium explain` reads.
 ///
 /// A server's state is logged as its ready loop took it, and only once it is on disk. So nothing is
 /// logged that a crash could undo, and no line mixes two rounds of the loop. A node is logged from
@@ -43,10 +43,10 @@ package struct TraceWriter {
     /// The nodes whose next start is as a new server with an empty disk.
     private var newcomers: NodeSet = []
 
-    /// Calls `line` with each line of the trace of a history's first branch.
+    /// Calls `line` with each line of the trace of a history's current branch.
     package static func write(_ history: History, _ line: (String) -> Void) {
         var history = history
-        history.switchBranch(to: history.branches[0].id, moves: 0)
+        history.switchBranch(to: history.current, moves: 0)
         if let access = history.world.access {
             var writer = TraceWriter(history, access)
             return writer.write(line)

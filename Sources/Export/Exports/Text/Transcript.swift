@@ -20,7 +20,7 @@ package enum Transcript {
             case .item(let item): writer.item(item.narration, history)
             case .input(let input): writer.line("command", input.readable(writer.l10n))
             case .jump: writer.line("branch", "\(history.branch.name), step \(history.stepCount)")
-            case .switchBranch, .skip: break
+            case .page, .switchBranch, .skip: break
             case .move(let new): for event in playhead.history.events[new] { writer.event(event) }
             }
         }
@@ -57,7 +57,7 @@ package enum Transcript {
             case .jump:
                 let name = playhead.history.branch.name
                 add("done", "switch", "\(Command.branch(.switchBranch(name)))")
-            case .switchBranch, .skip: break
+            case .page, .switchBranch, .skip: break
             case .move(let new): for event in playhead.history.events[new] { add(event.write) }
             }
         }

@@ -85,6 +85,12 @@ package struct EventList: Sendable {
         rows[row].events = rows[row].events.lowerBound..<index + 1
         if case .order(.proposed) = event.kind { rows[row].commandCount += 1 }
         guard let level, !event.isPartOfLinkCommand else { return }
+        // A chunk that is rejected must not read as one that is received.
+        if case .transfer(.chunkRefused) = event.kind, !events[rows[row].headline].kind.isFact {
+            rows[row].level = min(rows[row].level, level)
+            rows[row].headline = index
+            return
+        }
         // A story-level fact becomes the headline; on a tie the last one does, since it decides. A
         // leader stepping down is more important than its reply.
         if case .fact(.election(.roleChanged(let change))) = events[rows[row].headline].kind,
@@ -262,8 +268,6 @@ extension Window<Event> {
         if event.milestone?.isStory == true { return .story }
         switch event.kind {
         case .observed(.noted): return nil
-        // Choosing a snapshot and sending it are two rows, because only the second is on the wire.
-        case .network(.sent(_, .snapshot, _)): return .story
         // Settings that precede the first step are setup, not history.
         case .network(.linkFaultsChanged) where event.step == 0,
             .order(.diskFaultsChanged) where event.step == 0,

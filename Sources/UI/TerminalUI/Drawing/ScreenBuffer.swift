@@ -26,6 +26,16 @@ package struct ScreenBuffer: Equatable, Sendable {
         return taller
     }
 
+    /// A copy of those rows of some areas that are not empty, one below the other.
+    package func compacting(_ areas: [Rect]) -> ScreenBuffer {
+        let rows: [ArraySlice<Cell>] = areas.flatMap { $0.y..<$0.maxY }.map { y in
+            cells[(y * size.width)..<((y + 1) * size.width)]
+        }.filter { row in row.contains { $0.scalar != " " } }
+        var copy = ScreenBuffer(size: Size(width: size.width, height: rows.count), glyphs: glyphs)
+        copy.cells = Array(rows.joined())
+        return copy
+    }
+
     /// The cell at a position; a blank outside the grid.
     package subscript(x: Int, y: Int) -> Cell {
         guard let index = index(x, y) else { return .blank }

@@ -73,7 +73,7 @@ package enum TextMetrics {
 
     private static func blanks(_ count: Int) -> String { String(repeating: " ", count: count) }
 
-    /// Wraps text into lines of at most `columns`, at blanks where possible; `\n` ends a line.
+    /// Wraps text into lines of at most `columns`, between words if possible; `\n` ends a line.
     package static func wrap(_ text: String, columns: Int, glyphs: Glyphs = .unicode) -> [String] {
         guard columns > 0 else { return [] }
         var lines: [String] = []
@@ -88,10 +88,10 @@ package enum TextMetrics {
             }
             var line = ""
             var used = 0
-            for word in paragraph.split(separator: UInt8(ascii: " ")) {
-                var word = String(Substring(word))
+            for (piece, followsBlank) in LineBreaks.pieces(of: whole) {
+                var word = piece
                 var width = width(word, glyphs: glyphs)
-                if used > 0, used + 1 + width > columns {
+                if used > 0, used + (followsBlank ? 1 : 0) + width > columns {
                     lines.append(line)
                     (line, used) = ("", 0)
                 }
@@ -102,7 +102,7 @@ package enum TextMetrics {
                     word = String(word.unicodeScalars.dropFirst(head.unicodeScalars.count))
                     width = Self.width(word, glyphs: glyphs)
                 }
-                if used > 0 {
+                if used > 0, followsBlank {
                     line += " "
                     used += 1
                 }

@@ -156,37 +156,6 @@ extension [String] {
     }
 }
 
-extension Narration {
-    /// Parses an unquoted line such as `say Nobody leads yet.` Nil for other commands, and if the
-    /// text starts with a quote, because then missing quotes are not the mistake.
-    init?(unquoted line: String) {
-        let parts = line.split(separator: " ").map(String.init)
-        let rest = parts.dropFirst()
-        guard let first = rest.first?.first, !"\"“„”‟«»".contains(first) else { return nil }
-        let text = rest.joined(separator: " ")
-        switch parts[0] {
-        case "say": self = .say(text)
-        case "mark": self = .mark(text)
-        case "title": self = .title(text)
-        case "unsay": self = .unsay(text)
-        case "ask": self.init(question: line.split(separator: " ").dropFirst())
-        default: return nil
-        }
-    }
-
-    /// Parses the words of `QUESTION answer ANSWER`.
-    init?(question words: ArraySlice<Substring>) {
-        // The question ends at its question mark, so both parts may contain the word "answer".
-        let ends = words.indices.dropFirst().dropLast().filter { words[$0] == "answer" }
-        guard let end = ends.first(where: { words[$0 - 1].hasSuffix("?") }) ?? ends.last else {
-            return nil
-        }
-        self = .ask(
-            words[..<end].joined(separator: " "), answer: words[(end + 1)...].joined(separator: " ")
-        )
-    }
-}
-
 extension String {
     /// The rest of a line after its first `count` words.
     func after(words count: Int) -> Substring {

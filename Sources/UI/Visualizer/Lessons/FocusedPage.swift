@@ -29,10 +29,6 @@ struct LessonExtent: Sendable {
     var groups: [NodeSet]?
 }
 
-extension Narration {
-    var focus: PageFocus? { if case .look(.focus(let focus)) = self { focus } else { nil } }
-}
-
 extension Model {
     /// The focus that applies now; nil if the table shows everything, as during an experiment.
     var focusedPage: FocusedPage? {

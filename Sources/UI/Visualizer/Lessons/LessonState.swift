@@ -1,5 +1,6 @@
 import Narrators
 import RaftSim
+import TerminalUI
 
 /// Everything that teaches: the presented script, lessons, exercises and the tour.
 package struct LessonState: Sendable {
@@ -13,7 +14,11 @@ package struct LessonState: Sendable {
     private(set) var hasNarratedCaptions = false
     private(set) var narrationCount = 0
     /// The last `focus` that was typed or exported. It holds while the cursor is at its place.
-    var lastFocus: (page: FocusedPage, place: Place, nodes: StepChanges)?
+    var lastFocus: (page: FocusedPage, place: Place?, nodes: StepChanges)?
+    /// The page that the author has last turned to, outside a presentation.
+    var visitedPage: ScriptPage?
+    /// The caption that needs the most room.
+    private(set) var longestCaption: (text: String, width: Int) = ("", 0)
     /// The goals of an exercise.
     var goals: [ExerciseGoal] = []
     /// The running tour, and the one that `:tour` starts.
@@ -37,11 +42,18 @@ package struct LessonState: Sendable {
         scriptExtent = ScriptExtent(of: history)
     }
 
-    /// Follows an edit of a caption. After a removal, the presentation finds its page again.
-    mutating func replace(_ old: Narrated, with new: Narrated?) {
-        script?.replace(old, with: new)
-        guard let script, presentation != nil else { return }
-        if new == nil { presentation = Presentation(script) } else { presentation?.script = script }
+    /// Follows an edit of a caption. If one came or went, the presentation finds its page again.
+    mutating func followEdit(in narration: [Narrated]) {
+        visitedPage = nil
+        narrationCount = 0
+        scanForCaptions(in: narration)
+        script?.update(from: narration)
+        guard let script, let old = presentation?.script else { return }
+        if script.items.count == old.items.count {
+            presentation?.script = script
+        } else {
+            presentation = Presentation(script)
+        }
     }
 
     /// The gap between captions that playback is crossing (see `Playback`).
@@ -62,9 +74,12 @@ package struct LessonState: Sendable {
 
     /// Notes whether any new narration lines are captions.
     mutating func scanForCaptions(in lines: [Narrated]) {
-        hasNarratedCaptions =
-            hasNarratedCaptions
-            || lines.dropFirst(narrationCount).contains { $0.narration.isCaption }
+        for line in lines.dropFirst(narrationCount) where line.narration.isCaption {
+            hasNarratedCaptions = true
+            let text: String = line.narration.removableText ?? ""
+            let width: Int = TextMetrics.width(text)
+            if width > longestCaption.width { longestCaption = (text, width) }
+        }
         narrationCount = lines.count
     }
 

@@ -10,9 +10,12 @@ struct Presentation: Sendable {
         /// Undo the user's changes to the selection, the filter and the search.
         case resetView
         case look(LookTarget)
-        case travel(to: Place)
+        /// Undo what was only for the previous page.
+        case leavePage
+        case show(ShownView)
+        case travel(to: ExactPlace)
         /// Pause at a stop, where the cursor may already be.
-        case arrive(at: Place)
+        case arrive(at: ExactPlace)
         /// Play toward the next stop.
         case play
         /// Tell the user that the cursor is back on the script.
@@ -39,18 +42,18 @@ struct Presentation: Sendable {
 
     init(_ script: PresentedScript) {
         self.script = script
-        place = script.start
+        place = script.start.place
     }
 
     var isAtTitle: Bool { stop == nil && !isPlaying }
 
     private var nextStopIndex: Int { stop.map { $0 + 1 } ?? 0 }
 
-    var nextStop: PresentedScript.Stop? {
+    var nextStop: ScriptPage? {
         nextStopIndex < script.stops.count ? script.stops[nextStopIndex] : nil
     }
 
-    var question: PresentedScript.Question? {
+    var question: ScriptPage.Question? {
         isAtStop ? stop.flatMap { script.stops[$0].question } : nil
     }
 
@@ -119,8 +122,10 @@ struct Presentation: Sendable {
         guard let next = nextStop, let start = history.startOfPlayback(to: next.place) else {
             return arrive(at: nextStopIndex)
         }
+        let leaving: [Cue] = isAtStop ? [.leavePage] : []
         (isPlaying, isAtStop, isAnswered) = (true, false, false)
-        return start == history.place ? [.play] : [.travel(to: start), .play]
+        return leaving
+            + (start == history.place ? [.play] : [.travel(to: ExactPlace(start)), .play])
     }
 
     /// Whether the cursor has moved along the script, so that `followCursor` has work to do.
@@ -162,9 +167,11 @@ struct Presentation: Sendable {
     /// Moves to a stop and presents all its items.
     private mutating func arrive(at index: Int) -> [Cue] {
         guard script.stops.indices.contains(index) else { return [] }
+        let leaving: [Cue] = isAtStop ? [.leavePage] : []
         (stop, place) = (index, script.stops[index].place)
         (isConcluded, isPlaying, isAtStop, isAnswered) = (false, false, true, false)
-        return [.arrive(at: place)] + present(upTo: script.stops[index].items.upperBound)
+        return [.arrive(at: script.stops[index].moment)] + leaving
+            + present(upTo: script.stops[index].items.upperBound)
     }
 
     /// Counts the stops up to the cursor as reached, when the user steps through by hand.
@@ -180,14 +187,22 @@ struct Presentation: Sendable {
         return cues
     }
 
-    /// Counts the items before `end` as presented, and returns the `look` commands among them.
+    /// Counts the items before `end` as presented, and returns what they do to the view.
     private mutating func present(upTo end: Int) -> [Cue] {
         guard end > presentedCount else { return [] }
         defer { presentedCount = end }
-        return script.items[presentedCount..<end].compactMap { item in
-            guard case .look(let target) = item.narration else { return nil }
-            return item.narration.focus == nil ? .look(target) : nil
+        var cues: [Cue] = []
+        for page in script.stops {
+            for index in page.items.clamped(to: presentedCount..<end) {
+                if index == page.items.lowerBound { cues.append(.leavePage) }
+                let item: Narrated = script.items[index]
+                if let view = item.view { cues.append(.show(view)) }
+                if case .look(let target) = item.narration, item.narration.focus == nil {
+                    cues.append(.look(target))
+                }
+            }
         }
+        return cues
     }
 
     // MARK: Back
@@ -212,7 +227,7 @@ struct Presentation: Sendable {
 
     private mutating func returnToScript() -> [Cue] {
         guard let stop, place == script.stops[stop].place else {
-            return [.travel(to: place), .announceReturn]
+            return [.travel(to: ExactPlace(place)), .announceReturn]
         }
         let wasAnswered = isAnswered
         let cues = revisit(stop: stop)
@@ -221,7 +236,7 @@ struct Presentation: Sendable {
     }
 
     /// Shows a stop as it looked when it was first reached, undoing later changes to the view.
-    private mutating func revisit(stop index: Int) -> [Cue] {
+    mutating func revisit(stop index: Int) -> [Cue] {
         presentedCount = 0
         return [.resetView] + arrive(at: index)
     }
@@ -245,7 +260,7 @@ struct Presentation: Sendable {
         (presentedCount, place) = (0, script.items[index].place)
         (isConcluded, isPlaying, isAtStop, isAnswered) = (false, false, false, false)
         let looks = present(upTo: index + 1)
-        return [.resetView] + looks + [.travel(to: place)]
+        return [.resetView] + looks + [.travel(to: script.items[index].exactPlace)]
     }
 
     // MARK: Captions

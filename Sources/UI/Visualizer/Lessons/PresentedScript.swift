@@ -6,37 +6,24 @@ struct PresentedScript: Sendable {
     let title: String?
     /// The narration that the audience sees, in order.
     private(set) var items: [Narrated]
-    private(set) var stops: [Stop]
-    /// Whether the script is a recording, whose author may have added a question but no `wait`.
-    private let isRecording: Bool
+    private(set) var stops: [ScriptPage]
     /// The place of the first item.
-    let start: Place
+    let start: ExactPlace
+    private let end: ExactPlace
+    /// The items as the script has them, so that one that was removed can return to its position.
+    private let original: [Narrated]
     /// Nil if no page has a `focus`.
     private(set) var extent: LessonExtent?
     /// The nodes at each stop of a focused script.
     private var states: [Place: StepChanges] = [:]
 
-    /// A place where the presentation waits for a key.
-    struct Stop: Sendable {
-        let place: Place
-        /// The items that are presented after the previous stop, up to and including this one.
-        fileprivate(set) var items: Range<Int>
-        /// The question asked at this stop. The next key shows the answer.
-        let question: Question?
-    }
-
-    struct Question: Hashable, Sendable {
-        let text: String
-        let answer: String
-    }
-
     init(_ walkthrough: Walkthrough) {
         title = walkthrough.title
         items = walkthrough.presentedItems.filter { $0.narration.isPresented }
-        let end = walkthrough.runner.history?.place ?? Place(branch: 0, moves: 0)
-        start = items.first?.place ?? Place(branch: end.branch, moves: 0)
-        isRecording = walkthrough.isLinear
-        stops = PresentedScript.stops(items, end: end, isRecording)
+        original = items
+        end = walkthrough.runner.history?.exactPlace ?? ExactPlace(Place(branch: 0, moves: 0))
+        start = items.first?.exactPlace ?? ExactPlace(Place(branch: end.place.branch, moves: 0))
+        stops = ScriptPage.pages(of: items, end: end)
         let focuses = items.compactMap(\.narration.focus)
         guard !focuses.isEmpty else { return }
         var extent = LessonExtent(fields: Set(focuses.flatMap(\.fields)))
@@ -54,51 +41,16 @@ struct PresentedScript: Sendable {
     /// The focus of a stop, if it has one.
     func page(_ stop: Int) -> FocusedPage? {
         guard extent != nil, stops.indices.contains(stop),
-            let focus = items[stops[stop].items].compactMap(\.narration.focus).last
+            let focus = stops[stop].focus
         else { return nil }
         return FocusedPage(focus: focus, before: stop > 0 ? states[stops[stop - 1].place] : nil)
     }
 
-    /// Changes the text of an item; nil removes it.
-    mutating func replace(_ old: Narrated, with new: Narrated?) {
-        items = items.compactMap { $0.order == old.order ? new?.moved(to: $0.place) : $0 }
-        stops = PresentedScript.stops(items, end: stops.last?.place ?? start, isRecording)
-    }
-
-    private static func stops(_ items: [Narrated], end: Place, _ isRecording: Bool) -> [Stop] {
-        var stops: [Stop] = []
-        var first = 0
-        // In a script without `wait` or `ask`, such as most recordings, every caption is a stop.
-        let hasExplicitStops = items.contains { item in
-            switch item.narration {
-            case .wait: true
-            case .ask: !isRecording
-            default: false
-            }
-        }
-        for (index, item) in items.enumerated() {
-            var question: Question?
-            switch item.narration {
-            case .ask(let text, let answer): question = Question(text: text, answer: answer)
-            case .wait:
-                // A `wait` right after a question adds no stop: the answer already waits for a key.
-                if let last = stops.last, last.question != nil, last.items.upperBound == index,
-                    last.place == item.place
-                {
-                    stops[stops.count - 1].items = last.items.lowerBound..<index + 1
-                    first = index + 1
-                    continue
-                }
-            case .say where !hasExplicitStops: break
-            default: continue
-            }
-            stops.append(Stop(place: item.place, items: first..<index + 1, question: question))
-            first = index + 1
-        }
-        if first < items.count || stops.last?.place != end {
-            stops.append(Stop(place: end, items: first..<items.count, question: nil))
-        }
-        return stops
+    /// Follows the edits and removals that the user has made.
+    mutating func update(from narration: [Narrated]) {
+        let current = Dictionary(narration.map { ($0.order, $0) }) { $1 }
+        items = original.compactMap { current[$0.order]?.moved(to: $0.place) }
+        stops = ScriptPage.pages(of: items, end: end)
     }
 
     /// Whether the script has pages to turn. Marks and `look` lines alone make none.
@@ -136,16 +88,6 @@ struct PresentedScript: Sendable {
             captions.insert(text, at: 0)
         }
         return captions
-    }
-}
-
-extension Narration {
-    /// Whether the audience notices this line. It does not notice assertions, for example.
-    fileprivate var isPresented: Bool {
-        switch self {
-        case .say, .mark, .wait, .ask, .look, .goal, .forbid: true
-        default: false
-        }
     }
 }
 

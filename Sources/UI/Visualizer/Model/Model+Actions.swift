@@ -245,7 +245,7 @@ extension Model {
             selection.cycleSide(by: action == .nextView ? 1 : -1, isHidden: isHidden, in: world)
         case .zoom: selection.isZoomed.toggle()
         case .up, .down, .pageUp, .pageDown, .halfPageUp, .halfPageDown:
-            let turnsPages = selection.focus == .nodes && [.pageUp, .pageDown].contains(action)
+            let turnsPages = [.pageUp, .pageDown].contains(action) && pageKeysTurnPages
             if turnsPages, turnPage(forward: action == .pageDown) { return }
             if let rows = rowsMoved(by: action) { moveSelection(in: selection.focus, by: rows) }
         case .left: selection.moveInLog(by: -1, in: world)

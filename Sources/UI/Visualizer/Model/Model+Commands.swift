@@ -212,43 +212,6 @@ extension Model {
         }
     }
 
-    /// Runs a typed script line. Unlike in a file, a caption needs no quotes, and a bare `unsay`
-    /// refers only to the narration at the cursor.
-    private mutating func performTyped(_ typed: String) {
-        let parser = SessionParser()
-        let isValid = (try? parser.parseLine(typed)) != nil
-        let text = isValid ? typed : Narration(unquoted: typed)?.description ?? typed
-        guard let line = try? parser.parseLine(text), line.moment == nil,
-            case .narration(.unsay(let quoted)) = line.command, !runner.isLastRemovablePending
-        else { return perform(text) }
-        if let item = runner.lastRemovable(quoted) {
-            if quoted != nil || item.place.moves == history.moves { return takeBack(item) }
-            let name = Command.narration(item.narration).name
-            let line = Narration.unsay(item.narration.removableText).description
-            return showError(
-                l10n.say("notice.notSaidHere", ["kind": name, "step": item.step, "line": line]))
-        }
-        // A caption outside the cursor's past is removed only if `unsay` quotes it.
-        if quoted == nil { return showError(l10n.say("notice.nothingToTakeBack")) }
-        perform(text)
-    }
-
-    /// Removes a line and puts it in the command history, to be edited and added at its old step.
-    private mutating func takeBack(_ item: Narrated) {
-        perform("@\(item.step) \(Narration.unsay(item.narration.removableText))")
-        guard !input.hasError else { return }
-        let isHere = item.place.moves == history.moves
-        let moment = isHere ? "" : "\(history.branch.moment(atMove: item.place.moves)) "
-        input.commandHistory.append("\(moment)\(item.narration)")
-        let result = l10n.say("notice.takenBack", ["prompt": l10n.key(.command)])
-        showNotice(result, of: "\(item.narration)")
-    }
-
-    /// Whether the user has typed a caption or a question, and so has something to publish.
-    package var hasUserCaptions: Bool {
-        runner.narration.contains { $0.line == 0 && $0.narration.isCaption }
-    }
-
     // MARK: Queries
 
     /// `:retake`: starts a branch right before the last input. After a plain step back, the

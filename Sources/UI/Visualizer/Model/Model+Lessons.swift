@@ -69,14 +69,20 @@ extension Model {
     }
 
     /// Begins at a chapter instead of the beginning.
-    /// - Parameter chapter: the name of a mark, or `@231` for the moment after step 231.
+    /// - Parameter chapter: the name of a mark, a page number, or `@231` for after step 231.
     /// - Returns: nil on success; else the names of all marks, or none if the step does not exist.
     package mutating func begin(at chapter: String) -> [String]? {
         if let step = chapter.hasPrefix("@") ? Int(chapter.dropFirst()) : nil {
             return goToStep(step) ? nil : []
         }
         let names = runner.marks.map(\.name)
-        guard names.contains(chapter) else { return names }
+        guard names.contains(chapter) else {
+            guard let number = ScriptPage.number(named: chapter),
+                lessonState.presentation?.script.stops.indices.contains(number - 1) == true
+            else { return names }
+            updatePresentation { presentation, _ in presentation.revisit(stop: number - 1) }
+            return nil
+        }
         let scene = lessonState.presentation?.script.items.firstIndex {
             $0.narration == .mark(chapter)
         }
@@ -107,7 +113,9 @@ extension Model {
                 // Back on the script, there is no experiment left to undo.
                 playback.jumps = JumpHistory()
             case .look(let target): look(at: target)
-            case .arrive(let place) where place == history.place: player.halt(l10n)
+            case .leavePage: leavePage()
+            case .show(let view): selection.show(view, in: world)
+            case .arrive(let place) where place == history.exactPlace: player.halt(l10n)
             case .arrive(let place), .travel(let place): travel(to: place)
             case .play:
                 player.play()

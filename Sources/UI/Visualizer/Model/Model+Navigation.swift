@@ -84,7 +84,7 @@ extension Model {
 
     /// Goes to a place; `u` comes back from there.
     mutating func jump(to place: Place, clock: VirtualTime? = nil) {
-        playback.jumps.leave(history.place)
+        playback.jumps.leave(history.exactPlace)
         travel(to: place, clock: clock)
     }
 
@@ -99,11 +99,22 @@ extension Model {
         player.travel(to: place, clock: clock, l10n)
     }
 
+    mutating func travel(to target: ExactPlace) {
+        selectedRow = nil
+        runner.history?.go(to: target)
+        player.halt(l10n)
+    }
+
     /// Goes back or forward in the jump history.
     mutating func revisit(forward: Bool) {
-        guard let place = player.takeVisitedPlace(forward: forward) else {
-            return showError(l10n.say(forward ? "notice.noPlaceAfter" : "notice.noPlaceBefore"))
+        switch player.takeJump(forward: forward) {
+        case nil: showError(l10n.say(forward ? "notice.noPlaceAfter" : "notice.noPlaceBefore"))
+        case .visit(let place): revisit(place, forward: forward)
+        case .replace(let old, let new): revert(old, to: new)
         }
+    }
+
+    private mutating func revisit(_ place: ExactPlace, forward: Bool) {
         let isAhead = forward ? nil : playback.jumps.actions[place]
         pause()
         travel(to: place)
@@ -111,11 +122,13 @@ extension Model {
         // On its own branch, the action would be replayed as soon as time moves on.
         if isAhead {
             let (step, name) = (history.stepCount, history.unusedBranchName("take", from: 2))
-            let inputs = history.journal.prefix(place.moves - step).count { $0.step == step }
+            let time: VirtualTime = world.now
+            let inputs = history.journal.prefix(history.moves - step).count { $0.step == step }
             guard
                 runOrShowError(
                     .branch(.branch(name, from: history.branch.name, at: step, inputs: inputs)))
             else { return }
+            runner.history?.moveClock(to: time)
         }
         showNotice(l10n.say("notice.undone", ["key": l10n.key(.visitedForward)]))
     }
@@ -157,7 +170,13 @@ extension Model {
         // A mark in the shared past of a parent is on the current branch too, so do not switch.
         let isHere = history.isPast(mark.place, of: history.branch)
         let branch = isHere ? history.current : mark.place.branch
-        jump(to: Place(branch: branch, moves: mark.place.moves))
+        let line: Narrated? = runner.narration.last {
+            $0.narration == .mark(mark.name) && $0.place == mark.place
+        }
+        playback.jumps.leave(history.exactPlace)
+        travel(
+            to: ExactPlace(
+                Place(branch: branch, moves: mark.place.moves), later: line?.later ?? .zero))
         showPosition(mark.name)
     }
 
@@ -166,6 +185,7 @@ extension Model {
             return showError(l10n.say("notice.markNeedsName"))
         }
         guard runOrShowError(.narration(.mark(name))) else { return }
+        playback.jumps.noteChange(from: nil, to: runner.narration.last)
         showNotice(l10n.say("notice.marked", ["name": name, "step": history.stepCount]))
     }
 
@@ -227,7 +247,7 @@ extension Model {
         let hasUnit = words.last.map { Int($0) == nil } == true
         let unit = hasUnit ? words.last : "event"
         guard count > 0, words.count <= 2, unit == "event" || unit == "tick" else { return false }
-        playback.jumps.leave(history.place)
+        playback.jumps.leave(history.exactPlace)
         playback.isPlaying = false
         if unit == "tick" {
             for _ in 0..<min(count, 10_000) { player.tickBack(self.l10n) }
@@ -246,16 +266,20 @@ extension Model {
         self.size = size
         isASCII = glyphs == .ascii
         preferences.isExport = true
+        preferences.layout = .rows
         playback.isPlaying = true
         playback.isForecastShown = false
         playback.speed = world.options.speed
         playback.detail = world.options.detail
+        l10n.wording = world.options.words
     }
 
     /// Goes to a place, and sets the clock to a time before the next move.
     /// - Parameter speed: overrides the session's speed.
     package mutating func show(_ place: Place, at time: VirtualTime, speed: Speed?) {
         let before = world.options
+        // A comparison is about the moment at which it was opened.
+        if place != history.place, input.overlay != nil { close(.overlay) }
         runner.history?.switchBranch(to: place.branch, moves: place.moves)
         runner.history?.go(toMove: place.moves, clock: time)
         synchronize()

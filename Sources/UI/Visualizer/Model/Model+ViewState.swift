@@ -22,7 +22,9 @@ extension Model {
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
                 lesson: lessonExtent,
-                wantsTimeline: focusedPage?.shows(.timeline),
+                isFigure: preferences.isFigure,
+                wantsTimeline: focusedPage?.shows(.timeline)
+                    ?? (preferences.isFigure ? false : nil),
                 sideDiagram: selection.side.diagramSize(in: world)))
     }
 
@@ -42,9 +44,15 @@ extension Model {
         set { (selection.node, selection.isLeaderChosen) = (newValue, false) }
     }
 
-    /// The node that single-node panes show: the selected one, or else the leader, or else the
-    /// first. Keys act on `commandTarget` instead.
-    package var target: NodeID { selectedNode ?? world.leader ?? NodeID(1) }
+    /// The node that single-node panes show: the selected one, or else the leader, or else the one
+    /// that led last, or else the first. Keys act on `commandTarget` instead.
+    package var target: NodeID {
+        if let node = selectedNode ?? world.leader { return node }
+        let won: [Campaign] = world.nodes.compactMap { world.campaigns.latest(of: $0.id) }.filter {
+            $0.outcome == .won && !$0.isPreVote
+        }
+        return won.max { $0.term < $1.term }?.candidate ?? NodeID(1)
+    }
 
     /// The node that keys act on: the selected one, or else the leader. Nil if there is neither, so
     /// that the user has to choose one.
@@ -180,8 +188,11 @@ extension Model {
             return tour.captions(hasTitle: arrangement != .hall, l10n)
         }
         guard let presentation = lessonState.presentation, !player.isAtSearchStop else {
+            let own: [CaptionView.Piece]? = visitedPage.map {
+                CaptionView.pieces(of: $0.captions, isHere: true, arrow: glyphs.arrow)
+            }
             return markingUnchecked(
-                CaptionView.pieces(of: runner.narration, in: history, arrow: glyphs.arrow))
+                own ?? CaptionView.pieces(of: runner.narration, in: history, arrow: glyphs.arrow))
         }
         if arrangement == .hall, focusedPage != nil, presentation.isAtTitle {
             // The title is in the large letters.

@@ -20,6 +20,8 @@ package struct Preferences: Sendable {
     package var showsHints = true
     /// Whether the screen is drawn for a reader, who has no keys and only one branch.
     var isExport = false
+    /// Whether the frame is a figure in an article, where nothing plays.
+    var isFigure = false
     /// Whether bytes and milliseconds of each frame are shown.
     package var showsStats = false
     /// Whether clicks and the wheel do something; nil where there is no mouse.

@@ -36,6 +36,18 @@ package struct Selection: Equatable, Sendable {
     /// The ID of the campaign under the cursor, once that has moved past the end of the logs.
     private(set) var campaign: Int?
 
+    /// The view that returns when the page turns, while a page shows its own.
+    private var covered: CoveredView?
+
+    private struct CoveredView: Equatable {
+        let node: NodeID?
+        let focus: PaneName
+        let side: SideView
+        let isZoomed: Bool
+    }
+
+    init(request: Int? = nil) { self.request = request }
+
     /// Whether the fault keys act on messages rather than nodes, even if no message is selected.
     var isAmongMessages: Bool { focus == .messages && side == .messages }
 
@@ -101,6 +113,21 @@ package struct Selection: Equatable, Sendable {
             if let pane { focus(onPaneNamed: pane.rawValue, in: world) }
         case .branches, .focus: break
         }
+    }
+
+    /// Shows what a caption's author saw, until `leavePage`.
+    mutating func show(_ view: ShownView, in world: Simulation) {
+        covered = covered ?? CoveredView(node: node, focus: focus, side: side, isZoomed: isZoomed)
+        (node, isLeaderChosen) = (view.node, false)
+        look(at: view.isZoomed ? .zoom(view.pane) : .pane(view.pane), in: world)
+    }
+
+    /// Undoes `show`, and closes Why, whose explanation was about the page's moment.
+    mutating func leavePage() {
+        if let old = covered.take() {
+            (node, focus, side, isZoomed) = (old.node, old.focus, old.side, old.isZoomed)
+        }
+        if focus == .why { _ = stepOut() }
     }
 
     /// `name` names either a side view or a pane.

@@ -197,7 +197,7 @@ struct Player: Sendable {
     /// Runs until a condition becomes true, first through recorded moves, then new ones.
     mutating func run(until condition: Condition, _ l10n: Localizer) -> Notice {
         let (start, time) = (history.moves, world.now)
-        playback.jumps.leave(history.place)
+        playback.jumps.leave(history.exactPlace)
         playback.isPlaying = false
         let limit = world.now + Command.patience
         var held = runner.holds(condition, since: world.network.sentByKind)
@@ -223,7 +223,7 @@ struct Player: Sendable {
 
     /// Runs on to a time that is not before the cursor, and pauses there.
     mutating func run(until time: VirtualTime, _ l10n: Localizer) {
-        playback.jumps.leave(history.place)
+        playback.jumps.leave(history.exactPlace)
         while backend.nodes != nil, playMove(until: time) != nil, world.stoppingFinding == nil {}
         if world.stoppingFinding == nil { runner.history?.advance(to: time) }
         halt(l10n)
@@ -249,7 +249,7 @@ struct Player: Sendable {
     /// Runs a script line so that one step back undoes it.
     mutating func run(_ line: String, with commands: CommandRunner) -> CommandOutcome? {
         let (origin, changes) = (history.moves, StepChanges(before: world))
-        let (place, actions) = (history.place, history.actionCount)
+        let (place, actions) = (history.exactPlace, history.actionCount)
         let outcome = commands.run(line, in: &runner)
         guard history.moves > origin else { return outcome }
         if history.actionCount > actions {
@@ -262,21 +262,21 @@ struct Player: Sendable {
 
     /// The state that `joinSteps` needs.
     struct Checkpoint {
-        fileprivate let place: Place
+        fileprivate let origin: ExactPlace
         fileprivate let jumps: JumpHistory
         fileprivate let stepOrigins: [Int]
     }
 
     var checkpoint: Checkpoint {
-        Checkpoint(place: history.place, jumps: playback.jumps, stepOrigins: stepOrigins)
+        Checkpoint(origin: history.exactPlace, jumps: playback.jumps, stepOrigins: stepOrigins)
     }
 
     /// Makes one step back undo everything since `start`.
     mutating func joinSteps(since start: Checkpoint) {
-        guard history.moves > start.place.moves else { return }
+        guard history.moves > start.origin.place.moves else { return }
         playback.jumps = start.jumps
-        playback.jumps.leave(start.place, actingOn: history.current)
-        if !playback.isPlaying { stepOrigins = start.stepOrigins + [start.place.moves] }
+        playback.jumps.leave(start.origin, actingOn: history.current)
+        if !playback.isPlaying { stepOrigins = start.stepOrigins + [start.origin.place.moves] }
     }
 
     /// Makes the last step begin at an earlier move.
@@ -499,9 +499,9 @@ struct Player: Sendable {
         halt(l10n)
     }
 
-    /// Takes the previous or next place from the jump history; nil if there is none.
-    mutating func takeVisitedPlace(forward: Bool) -> Place? {
-        let (here, tips) = (history.place, history.branches.map { ($0.id, $0.tip.moves) })
+    /// Takes the previous or next entry from the jump history; nil if there is none.
+    mutating func takeJump(forward: Bool) -> JumpHistory.Entry? {
+        let (here, tips) = (history.exactPlace, history.branches.map { ($0.id, $0.tip.moves) })
         return playback.jumps.go(forward: forward, from: here) { place in
             tips.contains { $0.0 == place.branch && $0.1 >= place.moves }
         }

@@ -15,6 +15,15 @@ package struct CaptionView: View {
             self.kind = kind
             self.text = text
         }
+
+        /// The microseconds that it takes to notice and read it.
+        package var readingTime: Int {
+            let (shortest, noticing, perLetter) = (2_000_000, 800_000, 55_000)
+            let count: Int = text.unicodeScalars.count
+            // A wide character, as in Chinese, takes about as long as three letters.
+            let wide: Int = text.unicodeScalars.count { TextMetrics.width(String($0)) == 2 }
+            return max(shortest, noticing + (count + 2 * wide) * perLetter)
+        }
     }
 
     /// The number of rows reserved for captions. It is constant so that the layout does not jump.
@@ -27,8 +36,17 @@ package struct CaptionView: View {
         }
         let rows =
             model.lessonState.presentation != nil || model.lessonState.hasNarratedCaptions
-            ? isSmall ? 2 : 3 : 0
+            ? max(isSmall ? 2 : 3, rowsOfLongest(in: model, size)) : 0
         return rows + (model.lessonState.goals.isEmpty ? 0 : 1)
+    }
+
+    /// A long caption may take up to a quarter of the screen.
+    private static func rowsOfLongest(in model: Model, _ size: Size) -> Int {
+        let (text, width) = model.lessonState.longestCaption
+        let columns: Int = max(1, size.width - 4)
+        // Most captions clearly fit in two rows, and this runs several times for each frame.
+        guard width > columns * 7 / 4 else { return 0 }
+        return min(size.height / 4, TextMetrics.wrap(text, columns: columns).count)
     }
 
     package func render(in rect: Rect, on buffer: inout ScreenBuffer) {
@@ -124,14 +142,18 @@ package struct CaptionView: View {
     /// The latest narration up to the cursor; dim once the cursor has moved past it.
     static func pieces(of narration: [Narrated], in history: History, arrow: Character) -> [Piece] {
         let branch = history.branch
-        let here = history.moves
+        let here = history.exactPlace
         let passed = narration.filter {
-            $0.narration.isCaption && $0.place.moves <= here && history.isPast($0.place, of: branch)
+            $0.narration.isCaption && !here.isBefore($0.exactPlace)
+                && history.isPast($0.place, of: branch)
         }
-        guard let last = passed.map(\.place.moves).max() else { return [] }
-        let isHere = last == here
-        let latest = passed.filter { $0.place.moves == last }.sorted { $0.order < $1.order }
-        return latest.flatMap { item -> [Piece] in
+        guard let last = passed.map(\.exactPlace).max(by: { $0.isBefore($1) }) else { return [] }
+        let latest = passed.filter { !$0.exactPlace.isBefore(last) }.sorted { $0.order < $1.order }
+        return pieces(of: latest, isHere: !last.isBefore(here), arrow: arrow)
+    }
+
+    static func pieces(of captions: [Narrated], isHere: Bool, arrow: Character) -> [Piece] {
+        captions.flatMap { item -> [Piece] in
             switch item.narration {
             case .say(let text): return [Piece(isHere ? .narration : .aside, text)]
             case .ask(let text, _) where isHere: return [Piece(.question, text)]
@@ -151,16 +173,6 @@ extension CaptionView.Piece.Kind {
         case .question: 1
         case .title, .narration: 2
         case .aside: 3
-        }
-    }
-}
-
-extension Narration {
-    /// Whether it says something to the reader.
-    var isCaption: Bool {
-        switch self {
-        case .say, .ask: true
-        default: false
         }
     }
 }

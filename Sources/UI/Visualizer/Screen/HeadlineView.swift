@@ -2,8 +2,8 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// The headline at the top of the screen. In order of priority, it shows a violation, what a lesson
-/// says or asks, or a sentence about the current state with its reason below.
+/// The headline at the top of the screen. In order of priority, it shows what a page says or asks,
+/// a violation, or a sentence about the current state with its reason below.
 struct HeadlineView: View {
     @Shared var model: Model
 
@@ -48,18 +48,16 @@ struct HeadlineView: View {
         buffer.overlay(rect, style: .row, replacing: false)
     }
 
-    /// Whether the page's caption replaces the violation. It does in a story, where every sentence
-    /// is a page, and in a lesson once an earlier page has shown the violation.
+    /// Whether a caption was written for this very moment. The status line still names the
+    /// violation.
     private var explainsViolation: Bool {
-        guard let presentation = model.lessonState.presentation, let number = presentation.stop
-        else { return false }
-        let (stops, here) = (presentation.script.stops, model.history.place)
-        guard stops[number].place == here else { return false }
-        // A lesson's last page may end with a sentence too, but the one before it does not.
-        let isStory = stops[max(0, number - 1)...number].allSatisfy {
-            presentation.script.items[$0.items].last?.isSay == true
+        guard let presentation = model.lessonState.presentation else {
+            return model.hasUserCaptions && model.captions.contains { $0.kind != .aside }
         }
-        return isStory || number > 0 && stops[number - 1].place == here
+        guard let page = presentation.stop.map({ presentation.script.stops[$0] }) else {
+            return false
+        }
+        return page.place == model.history.place && (!page.captions.isEmpty || model.isAtLessonEnd)
     }
 
     /// Whether there are captions for this step; those left over from earlier do not count.

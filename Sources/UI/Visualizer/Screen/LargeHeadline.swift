@@ -3,7 +3,7 @@ import Narrators
 import TerminalUI
 
 /// One short headline in letters three rows high, readable from the back of a lecture hall. If it
-/// is too long, a more general one takes its place.
+/// can't be drawn so, a page's own appears in bold, and any other gives way to a general one.
 struct LargeHeadline: View {
     @Shared var model: Model
 
@@ -22,15 +22,29 @@ struct LargeHeadline: View {
         let (forms, fallback, style) = headline
         // Use the largest size that fits, shortening the text if needed: the full text is below.
         let scales = [LargeHeadline.scale(on: model.size), .single]
-        let choices =
-            scales.flatMap { scale in forms.map { ($0, scale) } } + scales.map { (fallback, $0) }
-        for (text, scale) in choices {
-            let capitals = BigText.capitals(text)
-            guard BigText.canShow(capitals, buffer.glyphs),
-                BigText.width(capitals, scale) <= rect.width - 1
-            else { continue }
-            return BigText(capitals, scale, style, .bold).render(
-                in: rect.dropFirst(columns: 1), on: &buffer)
+        func drawsLarge(_ forms: [String]) -> Bool {
+            for (text, scale) in scales.flatMap({ scale in forms.map { ($0, scale) } }) {
+                let capitals = BigText.capitals(text)
+                guard BigText.canShow(capitals, buffer.glyphs),
+                    BigText.width(capitals, scale) <= rect.width - 1
+                else { continue }
+                BigText(capitals, scale, style, .bold).render(
+                    in: rect.dropFirst(columns: 1), on: &buffer)
+                return true
+            }
+            return false
+        }
+        if drawsLarge(forms) { return }
+        // A page's own headline is nowhere else on the screen.
+        let isTitle: Bool = model.lessonState.presentation?.isAtTitle == true
+        if let own = forms.first,
+            own == model.focusedPage?.focus.headline || isTitle && model.focusedPage != nil
+        {
+            let text: String = TextMetrics.truncated(
+                own, columns: rect.width - 2, glyphs: buffer.glyphs)
+            buffer.write(" \(text)", style, .bold, in: rect.row(rect.height / 2))
+        } else {
+            _ = drawsLarge([fallback])
         }
     }
 

@@ -93,6 +93,8 @@ package struct ScreenLayout: Sendable {
         /// Whether the ballot grid's tallies or a page's footnote take a row of the legend.
         var hasTallies = false
         var lesson: LessonExtent?
+        /// Whether it is for a figure, which can have as many rows as it needs.
+        var isFigure = false
         /// Whether a focused page has the timeline; nil without one.
         var wantsTimeline: Bool?
         /// The size that the side view's diagram needs, whether or not that view is shown.
@@ -212,7 +214,9 @@ package struct ScreenLayout: Sendable {
 
     /// Whether the nodes may take extra lines, such as one for the commands in their logs.
     private static func hasTallNodes(columns: Int, _ needs: Needs) -> Bool {
-        guard let lesson = needs.lesson else { return columns >= Columns.tallNodes }
+        guard let lesson = needs.lesson else {
+            return columns >= Columns.tallNodes || needs.isFigure
+        }
         return lesson.longestLog > 0 && columns >= Columns.tallNodesInLesson
     }
 

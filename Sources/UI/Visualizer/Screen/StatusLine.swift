@@ -74,7 +74,8 @@ struct StatusLine: View, ModelLocalizing {
     /// The speed and the rule set, in the longest forms that fit. If only one of them fits, it is
     /// the rule set, except that the speed's full form matters more than the default rules.
     private func settings(within room: Int, _ canvas: Canvas) -> [StyledLine.Span] {
-        guard model.focusedPage == nil || model.playback.isPlaying else { return [] }
+        guard !model.preferences.isFigure, model.focusedPage == nil || model.playback.isPlaying
+        else { return [] }
         if model.player.isSkipping {
             return [StyledLine.Span(canvas.fitting(forms("rows.fastForward"), room - 2), .text)]
         }

@@ -117,6 +117,7 @@ struct EditedReplay: Sendable {
             if case .end = cue { isLate = end < original.branch.tip.time }
             let before = isLate ? nil : original.world(after: after)
             if case .end = cue {} else { time = action?.time ?? before?.now ?? end }
+            if case .narration(let item) = cue, let before { time = before.lastStepAt + item.later }
             let steps =
                 time > end || before?.hasFinished(time) == true ? nil : before?.steps(at: time)
             guard run(until: min(time, end), steps: steps ?? .max, &budget, observe) else { break }

@@ -34,8 +34,9 @@ struct IntentKeeper: Localizing, Sendable {
         skipped = nil
         switch item.narration {
         case .say, .mark, .ask, .wait, .look:
-            let isUnchecked = item.narration.isCaption && (item.isUnchecked || !isUnchanged)
-            _ = session.run(SessionLine(item.narration, isUnchecked: isUnchecked))
+            var line = SessionLine(repeating: item)
+            line.isUnchecked = item.narration.isCaption && (item.isUnchecked || !isUnchanged)
+            _ = session.run(line)
         // The recorder writes `expect violation` itself.
         case .expect(.violation) where session.history?.world.verdict.isStopped == true: break
         case .expect, .goal:

@@ -3,7 +3,7 @@ import RaftSim
 
 /// Selects, removes, edits and inserts the entries of the past.
 extension Model {
-    /// Makes History list only the entries, and selects the first of those that fit.
+    /// Makes History list only the entries, and selects the latest.
     mutating func listEntries() {
         pause()
         selection.focus = .history
@@ -14,11 +14,11 @@ extension Model {
                 $0.narration.isCaption && $0.place.moves > history.moves
             }
         if hasLater { showNotice(l10n.say("whatIf.moreLater", ["key": l10n.key(.goTip)])) }
-        guard let first = pastEntries().suffix(inside(of: .history)?.height ?? 1).first else {
+        guard let latest = pastEntries().last else {
             if !hasLater { showError(l10n.say("whatIf.nothingYet")) }
             return
         }
-        select(first)
+        select(latest)
         open(ActionList())
     }
 
@@ -36,21 +36,6 @@ extension Model {
         return (entries[next...] + entries[..<next]).first {
             label(of: $0).lowercased().containsSubstring(input.search.lowercased())
         }
-    }
-
-    /// Goes to the next or the previous caption.
-    /// - Returns: false if the branch has no captions.
-    mutating func turnPage(forward: Bool) -> Bool {
-        let places = runner.narrationHere.filter(\.narration.isCaption).map(\.place.moves)
-        let here = history.moves
-        if let moves = forward
-            ? places.first(where: { $0 > here }) : places.last(where: { $0 < here })
-        {
-            jump(toMove: moves)
-        } else if !places.isEmpty {
-            showNotice(l10n.say(forward ? "whatIf.lastCaption" : "whatIf.firstCaption"))
-        }
-        return !places.isEmpty
     }
 
     /// The move after which an action is inserted: that of the selected row, or the cursor's.
@@ -72,30 +57,6 @@ extension Model {
             showNotice(error)
             if let text { open(Prompt(.edit(entry), text: text)) }
         }
-    }
-
-    private mutating func reword(_ item: Narrated, as text: String?) throws(Notice) {
-        let new: Narration? =
-            switch item.narration {
-            case .say: text.map(Narration.say)
-            case .mark: text.map(Narration.mark)
-            default: text.flatMap { Narration(question: $0.split(separator: " ")[...]) }
-            }
-        guard text == nil || new?.removableText?.trimmed.isEmpty == false else {
-            throw .error(l10n.say(new == nil ? "whatIf.needsAnswer" : "whatIf.needsText"))
-        }
-        do { try runner.replace(item, with: new) } catch {
-            throw .error(ErrorFormatter(l10n).message(error))
-        }
-        let edited = runner.narration.first { $0.order == item.order }
-        lessonState.replace(item, with: edited)
-        if selection.entry != nil { selection.entry?.narrated = edited }
-        if edited == nil { selection.entry = nil }
-        showNotice(
-            new == item.narration
-                ? l10n.say("whatIf.confirmed")
-                : l10n.say(new == nil ? "whatIf.removed" : "whatIf.edited"),
-            of: "\(new ?? item.narration)")
     }
 
     /// Reads the line that the user typed as a new action, or in place of an old one.
@@ -136,7 +97,7 @@ extension Model {
 
     /// Continues on the new branch, and compares it with the original.
     mutating func adopt(_ whatIf: EditedReplay) {
-        let (original, options) = (history.place, world.options)
+        let (original, options) = (history.exactPlace, world.options)
         var edit = whatIf.intent.edit
         runner = whatIf.session
         let unchecked = runner.narrationHere.count(where: \.isUnchecked)
@@ -154,6 +115,8 @@ extension Model {
         synchronize()
         updateForecast()
         clearNotice()
-        apply(ComparisonOverlay.compare(history.current, original.branch, madeBy: edit, in: self))
+        apply(
+            ComparisonOverlay.compare(
+                history.current, original.place.branch, madeBy: edit, in: self))
     }
 }

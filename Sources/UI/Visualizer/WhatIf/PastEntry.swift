@@ -99,7 +99,7 @@ extension SessionRunner {
     var narrationHere: [Narrated] {
         guard let history else { return [] }
         return narration.filter { history.isPast($0.place, of: history.branch) }
-            .sorted { ($0.place.moves, $0.order) < ($1.place.moves, $1.order) }
+            .sorted { ($0.place.moves, $0.later, $0.order) < ($1.place.moves, $1.later, $1.order) }
     }
 }
 
@@ -110,9 +110,8 @@ extension Model {
             PastEntry(moves: $0.place.moves...$0.place.moves, narrated: $0)
         }
         let actions = withActions ? history.actionRows(splitAfter: Set(notes.map(\.move))) : []
-        return (actions + notes).filter { $0.move <= history.moves }.sorted {
-            ($0.move, $0.narrated?.order ?? -1) < ($1.move, $1.narrated?.order ?? -1)
-        }
+        // The sort is stable, so narration stays in order after the action of its move.
+        return (actions + notes).filter { $0.move <= history.moves }.sorted { $0.move < $1.move }
     }
 
     /// The entry that is selected in History, or the action that the Why pane explains.
@@ -128,7 +127,11 @@ extension Model {
     /// The entry that the edit key opens: the selected one, or else the caption on the screen.
     var entryToEdit: PastEntry? {
         selectedEntry
-            ?? pastEntries(withActions: false).last { $0.narrated?.narration.isCaption == true }
+            ?? pastEntries(withActions: false).last { entry in
+                guard let line = entry.narrated, line.narration.isCaption else { return false }
+                if let visitedPage { return visitedPage.captions.last?.order == line.order }
+                return !history.exactPlace.isBefore(line.exactPlace)
+            }
     }
 
     /// An entry as the prompt shows it.

@@ -67,9 +67,28 @@ extension BenchCommand {
                 }
             }
         }
+        all += try measureWalkthrough(script, writing: output)
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys]
         if json { printJSON(String(decoding: try encoder.encode(["exports": all]), as: UTF8.self)) }
+    }
+
+    /// Measures a walkthrough of 30 captions. Markdown should cost no more than a cast.
+    private func measureWalkthrough(_ script: String, writing output: String) throws
+        -> [ExportResults]
+    {
+        let pages: [String] = (1...30).map { "propose leader put x \($0)\nrun 20ms\nsay \($0)\n" }
+        try TextFile.replace(
+            script, with: "raftarium 1\ncluster nodes=5 seed=1\nrun 1s\n" + pages.joined())
+        let run = try measure(["run", script], writing: output)
+        return try [("--cast", "-"), ("--markdown", output)].map { format, target in
+            let export = try measure(["export", script, format, target], writing: output)
+            let results = ExportResults(
+                workload: "30 captions", format: format, size: 1, seconds: export.seconds,
+                runSeconds: run.seconds, peakBytes: export.peak, fileBytes: export.bytes)
+            if !json { printOut(results.line(comparedWith: nil)) }
+            return results
+        }
     }
 
     /// Runs this program with its output in a file, whose size is `bytes`.

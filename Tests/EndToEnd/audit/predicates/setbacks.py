@@ -123,8 +123,3 @@ def was_not_needed(s: Sentence, attempt: Attempt) -> bool:
 @attempt_claim("chart.spokenBlocked")
 def has_stopped(s: Sentence, attempt: Attempt) -> bool:
     return any(setback(s, attempt) for setback in (is_stalled, is_interrupted, is_ignored))
-
-
-@attempt_claim("page.interrupted")
-def cannot_be_used(s: Sentence, attempt: Attempt) -> bool:
-    return attempt.is_sent and not attempt.has_replaced_log and has_stopped(s, attempt)

@@ -1,0 +1,39 @@
+import RaftSim
+import TerminalUI
+import Visualizer
+
+/// The side view of each page, as the terminal draws it, in both of a web page's color schemes.
+struct PageSideViews {
+    private var figures: [Range<Int>: String] = [:]
+
+    init() {}
+
+    init(_ script: ExportSource, _ span: ExportSource.Span, dark: Theme, light: Theme) {
+        let hasViews: Bool = script.legs.compactMap(\.item).contains {
+            if case .look = $0.narration { $0.narration.focus == nil } else { $0.view != nil }
+        }
+        guard hasViews else { return }
+        var settings = ScreenAnimation.Settings()
+        settings.hasTints = dark.hasTints(at: .trueColor) && light.hasTints(at: .trueColor)
+        var camera = PageCamera(script, span, settings: settings)
+        for leg in span.legs {
+            if let item = leg.item { camera.note(item) }
+            guard let page = leg.page else { continue }
+            camera.show(page)
+            guard !page.captions.isEmpty, let figure = PageFigure(sideViewOf: camera.model) else {
+                continue
+            }
+            var html = SVGWriter()
+            html.element("figure", ["class": "side", "tabindex": "0"]) { html in
+                for theme in [dark, light] {
+                    html.add(
+                        drawn: ScreenSVG(theme: theme, title: figure.description).svg(
+                            figure.picture))
+                }
+            }
+            figures[page.items] = html.text
+        }
+    }
+
+    func html(of page: ScriptPage) -> String? { figures[page.items] }
+}

@@ -1,0 +1,137 @@
+import Narrators
+import RaftSim
+
+/// Adds, edits and removes captions, marks and questions, so that each change can be undone.
+extension Model {
+    /// Whether the user has typed a caption or a question, and so has something to publish.
+    package var hasUserCaptions: Bool {
+        runner.narration.contains { $0.line == 0 && $0.narration.isCaption }
+    }
+
+    /// Runs a typed script line. Unlike in a file, a caption needs no quotes and records what is on
+    /// the screen, and a bare `unsay` refers only to the narration at the cursor.
+    mutating func performTyped(_ typed: String) {
+        let text: String = Narration(unquoted: typed)?.description ?? typed
+        guard var line = try? SessionParser().parseLine(text),
+            case .narration(let narration) = line.command
+        else { return perform(text) }
+        if let node = narration.focus?.absentNode(among: world.nodes.count) {
+            return showNotice(
+                l10n.say("disabled.thereIsNo", ["node": node]), of: text, isError: true)
+        }
+        if case .unsay(let quoted) = narration, line.moment == nil, !runner.isLastRemovablePending {
+            return unsay(quoted)
+        }
+        if narration.isCaption, line.moment == nil, line.view == nil {
+            alignFocus()
+            line.view = viewToRecord
+        }
+        let count: Int = runner.narration.count
+        perform(line.description, echo: text)
+        guard runner.narration.count > count, narration.removableText != nil else { return }
+        lessonState.visitedPage = nil
+        playback.jumps.noteChange(from: nil, to: runner.narration[count])
+    }
+
+    /// Makes a new page's focus the one on the screen. A focus is for one page, so a second caption
+    /// under it needs the line again.
+    private mutating func alignFocus() {
+        let last: Narrated? = runner.narrationHere.last {
+            ($0.narration.isCaption || $0.narration.focus != nil)
+                && !history.exactPlace.isBefore($0.exactPlace)
+        }
+        if let focus = last?.narration.focus, last?.place.moves == history.moves {
+            if focusedPage?.focus != focus { look(at: .focus(focus)) }
+        } else if let shown = lessonState.lastFocus, shown.place == history.place {
+            _ = runOrShowError(.narration(.look(.focus(shown.page.focus))))
+        }
+    }
+
+    /// What is on the screen; nil if a reader sees the same without being told.
+    private var viewToRecord: ShownView? {
+        let hasLooks: Bool = runner.narration.contains {
+            if case .look = $0.narration { true } else { false }
+        }
+        var view = ShownView()
+        view.node = selectedNode
+        let showsSide: Bool =
+            selection.focus == .messages
+            || selection.side != .messages && layout?.rect(of: .messages) != nil
+        // The selected row or entry is not recorded, so those panes count only after a `look`.
+        if showsSide || hasLooks || selection.focus == .snapshots {
+            view.pane =
+                LookPane(rawValue: showsSide ? selection.side.rawValue : selection.focus.rawValue)
+                ?? .nodes
+            view.isZoomed = selection.isZoomed
+        }
+        return hasLooks || view != ShownView() ? view : nil
+    }
+
+    private mutating func unsay(_ quoted: String?) {
+        guard let item = runner.lastRemovable(quoted) else {
+            // A caption outside the cursor's past is removed only if `unsay` quotes it.
+            if quoted == nil { return showError(l10n.say("notice.nothingToTakeBack")) }
+            if let later = runner.narrationHere.last(where: { $0.narration.removableText == quoted }
+            ) {
+                return takeBack(later)
+            }
+            return perform(.narration(.unsay(quoted)))
+        }
+        if quoted != nil || item.place.moves == history.moves { return takeBack(item) }
+        let line = Narration.unsay(item.narration.removableText).description
+        showError(
+            l10n.say(
+                "notice.notSaidHere",
+                ["kind": item.narration.name, "step": item.step, "line": line]))
+    }
+
+    /// Removes a line and puts it in the command history, to be edited and added at its old step.
+    private mutating func takeBack(_ item: Narrated) {
+        do { try replace(item, with: nil) } catch { return showNotice(error) }
+        playback.jumps.noteChange(from: item, to: nil)
+        let isHere: Bool =
+            item.place.moves == history.moves && item.later == history.exactPlace.later
+        let line = SessionLine(repeating: item.saying(item.narration), on: history.branch)
+        input.commandHistory.append(isHere ? item.narration.description : line.description)
+        let result = l10n.say("notice.takenBack", ["prompt": l10n.key(.command)])
+        showNotice(result, of: "\(item.narration)")
+    }
+
+    /// - Parameter text: nil removes the line.
+    mutating func reword(_ item: Narrated, as text: String?) throws(Notice) {
+        let new: Narration? =
+            switch item.narration {
+            case .say: text.map(Narration.say)
+            case .mark: text.map(Narration.mark)
+            default: text.flatMap { Narration(question: $0) }
+            }
+        guard text == nil || new?.removableText?.trimmed.isEmpty == false else {
+            throw .error(l10n.say(new == nil ? "whatIf.needsAnswer" : "whatIf.needsText"))
+        }
+        let edited: Narrated? = new.map(item.saying)
+        try replace(item, with: edited)
+        playback.jumps.noteChange(from: item, to: edited)
+        showNotice(
+            new == item.narration
+                ? l10n.say("whatIf.confirmed")
+                : l10n.say(new == nil ? "whatIf.removed" : "whatIf.edited"),
+            of: "\(new ?? item.narration)")
+    }
+
+    /// Undoes or redoes a change.
+    mutating func revert(_ line: Narrated?, to other: Narrated?) {
+        guard let named = other ?? line else { return }
+        do { try replace(line, with: other) } catch { return showNotice(error) }
+        showNotice(
+            l10n.say(other == nil ? "whatIf.removed" : "whatIf.restored"), of: "\(named.narration)")
+    }
+
+    private mutating func replace(_ old: Narrated?, with new: Narrated?) throws(Notice) {
+        do { try runner.replace(old, with: new) } catch {
+            throw .error(ErrorFormatter(l10n).message(error))
+        }
+        lessonState.followEdit(in: runner.narration)
+        guard let old, selection.entry?.narrated?.order == old.order else { return }
+        if let new { selection.entry?.narrated = new } else { selection.entry = nil }
+    }
+}

@@ -1,0 +1,70 @@
+import Narrators
+import RaftSim
+
+/// Shows a page outside a presentation: to its author, or for an export.
+extension Model {
+    /// Applies a page's focus and view. The cursor must be at the page's moment.
+    package mutating func enter(_ page: ScriptPage) {
+        if let focus = page.focus { look(at: .focus(focus)) }
+        if let view = page.view { selection.show(view, in: world) }
+    }
+
+    /// Undoes what was only for the page that was shown last.
+    package mutating func leavePage() {
+        if selection.focus == .why { why.forgetPath() }
+        selection.leavePage()
+        lessonState.lastFocus?.place = nil
+    }
+
+    /// The page that the author has turned to, while the cursor is still there.
+    var visitedPage: ScriptPage? {
+        lessonState.visitedPage.flatMap { $0.moment == history.exactPlace ? $0 : nil }
+    }
+
+    /// Whether the page keys are free to go from caption to caption, as no list needs them.
+    var pageKeysTurnPages: Bool {
+        if selection.focus == .nodes { return true }
+        if visitedPage != nil, selection.focus != .history { return true }
+        guard selection.focus == .messages, let area = inside(of: .messages) else { return false }
+        switch selection.side {
+        case .messages, .request: return false
+        default: return selection.side.pane(in: world).init(model: self).lastOffset(in: area) == 0
+        }
+    }
+
+    /// Goes to the next or the previous page that has a caption.
+    /// - Returns: false if the branch has none.
+    mutating func turnPage(forward: Bool) -> Bool {
+        let items: [Narrated] = history.itemsOnPath(runner.narrationHere, on: history.branch)
+        let pages = ScriptPage.pages(of: items.filter(\.narration.isPresented), end: nil)
+        let captioned: [Int] = pages.indices.filter { !pages[$0].captions.isEmpty }
+        guard !captioned.isEmpty else { return false }
+        // Several pages may share a moment. The screen shows the last, unless one was turned to.
+        let here: ExactPlace = history.exactPlace
+        let current: Int? =
+            visitedPage.flatMap(pages.firstIndex) ?? pages.lastIndex { $0.moment == here }
+        let passed: Int = pages.count { $0.moment.isBefore(here) }
+        let target: Int? =
+            forward
+            ? captioned.first { $0 > current ?? passed - 1 }
+            : captioned.last { $0 < current ?? passed }
+        guard let target else {
+            showNotice(l10n.say(forward ? "whatIf.lastCaption" : "whatIf.firstCaption"))
+            return true
+        }
+        playback.jumps.leave(here)
+        travel(to: pages[target].moment)
+        let ownFilter: HistoryFilter = filter
+        selection = Selection()
+        filter = ownFilter
+        for page in pages[...target] {
+            leavePage()
+            for case .look(let target) in page.lines.map(\.narration) {
+                selection.look(at: target, in: world)
+            }
+        }
+        enter(pages[target])
+        lessonState.visitedPage = pages[target]
+        return true
+    }
+}

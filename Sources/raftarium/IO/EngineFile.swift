@@ -1,0 +1,28 @@
+import Platform
+
+/// The engine for live pages, which is compiled separately from the program.
+enum EngineFile {
+    /// The folders to search, relative to the program's own: in an archive, in an installation, and
+    /// in the source tree after a release build or after `swift build`.
+    private static let folders = [
+        ".", "../share/raftarium", "../../.build-static", "../../../.build-static",
+    ]
+
+    /// Returns the engine's bytes in Base64.
+    /// - Throws: `ExitCode(2)` after explaining how to build the engine.
+    static func load() throws -> String {
+        let named = ProcessInfo.processInfo.environment["RAFTARIUM_PAGE_ENGINE"] ?? ""
+        let programFolder = URL(fileURLWithPath: Raftarium.path).deletingLastPathComponent().path
+        let usual = folders.map { "\(programFolder)/\($0)/engine.wasm.gz" }
+        guard let path = named.isEmpty ? usual.first(where: { access($0, F_OK) == 0 }) : named
+        else {
+            throw reportError(say("cli.export.noEngine"))
+        }
+        guard let bytes = FileManager.default.contents(atPath: path),
+            bytes.starts(with: [0x1F, 0x8B])
+        else {
+            throw reportError(say("cli.export.badEngine", ["file": path]))
+        }
+        return bytes.base64EncodedString()
+    }
+}

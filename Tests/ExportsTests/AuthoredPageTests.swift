@@ -1,0 +1,156 @@
+import Foundation
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Exports
+@testable import Visualizer
+
+@Suite("What the author saw is what the reader gets")
+struct AuthoredPageTests {
+    private typealias Page = (caption: String, seen: Model)
+
+    private static let seeds: [Int] = requestedSeeds("AUTHOR_SEEDS") ?? sample(3, of: 1...60)
+
+    private var settings: ScreenAnimation.Settings {
+        var settings = ScreenAnimation.Settings()
+        (settings.size, settings.framesPerSecond, settings.speed) = (
+            Size(width: 80, height: 25), 1, .times(1)
+        )
+        return settings
+    }
+
+    @Test("each caption has its picture in every format", arguments: seeds)
+    func randomSession(seed: Int) throws {
+        let author = RandomAuthor(seed: seed, captions: 7)
+        let history: History = author.model.history
+        let pages: [Page] = try history.itemsOnPath(
+            author.model.runner.narrationHere, on: history.branch
+        )
+        .compactMap(\.narration.removableText).map { caption in
+            (caption, try #require(author.screens[caption.replacing("!", with: "")]))
+        }
+        let recorded = try Walkthrough(script: author.recording)
+        let tidied = try Walkthrough(
+            script: "\(try #require(recorded.tidied(), "\(author.recording)"))")
+        checkPaging(back: author.model, pages)
+        for walkthrough in [recorded, tidied] {
+            let script = try ExportSource(walkthrough)
+            try #require(
+                script.pages.flatMap(\.sentences) == pages.map(\.caption), "\(author.recording)")
+            checkPlayer(walkthrough, pages)
+            checkMarkdown(script, pages)
+        }
+        try checkAnimations(try ExportSource(recorded), pages)
+        try checkWebPage(try ExportSource(recorded), pages)
+    }
+
+    /// A screen without what only its user has: key hints, highlights and the forecast.
+    private func published(_ original: Model) -> Model {
+        var model = Model(
+            showing: SessionRunner(history: original.history), size: original.size, glyphs: .unicode
+        )
+        model.setCatalog(original.l10n.catalog)
+        model.playback.isPlaying = false
+        model.selection = original.selection
+        if let page = original.focusedPage { model.look(at: .focus(page.focus)) }
+        return model
+    }
+
+    private func figure(_ model: Model) -> String { PageFigure(of: published(model)).picture.text }
+
+    private func svg(_ figure: PageFigure) -> String {
+        ScreenSVG(theme: .plain, title: figure.description).svg(figure.picture)
+    }
+
+    private func checkPaging(back start: Model, _ pages: [Page]) {
+        var model: Model = start
+        model.selection = Selection()
+        for _ in pages { model.handle(.pageDown) }
+        if model.captions.last?.kind == .aside { model.handle(.pageUp) }
+        for page in pages.reversed() {
+            #expect(model.captions.last == .init(.narration, page.caption))
+            #expect(model.world.now == page.seen.world.now)
+            if model.visitedPage != nil { #expect(figure(model) == figure(page.seen)) }
+            model.handle(.pageUp)
+        }
+    }
+
+    private func checkPlayer(_ walkthrough: Walkthrough, _ pages: [Page]) {
+        var model = Model(walkthrough: walkthrough, startsPresentation: true)
+        for page in pages {
+            repeat { model.handle(.pageDown) } while model.playback.isPlaying
+            #expect(model.captions.map(\.text) == [page.caption])
+            #expect(figure(model) == figure(page.seen))
+        }
+    }
+
+    private func checkMarkdown(_ script: ExportSource, _ pages: [Page]) {
+        let article = MarkdownArticle(
+            script, span: script.whole, settings: settings, theme: .plain, folder: "f")
+        #expect(article.figures.count == pages.count)
+        for (written, page) in zip(article.figures, pages) {
+            #expect(
+                FilmPlayer.texts(ofStill: written.svg)
+                    == FilmPlayer.texts(ofStill: svg(PageFigure(of: published(page.seen)))))
+        }
+    }
+
+    private func checkAnimations(_ script: ExportSource, _ pages: [Page]) throws {
+        let scenes = Array(ScreenAnimation(script, span: script.whole, settings: settings))
+        let cast: [[Any]] = try ScreenAnimation.asciicast(
+            script, span: script.whole, settings: settings, theme: .plain, depth: .trueColor
+        )
+        .split(separator: "\n").compactMap {
+            try JSONSerialization.jsonObject(with: Data($0.utf8)) as? [Any]
+        }
+        let film = FilmPlayer(
+            AnimatedSVG(script, span: script.whole, settings: settings, theme: .plain, title: "")
+                .svg)
+        var (terminal, events) = (PlainTerminal(settings.size), cast[...])
+        for page in pages {
+            let caption = ExportCaption(.narration, page.caption)
+            let start = try #require(
+                scenes.first { if case .caption(caption) = $0.change { true } else { false } })
+            let time: Int = start.time + caption.readingTime - 1_000
+            while let event = events.first, let due = event[0] as? Double, due * 1e6 < Double(time)
+            {
+                try terminal.read(events.removeFirst()[2] as? String ?? "")
+            }
+            let seen: Model = published(page.seen)
+            var screen = ScreenBuffer(size: seen.size)
+            RootView(seen).render(in: screen.bounds, on: &screen)
+            for area in [seen.layout?.table, seen.layout?.rect(of: .messages)].compactMap(\.self) {
+                #expect(terminal.text.contains(screen.text(in: area)))
+                let words = FilmPlayer.texts(
+                    ofStill: ScreenSVG(theme: .plain, title: "").svg(screen.compacting([area])))
+                #expect(Set(words).subtracting(film.texts(at: time)).isEmpty)
+            }
+            #expect(
+                terminal.text.contains(page.caption) && film.texts(at: time).contains(page.caption))
+        }
+    }
+
+    private func checkWebPage(_ script: ExportSource, _ pages: [Page]) throws {
+        let sideViews = PageSideViews(script, script.whole, dark: .plain, light: .plain)
+        let (json, article) = PageData.make(
+            script, span: script.whole, name: "", sideViews: sideViews)
+        let data = try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any]
+        let stops = try #require(data?["stops"] as? [[Any]])
+        let moments: [String] = Array(
+            (article ?? "").components(separatedBy: "data-stop=\"").dropFirst())
+        #expect(moments.count == pages.count)
+        for (moment, page) in zip(moments, pages) {
+            let stop: [Any] = stops[try #require(Int(moment.prefix { $0.isNumber }))]
+            #expect(stop[0] as? Int == page.seen.world.steps)
+            #expect(stop[1] as? Int == page.seen.world.now.microseconds)
+            var own = PageArticle(l10n: page.seen.l10n)
+            own.add(sentence: "", stop: 0, page.seen.world)
+            let rows: [String] = own.html.components(separatedBy: "tbody>")
+            #expect(!moment.contains("<tbody>") || moment.contains(rows[1]))
+            let side: String = PageFigure(sideViewOf: published(page.seen)).map(svg) ?? ""
+            #expect(Set(FilmPlayer.texts(ofStill: moment)) == Set(FilmPlayer.texts(ofStill: side)))
+        }
+    }
+}
