@@ -492,6 +492,57 @@ def test_theme_follows_the_background_and_a_key_toggles_the_mouse(app):
         assert b"\x1b[?2031l" in process.output[offset:], "it does not unsubscribe"
 
 
+def test_terminal_with_wide_box_characters_shows_chinese(app):
+    with app.paused() as process:
+        # The reply to the width query: the cursor has moved two columns.
+        process.send("\x1b[1;3R")
+        process.until_drawn()
+        process.send(":你")
+        wait_for(lambda: "你".encode() in process.read(), "Chinese is not drawn")
+        assert "──".encode() not in process.output
+
+
+@pytest.mark.parametrize("locale", [{"LC_CTYPE": "UTF-8"}, {"LC_TIME": "xx_XX.UTF-8"}], ids=str)
+def test_forwarded_locale_gets_unicode(app, locale):
+    with PtyProcess([app.program, "info"], app.new_state(), LC_ALL="", **locale) as process:
+        assert process.wait() == 0
+        assert b"Unicode (the locale is UTF-8)" in process.output
+
+
+@pytest.mark.parametrize("key", ["？", "Ｌ"])
+def test_full_width_key_opens_a_search_with_a_cursor(app, key):
+    with app.pane() as pane:
+        pane.run(app.paused_command)
+        pane.until("LEADER")
+        pane.press(key, "。")
+        pane.until("searching: 。")
+        cursor = pane.tmux("display", "-p", "#{cursor_flag} #{cursor_x} #{cursor_y}")
+        is_visible, x, y = map(int, cursor.split())
+        assert is_visible
+        assert x == pane.screen().split("\n")[y].index("。") + 2
+
+
+def test_suspending_also_stops_the_calling_script(app):
+    script = write(app.new_state() / "demo.sh", f"{app.paused_command}\necho finished\n")
+    with app.pane() as pane:
+        pane.run(quoted("sh", script))
+        pane.until("LEADER")
+        pane.press("C-z")
+        pane.until("Stopped")
+        pane.enter("fg")
+        pane.until("LEADER")
+        pane.press("q")
+        pane.until("^finished")
+
+
+def test_terminfo_delays_are_not_printed(app):
+    with app.paused(TERM="vt100") as process:
+        process.until_drawn()
+        process.send("q")
+        assert process.wait() == 0
+        assert b"$<" not in process.output
+
+
 # Wrappers around the program that each do one thing wrong, and the tests (with their parameters)
 # that must notice.
 FAULTS = {
@@ -507,6 +558,7 @@ FAULTS = {
         (test_fatal_signal_restores_the_terminal, "SIGINT"),
         (test_suspending_restores_the_terminal_and_fg_redraws_at_the_new_size,),
         (test_a_resize_during_the_redraw_after_fg_is_not_lost,),
+        (test_suspending_also_stops_the_calling_script,),
         (test_slow_reader_costs_no_cpu_and_loses_nothing,),
         (test_trap_restores_the_terminal_and_reports_the_crash,),
     ),
@@ -523,6 +575,13 @@ FAULTS = {
     "assumes a VT100": (
         """TERM=vt100 exec {} "$@" """,
         (test_theme_follows_the_background_and_a_key_toggles_the_mouse,),
+        (test_terminal_with_wide_box_characters_shows_chinese,),
+        (test_forwarded_locale_gets_unicode, {"LC_CTYPE": "UTF-8"}),
+        (test_full_width_key_opens_a_search_with_a_cursor, "？"),
+    ),
+    "prints terminfo delays": (
+        """printf '$<2>'; exec {} "$@" """,
+        (test_terminfo_delays_are_not_printed,),
     ),
     "swallows early keys": (
         """IFS= read -rsN 30 -t 1 early; exec {} "$@" """,

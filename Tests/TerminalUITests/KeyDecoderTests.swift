@@ -88,6 +88,24 @@ struct KeyDecoderTests {
         #expect(decoder.next() == .character("ы"))
     }
 
+    @Test(
+        "the late rest of a sequence is recognized, whatever follows it",
+        arguments: [
+            ("", "[A\u{1B}[A", [Key.up, .up]), ("", "OAj", [.up, .character("j")]),
+            ("[", "A", [.up]), ("[1;", "2D", [.left]), ("", "[<0;3;3m", []),
+            ("", "[200~x\u{1B}[201~", [.paste("x")]), ("[", "q", [.character("q")]),
+            ("", "Os", [.character("O"), .character("s")]),
+        ])
+    func latePacket(start: String, rest: String, expected: [Key]) {
+        var decoder = KeyDecoder()
+        decoder.feed([0x1B] + Array(start.utf8))
+        _ = decoder.flush()
+        decoder.feed(rest.utf8)
+        var found: [Key] = []
+        while let key = decoder.next() { found.append(key) }
+        #expect(found == expected)
+    }
+
     @Test("a paste is one event, however its bytes are split")
     func paste() {
         let text = "crash n1\rquit\r"

@@ -144,7 +144,7 @@ struct ScreenBufferTests {
         #expect(buffer.styleGrid == "m>>m\nmmmm")
     }
 
-    @Test("lines that meet get the right junctions", arguments: Glyphs.allCases)
+    @Test("lines that meet get the right junctions", arguments: Glyphs.symbolSets)
     func junctions(glyphs: Glyphs) {
         var buffer = ScreenBuffer(size: Size(width: 7, height: 5), glyphs: glyphs)
         buffer.box(Rect(x: 0, y: 0, width: 4, height: 5))
@@ -153,7 +153,7 @@ struct ScreenBufferTests {
         switch glyphs {
         case .unicode:
             #expect(buffer.text == "┌──┬━━┐\n│  │  │\n├──┤  │\n│  │  │\n└──┴──┘")
-        case .ascii:
+        case .ascii, .cjk:
             #expect(buffer.text == "+--+==+\n|  |  |\n+--+  |\n|  |  |\n+--+--+")
         }
     }

@@ -254,12 +254,6 @@ void cc_put_row(int row, int column, const cc_cell *cells, int count) {
     }
 }
 
-// A string capability; empty if it is missing or unusually long.
-static const char *short_string(const char *name) {
-    const char *text = tigetstr((char *)name);
-    return text && text != (char *)-1 && strlen(text) <= 32 ? text : "";
-}
-
 int cc_flush(int cursor_x, int cursor_y) {
     int is_visible = cursor_x >= 0 && cursor_y >= 0;
     leaveok(stdscr, !is_visible);
@@ -272,11 +266,14 @@ int cc_flush(int cursor_x, int cursor_y) {
     int stays_visible = is_visible && cursor_state;
     if (is_visible && !cursor_state) curs_set(1);
     cursor_state = is_visible;
+    char hide[33], show[33];
+    cc_copy_capability(hide, sizeof hide, tigetstr("civis"));
+    cc_copy_capability(show, sizeof show, tigetstr("cnorm"));
     cc_frame_marks marks = {
         .begin = is_synchronized ? "\033[?2026h" : "",
         .end = is_synchronized ? "\033[?2026l" : "",
-        .hide_cursor = stays_visible ? short_string("civis") : "",
-        .show_cursor = stays_visible ? short_string("cnorm") : "",
+        .hide_cursor = stays_visible ? hide : "",
+        .show_cursor = stays_visible ? show : "",
     };
     return cc_output_release(&marks);
 }
@@ -316,19 +313,25 @@ static void use_utf8(void) {
     if (!setlocale(LC_CTYPE, "C.UTF-8")) setlocale(LC_CTYPE, "UTF-8");
 }
 
+static int starts_with_utf8(const char *text) {
+    return strncasecmp(text, "utf-8", 5) == 0 || strncasecmp(text, "utf8", 4) == 0;
+}
+
 const char *cc_missing_locale(void) {
     static char missing[64];
     missing[0] = 0;
     const char *requested = requested_locale();
-    int exists = setlocale(LC_ALL, "") && setlocale(LC_CTYPE, "");
-    // Containers set no locale, and all common terminals support UTF-8.
-    if (!*requested) use_utf8();
-    if (exists || !*requested) return missing;
+    // This fails if any category's locale is missing, but only LC_CTYPE determines the encoding.
+    setlocale(LC_ALL, "");
+    int exists = setlocale(LC_CTYPE, "") != NULL;
+    // Containers set no locale, and ssh from macOS forwards only the name of the encoding.
+    int is_generic = !*requested || starts_with_utf8(requested);
+    if (is_generic) use_utf8();
+    if (exists || is_generic) return missing;
     snprintf(missing, sizeof missing, "%s", requested);
     // The locale may have been forwarded over ssh. Any UTF-8 locale has the same characters.
     const char *set = strchr(requested, '.');
-    int is_utf8 = set && (strncasecmp(set, ".utf-8", 6) == 0 || strncasecmp(set, ".utf8", 5) == 0);
-    if (is_utf8) use_utf8();
+    if (set && starts_with_utf8(set + 1)) use_utf8();
     return missing;
 }
 

@@ -85,6 +85,18 @@ void cc_return(void) {
     should_suspend = cc_was_continued = 0;
 }
 
+void cc_stop_job(void) {
+    sigset_t stop, before;
+    sigemptyset(&stop);
+    sigaddset(&stop, SIGTSTP);
+    // Any thread may receive the group's signal, so this thread gets its own and cannot run ahead.
+    // SIGCONT discards whichever signal is still pending.
+    pthread_sigmask(SIG_BLOCK, &stop, &before);
+    raise(SIGTSTP);
+    if (tcgetpgrp(STDIN_FILENO) == getpgrp()) kill(0, SIGTSTP);
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+}
+
 // Handles pending signals. Returns nonzero if the screen must be redrawn.
 static int handle_signals(void) {
     char drained[64];

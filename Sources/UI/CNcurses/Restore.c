@@ -44,21 +44,28 @@ static volatile sig_atomic_t exit_signal;
 // The time that the program gets to save its state.
 enum { GRACE_SECONDS = 2 };
 
+size_t cc_copy_capability(char *text, size_t capacity, const char *capability) {
+    size_t length = 0;
+    if (!capability || capability == (char *)-1 || strlen(capability) >= capacity) capability = "";
+    while (*capability) {
+        const char *delay_end = strncmp(capability, "$<", 2) == 0 ? strchr(capability, '>') : NULL;
+        if (delay_end) capability = delay_end + 1;
+        else text[length++] = *capability++;
+    }
+    text[length] = 0;
+    return length;
+}
+
 static void append(const char *text) {
-    if (!text || text == (char *)-1) return;
-    size_t length = strlen(text);
-    if (reset_length + length >= sizeof reset_string) return;
-    memcpy(reset_string + reset_length, text, length);
-    reset_length += length;
+    size_t room = sizeof reset_string - reset_length;
+    reset_length += cc_copy_capability(reset_string + reset_length, room, text);
 }
 
 // Entering the alternate screen pushes the window title and leaving pops it. Pushes and pops must
 // stay balanced.
 size_t cc_leave_without_title(char *text, size_t capacity) {
     static const char title[] = "\033[23;0;0t";
-    const char *leave = tigetstr("rmcup");
-    if (!leave || leave == (char *)-1 || strlen(leave) >= capacity) return 0;
-    strcpy(text, leave);
+    cc_copy_capability(text, capacity, tigetstr("rmcup"));
     char *match = strstr(text, title);
     if (match) memmove(match, match + strlen(title), strlen(match + strlen(title)) + 1);
     return strlen(text);
@@ -79,7 +86,7 @@ void cc_restore_prepare(const cc_options *options) {
     append(tigetstr("rmkx"));
     append(tigetstr("cnorm"));
     if (leave && leave != (char *)-1 && !options->stays_on_screen) {
-        if (strlen(leave) < sizeof leave_string) strcpy(leave_string, leave);
+        cc_copy_capability(leave_string, sizeof leave_string, leave);
         return;
     }
     // Without an alternate screen, the last frame stays and the shell continues below it.

@@ -21,6 +21,9 @@ int cc_nonblocking_pipe(int ends[2]);
 
 // Restore.c
 
+// Copies a terminfo string without its delays, such as $<2>, so that it can be written directly.
+// Returns the length. The copy is empty if the string is missing or too long.
+size_t cc_copy_capability(char *text, size_t capacity, const char *capability);
 // Saves the terminal modes, and builds the reset sequence from the current terminfo entry.
 void cc_restore_prepare(const cc_options *options);
 // The sequence that leaves the alternate screen without popping the title. Returns its length, or

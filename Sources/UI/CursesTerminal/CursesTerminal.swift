@@ -109,7 +109,7 @@ package struct CursesTerminal: Terminal {
         depth = min(options.color.depth, ColorDepth(colors: colors))
         isDirect = colors > 256
         background = options.background
-        glyphs = options.glyphs == .unicode && CursesTerminal.isUTF8 ? .unicode : .ascii
+        glyphs = CursesTerminal.isUTF8 ? options.glyphs : .ascii
         let name = String(cString: cc_terminal_name())
         hasClipboard = !["linux", "dumb"].contains(name) && !name.hasPrefix("vt")
         size = CursesTerminal.currentSize
@@ -124,6 +124,9 @@ package struct CursesTerminal: Terminal {
 
     /// Restores the terminal to its original state.
     package static func close() { cc_stop() }
+
+    /// Stops the program, and any script or pipeline that it is part of, until `fg`.
+    package static func stopJob() { cc_stop_job() }
 
     /// If a signal asked the program to quit, ends the program now with that signal.
     package static func reraiseExitSignal() { cc_go_as_asked() }
@@ -263,7 +266,7 @@ extension CursesTerminal {
         cc_write("\u{1B}]52;c;\(Data(fitting.utf8).base64EncodedString())\u{07}")
     }
 
-    package mutating func suspend() { lend { raise(SIGTSTP) } }
+    package mutating func suspend() { lend(to: CursesTerminal.stopJob) }
 
     package mutating func lend(to program: () -> Void) {
         cc_leave()

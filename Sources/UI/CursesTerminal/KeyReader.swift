@@ -39,10 +39,6 @@ struct KeyReader {
             if let key = decoder.next() { return .key(key) }
             let now = KeyReader.now
             let expiry = pause.map { lastBytes + $0 }
-            if let expiry, now >= expiry {
-                if let key = decoder.flush() { return .key(key) }
-                continue
-            }
             let limit = [deadline, expiry].compactMap(\.self).min().map { max(0, $0 - now) }
             var bytes = [CChar](repeating: 0, count: KeyReader.chunk)
             let count = cc_read_keys(&bytes, Int32(bytes.count), Int32(clamping: limit ?? -1))
@@ -50,6 +46,10 @@ struct KeyReader {
             case CC_OVER.asInt: return .closed
             case CC_RESIZED.asInt: return .resized
             case CC_NOTHING.asInt:
+                // Give up only after a read: the rest may have arrived while a frame was drawn.
+                if let expiry, KeyReader.now >= expiry, let key = decoder.flush() {
+                    return .key(key)
+                }
                 if let deadline, KeyReader.now >= deadline { return .timedOut }
             default:
                 let isSoon = KeyReader.now - lastBytes < KeyReader.sequencePause

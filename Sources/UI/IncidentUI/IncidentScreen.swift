@@ -72,7 +72,8 @@ package struct IncidentScreen: Localizing {
         go(to: isAtEnd ? .max : same ?? .max)
     }
 
-    mutating func handle(_ key: Key) -> Request? {
+    mutating func handle(_ typed: Key) -> Request? {
+        let key = keyMap.boundForm(of: typed)
         notice = nil
         let action = keyMap.action(of: key)
         if key == .endOfInput || key == .control("c") { return .quit }

@@ -244,7 +244,7 @@ struct IncidentView: View, Localizing {
         func hint(_ key: String, _ name: String) -> (key: String, text: String) {
             (key, say(.member(name, of: "incident.hint")))
         }
-        let arrows = glyphs == .ascii ? "j/k" : "↑↓"
+        let arrows = glyphs != .unicode ? "j/k" : "↑↓"
         var hints = [hint("[ ]", "marks"), hint(arrows, "events"), hint("enter", "moment")]
         if screen.report.incidents.count > 1, screen.report.reportedIncidents.count > 1 {
             hints.append(hint("tab", "group"))

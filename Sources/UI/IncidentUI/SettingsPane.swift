@@ -95,7 +95,7 @@ package struct SettingsPane: View, Localizing {
     /// - Returns: whether the page handled the key.
     mutating func handle(_ key: Key, in size: TerminalUI.Size) -> Bool {
         guard let typed = field?.text else {
-            if key == .character("t") { (field, scroll) = (TextField(), 0) }
+            if key.onLatinKeyboard == .character("t") { (field, scroll) = (TextField(), 0) }
             return field != nil
         }
         let hidden = (report?.lines(width: size.width).count ?? 0) - size.height + 4

@@ -37,7 +37,7 @@ struct InfoCommand: ParsableCommand {
         let term = appearance.environment["TERM"] ?? ""
         let entry = CursesTerminal.terminfoColors
         let background = say(plan.background.value == .dark ? "cli.info.dark" : "cli.info.light")
-        let symbols = plan.glyphs.value == .ascii ? "ASCII" : "Unicode"
+        let symbols = plan.glyphs.value != .unicode ? "ASCII" : "Unicode"
         let rate = say("cli.info.perSecond", ["count": plan.framesPerSecond.value])
         return [
             ("TERM", name(term, substitute: CursesTerminal.substitute)),

@@ -71,7 +71,7 @@ struct AppearancePlan {
             return .init(.ascii, say("cli.why.fewSigns", ["name": name]))
         }
         if let width = replies.ambiguousWidth, width > 1 {
-            return .init(.ascii, say("cli.why.wideSigns"))
+            return .init(.cjk, say("cli.why.wideSigns"))
         }
         let hasLocale = hasAny(of: "LC_ALL", "LC_CTYPE", "LANG")
         return .init(.unicode, hasLocale ? say("cli.why.isUTF8") : say("cli.why.noLocale"))

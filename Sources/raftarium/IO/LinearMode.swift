@@ -1,4 +1,5 @@
 import ArgumentParser
+import CursesTerminal
 import Platform
 import Visualizer
 
@@ -34,7 +35,7 @@ struct LinearLoop {
             let line = String(decoding: bytes, as: UTF8.self)
             if !isLive { printOut("> \(line)") }
             emit(app.answer(line))
-            if app.takeSuspension(), isLive { kill(getpid(), SIGTSTP) }
+            if app.takeSuspension(), isLive { CursesTerminal.stopJob() }
         }
     }
 

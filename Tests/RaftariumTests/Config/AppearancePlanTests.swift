@@ -64,7 +64,7 @@ struct AppearancePlanTests {
         #expect(plan { $0.environment["LANG"] = "" }.glyphs.reason.hasPrefix("no locale is set"))
         #expect(plan { $0.environment["LANG"] = "C.UTF-8" }.glyphs.reason == "the locale is UTF-8")
         #expect(plan { $0.environment["TERM"] = "linux" }.glyphs.value == .ascii)
-        #expect(plan { $0.replies.ambiguousWidth = 2 }.glyphs.value == .ascii)
+        #expect(plan { $0.replies.ambiguousWidth = 2 }.glyphs.value == .cjk)
         let insists = plan {
             $0.config.glyphs = .unicode
             $0.replies.ambiguousWidth = 2

@@ -132,12 +132,12 @@ struct PreferencesTests {
         var look = Preferences(themes: shelf)
         look.keyMap = KeyMap([.zoom: [.key(.function(9))]])
         var model = model(look)
-        model.isASCII = true
+        model.glyphs = .ascii
         model.perform("cluster nodes=3")
         #expect(model.world.nodes.count == 3)
         #expect(model.preferences.keyMap == look.keyMap)
         #expect(model.preferences.themes.entry.name == "two")
-        #expect(model.isASCII)
+        #expect(model.glyphs == .ascii)
     }
 
     @Test("frame statistics are collected only when requested")

@@ -282,7 +282,7 @@ struct BranchScreenTests {
         var model = forked()
         press(":15\n3x:25\n4x", on: &model)
         press("B", on: &model)
-        model.isASCII = true
+        model.glyphs = .ascii
         let text = screen(of: model, glyphs: .ascii).text
         #expect(text.contains("`- what-if-1"))
         // It forked before the first one did, so both have the same parent.

@@ -193,7 +193,7 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
             for line in session.split(separator: "\n") { model.perform(String(line)) }
             model.handle(.character(" "))
         }
-        model.isASCII = glyphs == .ascii
+        model.glyphs = glyphs
         for key in keys {
             switch key {
             case "\t": model.handle(.tab)

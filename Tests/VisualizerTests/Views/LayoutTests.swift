@@ -18,7 +18,7 @@ struct LayoutFixture: CustomStringConvertible, Sendable {
     }
 
     static let all: [LayoutFixture] = [5, 9].flatMap { nodes in
-        Glyphs.allCases.flatMap { glyphs in
+        Glyphs.symbolSets.flatMap { glyphs in
             Arrangement.allCases.filter { $0 != .panes }.map { arrangement in
                 LayoutFixture(
                     arrangement: arrangement, size: size(for: arrangement), glyphs: glyphs,
@@ -91,7 +91,7 @@ struct LayoutFixture: CustomStringConvertible, Sendable {
         guard var model = LayoutFixture.models[nodes] else { return "" }
         model.handle(.resize(size))
         model.pin(arrangement)
-        model.isASCII = glyphs == .ascii
+        model.glyphs = glyphs
         model.input.notice = nil
         model.updateForecast()
         var buffer = ScreenBuffer(size: size, glyphs: glyphs)

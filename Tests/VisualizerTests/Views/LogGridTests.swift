@@ -259,7 +259,7 @@ struct LogGridTests {
                 width: random.next(in: isSmall ? 40...100 : 60...250),
                 height: random.next(in: isSmall ? 12...30 : 16...70))
             model.pin(Arrangement.allCases[random.next(below: Arrangement.allCases.count)])
-            model.isASCII = random.next(below: 4) == 0
+            model.glyphs = random.next(below: 4) == 0 ? .ascii : .unicode
             model.preferences.hasTints = random.next(below: 2) == 0
             model.selection.isZoomed = random.next(below: 6) == 0
             model.selection.focus = random.next(below: 3) == 0 ? .log : .nodes

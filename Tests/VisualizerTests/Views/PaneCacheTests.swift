@@ -35,7 +35,7 @@ struct PaneCacheTests {
             case .observed: try PresentationTests.model(WatchModeTests.text, presents: false)
             default: ActionFixture.model("", nodes: scene == .many ? 23 : 5)
             }
-        model.isASCII = scene == .ascii
+        model.glyphs = scene == .ascii ? .ascii : .unicode
         model.handle(.resize(Size(width: 120, height: 40)))
         if scene == .hall { model.pin(.hall) }
         if scene == .rows || scene == .wide { model.pin(.rows) }

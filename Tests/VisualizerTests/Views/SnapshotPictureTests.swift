@@ -105,7 +105,7 @@ struct SnapshotPictureTests {
         arguments: ["rules=paper", "rules=tinykv", "rules=etcd", "chunk=41B", "chunk=1MiB"])
     func everywhere(options: String) throws {
         var model: Model = Self.restarted("run until transfers == 1", options: options)
-        model.isASCII = true
+        model.glyphs = .ascii
         let count: Int = try #require(model.world.nodes.flatMap(\.peer.outgoing).first?.count)
         let card: String = try model.band(of: 5)
         #expect(

@@ -48,7 +48,7 @@ extension Incident.Span.State {
 
     /// The character for this state in a band. `isFirst` is true in the column where it begins.
     package func symbol(_ glyphs: Glyphs, isFirst: Bool = false) -> Character {
-        let isPlain = glyphs == .ascii
+        let isPlain = glyphs != .unicode
         switch self {
         case .leads: return isPlain ? "#" : isFirst ? glyphs.leader : glyphs.horizontalFocus
         case .follows: return isFirst && !isPlain ? glyphs.follower : glyphs.horizontal

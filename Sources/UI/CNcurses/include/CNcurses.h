@@ -63,6 +63,8 @@ void cc_tell_after_crash(const char *text);
 // Restores the terminal, for the shell or for another program, and takes it over again.
 void cc_leave(void);
 void cc_return(void);
+// Stops the foreground process group, as ctrl-z does outside raw mode. Returns when it continues.
+void cc_stop_job(void);
 void cc_size(int *width, int *height);
 // The number of colors: 0 for none, above 256 for RGB.
 int cc_colors(void);

@@ -16,7 +16,7 @@ struct BoxStrokes: OptionSet {
         switch glyphs {
         case .unicode:
             return Self.unicode[Int(rawValue)]
-        case .ascii:
+        case .ascii, .cjk:
             if isDisjoint(with: [.up, .down]) { return "-" }
             return isDisjoint(with: [.left, .right]) ? "|" : "+"
         }

@@ -9,6 +9,8 @@ package struct ScreenBuffer: Equatable, Sendable {
     package let glyphs: Glyphs
     /// Row by row, `size.width` cells each.
     package private(set) var cells: [Cell]
+    /// Where typed text appears, if a view has drawn a search field. Input methods open there.
+    package var textCursor: Point?
 
     package init(size: Size, glyphs: Glyphs = .unicode) {
         self.size = size

@@ -109,6 +109,8 @@ package struct PaneFrame: Hashable, Sendable {
     package var title: String
     /// The text at the right end of the title's row.
     package var note: String
+    /// If the note is a search field, its text up to the cursor.
+    package var noteBeforeCursor: String?
     /// The forms of a text after the title, longest first. It takes only the room that is left.
     package var subtitles: [String] = []
     package var isFocused: Bool
@@ -149,6 +151,10 @@ package struct PaneFrame: Hashable, Sendable {
                 " " + TextMetrics.truncated(note, columns: room - 2, glyphs: buffer.glyphs) + " "
             let width = TextMetrics.width(text, glyphs: buffer.glyphs)
             buffer.put(text, at: Point(x: rect.maxX - 1 - width, y: rect.y), style: .textDim)
+            if let noteBeforeCursor {
+                let column = TextMetrics.width(noteBeforeCursor, glyphs: buffer.glyphs)
+                buffer.textCursor = Point(x: rect.maxX - max(2, width - column), y: rect.y)
+            }
             room -= width
         }
         let glyphs = buffer.glyphs

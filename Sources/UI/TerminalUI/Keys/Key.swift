@@ -99,16 +99,37 @@ package struct MouseEvent: Hashable, Sendable {
 /// Support for non-Latin keyboards. A terminal reports only the letter, so a table tells which
 /// physical key it is on.
 extension Key {
-    /// For a letter of another script, the key in the same position on a Latin keyboard. Any other
-    /// key is returned unchanged.
-    package var onLatinKeyboard: Key {
+    /// For a letter of another script or a full-width character, the key in the same position on a
+    /// Latin keyboard. Any other key is returned unchanged.
+    package var onLatinKeyboard: Key { halfWidth.translated(by: Key.latin) }
+
+    /// For a full-width character or CJK punctuation, the key that produces it in an input method.
+    /// Any other key is returned unchanged.
+    package var halfWidth: Key { translated(by: Key.halfWidths) }
+
+    private func translated(by table: [Character: Character]) -> Key {
         switch self {
-        case .character(let character): .character(Key.latin[character] ?? character)
-        case .control(let character): .control(Key.latin[character] ?? character)
-        case .alt(let character): .alt(Key.latin[character] ?? character)
+        case .character(let character): .character(table[character] ?? character)
+        case .control(let character): .control(table[character] ?? character)
+        case .alt(let character): .alt(table[character] ?? character)
         default: self
         }
     }
+
+    private static let halfWidths: [Character: Character] = {
+        // Both slash keys produce the enumeration comma, and only `/` has a default binding.
+        var table: [Character: Character] = [
+            "\u{3000}": " ", "。": ".", "｡": ".", "、": "/", "・": "/", "《": "<", "》": ">",
+            "〈": "<", "〉": ">", "【": "[", "】": "]", "「": "[", "」": "]", "『": "{", "』": "}",
+            "‘": "'", "’": "'", "“": "\"", "”": "\"", "·": "`", "￥": "$", "…": "^", "—": "_",
+            "ー": "-", "〜": "~",
+        ]
+        for byte in UInt8(ascii: "!")...UInt8(ascii: "~") {
+            guard let wide = Unicode.Scalar(UInt32(byte) + 0xFEE0) else { continue }
+            table[Character(wide)] = Character(Unicode.Scalar(byte))
+        }
+        return table
+    }()
 
     /// The three rows of letters, then the same rows in other scripts; `-` is a key with no letter.
     private static let latinRows = "qwertyuiop[]asdfghjkl;'zxcvbnm,."

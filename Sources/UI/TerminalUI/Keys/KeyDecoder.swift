@@ -11,8 +11,8 @@ package struct KeyDecoder: Sendable {
     private let entry: [[UInt8]: Key]
     /// How many bytes of the current paste were searched for its end; nil outside a paste.
     private var pasteSearched: Int?
-    /// Whether the last escape byte was read as the escape key because nothing followed in time.
-    private var hadLoneEscape = false
+    /// The start of a sequence that was flushed because nothing followed in time.
+    private var flushed: [UInt8] = []
     /// Text that arrived all at once in its own packet, and is the next key.
     private var burst: String?
 
@@ -37,19 +37,32 @@ package struct KeyDecoder: Sendable {
     /// Adds received bytes, in the order in which they arrived.
     /// - Parameter isSoon: whether they arrived right after the previous ones.
     package mutating func feed(_ new: some Collection<UInt8>, isSoon: Bool = false) {
-        // A slow connection may deliver the rest of an arrow key after its escape byte was read as
-        // the escape key. Nobody types fast enough to get two characters into one packet.
-        let isContinuation = new.first == UInt8(ascii: "[") || new.first == UInt8(ascii: "O")
-        if hadLoneEscape, isSoon, isContinuation, bytes.isEmpty, new.count > 1,
-            case .key(_?, new.count + 1) = sequence([0x1B] + Array(new))
-        {
-            bytes = [0x1B]
-        }
-        hadLoneEscape = false
+        if continuesFlushed(Array(new), isSoon: isSoon) { bytes = flushed }
+        flushed = []
         if bytes.isEmpty, pasteSearched == nil, let text = KeyDecoder.burst(new) {
             return burst = text
         }
         bytes += new
+    }
+
+    /// Whether a packet starts with the rest of the flushed sequence, as on a slow connection.
+    /// Nobody types fast enough to get `[A` into one packet.
+    private func continuesFlushed(_ new: [UInt8], isSoon: Bool) -> Bool {
+        let whole = flushed + new
+        guard flushed.first == 0x1B, whole.count > 2, "[O]".utf8.contains(whole[1]) else {
+            return false
+        }
+        switch sequence(whole) {
+        case .paste: return true
+        case .key(_?, let length):
+            // Few keys end in a lowercase letter, so that is more likely to be typed text.
+            guard Character(Unicode.Scalar(whole[length - 1])).isLowercase else { return true }
+            return isSoon && (length == whole.count || whole[length] == 0x1B)
+        case .key(nil, _), .unfinished:
+            // Mouse reports, replies and keys with modifiers start with parameters.
+            return new.count > 1 && whole.count > 3
+                && whole[2...3].allSatisfy { "0123456789;<?".utf8.contains($0) }
+        }
     }
 
     /// The bytes as text if there are at least five, with a space and no control characters but
@@ -86,8 +99,8 @@ package struct KeyDecoder: Sendable {
             pasteSearched = nil
         }
         if pasteSearched != nil { return .paste(KeyDecoder.text(ofPaste: bytes[...])) }
-        hadLoneEscape = bytes == [0x1B]
-        if hadLoneEscape { return .escape }
+        flushed = bytes
+        if bytes == [0x1B] { return .escape }
         guard bytes.count == 2, bytes[0] == 0x1B else { return nil }
         return .alt(Character(Unicode.Scalar(bytes[1])))
     }

@@ -2,8 +2,14 @@
 ///
 /// None is wider than one column; none is an emoji. Wherever the meaning matters, a letter stands
 /// next to the symbol, so nothing is lost in ASCII, where most shapes are blanks.
-package enum Glyphs: Hashable, Sendable, CaseIterable {
+package enum Glyphs: Hashable, Sendable {
     case unicode, ascii
+    /// ASCII symbols with East Asian text, for terminals that draw ambiguous-width characters,
+    /// such as box lines, two columns wide.
+    case cjk
+
+    /// The cases whose symbols differ.
+    package static let symbolSets: [Glyphs] = [.unicode, .ascii]
 
     package var leader: Character { pick("★", " ") }
     package var candidate: Character { pick("◆", " ") }

@@ -115,6 +115,10 @@ enum ScalarRendering: Equatable {
         case 0x2260: return "!="
         case 0x2264: return "<="
         case 0x2265: return ">="
+        // Punctuation of Chinese text that has an ambiguous width.
+        case 0xB7: return "."
+        case 0x2018, 0x2019: return "'"
+        case 0x201C, 0x201D: return "\""
         default:
             let digits = String(scalar.value, radix: 16, uppercase: true)
             return "\\u{" + (digits.count < 2 ? "0" : "") + digits + "}"

@@ -163,6 +163,11 @@ extension ScalarRendering {
         switch glyphs {
         case .unicode: self = ScalarRendering(scalar)
         case .ascii: self = scalar.isASCII ? ScalarRendering(scalar) : .escaped
+        case .cjk:
+            // Other narrow characters may take two columns, which would shift the rest of the row.
+            let rendering = ScalarRendering(scalar)
+            let isHalfWidth = scalar.isASCII || (0xFF61...0xFFDC).contains(scalar.value)
+            self = isHalfWidth || rendering == .wide ? rendering : .escaped
         }
     }
 }

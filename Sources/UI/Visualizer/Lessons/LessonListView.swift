@@ -21,7 +21,8 @@ struct LessonListView: View, ModelLocalizing {
             note: filter.isEmpty
                 ? say("lessons.keys", ["lesson": name])
                 : say("help.page.opens", ["filter": filter, "lesson": name]),
-            maxColumns: 110, rows: rect.height - 2)
+            maxColumns: 110, rows: rect.height - 2,
+            noteBeforeCursor: filter.isEmpty ? "" : say("help.page.searching", ["filter": filter]))
         var lines: [StyledLine] = []
         var selectedLine: Int?
         for (number, (group, start)) in zip(catalog.groups, catalog.starts).enumerated() {

@@ -34,7 +34,7 @@ package struct LinearApp: Sendable {
         self.isLive = isLive
         self.model.playback.isPlaying = false
         self.model.handle(.resize(LinearApp.size))
-        self.model.isASCII = true
+        self.model.glyphs = .ascii
         self.model.preferences.usesMouse = nil
         changes = LinearChangeTracker(self.model)
     }
@@ -84,7 +84,7 @@ package struct LinearApp: Sendable {
         // A different recording means a different cluster, about which nothing was reported yet.
         if model.recording.number != recording { changes = LinearChangeTracker(model) }
         // Starting a new cluster replaces the model, so apply these settings again.
-        model.isASCII = true
+        model.glyphs = .ascii
         if model.size != LinearApp.size { model.handle(.resize(LinearApp.size)) }
         lines += report(
             since: before, didReportPosition: !lines.isEmpty, didReportSelection: didReportSelection

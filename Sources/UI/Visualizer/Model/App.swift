@@ -43,7 +43,7 @@ package struct App<Screen: Terminal> {
         self.model.searches.longTask = longTask
         self.model.handle(.resize(terminal.size))
         self.model.applyHallLayout()
-        self.model.isASCII = terminal.glyphs == .ascii
+        self.model.glyphs = terminal.glyphs
         self.model.preferences.takesClipboard = terminal.hasClipboard
         usesMouse = model.preferences.usesMouse
     }
@@ -170,7 +170,7 @@ package struct App<Screen: Terminal> {
         let view = RootView(model)
         view.render(in: buffer.bounds, on: &buffer, keeping: &panes)
         if model.preferences.showsStats { showCost(on: &buffer) }
-        terminal.draw(buffer, cursor: view.cursor(in: buffer.bounds))
+        terminal.draw(buffer, cursor: view.cursor(in: buffer.bounds) ?? buffer.textCursor)
         (panes.shown, shared.lastFrame) = (buffer, buffer)
         guard model.preferences.showsStats else { return }
         let cost = FrameCost(bytes: terminal.lastFrameBytes, microseconds: clock() - start)

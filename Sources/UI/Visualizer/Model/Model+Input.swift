@@ -42,8 +42,11 @@ extension Model {
         default:
             offerToModes { mode, model in
                 if let effects = mode.handle(key, in: model) { return effects }
+                // A text field has taken the character by now, so it stands for its key.
+                let bound = model.preferences.keyMap.boundForm(of: key)
+                if bound != key, let effects = mode.handle(bound, in: model) { return effects }
                 guard mode.layer.isModal else { return nil }
-                return model.effects(ofGlobal: key) ?? mode.reject(key, model.l10n)
+                return model.effects(ofGlobal: bound) ?? mode.reject(key, model.l10n)
             }
         }
     }

@@ -264,7 +264,7 @@ extension Model {
     package init(showing runner: SessionRunner, size: Size, glyphs: Glyphs) {
         self.init(runner: runner, otherwise: ClusterSetup())
         self.size = size
-        isASCII = glyphs == .ascii
+        self.glyphs = glyphs
         preferences.isExport = true
         preferences.layout = .rows
         playback.isPlaying = true

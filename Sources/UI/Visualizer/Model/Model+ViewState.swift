@@ -6,9 +6,6 @@ import TerminalUI
 extension Model {
     // MARK: The screen
 
-    /// The glyphs that the terminal can show.
-    package var glyphs: Glyphs { isASCII ? .ascii : .unicode }
-
     /// The current arrangement, which is all that most callers need to know about the layout.
     var arrangement: Arrangement? { Arrangement.fitting(size, wish: preferences.layout) }
 

@@ -26,8 +26,8 @@ package struct Model: Sendable {
     }
 
     package internal(set) var size: Size
-    /// Whether the terminal can show only ASCII.
-    var isASCII = false
+    /// The glyphs that the terminal can show.
+    package internal(set) var glyphs = Glyphs.unicode
     package internal(set) var hasQuit = false
     package internal(set) var wantsSuspend = false
     /// Nil unless the cluster is attached.
@@ -94,7 +94,7 @@ package struct Model: Sendable {
 
     /// Copies from the old model what belongs to the user rather than to a cluster.
     mutating func keepUserSettings(of old: Model) {
-        (preferences, isASCII, searches) = (old.preferences, old.isASCII, old.searches)
+        (preferences, glyphs, searches) = (old.preferences, old.glyphs, old.searches)
         input.commandHistory = old.input.commandHistory
         lessonState.offeredTour = old.lessonState.offeredTour
         lessonState.catalog = old.lessonState.catalog

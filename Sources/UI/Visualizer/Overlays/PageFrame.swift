@@ -13,6 +13,8 @@ struct PageFrame {
     var maxColumns = 96
     /// The height, including borders; nil to fit the lines.
     var rows: Int?
+    /// If the note is a search field, its text up to the cursor.
+    var noteBeforeCursor: String?
 
     /// The width available for a line.
     func columns(in screen: Rect) -> Int { max(1, width(in: screen) - 4) }
@@ -42,7 +44,9 @@ struct PageFrame {
         let first = min(offset, lastOffset(of: lines.count, in: screen))
         let last = min(lines.count, first + max(0, box.height - 2))
         let position = last - first < lines.count ? "\(last)/\(lines.count)  " : ""
-        let inside = buffer.drawPopup(title, note: position + note, in: box)
+        let inside = buffer.drawPopup(
+            title, note: position + note, beforeCursor: noteBeforeCursor.map { position + $0 },
+            in: box)
         for (row, line) in lines[first..<last].enumerated() {
             line.render(in: inside.row(row).inset(columns: 1), on: &buffer)
             if first + row == selected { buffer.overlay(inside.row(row), style: .selection) }
@@ -53,12 +57,14 @@ struct PageFrame {
 
 extension ScreenBuffer {
     /// Clears `box`, draws a titled border around it, and returns the area inside.
-    mutating func drawPopup(_ title: String, note: String, isFocused: Bool = true, in box: Rect)
-        -> Rect
-    {
+    mutating func drawPopup(
+        _ title: String, note: String, beforeCursor: String? = nil, isFocused: Bool = true,
+        in box: Rect
+    ) -> Rect {
         fill(box, style: .menu)
-        return PaneFrame(title, note: note, isFocused: isFocused, isBoxed: true)
-            .render(in: box, on: &self)
+        var frame = PaneFrame(title, note: note, isFocused: isFocused, isBoxed: true)
+        frame.noteBeforeCursor = beforeCursor
+        return frame.render(in: box, on: &self)
     }
 }
 

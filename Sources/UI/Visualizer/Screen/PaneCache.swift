@@ -54,7 +54,7 @@ struct ScreenCacheKey: Equatable {
     private let buffer: Size
     private let size: Size
     private let glyphs: Glyphs
-    private let isASCII: Bool
+    private let modelGlyphs: Glyphs
     private let arrangement: Arrangement
     private let slots: [ScreenLayout.Slot]
     private let legend: Rect
@@ -75,7 +75,7 @@ struct ScreenCacheKey: Equatable {
 
     init(_ model: Model, _ layout: ScreenLayout, on buffer: ScreenBuffer) {
         (self.buffer, size) = (buffer.size, model.size)
-        (glyphs, isASCII) = (buffer.glyphs, model.isASCII)
+        (glyphs, modelGlyphs) = (buffer.glyphs, model.glyphs)
         (arrangement, slots) = (layout.arrangement, layout.slots)
         legend = layout.legend
         focus = layout.tabs.isEmpty ? nil : model.selection.focus

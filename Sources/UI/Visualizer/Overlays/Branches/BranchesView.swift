@@ -86,9 +86,9 @@ extension Glyphs {
         case (.through, .unicode): "│  "
         case (.fork, .unicode): "├─ "
         case (.last, .unicode): "└─ "
-        case (.through, .ascii): "|  "
-        case (.fork, .ascii): "|- "
-        case (.last, .ascii): "`- "
+        case (.through, _): "|  "
+        case (.fork, _): "|- "
+        case (.last, _): "`- "
         }
     }
 }

@@ -16,11 +16,12 @@ struct HelpOverlay: KeyedOverlay {
 
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
         let isSearching = !question.isEmpty
+        let closingKeys: [Key] = [.character("q"), .character("?")]
+        if !isSearching, closingKeys.contains(key.halfWidth) { return [.close] }
         switch key {
         case .escape where isSearching: return search(for: "")
         case .enter where isSearching: return view(model).offer.map { accept($0, in: model) } ?? []
         case .escape, .enter, .control("c"): return [.close]
-        case .character("q") where !isSearching, .character("?") where !isSearching: return [.close]
         case .backspace: return search(for: String(question.dropLast()))
         case .character(let character): return append(String(character))
         case .up, .down, .pageUp, .pageDown:

@@ -16,7 +16,9 @@ struct HelpView: ScrollingPage, ModelLocalizing {
 
     /// The frame fills the screen's height whatever the search finds, so that it does not jump.
     func frame(on size: Size) -> PageFrame {
-        PageFrame(title: say("help.page.keys"), note: note, maxColumns: 100, rows: size.height - 2)
+        PageFrame(
+            title: say("help.page.keys"), note: note, maxColumns: 100, rows: size.height - 2,
+            noteBeforeCursor: filter.isEmpty ? "" : say("help.page.searching", ["filter": filter]))
     }
 
     private var note: String {
