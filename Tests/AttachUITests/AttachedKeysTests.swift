@@ -74,7 +74,7 @@ struct AttachedKeysTests {
         #expect(screen[1].commit == 1 && screen[1].applied == 1)
         screen.press("2p\n")
         #expect(screen.notice.contains("did not accept"))
-        screen.press("1pput x 1\n")
+        screen.press("1p put x 1\n")
         #expect(screen.model.input.hasError && !screen.text.contains("put_x"))
     }
 

@@ -7,19 +7,19 @@ pytestmark = [pytest.mark.screen, pytest.mark.serial]
 
 # The keys of each step of the tour, and the text that they lead to.
 TOUR = [
-    (["Space"], "page 2 of 10"),
-    (["p"], "typing a command for n1"),
-    (["Enter", ".", ".", "."], "page 3 of 10"),
+    (["Space"], "page 2 of 12"),
+    (["p"], "propose n1 put x 1"),
+    (["Enter", ".", ".", "."], "page 3 of 12"),
     (["|", "1", "Enter"], "Leader isolated"),
-    (["p", "Enter", "Space"], "only one of five nodes"),
-    (["H", "Space"], "x=2 never confirmed"),
+    (["p", "Enter", "Space"], "Only n1 has x=2"),
+    (["H", "Space"], "x=2 is lost"),
 ]
 
 
 def test_first_run_opens_the_tour_and_the_second_starts_paused(program, folder):
     with Pane(120, 40, folder) as pane:
         pane.run(quoted(program))
-        pane.until("page 1 of 10", seconds=30)
+        pane.until("page 1 of 12", seconds=30)
         for keys, text in TOUR:
             pane.press(*keys)
             pane.until(text, seconds=30)

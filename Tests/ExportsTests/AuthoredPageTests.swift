@@ -46,7 +46,7 @@ struct AuthoredPageTests {
         try checkWebPage(try ExportSource(recorded), pages)
     }
 
-    /// A screen without what only its user has: key hints, highlights and the forecast.
+    /// A screen without what only its user has: key hints and the forecast.
     private func published(_ original: Model) -> Model {
         var model = Model(
             showing: SessionRunner(history: original.history), size: original.size, glyphs: .unicode
@@ -54,6 +54,7 @@ struct AuthoredPageTests {
         model.setCatalog(original.l10n.catalog)
         model.playback.isPlaying = false
         model.selection = original.selection
+        model.highlightChanges()
         if let page = original.focusedPage { model.look(at: .focus(page.focus)) }
         return model
     }

@@ -14,7 +14,7 @@ struct PageTests {
         mark "2"
         say "Every node is up."
         crash n2
-        say "n2 is down."
+        say "`n2` is **down**."
         mark later
         run 50ms
         say "Time has passed."

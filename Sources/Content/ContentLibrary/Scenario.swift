@@ -75,7 +75,8 @@ extension Scenario {
         var (questions, sentences): ([String], [String]) = ([], [])
         var (title, summary, point) = (name, "", "")
         for line in lines {
-            if let text = line.after("say ") ?? line.after("ask ") {
+            let afterView: EmbeddedLine? = line.after("showing ")?.drop { $0 != UInt8(ascii: "\"") }
+            if let text = line.after("say ") ?? line.after("ask ") ?? afterView {
                 sentences.append(text.string)
             } else if let text = line.after("# Questions: ") {
                 text.addQuestions(to: &questions)

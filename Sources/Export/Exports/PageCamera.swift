@@ -35,11 +35,15 @@ struct PageCamera {
         leavePage()
         go(to: page.moment)
         model.enter(page)
+        model.highlightChanges()
         isOnPage = true
     }
 
     mutating func leavePage() {
-        if isOnPage { model.leavePage() }
+        if isOnPage {
+            model.leavePage()
+            model.playback.changes = nil
+        }
         isOnPage = false
     }
 

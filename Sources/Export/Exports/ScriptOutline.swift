@@ -62,6 +62,8 @@ struct ScriptOutline {
     private var departures: [Int: SentMessage] = [:]
     private var jumpCount = 0
     private var lastJump = 0
+    /// The messages other than heartbeats that are still in flight when the part ends.
+    private(set) var undelivered = 0
     /// Roles when the part begins.
     let firstRoles: [Role?]
     /// The position in the history that has been reached so far.
@@ -101,6 +103,7 @@ struct ScriptOutline {
                 observe(.move(world, events: start..<events.endIndex, rows: rows), self)
             }
         }
+        undelivered = playhead.history.world.network.flights.count { !$0.message.isHeartbeat }
     }
 
     private mutating func add(

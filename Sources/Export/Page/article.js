@@ -238,7 +238,8 @@ function boardHeight(frame) {
   if (isEmbedded()) return $('board').clientHeight;
   const room = window.innerHeight * (isNarrow() ? 0.5 : 1) - (isNarrow() ? 90 : data.live ? 420 : 200);
   const count = Math.max(data.nodes, frame.nodes.length);
-  const aboveSideView = Math.max(room - sideViewHeight(), 28 + TALL_ROW * count);
+  // Closer rows would touch, so a tall side view may reach below the window instead.
+  const aboveSideView = Math.max(room - sideViewHeight(), 28 + 66 * count);
   return Math.min(room, aboveSideView, 28 + highestRow() * count);
 }
 

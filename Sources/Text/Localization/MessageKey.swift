@@ -31,6 +31,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "attach.fault": ["unplannedSnapshots"],
         "attach.pause": ["note"],
         "attach.remaining": ["snapshots"],
+        "ballot": ["last"],
         "breach": ["nobody"],
         "cli.file": ["notSimulated"],
         "clients": ["more", "title"],
@@ -121,6 +122,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "timer", "truncated", "truncates", "wall",
         ],
         "screen": [
+            "notNow",
             "acked", "applied", "branch", "copies", "engine", "follow", "leader", "leaderOfTerm",
             "leaders", "noLeader", "nodesUpQuorum", "nothingButTimersAnd", "step", "step2",
             "stepTime", "tabGoesToThe",
@@ -141,7 +143,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
         "theme": ["missing"],
-        "tour": ["letTimePass", "pressEnter", "tourStepOfTour", "waits"],
+        "tour": ["stuck", "letTimePass", "pressEnter", "tourStepOfTour", "waits"],
         "transfer": ["short"],
         "whatIf": ["noMessage"],
         "why": [

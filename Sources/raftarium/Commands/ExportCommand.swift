@@ -191,6 +191,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                     make(kind, script, span, named: name, page, theme)
                 }
                 try save(product, to: target, as: kind)
+                confirm(target, as: kind)
             }
         } catch let error as ExportError {
             throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
@@ -206,6 +207,15 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private func check(_ target: String, for kind: Kind) throws {
         guard kind == .markdown else { return try OutputFile.check(target, for: format(of: kind)) }
         try MarkdownFiles(path: target).checkArticle()
+    }
+
+    /// Tells a person, but not a script, what was written.
+    private func confirm(_ target: String, as kind: Kind) {
+        guard target != "-", isatty(STDERR_FILENO) == 1 else { return }
+        printError(
+            kind == .cast
+                ? say("cli.export.wroteCast", ["file": target, "size": size])
+                : say("cli.export.wrote", ["file": target]))
     }
 
     private func save(_ product: Product, to target: String, as kind: Kind) throws {

@@ -63,6 +63,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         if source == nil { try appearance.checkTerminal() }
         var model = try makeModel()
         model.preferences.rules = rules
+        model.nameRecording(record)
         let isDefault = model.world.options.rules == .default
         try model.offerLibrary()
         if isTour { model.startTour() }

@@ -175,6 +175,14 @@ extension GroundTruth {
         case .deposed(let id, let term, let successor): return isDeposed(id, term, by: successor)
         case .winsTrial(let id, let term): return afterCampaign(of: id).leads(id, term)
         case .failsTrial(let id, _): return !afterCampaign(of: id).leads(id)
+        case .logSupport(let id, let voters, let quorum):
+            let lasts: [(Term, LogIndex)] = world.nodes.map { NodeStatus($0).log.last }.map {
+                ($0.term, $0.index)
+            }
+            return voters
+                == nodes {
+                    quorum.voters.contains($0) && lasts[$0.arrayIndex] <= lasts[id.arrayIndex]
+                }
         case .notResent: return world.options.rules == .paper && !world.options.resend
         }
     }

@@ -18,9 +18,11 @@ struct LessonPresentationTests {
 
     /// The narration and questions, in order.
     static func sentences(_ scenario: Scenario) -> [String] {
-        scenario.text.split(separator: "\n").compactMap { line in
-            guard line.hasPrefix("say \"") || line.hasPrefix("ask \"") else { return nil }
-            return String(line.dropFirst("say \"".count).prefix { $0 != "\"" })
+        ((try? Session(script: scenario.text))?.lines ?? []).compactMap { line in
+            guard case .narration(let narration) = line.command, narration.isCaption else {
+                return nil
+            }
+            return narration.removableText
         }
     }
 
@@ -97,7 +99,7 @@ struct LessonPresentationTests {
     func notation() {
         for scenario in ScenarioLibrary.all {
             for line in scenario.text.split(separator: "\n")
-            where line.hasPrefix("say ") || line.hasPrefix("ask ") {
+            where ["say ", "ask ", "showing "].contains(where: line.hasPrefix) {
                 #expect(!line.contains(/\b[tsm]\d+\b|keep=|\d \d \d/), "\(scenario.name): \(line)")
             }
         }

@@ -107,7 +107,7 @@ struct PaperLessonTests {
             ("two-at-once", 3, "  C-old,new\n"),
             ("two-at-once", 4, "n3 n4 n5: a majority of C-old"),
             ("install-snapshot", 3, "snapshot: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),
-            ("split-vote", 10, "time with no leader"),
+            ("split-vote", 10, "terms"),
         ])
     func evidence(name: String, page: Int, words: String) throws {
         #expect(text(try pages(name)[page - 1]).contains(words))

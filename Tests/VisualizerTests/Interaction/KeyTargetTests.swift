@@ -67,7 +67,7 @@ struct KeyTargetTests {
         let count = model.world.network.inFlightCount
         model.selection.focus = .messages
         press("x", on: &model)
-        #expect(model.input.notice?.text == "drop: no message is selected")
+        #expect(model.input.notice?.text.hasPrefix("drop: no message is selected") == true)
         press("jx", on: &model)
         #expect(model.world.network.inFlightCount == count - 1)
         let dropped = try #require(model.selection.message)
@@ -105,7 +105,7 @@ struct KeyTargetTests {
         var model = KeyTargetTests.led()
         let leader = try #require(model.world.leader)
         press("X", on: &model)
-        #expect(model.input.notice?.text == "restart: every node is up")
+        #expect(model.input.notice?.text.hasPrefix("restart: every node is up") == true)
         press("x", on: &model)
         #expect(model.world.node(leader)?.isUp == false)
         press("X", on: &model)

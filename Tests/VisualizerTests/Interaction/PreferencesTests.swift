@@ -81,7 +81,7 @@ struct PreferencesTests {
         RootView(model).render(in: buffer.bounds, on: &buffer)
         let last = buffer.text.split(separator: "\n").last ?? ""
         #expect(last.contains("f7 "))
-        #expect(!last.contains("propose"))
+        #expect(!last.contains("p propose"))
     }
 
     private var shelf: ThemeChoices {

@@ -15,8 +15,8 @@ struct RuleSetScreenTests {
         model.pin(.rows)
         press(":rules \(rules.rawValue)\n:run until leader\n", on: &model)
         let line = screen(of: model).text.split(separator: "\n").first { $0.contains("majority:") }
-        #expect(line?.contains("\(rules.rawValue) rules") == true)
-        #expect(line?.contains("slower") == true)
+        #expect(line?.contains("\(rules.rawValue) rules") == (rules != .default))
+        #expect(line?.contains("slow motion") == true)
     }
 
     @Test(":rules NAME starts a cluster of the same size, and records both sessions")

@@ -215,11 +215,13 @@ struct TimeTravelTests {
             var model = lived()
             model.handle(.resize(size))
             press("S", on: &model)
-            let paused = screen(of: model).text.split(separator: "\n")
+            let paused = screen(of: model).text.split(
+                separator: "\n", omittingEmptySubsequences: false)
             press(" ", on: &model)
-            let playing = screen(of: model).text.split(separator: "\n")
-            let row = paused.firstIndex { $0.contains("► ") }
-            #expect(row != nil && row == playing.firstIndex { $0.contains("► ") })
+            let playing = screen(of: model).text.split(
+                separator: "\n", omittingEmptySubsequences: false)
+            let row = paused.firstIndex { $0.hasPrefix("► ") }
+            #expect(row != nil && row == playing.firstIndex { $0.hasPrefix("► ") })
         }
     }
 }

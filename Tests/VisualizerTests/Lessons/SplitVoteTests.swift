@@ -25,16 +25,18 @@ struct SplitVoteTests {
     }
 
     @Test(
-        "five keys crash the leader, align the timers, split the vote and start a new election",
+        "six keys crash the leader, align the timers, split the vote and start a new election",
         arguments: 1...6
     )
-    func fiveKeys(seed: UInt64) {
+    func sixKeys(seed: UInt64) {
         var model = Self.lecture(seed: seed)
         press("xAc", on: &model)
         #expect(model.world.nodes.count { $0.isUp && $0.peer.raft.role == .candidate } == 4)
         let term = model.world.nodes.map(\.peer.raft.term).max() ?? 0
         press("c", on: &model)
         #expect(newest(model).hasPrefix("nobody can win term \(term): each candidate has 1"))
+        press("c", on: &model)
+        #expect(newest(model).hasSuffix("becomes a follower"))
         press("c", on: &model)
         #expect(newest(model).contains("times out and becomes a candidate in term \(term + 1)"))
         let text = why(model)

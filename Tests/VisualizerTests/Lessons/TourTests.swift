@@ -1,5 +1,6 @@
-import RaftSim
+import ContentLibrary
 import Narrators
+import RaftSim
 import TerminalUI
 import TestSupport
 import Testing
@@ -8,198 +9,170 @@ import Testing
 
 @Suite("The tour")
 struct TourTests {
-    private static let text = """
-        raftarium 1
-        cluster nodes=5 seed=30
-        mark "start"
-        say "Nobody leads. Press [space]."
-        goal leader
-        say "Press [S]: back until nobody leads."
-        goal no leader
-        say "Press [s] until there is a leader."
-        goal leader
-        say "Press [x]."
-        goal no leader
-        say "Press [space]."
-        goal leader
-        say "Press [p], then enter."
-        goal waiting > 0 or answered > 0
-        say "Press [space]."
-        goal answered > 0
-        say "Press [w]."
-        say "Press [w]."
-        say "Press [esc]."
-        say "The end."
-        """
+    /// What each page asks for, and a word of what the next one shows.
+    private static let pages: [(keys: String, picture: String)] = [
+        (" ", "t1 noop"), ("p\n...", "x=1"), ("|1\n", "partition"), ("p\n ", "! conflict"),
+        ("H ", "x=1"),
+        ("x ", "crashed"), ("w", "3 of 5 voters"), ("P ", "compacted"),
+        ("X ", "chunk in flight"),
+        (" ", "11 keys"), ("S", "raftarium export last"),
+    ]
 
-    private func tour(_ text: String = text) throws -> Tour {
-        try #require(Tour(try Session(script: text)))
-    }
-
-    /// Presses the key that each step asks for, letting time pass, until the tour ends.
-    @Test("pressing the keys that it names reaches its end", arguments: [80, 120])
-    func hands(width: Int) throws {
-        let size = Size(width: width, height: width == 80 ? 24 : 40)
-        var model = Model(size: size)
-        model.offer(tour: try tour())
-        for key in ":tour" { model.handle(.character(key)) }
-        model.handle(.enter)
-        #expect(model.lessonState.tour?.stepIndex == 0 && !model.playback.isPlaying)
-        var frames = 0
-        var last: Int?
-        while let tour = model.lessonState.tour, !tour.isAtEnd, frames < 2_000 {
-            frames += 1
-            if last != tour.stepIndex {
-                #expect(screen(of: model).text.contains(tour.step.text.prefix(20)))
-                last = tour.stepIndex
-            }
-            let isWaiting = tour.isKeyPressed && model.playback.isPlaying
-            if isWaiting {
-                model.elapse(microseconds: 100_000)
-            } else if let key = tour.step.action?.row.keys.first {
-                model.handle(key)
-                if model.input.prompt != nil { model.handle(.enter) }
-            }
-        }
-        #expect(model.lessonState.tour?.isAtEnd == true)
-        #expect(model.world.violation == nil)
-        model.handle(.escape)
-        #expect(model.lessonState.tour == nil && model.playback.isForecastShown)
-    }
-
-    @Test("it can be completed in the real app with keys alone")
-    func robot() throws {
-        let size = Size(width: 80, height: 24)
-        var model = Model(size: size)
-        model.offer(tour: try tour())
-        model.startTour()
-        let wait: [Key?] = Array(repeating: nil, count: 120)
-        var keys: [Key?] = [.character(" ")] + wait
-        keys += Array(repeating: Key.character("S"), count: 3)
-        keys += Array(repeating: Key.character("s"), count: 4)
-        keys += [.character("x"), .character(" ")] + wait
-        keys += [.character("p"), .enter, .character(" ")] + wait
-        keys += [.character("w"), .character("w"), .escape]
-        var time = 0
-        var app = App(
-            model: model, terminal: InMemoryTerminal(size: size, keys: keys),
-            clock: {
-                time += 100_000
-                return time
-            })
-        app.run()
-        #expect(
-            app.model.lessonState.tour?.isAtEnd == true,
-            "\(app.model.lessonState.tour?.stepIndex ?? -1)")
-        #expect(app.terminal.screen?.text.contains("The end.") == true)
-    }
-
-    @Test("a wrong key does not advance it, and :tour off leaves it")
-    func off() throws {
-        var model = Model(size: Size(width: 80, height: 24))
-        model.offer(tour: try tour())
-        model.startTour()
-        model.handle(.character("d"))
-        #expect(model.lessonState.tour?.stepIndex == 0)
-        for key in ":tour off" { model.handle(.character(key)) }
-        model.handle(.enter)
-        #expect(model.lessonState.tour == nil && model.input.notice?.isError == false)
-        for key in ":tour off" { model.handle(.character(key)) }
-        model.handle(.enter)
-        #expect(model.input.notice?.isError == true)
-        for key in ":tour on" { model.handle(.character(key)) }
-        model.handle(.enter)
-        #expect(model.input.notice?.text.contains("expected tour [skip | off]") == true)
-    }
-
-    @Test("one key press completes only one step, even if the next asks for the same key")
-    func once() throws {
-        var model = Model(size: Size(width: 80, height: 24))
+    private func model(_ size: Size = Size(width: 80, height: 24)) throws -> Model {
+        var model = Model(setup: ClusterSetup(options: .ofNewSession))
+        model.runner.beginRecord()
+        model.pin(.rows)
         model.offer(
-            tour: try tour(
-                "raftarium 1\ncluster nodes=3 seed=1\nsay \"[w] once.\"\nsay \"[w] twice.\"\n"
-                    + "say \"[d] now.\"\nsay \"The end.\""))
-        model.startTour()
-        press("w", on: &model)
-        #expect(model.lessonState.tour?.stepIndex == 1)
-        press("w", on: &model)
-        #expect(model.lessonState.tour?.stepIndex == 2)
+            tour: Tour(try Session(script: try #require(ScenarioLibrary.named("tour")).text)))
+        model.beginFirstMinute(on: size)
+        return model
     }
 
-    @Test("it shows when the clock is running")
-    func waits() throws {
-        var model = Model(size: Size(width: 80, height: 24))
-        model.offer(tour: try tour())
-        model.startTour()
-        #expect(!screen(of: model).text.contains("space pause"))
-        press(" ", on: &model)
-        #expect(screen(of: model).text.contains("space pause"))
-    }
-
-    @Test("a step whose key is disabled completes if its goal is met, and can be skipped")
-    func stuck() throws {
-        var model = Model(size: Size(width: 80, height: 24))
-        model.offer(
-            tour: try tour(
-                "raftarium 1\ncluster nodes=3 seed=1\nsay \"Restart it: [X].\"\ngoal leader\n"
-                    + "say \"Restart it: [X].\"\nsay \"The end.\""))
-        model.startTour()
-        press("X", on: &model)
-        #expect(model.lessonState.tour?.stepIndex == 0)
-        #expect(model.input.notice?.text.contains(":tour skip") == true)
-        press(":tour skip\n", on: &model)
-        #expect(model.lessonState.tour?.stepIndex == 1)
-        press("X", on: &model)
-        #expect(model.lessonState.tour?.isAtEnd == true)
-    }
-
-    @Test("skipping a step still reaches that step's goal")
-    func skipped() throws {
-        var model = Model(size: Size(width: 80, height: 24))
-        model.offer(
-            tour: try tour(
-                """
-                raftarium 1
-                cluster nodes=3 seed=1
-                say "Time: [space]."
-                goal leader
-                say "Back: [S]."
-                goal no leader
-                say "Forward: [s]."
-                goal leader
-                say "Crash it: [x]."
-                goal no leader
-                say "Time: [space]."
-                goal leader
-                say "Ask: [p]."
-                goal waiting > 0 or answered > 0
-                say "The end."
-                """))
-        model.startTour()
-        while let tour = model.lessonState.tour, !tour.isAtEnd {
-            let goal = try #require(tour.step.goal)
-            press(":tour skip\n", on: &model)
-            let isThere = model.runner.holds(goal, since: model.playback.sentBefore)
-            #expect(isThere, "\(goal)")
-            #expect(model.lessonState.tour?.stepIndex == tour.stepIndex + 1)
-            #expect(model.input.notice == nil)
+    private func play(_ model: inout Model, seconds: Int = 60) {
+        for _ in 0..<5 * seconds where model.playback.isPlaying {
+            model.elapse(microseconds: 200_000)
         }
     }
 
-    @Test("it names the user's remapped keys")
+    @Test("its keys lead through twelve pages, each with every node's indexes")
+    func whole() throws {
+        var model: Model = try model()
+        for (index, page) in Self.pages.enumerated() {
+            #expect(screen(of: model).text.ranges(of: /applied +\d/).count >= 5)
+            press(page.keys, on: &model)
+            play(&model)
+            try #require(
+                model.lessonState.tour?.stepIndex == index + 1, "\(screen(of: model).text)")
+            #expect(screen(of: model).text.contains(page.picture))
+        }
+        press("⎋", on: &model)
+        #expect(model.lessonState.tour == nil && model.history.isAtTip)
+        #expect(model.input.notice?.text.contains("tour is over") == true)
+    }
+
+    @Test("every page can be skipped to, and fits", arguments: [(60, 16), (80, 24), (120, 40)])
+    func pagesFit(width: Int, height: Int) throws {
+        var model: Model = try model(Size(width: width, height: height))
+        for index in 0...Self.pages.count {
+            #expect(model.lessonState.tour?.stepIndex == index && model.captions.count > 1)
+            let shown = screen(of: model).text(in: try #require(model.layout).captions).split(
+                whereSeparator: \.isWhitespace)
+            #expect(
+                Set(model.captions.flatMap { $0.text.split(separator: " ") }).subtracting(shown)
+                    == [])
+            if index.isMultiple(of: 2) {
+                model.handle(.right)
+            } else {
+                press(":tour skip\n", on: &model)
+            }
+        }
+        #expect(model.lessonState.tour == nil)
+    }
+
+    @Test(
+        "another action leaves its path, and one key leads back",
+        arguments: ["|12\n", "3x", "p\n", "SSSS"])
+    func straying(keys: String) throws {
+        var model: Model = try model()
+        press(":tour skip\n:tour skip\n", on: &model)
+        let captions: [CaptionView.Piece] = model.captions
+        press(keys, on: &model)
+        #expect(screen(of: model).text.contains("Press [pgdn] to return to page 3"))
+        model.handle(.pageDown)
+        #expect(model.captions == captions)
+        press("i", on: &model)
+        #expect(model.lessonState.tour?.stepIndex == 3)
+    }
+
+    @Test(
+        "whatever is pressed, each claim is true, and the tour continues",
+        arguments: sample(4, of: 1...60))
+    func randomKeys(seed: Int) throws {
+        var (model, random) = (try model(), Random(seed: UInt64(seed)))
+        let others: [String] = [
+            ".", "....", ",", "s", "sss", "S", " ", "p\n", "P", "2x", "X", "3i", "H", "u", "4e",
+            "|12\n", "w", "r", ":run 400ms\n",
+        ]
+        for _ in 0..<70 {
+            let tour: Tour = try #require(model.lessonState.tour)
+            guard !tour.isAtEnd else { return }
+            if model.tourProgress == .strayed, random.next(below: 2) == 0 {
+                model.handle(.pageDown)
+                #expect(model.tourTitle != nil)
+            }
+            let asked: String =
+                model.tourProgress == .waiting ? " " : Self.pages[tour.stepIndex].keys
+            for key in random.next(below: 2) == 0 ? asked : others[random.next(below: others.count)]
+            {
+                press(String(key), on: &model)
+                #expect(
+                    model.tourTitle.map { isTrue($0, in: model.world) } != false,
+                    "\(screen(of: model).text)")
+            }
+            model.close(.prompt)
+            model.close(.overlay)
+            play(&model, seconds: random.next(in: 1...20))
+            model.pause()
+            #expect(
+                model.tourTitle.map { isTrue($0, in: model.world) } != false,
+                "\(screen(of: model).text)")
+        }
+        #expect(model.lessonState.tour?.stepIndex ?? 0 > 5)
+    }
+
+    /// Checks a page's words against the nodes, without the script's own conditions.
+    private func isTrue(_ title: String, in world: Simulation) -> Bool {
+        let nodes: [NodeStatus] = world.nodes.map(NodeStatus.init)
+        func holders(_ command: String) -> [Int] {
+            nodes.indices.filter { index in
+                nodes[index].log.entries(from: nodes[index].log.firstIndex).contains {
+                    CommandFormatter(Localizer()).cell($0) == command
+                }
+            }
+        }
+        let leader: NodeStatus? = world.leader.map { nodes[$0.arrayIndex] }
+        switch title {
+        case "No leader yet":
+            return nodes.allSatisfy { $0.role == .follower && $0.log.lastIndex == 0 }
+        case "n1 is the leader": return nodes[0].role == .leader && holders("noop").count == 5
+        case "x=1 is committed":
+            return holders("x=1").count == 5 && nodes.allSatisfy { $0.applied >= 2 }
+        case "Leader isolated": return world.leader.map(world.isIsolated) == true
+        case "x=2 cannot commit":
+            return holders("x=2") == [0] && nodes[1...].allSatisfy { $0.commit >= 3 }
+        case "x=2 is lost": return holders("x=2").isEmpty && world.requests.count == 2
+        case "A new leader": return leader != nil && nodes.count { !$0.isAlive } == 1
+        case "A longer log": return world.options.gcLimit == 10
+        case "Logs compacted":
+            return nodes.contains { $0.log.lastIndex < leader?.log.base.index ?? 0 }
+        case "A snapshot travels": return world.incomingSnapshots.count == 1
+        case "Caught up":
+            return Set(nodes.map(\.applied)).count == 1
+                && nodes.allSatisfy { $0.log.base.index > 4 }
+        default: return false
+        }
+    }
+
+    @Test("esc first closes what is open", arguments: ["?", "w", "2"])
+    func looking(key: String) throws {
+        var model: Model = try model()
+        press(key + "⎋", on: &model)
+        #expect(screen(of: model).text.contains("esc leave the tour"))
+    }
+
+    @Test("it names the user's own keys, and a new cluster ends it with a notice")
     func remapped() throws {
-        var model = Model(size: Size(width: 80, height: 24))
+        var model: Model = try model()
         model.preferences.keyMap = KeyMap([.playOrPause: [.key(.character("K"))]])
-        model.offer(tour: try tour())
-        model.startTour()
-        #expect(screen(of: model).text.contains("Press [K]."))
-        press("K", on: &model)
-        #expect(model.playback.isPlaying && model.lessonState.tour?.isKeyPressed == true)
+        #expect(screen(of: model).text.contains("Press [K] to play"))
+        press(":rules paper\n", on: &model)
+        #expect(
+            model.lessonState.tour == nil
+                && model.input.notice?.text.contains("tour is over") == true)
     }
 
-    @Test("a script without a cluster or without narration is not a tour")
-    func empty() throws {
-        #expect(Tour(try Session(script: "raftarium 1\ncluster nodes=3")) == nil)
-        #expect(Tour(try Session(script: "raftarium 1\nsay \"x\"")) == nil)
+    @Test("it does not start by itself on a small screen")
+    func small() throws {
+        #expect(try model(Size(width: 50, height: 14)).lessonState.tour == nil)
     }
 }

@@ -37,7 +37,7 @@ struct Figure2Tests {
             ("2", ["currentTerm 1, votedFor n1", "n1 has nextIndex[n2] 2", "persistent here"]),
             ("3", ["but also on its disk"]),
         ] {
-            press(key, on: &model)
+            press(":look n\(key)\n", on: &model)
             #expect(missing(Self.variables + expected, in: model) == [])
         }
     }

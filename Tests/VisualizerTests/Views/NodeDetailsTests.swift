@@ -43,7 +43,7 @@ struct NodeDetailsTests {
         #expect(lines.contains { $0.contains("m28 from n3: AppendEntries prev 1 t1 +1.") })
     }
 
-    @Test("a node's card replaces the history, and the Why pane stays in place")
+    @Test("a node's card goes above the history, and the Why pane stays in place")
     func card() throws {
         var wide = model(NodeDetailsTests.proposed, 200, 60)
         let layout = try #require(wide.layout)
@@ -52,7 +52,8 @@ struct NodeDetailsTests {
         press("5", on: &wide)
         #expect(screen(of: wide).text(in: card).contains("Node n5"))
         #expect(screen(of: wide).text(in: card).contains("missing entry 2 from n3's log"))
-        #expect(wide.layout?.slots == layout.slots)
+        #expect(screen(of: wide).text(in: card).contains("History"))
+        #expect(wide.layout?.rect(of: .why) == layout.rect(of: .why))
     }
 
     @Test("log indexes appear above the logs, each over its entry")
@@ -124,6 +125,8 @@ struct NodeDetailsTests {
             press("?", on: &model)
             return screen(of: model).text
         }
+        #expect(try !legend().contains("in memory"), "it holds still during playback")
+        model.pause()
         #expect(try legend().contains("in memory") && legend().contains("an entry's term"))
         #expect(help().contains("a crash would lose it"))
         model.perform("run 200ms")

@@ -103,7 +103,7 @@ struct ScreenSpaceTests {
     }
 
     @Test(
-        "help shows in full why a key is disabled",
+        "help lists the keys without reasons, and none for code that is not attached",
         arguments: sample(1, of: [(80, 24), (120, 40)]))
     func help(width: Int, height: Int) throws {
         var model = model(width, height)
@@ -116,15 +116,8 @@ struct ScreenSpaceTests {
             }
             model.handle(.down)
         }
-        #expect(seen.contains { $0.contains("(unavailable: ") })
-        #expect(!seen.contains { $0.contains("unavailable") && $0.contains("…") })
-        let reason = model.l10n.say(
-            "screen.notNow", ["reason": try #require(Action.goTip.disabledReason(in: model))])
-        // The reason may wrap, but all its words appear, the first few on one row.
-        let words = seen.flatMap { $0.split(separator: " ").map(String.init) }
-        let wanted = reason.split(separator: " ").map(String.init)
-        #expect(wanted.count > 3 && Set(wanted).isSubset(of: words))
-        #expect(seen.contains { $0.contains(wanted.prefix(3).joined(separator: " ")) })
+        #expect(seen.contains { $0.contains("Propose ten") })
+        #expect(!seen.contains { $0.contains("unavailable") || $0.contains("ctrl-e") })
     }
 
     // MARK: The hall layout and small screens

@@ -6,6 +6,8 @@ package struct ShownView: Hashable, Sendable {
     package var node: NodeID?
     package var pane = LookPane.nodes
     package var isZoomed = false
+    /// The message or the request that was selected in that view.
+    package var number: Int?
 
     package init() {}
 }
@@ -14,6 +16,7 @@ extension ShownView: CustomStringConvertible {
     package var description: String {
         let words: [String?] = [
             "showing", node?.description, isZoomed ? "zoom" : nil, pane.rawValue,
+            number?.description,
         ]
         return words.compactMap { $0 }.joined(separator: " ")
     }
@@ -27,6 +30,9 @@ extension TokenReader {
         if view.node != nil { skip() }
         view.isZoomed = take("zoom")
         view.pane = try choice(LookPane.self)
+        if view.pane == .messages || view.pane == .request, bareWord?.first?.isNumber == true {
+            view.number = try number(.number)
+        }
         return view
     }
 }

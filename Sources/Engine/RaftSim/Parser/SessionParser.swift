@@ -193,6 +193,12 @@ extension SessionParser {
         try read(part) { reader throws(ParseError) in try reader.condition() }
     }
 
+    package static func nodes(in part: Substring) throws(ParseError) -> NodeSetReference {
+        try read(part) { reader throws(ParseError) in
+            NodeSetReference(try reader.locatedNodeSet().map { $0.item })
+        }
+    }
+
     /// The name of a mark or a branch, with or without quotes.
     package static func name(in part: Substring) throws(ParseError) -> String {
         try read(part) { reader throws(ParseError) in try reader.lastText(.name) }

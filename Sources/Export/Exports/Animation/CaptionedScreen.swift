@@ -81,9 +81,15 @@ package typealias ExportCaption = CaptionView.Piece
 extension ExportCaption {
     /// What a page says, in the order in which an animation shows it.
     static func all(of page: ScriptPage) -> [ExportCaption] {
-        let sentences: [ExportCaption] = page.sentences.map { ExportCaption(.narration, $0) }
+        func plain(_ text: String) -> String {
+            text.split(separator: "\n").map { CaptionMarkup(String($0)).plain }.joined(
+                separator: "\n")
+        }
+        let sentences: [ExportCaption] = page.sentences.map { ExportCaption(.narration, plain($0)) }
         guard let asked = page.question else { return sentences }
-        return sentences + [.question(asked.text), .answer(asked.answer, to: asked.text)]
+        return sentences + [
+            .question(plain(asked.text)), .answer(plain(asked.answer), to: plain(asked.text)),
+        ]
     }
 
     /// Time to think after a question was read.

@@ -24,7 +24,7 @@ struct PageSideViews {
                 continue
             }
             var html = SVGWriter()
-            html.element("figure", ["class": "side", "tabindex": "0"]) { html in
+            html.element("figure", ["class": "side"]) { html in
                 for theme in [dark, light] {
                     html.add(
                         drawn: ScreenSVG(theme: theme, title: figure.description).svg(

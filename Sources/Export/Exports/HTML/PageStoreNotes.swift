@@ -1,5 +1,6 @@
 import Narrators
 import RaftSim
+import TerminalUI
 
 /// What a page says about each node's data, its snapshot and the user's client.
 struct PageStoreNotes {
@@ -35,7 +36,7 @@ struct PageStoreNotes {
         var card: Card?
         /// How many chunks it has of a snapshot that is in flight.
         var chunks: String?
-        /// The user's client, or else the snapshot that it generates.
+        /// Its compacted entries on disk, the user's client, or the snapshot that it generates.
         var activity: String?
     }
 
@@ -62,6 +63,11 @@ struct PageStoreNotes {
         addSnapshots(world, l10n)
         for (id, request) in world.userRequests {
             notes[id.arrayIndex].activity = UserRequestFormatter(request, l10n).labels.first
+        }
+        for id in all {
+            guard let range = world.undeletedEntries(at: id) else { continue }
+            let forms: [String] = l10n.forms("grid.undeleted", ["range": range.text(.unicode)])
+            notes[id.arrayIndex].activity = forms.dropFirst().first ?? forms[0]
         }
         guard old.count == all.count else { return all }
         return old == notes

@@ -98,6 +98,18 @@ struct CaptionMarkup {
 }
 
 extension CaptionMarkup {
+    /// The words alone, for animations and subtitles.
+    var plain: String { CaptionMarkup.plain(parts) }
+
+    private static func plain(_ parts: [Part]) -> String {
+        parts.map { part -> String in
+            switch part {
+            case .text(let text), .code(let text): text
+            case .bold(let inside), .link(let inside, _): plain(inside)
+            }
+        }.joined()
+    }
+
     var html: String { CaptionMarkup.html(parts) }
 
     private static func html(_ parts: [Part]) -> String {

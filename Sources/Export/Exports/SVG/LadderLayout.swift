@@ -40,6 +40,8 @@ struct LadderLayout {
         let role: Role?
     }
 
+    /// What the diagram leaves out.
+    private(set) var notes: [String] = []
     let nodes: [NodeID]
     let l10n: Localizer
     /// The width of the sentences, in characters.
@@ -64,6 +66,10 @@ struct LadderLayout {
         l10n = timeline.l10n
         layOut(timeline, detail)
         colorLanes(timeline)
+        if detail == .story { notes.append(l10n.say("export.onlyMainEvents")) }
+        if timeline.undelivered > 0 {
+            notes.append(l10n.say("export.stillInFlight", count: timeline.undelivered))
+        }
     }
 
     /// Assigns a position to every visible row and every mark.

@@ -199,6 +199,12 @@ package struct LadderSVG {
         let shown = Set(layout.slots.compactMap { $0.viewModel.marker?.text })
         let parts = EventNarrator(layout.l10n).markerLegend.filter { shown.contains($0.text) }
             .map { "\($0.text) \($0.meaning)" }
+        if !layout.notes.isEmpty {
+            svg.words(
+                layout.notes.joined(separator: " · "),
+                at: (LadderGeometry.margin, size.height - 10),
+                ["font-size": "13", "fill": theme.hexColor(.textDim)])
+        }
         svg.words(
             parts.joined(separator: "    "),
             at: (LadderGeometry.margin, size.height - LadderGeometry.margin),

@@ -83,7 +83,7 @@ package struct CommandFormatter: Localizing {
     package func short(_ payload: [UInt8]) -> String {
         if payload.isEmpty { return "-" }
         guard let command = KeyValueCommand(payload: payload), let first = command.operations.first
-        else { return l10n.text(payload) }
+        else { return spelledOut(label: l10n.text(payload)) }
         let more = command.operations.count > 1 ? "+" : ""
         switch first {
         case .put(let key, let value):
@@ -91,11 +91,17 @@ package struct CommandFormatter: Localizing {
                 return say("rows.putOf", ["key": unpadded(key)]) + more
             }
             return pair(key, value) + more
-        case .get(let key): return "?\(unpadded(key))\(more)"
-        case .delete(let key): return "-\(unpadded(key))\(more)"
-        case .scan(let range): return "?\(unpadded(range.start))..\(more)"
+        case .get(let key): return "get \(unpadded(key))\(more)"
+        case .delete(let key): return "del \(unpadded(key))\(more)"
+        case .scan: return "scan\(more)"
         case .compactLog: return say("rows.compactCommand")
         }
+    }
+
+    /// Recordings of an attached store have `?x` for a read.
+    func spelledOut(label: String) -> String {
+        guard l10n.source.isAttached, label.hasPrefix("?") else { return label }
+        return label == "?.." ? "scan" : "get \(label.dropFirst())"
     }
 
     /// A value for a narrow cell. Filler is shown by its size: `(1KiB)`.

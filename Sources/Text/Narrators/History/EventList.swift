@@ -132,7 +132,6 @@ package struct EventList: Sendable {
         }
         return found
     }
-
 }
 
 extension Detail: Comparable {
@@ -216,10 +215,14 @@ extension Event.Kind {
 
     /// Whether one row can stand for this event and for those like it.
     fileprivate var isRepetitive: Bool {
-        if case .fact(.leader(.commitHeldBack)) = self { true } else { isHarmlessRefusal }
+        switch self {
+        case .fact(.leader(.commitHeldBack)): true
+        case .fact(.election(.roleChanged(let change))): change.reason == .voteLost
+        default: isHarmlessRefusal
+        }
     }
 
-    /// Whether both events refuse the same kind of message, or hold back the same entry.
+    /// Whether both events are about the same kind of message, the same entry or the same term.
     fileprivate func isLike(_ other: Event.Kind) -> Bool {
         switch (self, other) {
         case (
@@ -227,6 +230,8 @@ extension Event.Kind {
             .fact(.leader(.commitHeldBack(let two, let second, _)))
         ):
             one == two && first == second
+        case (.fact(.election(.roleChanged(let one))), .fact(.election(.roleChanged(let two)))):
+            one.term == two.term
         case (.fact(.follower(.appendRejected)), .fact(.follower(.appendRejected))),
             (.fact(.election(.voteRefused)), .fact(.election(.voteRefused))):
             true
@@ -277,7 +282,7 @@ extension Window<Event> {
         where votedFor == event.node:
             return .messages
         case .fact(.election(.roleChanged(let change))) where change.reason == .voteLost:
-            return hasRival(of: event.node, in: change.term, before: index) ? .messages : .story
+            return .story
         // Every node applies the same change; the story reports only the first.
         case .fact(.membership(.configurationAdopted(_, _, _, _, let version))):
             return wasAdopted(version: version, before: index) ? .messages : event.kind.level
@@ -299,14 +304,6 @@ extension Window<Event> {
     /// The events that a backward search looks at.
     private func recent(before end: Int) -> SubSequence {
         self[Swift.max(startIndex, end - 2_048)..<end]
-    }
-
-    /// Whether another node requested votes in the same term.
-    private func hasRival(of node: NodeID, in term: Term, before end: Int) -> Bool {
-        recent(before: end).contains { event in
-            guard case .fact(.election(.roleChanged(let change))) = event.kind else { return false }
-            return change.to == .candidate && change.term == term && event.node != node
-        }
     }
 }
 

@@ -143,7 +143,9 @@ extension EventRowViewModel.Call {
         // The label of a read or a deletion, as its log cell shows it.
         case .observed(.tookCommand(_, let command?))
         where command.hasPrefix("?") || command.hasPrefix("-"):
-            self.init(label: command, node: event.node, isAnswer: false)
+            self.init(
+                label: CommandFormatter(l10n).spelledOut(label: command), node: event.node,
+                isAnswer: false)
         case .order(.proposed), .observed(.tookCommand):
             self.init(label: l10n.say("screen.put"), node: event.node, isAnswer: false)
         case .client(.clientSent(let client, _, let node, _)):

@@ -21,6 +21,8 @@ package enum ElectionClaim: Sendable {
 
     // About one node.
     case stopped(NodeID, isFrozen: Bool)
+    /// The voters whose logs are not more up-to-date than its own (§5.4.1).
+    case logSupport(NodeID, NodeSet, Quorum)
     /// `later` are the members that are in a later term.
     case leads(NodeID, Term, later: NodeSet)
     case deposed(NodeID, Term, by: ElectionWin)

@@ -120,6 +120,13 @@ package struct ElectionExplainer: Localizing {
                 : say("why.someCanWin", ["names": names, "winners": l10n.names(winners, most: 9)])
         case .preCandidates(let campaigns):
             return HeadlineFormatter(l10n).candidates(campaigns, canWin: [])
+        case .logSupport(let node, let voters, let quorum):
+            return say(
+                "why.logSupport",
+                [
+                    "id": node, "nodes": l10n.series(voters),
+                    "votes": QuorumFormatter(l10n).votesNeeded(quorum),
+                ])
         case .node(let node, let standing):
             return "\(l10n.name(node)) " + clause(standing, of: node)
         default: return line(aboutOneNode: claim)

@@ -210,7 +210,9 @@ package struct ElectionOutlook {
 
     package func whyNoVictory(of id: NodeID) -> [ElectionClaim] {
         guard let node = world.node(id) else { return [] }
-        guard node.isRunning else { return [.stopped(id, isFrozen: node.isFrozen)] }
+        guard node.isRunning else {
+            return [.stopped(id, isFrozen: node.isFrozen)] + logSupport(of: id)
+        }
         guard states[id.arrayIndex].role != .leader else { return [leadership(of: id)] }
         let (raft, quorum) = (raft(of: id), world.quorum(of: id))
         var claims = leadershipAround(id)
@@ -232,6 +234,21 @@ package struct ElectionOutlook {
             return claims + [.failsTrial(id, event)]
         case .fails, .unknown, nil: return claims + noteOnRetries(by: [id])
         }
+    }
+
+    /// What the logs alone say about a node's chances; empty unless all of them are known.
+    private func logSupport(of id: NodeID) -> [ElectionClaim] {
+        let (quorum, lasts): (Quorum, [Position]) = (
+            world.quorum(of: id), states.compactMap(\.last)
+        )
+        guard !world.isObserved, lasts.count == states.count, quorum.voters.contains(id) else {
+            return []
+        }
+        let voters = quorum.voters.filter {
+            $0.arrayIndex < lasts.count
+                && lasts[id.arrayIndex].isUpToDate(with: lasts[$0.arrayIndex])
+        }
+        return [.logSupport(id, NodeSet(voters), quorum)]
     }
 
     /// Who leads instead of a node, and whether the node hears from the leader that it follows.

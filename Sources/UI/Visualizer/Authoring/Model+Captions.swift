@@ -42,7 +42,9 @@ extension Model {
         }
         if let focus = last?.narration.focus, last?.place.moves == history.moves {
             if focusedPage?.focus != focus { look(at: .focus(focus)) }
-        } else if let shown = lessonState.lastFocus, shown.place == history.place {
+            if last?.later == history.exactPlace.later { return }
+        }
+        if let shown = lessonState.lastFocus, shown.place == history.place {
             _ = runOrShowError(.narration(.look(.focus(shown.page.focus))))
         }
     }
@@ -63,6 +65,9 @@ extension Model {
                 LookPane(rawValue: showsSide ? selection.side.rawValue : selection.focus.rawValue)
                 ?? .nodes
             view.isZoomed = selection.isZoomed
+            view.number =
+                view.pane == .messages
+                ? selection.message : view.pane == .request ? selection.request : nil
         }
         return hasLooks || view != ShownView() ? view : nil
     }

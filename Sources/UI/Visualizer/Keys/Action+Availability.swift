@@ -109,6 +109,9 @@ private struct Availability: ModelLocalizing {
 
     private var reasonToInspect: String? {
         if model.selectedCampaign != nil { return nil }
+        if model.selection.isAmongLinks {
+            return say("disabled.useLinkMenu", ["key": l10n.key(.menu)])
+        }
         if model.selection.focus == .log {
             return model.selection.logCursor == nil ? say("disabled.noEntryIsSelected") : nil
         }

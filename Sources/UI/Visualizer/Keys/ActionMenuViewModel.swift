@@ -10,7 +10,7 @@ package struct MenuItem: Hashable, Sendable {
         /// Several commands, which a single step back undoes together.
         case commands([Command])
         /// The start of a command line for the user to finish.
-        case draft(String)
+        case draft(String, suggestion: String = "")
     }
 
     package let key: Character
@@ -29,7 +29,9 @@ struct ActionMenuViewModel: ModelLocalizing {
 
     var items: [MenuItem] {
         let nodeItems = items(forNode: model.target)
+        if model.selection.isAmongLinks { return linkItems(of: model.target) + nodeItems }
         guard let number = model.messageInFocus else { return nodeItems }
+        guard model.isAmongMessages else { return items(forMessage: number) + nodeItems }
         // The message's items replace crash, restart and the lecture items.
         return items(forMessage: number)
             + nodeItems.filter { !("12" + Self.lectureKeys).contains($0.key) }
@@ -45,22 +47,49 @@ struct ActionMenuViewModel: ModelLocalizing {
             case .command(let command): command.forbiddenReason(in: model)
             case .commands(let commands):
                 commands.compactMap { $0.forbiddenReason(in: model) }.first
-            case .draft(let text):
+            case .draft(let text, _):
                 model.backend.refusal(ofCommand: String(text.prefix { $0 != " " }), l10n)
             }
         return MenuItem(key: key, title: title, effect: effect, disabledReason: reason ?? obstacle)
     }
 
+    /// Keys that no other item has, and that don't act on the cluster.
+    private static let linkKeys = "dghtuyzBCGIKMNOQ"
+
+    /// Cuts or restores each direction of a node's links, as far as there are keys.
+    private func linkItems(of node: NodeID) -> [MenuItem] {
+        let directions: [(NodeID, NodeID)] = world.nodes.map(\.id).filter { $0 != node }.flatMap {
+            [(node, $0), ($0, node)]
+        }
+        let items: [MenuItem] = zip(Self.linkKeys, directions).map { key, ends in
+            let link = LinkReference(from: .node(ends.0), to: .node(ends.1), isOneWay: true)
+            let isCut: Bool = world.network[ends.0, ends.1].isCut
+            let title: String = say(
+                isCut ? "screen.restoreLink" : "screen.cutLink", ["from": ends.0, "to": ends.1])
+            return item(key, title, .command(isCut ? .heal(link) : .cut(link)))
+        }
+        guard items.count < directions.count else { return items }
+        return items + [item("-", say("screen.cutOtherLink"), .draft("cut \(node) -> "))]
+    }
+
     private func items(forMessage number: Int) -> [MenuItem] {
         let isHeld = world.network.flight(number)?.isHeld == true
         let name = "m\(number)"
+        let title: String = say("screen.drop", ["message": name])
+        // In the ballot grid, x keeps crashing the node.
+        let drop: MenuItem =
+            model.isAmongMessages
+            ? item("x", title, .action(.fault))
+            : item("-", title, .command(.message(number, .drop)))
         let hold = say(isHeld ? "screen.letGoOn" : "screen.holdBack", ["message": name])
         return [
-            item("x", say("screen.drop", ["message": name]), .action(.fault)),
+            drop,
             item("D", say("screen.deliverNow", ["message": name]), .action(.deliver)),
             item("+", say("screen.double", ["message": name]), .action(.duplicate)),
             item("h", hold, .command(.message(number, isHeld ? .release : .hold))),
-            item("d", say("screen.delayBy", ["message": name]), .draft("delay \(name) 50ms")),
+            item(
+                "d", say("screen.delayBy", ["message": name]),
+                .draft("delay \(name) ", suggestion: "50ms")),
         ]
     }
 
@@ -80,7 +109,7 @@ struct ActionMenuViewModel: ModelLocalizing {
             item("3", say("screen.electionTimeoutOfNow", ["node": node]), .action(.campaign)),
             item(
                 "4", say("screen.proposeACommandAt", ["node": node]),
-                .draft("propose \(node) \(model.nextProposal)"),
+                .draft("propose \(node) ", suggestion: model.nextProposal),
                 Command.propose(.node(node), .raw([])).disabledReason(in: world, l10n)),
             item(
                 "5", say("screen.handOverTo", ["node": node]),
@@ -100,7 +129,7 @@ struct ActionMenuViewModel: ModelLocalizing {
                 .command(.snapshot(.node(node))), down),
             item(
                 "c", say("screen.truncateTheLogOf", ["node": node]),
-                .draft("compact \(node) \(applied)"), down),
+                .draft("compact \(node) ", suggestion: "\(applied)"), down),
             item("b", say("screen.breakARuleOn", ["node": node]), .draft("break \(node) "), down),
             item("l", say("screen.faultsOfALink", ["node": node]), .draft("link \(node) ")),
             item("J", say("screen.addNode", ["node": world.nextNode ?? node]), .action(.addNode)),

@@ -26,14 +26,31 @@ package struct Prompt: Mode, Hashable, Sendable {
     /// How far back in the command history the line is; nil for the line being typed.
     private var historyOffset: Int?
 
-    init(_ kind: Kind, text: String = "") {
+    /// The end of the line that typing replaces; empty once the user has edited it.
+    private(set) var suggestion: String
+
+    init(_ kind: Kind, text: String = "", suggestion: String = "") {
         self.kind = kind
-        field = TextField(text)
+        self.suggestion = suggestion
+        field = TextField(text + suggestion)
+    }
+
+    private mutating func removeSuggestion() {
+        if !suggestion.isEmpty { field = TextField(String(field.text.dropLast(suggestion.count))) }
+        suggestion = ""
     }
 
     var layer: ModeLayer { .prompt }
 
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
+        // No command begins with a blank, so that continues the suggestion.
+        if case .character(let typed) = key, typed != " " { removeSuggestion() }
+        let effects: [Effect]? = edit(with: key, in: model)
+        if effects != nil { suggestion = "" }
+        return effects
+    }
+
+    private mutating func edit(with key: Key, in model: Model) -> [Effect]? {
         let nodeCount = model.world.nodes.count
         if case .node(let action) = kind {
             if [.escape, .control("c"), .backspace].contains(key) { return [.close] }
@@ -122,6 +139,7 @@ package struct Prompt: Mode, Hashable, Sendable {
     /// before pressing enter. Only the command prompt keeps several lines.
     mutating func handle(paste text: String, in model: Model) -> [Effect]? {
         if case .partition = kind { return text.filter(\.isNumber).map { .resend(.character($0)) } }
+        removeSuggestion()
         let last = text.lastIndex { !$0.isNewline && $0 != " " }
         let trimmed = last.map { String(text[...$0]) } ?? ""
         let excess = field.insert(kind == .command ? trimmed : trimmed.replacing("\n", with: " "))

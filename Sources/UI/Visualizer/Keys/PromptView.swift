@@ -19,6 +19,9 @@ struct PromptView: View, ModelLocalizing {
             TextMetrics.pad(" \(text)", columns: rect.width, glyphs: buffer.glyphs),
             notice == nil ? .prompt : .noticeError, [.bold, .reversed], in: bar)
         line.render(in: rect, on: &buffer)
+        let width: Int = TextMetrics.width(prompt.suggestion, glyphs: buffer.glyphs)
+        let suggested = Rect(x: cursor(in: rect).x - width, y: rect.y, width: width, height: 1)
+        buffer.overlay(suggested, style: .selection)
     }
 
     func cursor(in rect: Rect) -> Point { line.cursor(in: rect, glyphs: model.glyphs) }
@@ -30,6 +33,7 @@ struct PromptView: View, ModelLocalizing {
     /// What keys do in this prompt, from the longest form to the shortest.
     private var advice: [String] {
         switch prompt.kind {
+        case _ where !prompt.suggestion.isEmpty: l10n.forms("typing.suggestion")
         case .propose(let node): l10n.forms("typing.propose", ["node": node])
         case .node: l10n.forms("typing.node")
         case .partition: l10n.forms("typing.partition")

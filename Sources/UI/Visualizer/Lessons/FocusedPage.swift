@@ -35,8 +35,6 @@ extension Model {
         var page: FocusedPage?
         if let last = lessonState.lastFocus, last.place == history.place {
             page = last.page
-        } else if let tour = lessonState.tour {
-            page = tour.page
         } else if isOnScript {
             page = lessonState.presentation?.page
         }
@@ -47,7 +45,7 @@ extension Model {
     }
 
     var lessonExtent: LessonExtent? {
-        lessonState.tour?.extent ?? lessonState.presentation?.script.extent
+        lessonState.presentation?.script.extent
     }
 
     /// Whether the screen has a field: it does unless a focused page leaves it out.

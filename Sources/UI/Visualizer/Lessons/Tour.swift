@@ -1,67 +1,64 @@
-import RaftSim
 import Narrators
+import RaftSim
 
-/// A guided tour of the program in which the user presses the real keys. Each step names a key, and
-/// the tour moves on once that key was pressed and the step's goal is reached.
+/// A guided tour of the program in which the user presses the real keys.
 ///
-/// A script defines it: each `say` is a step, with its key in brackets, and the `goal` after
-/// it is that step's goal. A step without a key is watched while the clock runs. The steps before
-/// the second `mark` are the first minute. A `focus` applies to the next `say`. Commands are not
-/// run, but the table keeps room for a `partition`, and for the entries that a `focus` names.
+/// A script defines it, and `tour.raft` says how. Each page has a claim about the cluster, which is
+/// shown only while its condition holds, and the commands that the user is asked to give.
 package struct Tour: Sendable {
-    struct Step: Hashable, Sendable {
-        let text: String
-        /// The actions of the keys in the sentence. The step waits for the first.
-        let actions: [Action]
-        let isInFirstMinute: Bool
-        let focus: PageFocus?
+    struct Step: Sendable {
+        let title: String?
+        var claim: String?
+        var condition: Condition?
+        /// What to press, with the keys in brackets.
+        var instruction = ""
+        var commands: [Command] = []
+        /// What turns the page; nil if the first key does.
         var goal: Condition?
 
-        var action: Action? { actions.first }
+        var actions: [Action] { Tour.actions(in: instruction) }
+    }
+
+    /// Where the user is, compared with what the page asks for.
+    enum Progress {
+        case asked
+        /// The page's commands were given, and only time has to pass.
+        case waiting
+        case done, strayed
     }
 
     let steps: [Step]
     /// The cluster that the tour starts with.
     let cluster: ClusterPlan
-    private(set) var extent: LessonExtent?
-    /// The nodes when the previous step began, and when this one did.
-    private var states: (previous: StepChanges?, current: StepChanges?)
     private(set) var stepIndex = 0
-    private(set) var isKeyPressed = false
-    /// Whether it started by itself, on the program's first run.
-    var isAutomatic = false
+    private var isKeyPressed = false
+    /// Where the page began, and the number of inputs before that.
+    private var start = (place: Place(branch: 0, moves: 0), inputs: 0)
+    /// What the page's commands do: their inputs, and the sides of the network afterward.
+    private var expected: (inputs: [Input], groups: [NodeSet]) = ([], [])
 
-    /// - Returns: nil if the text has no `cluster` line or no `say` line.
+    /// - Returns: nil if the text has no `cluster` line or no page.
     package init?(_ session: Session) {
         var steps: [Step] = []
         var cluster: ClusterPlan?
-        var marks = 0
-        var sides: [NodeSetReference]?
-        var focus: PageFocus?
         for line in session.lines {
+            let last: Int = steps.count - 1
             switch line.command {
             case .cluster(let plan): cluster = plan
-            case .partition(let named): sides = named
-            case .narration(.mark): marks += 1
-            case .narration(.look(.focus(let next))): focus = next
-            case .narration(.say(let text)):
-                steps.append(
-                    Step(
-                        text: text, actions: Tour.actions(in: text), isInFirstMinute: marks < 2,
-                        focus: focus.take()))
-            case .narration(.goal(let condition, _)):
-                if !steps.isEmpty { steps[steps.count - 1].goal = condition }
-            default: break
+            case .narration(.look(.focus(let focus))): steps.append(Step(title: focus.headline))
+            case _ where steps.isEmpty: break
+            case .narration(.say(let text)) where Tour.actions(in: text).isEmpty:
+                steps[last].claim = text
+            case .narration(.say(let text)): steps[last].instruction = text
+            case .narration(.expect(let condition)): steps[last].condition = condition
+            case .narration: break
+            case .runUntil(let goal, _): steps[last].goal = goal
+            default: steps[last].commands.append(line.command)
             }
         }
         guard let cluster, !steps.isEmpty else { return nil }
         self.steps = steps
         self.cluster = cluster
-        let fields = Set(steps.flatMap { $0.focus?.fields ?? [] })
-        guard !fields.isEmpty else { return }
-        let world = History(setup: cluster.setup(defaultSeed: ClusterSetup.defaultSeed)).world
-        let last = steps.compactMap { $0.focus?.entries?.upperBound }.max() ?? 0
-        extent = LessonExtent(fields: fields, longestLog: last, groups: sides?.map(world.resolve))
     }
 
     /// The actions of the keys in brackets, such as `[x]`, according to `Action.table`.
@@ -88,40 +85,56 @@ package struct Tour: Sendable {
     }
 
     var step: Step { steps[stepIndex] }
-    var page: FocusedPage? { step.focus.map { FocusedPage(focus: $0, before: states.previous) } }
+
     var isAtEnd: Bool { stepIndex == steps.count - 1 }
 
     /// Notes that the key of an action was pressed.
     mutating func note(_ action: Action) {
-        if action == step.action { isKeyPressed = true }
+        if action == step.actions.first { isKeyPressed = true }
     }
 
-    /// Whether the current step is done.
-    func isDone(_ holds: (Condition) -> Bool) -> Bool {
-        (step.action == nil || isKeyPressed) && step.goal.map(holds) ?? true
+    /// Begins a page at the cursor.
+    mutating func begin(step index: Int, in history: History) {
+        (stepIndex, isKeyPressed) = (index, false)
+        start = (history.place, history.moves - history.stepCount)
+        var copy: History = history
+        copy.forkTrial(afterMove: history.moves)
+        var trial = SessionRunner(history: copy)
+        for command in step.commands {
+            // Which node has crashed depends on the user's timing.
+            var command: Command = command
+            if case .restart = command, let down = history.world.nodes.first(where: { !$0.isUp }) {
+                command = .restart(.node(down.id))
+            }
+            _ = trial.run(SessionLine(command))
+        }
+        guard let after = trial.history else { return }
+        expected = (after.journal.dropFirst(start.inputs).map(\.input), after.world.partitionGroups)
     }
 
-    mutating func advance(from nodes: StepChanges) {
-        guard !isAtEnd else { return }
-        states = (states.current, nodes)
-        stepIndex += 1
-        isKeyPressed = false
+    func progress(of player: Player) -> Progress {
+        guard !isAtEnd else { return .asked }
+        let history: History = player.history
+        if step.actions.first == .stepBack, isKeyPressed { return .done }
+        guard history.moves >= start.place.moves, history.isPast(start.place, of: history.branch)
+        else { return .strayed }
+        let given: [Input] = history.journal[start.inputs..<(history.moves - history.stepCount)]
+            .map(\.input)
+        let isExpected: Bool = expected.inputs.starts(with: given) { wanted, input in
+            // Several keys make the same partition.
+            guard case .links = wanted, case .links = input else { return wanted == input }
+            return history.world.partitionGroups == expected.groups
+        }
+        guard isExpected else { return .strayed }
+        let isGiven: Bool = given.count == expected.inputs.count
+        guard isGiven, step.goal != nil || !step.commands.isEmpty || isKeyPressed else {
+            return holds(step.condition, player) ? .asked : .strayed
+        }
+        guard holds(step.goal, player) else { return .waiting }
+        return holds(steps[stepIndex + 1].condition, player) ? .done : .strayed
     }
 
-    /// Whether an action ends a tour that started by itself. In its first minute, everything
-    /// does except the step's key, looking around, pausing and changing the speed.
-    /// - Parameter action: nil for a typed command.
-    func isDismissed(by action: Action?) -> Bool {
-        guard isAutomatic, step.isInFirstMinute else { return false }
-        guard let action else { return true }
-        return !(step.actions + [.playOrPause, .slower, .faster]).contains(action)
-            && ![.looking, .program].contains(action.row.group)
-    }
-
-    /// The step's sentence, below its headline if that is asked for.
-    func captions(hasTitle: Bool, _ l10n: Localizer) -> [CaptionView.Piece] {
-        let text = Tour.replacingKeys(step.text) { "[\(l10n.key($0))]" }
-        guard hasTitle, let title = step.focus?.headline else { return [.init(.narration, text)] }
-        return [.init(.title, title), .init(.narration, text)]
+    func holds(_ condition: Condition?, _ player: Player) -> Bool {
+        condition.map(player.holds) ?? true
     }
 }

@@ -92,7 +92,7 @@ extension LinearApp {
                 case .action(let action): (action.linearName, false)
                 case .command(let command): ("\(command)", false)
                 case .commands(let all): (all.map { "\($0)" }.joined(separator: "\n"), false)
-                case .draft(let line): (line, true)
+                case .draft(let line, let suggestion): (line + suggestion, true)
                 }
             return LinearMenuItem(text: format.menuItem(item), line: line, isDraft: isDraft)
         }

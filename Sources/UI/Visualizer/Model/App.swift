@@ -205,8 +205,13 @@ package struct App<Screen: Terminal> {
 
 /// Removes a notice after it has been shown for a while, so that the hints come back.
 private struct NoticeTimer {
-    /// How long a notice is shown, in real microseconds. An error stays twice as long.
-    static func limit(of notice: Notice) -> Int { notice.isError ? 8_000_000 : 4_000_000 }
+    /// How long a notice is shown, in real microseconds. An error or a long text stays longer.
+    static func limit(of notice: Notice) -> Int {
+        let isLong: Bool = notice.text.count > 80
+        return max(
+            notice.isError ? 8_000_000 : 4_000_000,
+            isLong ? CaptionView.Piece(.narration, notice.text).readingTime : 0)
+    }
 
     private var shown: Notice?
     private var since = 0

@@ -7,10 +7,10 @@ extension Model {
     /// Performs an action, or says why it can do nothing now.
     package mutating func trigger(_ action: Action) {
         defer { input.chosenNode = action.selectedNode }
-        leaveFirstMinute(for: action)
         if source?.perform(action, in: &self) == true { return }
         if let reason = action.disabledReason(in: self) {
-            return refuse(action, reason)
+            let name: String = ActionFormatter(l10n).hint(action, ofMessages: isAmongMessages)
+            return showError("\(name): \(reason)")
         }
         update(action)
     }
@@ -24,10 +24,9 @@ extension Model {
     /// Performs an action without checking whether it is enabled.
     package mutating func update(_ action: Action) {
         if action.lacksNode(in: self) { return open(Prompt(.node(action))) }
-        countingForTour(action) { model in
-            model.dispatch(action)
-            model.synchronize()
-        }
+        noteTourKey(action)
+        dispatch(action)
+        synchronize()
         updateForecast()
     }
 
@@ -53,7 +52,8 @@ extension Model {
             let start = player.checkpoint
             for command in commands { perform(command) }
             player.joinSteps(since: start)
-        case .draft(let text): open(Prompt(.command, text: text))
+        case .draft(let text, let suggestion):
+            open(Prompt(.command, text: text, suggestion: suggestion))
         }
     }
 
@@ -90,7 +90,7 @@ extension Model {
         let detail = playback.detail
         switch action {
         case .playOrPause:
-            guard playback.isPlaying else { return player.play() }
+            guard playback.isPlaying else { return play() }
             pause()
             player.halt(l10n)
         case .slower, .faster:
@@ -135,7 +135,7 @@ extension Model {
         case .visitedBack, .visitedForward: revisit(forward: action == .visitedForward)
         case .reveal: playback.isForecastShown.toggle()
         case .nameBranch:
-            open(Prompt(.rename(history.branch.name), text: history.branch.name))
+            open(Prompt(.rename(history.branch.name), suggestion: history.branch.name))
         case .whatIf: listEntries()
         case .remove: if let entry = selectedEntry { change(entry, to: nil) }
         case .edit, .insert:
@@ -150,7 +150,7 @@ extension Model {
         switch action {
         case .propose:
             guard let node = proposalTarget else { return }
-            open(Prompt(.propose(node), text: nextProposal))
+            open(Prompt(.propose(node), suggestion: nextProposal))
         case .proposeTen: if let node = proposalTarget { proposeTen(at: node) }
         case .partition: open(Prompt(.partition([])))
         case .members:
@@ -186,10 +186,16 @@ extension Model {
         player.joinSteps(since: start)
         if input.notice?.isError == false {
             let size: Int = value.bytes.count
-            showNotice(
-                l10n.say(
-                    "notice.proposedTen",
-                    ["node": node, "first": keys[0], "last": keys[9], "size": l10n.size(size)]))
+            var text: String = l10n.say(
+                "notice.proposedTen",
+                ["node": node, "first": keys[0], "last": keys[9], "size": l10n.size(size)])
+            let isSomeoneAway: Bool =
+                world.partitionGroups.count > 1 || world.nodes.contains { !$0.isUp }
+            if isSomeoneAway, !world.isObserved, lessonState.tour == nil, world.options.gcLimit > 0
+            {
+                text += ". " + l10n.say("notice.howToSnapshot", ["limit": world.options.gcLimit])
+            }
+            showNotice(text)
         }
     }
 
@@ -224,8 +230,10 @@ extension Model {
         } else if selectedNode != nil {
             selectedNode = nil
         } else {
-            if lessonState.tour != nil { endTour() }
+            let endsTour: Bool = lessonState.tour != nil
+            if endsTour { endTour() }
             if canLeaveLesson { leaveLesson() }
+            if endsTour { showNotice(l10n.say("tour.theTourIsOver")) }
         }
     }
 
@@ -248,8 +256,7 @@ extension Model {
             let turnsPages = [.pageUp, .pageDown].contains(action) && pageKeysTurnPages
             if turnsPages, turnPage(forward: action == .pageDown) { return }
             if let rows = rowsMoved(by: action) { moveSelection(in: selection.focus, by: rows) }
-        case .left: selection.moveInLog(by: -1, in: world)
-        case .right: selection.moveInLog(by: 1, in: world)
+        case .left, .right: moveInLog(by: action == .left ? -1 : 1)
         case .logStart: selection.toggleLogStart(in: world)
         case .selectLeader: (selectedNode, selection.isLeaderChosen) = (world.leader, true)
         case .filter:
@@ -270,6 +277,16 @@ extension Model {
         case .searchPrevious: findNext(forward: false)
         default: break
         }
+    }
+
+    private mutating func moveInLog(by change: Int) {
+        let before: Selection = selection
+        selection.moveInLog(by: change, in: world)
+        guard selection == before, selection.focus != .log else { return }
+        showNotice(
+            l10n.say(
+                "notice.nothingToScroll",
+                ["forward": l10n.key(.stepForward), "back": l10n.key(.stepBack)]))
     }
 
     /// The number of rows in one page of the focused pane.

@@ -15,6 +15,7 @@ extension Model {
             dispatch(.searchPrevious)
         case .propose(let node):
             guard !text.isEmpty else { return }
+            let text: String = withPut(text)
             propose(text, at: node)
             // Keep a mistyped command for correction.
             if (try? SessionParser().parseLine("propose \(node) \(text)")) == nil {
@@ -34,6 +35,15 @@ extension Model {
             perform(.partition([NodeSetReference(side), NodeSetReference(rest)]))
         }
         synchronize()
+    }
+
+    /// Reads `x=1`, as a log cell shows it, as `put x 1`.
+    private func withPut(_ typed: String) -> String {
+        let pair: Substring = typed.hasPrefix("put ") ? typed.after(words: 1) : typed[...]
+        let parts: [String] = pair.split(separator: "=").map { String($0).trimmed }
+        let isPair: Bool =
+            parts.count == 2 && !parts.contains { $0.contains(" ") || $0.contains("\"") }
+        return isPair && !world.isObserved ? "put \(parts[0]) \(parts[1])" : typed
     }
 
     /// Reads `d` as the node `(d)` where that turns an invalid line into a command.
@@ -95,10 +105,9 @@ extension Model {
         case "q", "quit": hasQuit = true
         case "help": showHelp(about: arguments.joined(separator: " "))
         default:
-            leaveFirstMinute(for: nil)
             playback.isPlaying =
                 playback.isPlaying && !word.hasPrefix("run") && !word.hasPrefix("step")
-            performTyped(text)
+            if !performGuess(text) { performTyped(text) }
         }
     }
 
@@ -201,6 +210,7 @@ extension Model {
             showNotice(l10n.say("notice.wentOn", ["invariant": l10n.name(violation.invariant)]))
         case (.goOn, _, .found) where parent == nil: showNotice(l10n.say("live.wentOn"))
         case (.branch, _, _): showNotice(text)
+        case (.stopWhen, _, _): showNotice(l10n.say("notice.stopArmed"), of: text)
         default:
             let text =
                 line.flatMap { PartialCompaction($0.command, in: world) }?.sentence(l10n) ?? text

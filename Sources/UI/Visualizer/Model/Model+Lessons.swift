@@ -2,7 +2,7 @@ import Narrators
 import RaftSim
 import TerminalUI
 
-/// Drives presentations, exercises and the tour, and swaps the model when a lesson opens or closes.
+/// Drives presentations and exercises, and swaps the model when a lesson opens or closes.
 extension Model {
     /// Brings captions, goals, the tour and the presentation up to date with the cursor. This runs
     /// after every move, so each part is changed only if it has work to do (see `Versioned`).
@@ -34,6 +34,8 @@ extension Model {
     mutating func performPresentationAction(_ action: Action) {
         switch action {
         case .present: if isPresenting { endPresentation() } else { startPresentation() }
+        case .nextStop where lessonState.tour != nil: turnTourPage(forward: true)
+        case .previousStop where lessonState.tour != nil: turnTourPage(forward: false)
         case .nextStop where isPastLastPage: goBeyondLastPage()
         case .nextStop: updatePresentation { $0.next(in: $1) }
         case .previousStop: updatePresentation { $0.previous(from: $1.place) }
@@ -104,6 +106,7 @@ extension Model {
         _ change: (inout Presentation, History) -> [Presentation.Cue]
     ) {
         guard var presentation = lessonState.presentation else { return }
+        if !playback.isPlaying { playback.readingTimeLeft = nil }
         let cues = change(&presentation, history)
         (lessonState.presentation, lessonState.lastFocus) = (presentation, nil)
         for cue in cues {
@@ -119,6 +122,7 @@ extension Model {
             case .arrive(let place), .travel(let place): travel(to: place)
             case .play:
                 player.play()
+                playback.readingTimeLeft = playback.readingTimeLeft.map { _ in 0 }
                 followPresentation()
                 updatePresentation { presentation, history in
                     presentation.measureGap(in: history)
@@ -127,9 +131,10 @@ extension Model {
             case .announceReturn: showNotice(l10n.say("notice.backToScript"))
             }
         }
+        holdPage()
     }
 
-    private mutating func resetView() {
+    mutating func resetView() {
         selection = Selection(request: selection.request)
         filter = HistoryFilter()
         input.search = ""
@@ -198,7 +203,9 @@ extension Model {
         model.lessonState.lessonName = lesson.name
         model.lessonState.suspended = [cluster]
         model.input.hasReceivedKey = true
+        let endsTour: Bool = lessonState.tour != nil && isInLesson
         self = model
+        if endsTour { showNotice(l10n.say("tour.theTourIsOver")) }
         if lesson.isTour { startTour() }
         announceLessonRules()
         synchronize()
@@ -254,157 +261,5 @@ extension Model {
         else { return nil }
         walkthrough.runner.liftLimits()
         self.init(walkthrough: walkthrough, size: size, startsPresentation: true)
-    }
-
-    // MARK: The tour
-
-    /// Sets the tour that `:tour` starts.
-    package mutating func offer(tour: Tour?) { lessonState.offeredTour = tour }
-
-    /// Begins the tour, with a cluster of its own.
-    package mutating func startTour() {
-        guard let tour = lessonState.offeredTour else {
-            return showError(l10n.say("tour.thereIsNoTour"))
-        }
-        let isFresh = history.moves == 0 && history.branches.count == 1
-        let setup = tour.cluster.setup(defaultSeed: ClusterSetup.defaultSeed)
-        if !isFresh || world.setup != setup {
-            // A cluster that never ran needs no recording.
-            if isFresh { _ = runner.takeRecord() }
-            let (old, words) = (playback, l10n.wording)
-            restart(tour.cluster)
-            prefer(speed: old.speed, detail: old.detail, words: words)
-            synchronize()
-        }
-        lessonState.presentation = nil
-        // `restart` may have replaced the model, so set the tour again.
-        lessonState.offeredTour = tour
-        lessonState.tour = tour
-        playback.isPlaying = false
-        playback.isForecastShown = false
-        clearNotice()
-    }
-
-    /// Starts the tour for a first-time user, if the screen has room for the usual layout.
-    package mutating func beginFirstMinute(on size: Size) {
-        self.size = size
-        guard arrangement == .rows, lessonState.offeredTour != nil else { return }
-        let warning = input.notice
-        startTour()
-        lessonState.tour?.isAutomatic = true
-        input.notice = warning
-    }
-
-    /// Ends a tour that started by itself if the user does something else in its first minute.
-    /// - Parameter action: nil for a typed command.
-    mutating func leaveFirstMinute(for action: Action?) {
-        if lessonState.tour?.isDismissed(by: action) == true { endTour() }
-    }
-
-    /// `:tour`, `:tour skip`, `:tour off`.
-    /// - Returns: false for any other arguments.
-    mutating func runTour(_ words: [String]) -> Bool {
-        switch words {
-        case []:
-            // Opened as a lesson, the tour returns to the user's cluster afterwards.
-            if let lesson = lessonState.catalog.lessons.first(where: \.isTour) {
-                open(lesson)
-            } else {
-                startTour()
-            }
-        case ["skip"]: skipTourStep()
-        case ["off"]: endTour()
-        default: return false
-        }
-        return true
-    }
-
-    mutating func endTour() {
-        guard lessonState.tour != nil else {
-            return showError(l10n.say("tour.noTourIsUnder"))
-        }
-        // The last page is in the past, from where playback would repeat the user's actions.
-        if lessonState.tour?.isAtEnd == true {
-            travel(to: Place(branch: history.current, moves: history.tipMoves))
-        }
-        lessonState.tour = nil
-        playback.isForecastShown = true
-        showNotice(l10n.say("tour.theTourIsOver"))
-    }
-
-    /// Skips a step without its key. The step's goal is still reached, because the next
-    /// caption refers to it.
-    private mutating func skipTourStep() {
-        guard let tour = lessonState.tour else {
-            return showError(l10n.say("tour.noTourIsUnder"))
-        }
-        if tour.step.action == .partition { perform("isolate leader") }
-        if let goal = tour.step.goal { reach(goal, insteadOf: tour.step.action) }
-        // If the key was pressed earlier, the tour has already moved on by itself.
-        if lessonState.tour?.stepIndex == tour.stepIndex { turnTourPage() }
-    }
-
-    private mutating func reach(_ goal: Condition, insteadOf action: Action?) {
-        playback.isPlaying = false
-        switch action {
-        case .stepBack:
-            while !player.holds(goal), history.moves > 0 {
-                stepBack(to: .init(level: playback.detail))
-            }
-        case _ where lessonState.tour?.isKeyPressed == true && action != .propose: break
-        case .healAll, .undo: if let command = action?.command(in: self) { perform(command) }
-        case .fault: perform("crash leader")
-        case .propose: perform("propose leader put x 1")
-        default: break
-        }
-        if !player.holds(goal) { perform("run until \(goal) within 10s") }
-    }
-
-    /// Moves on to the next step of the tour if the current one is done.
-    private mutating func followTour() {
-        guard let tour = lessonState.tour, !tour.isAtEnd, tour.isDone({ player.holds($0) }) else {
-            return
-        }
-        // No condition describes the network, so a partition counts once it cuts the leader off.
-        if tour.step.action == .partition, world.leaderReachesMajority { return }
-        turnTourPage()
-        // The goal is reached: pause so that the user can look at it.
-        if playback.isPlaying, lessonState.tour?.step.action != nil { player.halt(l10n) }
-    }
-
-    /// Starts the next page with no notice over its keys, and no selection to redirect them.
-    private mutating func turnTourPage() {
-        let nodes = StepChanges(before: world)
-        lessonState.tour?.advance(from: nodes)
-        (selectedNode, selection.isZoomed) = (nil, false)
-        clearNotice()
-    }
-
-    /// Runs `body` for a key's action. The key counts for the current step of the tour, never for
-    /// the next one. At the last step, esc ends the tour.
-    mutating func countingForTour(_ action: Action, _ body: (inout Model) -> Void) {
-        let wasAtEnd = lessonState.tour?.isAtEnd == true
-        // Without a tour, do not touch `presenting`: that counts as a change (see `Versioned`).
-        if lessonState.tour != nil { lessonState.tour?.note(action) }
-        // Why may cover the table, where the step's action takes effect.
-        if lessonState.tour?.step.action == action, action.row.group == .cluster,
-            selection.focus == .why
-        {
-            resetView()
-        }
-        body(&self)
-        if wasAtEnd, action == .back, lessonState.tour != nil { endTour() }
-    }
-
-    /// Says why an action is not possible now. If the tour asked for it, the tour moves on if the
-    /// step's goal is already reached; otherwise the notice says how to get past the step.
-    mutating func refuse(_ action: Action, _ reason: String) {
-        let text = "\(ActionFormatter(l10n).hint(action, ofMessages: isAmongMessages)): \(reason)"
-        guard let step = lessonState.tour?.step, step.action == action else {
-            return showError(text)
-        }
-        countingForTour(action) { $0.followTour() }
-        let isStuck = lessonState.tour?.step == step
-        showNotice(isStuck ? l10n.say("tour.stuck", ["reason": text]) : text, isError: isStuck)
     }
 }

@@ -10,7 +10,7 @@ extension Model {
     /// - Parameter microseconds: since the last call.
     package mutating func elapse(microseconds: Int) {
         if case .violated = world.verdict { return }
-        guard playback.isPlaying else { return }
+        guard playback.isPlaying, !waitsForReaders(microseconds) else { return }
         var budget = playback.budget(after: microseconds)
         // The speed may change with every move, so play them one at a time.
         for _ in 0..<10_000 {
@@ -18,7 +18,7 @@ extension Model {
             guard player.playMove(budget: &budget, gap: lessonState.captionGap, skipLimit: limit)
             else { break }
             synchronize()
-            if !playback.isPlaying || stopsHere() { break }
+            if !playback.isPlaying || stopsHere() || playback.readingTimeLeft ?? 0 > 0 { break }
         }
         playback.carryOver(budget)
         synchronize()
@@ -49,6 +49,7 @@ extension Model {
     /// Pauses playback, and with it a presentation that is playing toward its next stop.
     package mutating func pause() {
         playback.isPlaying = false
+        playback.readingTimeLeft = nil
         lessonState.presentation?.pause()
     }
 
@@ -129,6 +130,9 @@ extension Model {
                     .branch(.branch(name, from: history.branch.name, at: step, inputs: inputs)))
             else { return }
             runner.history?.moveClock(to: time)
+            return showNotice(
+                l10n.say(
+                    "notice.undoneOnBranch", ["key": l10n.key(.visitedForward), "branch": name]))
         }
         showNotice(l10n.say("notice.undone", ["key": l10n.key(.visitedForward)]))
     }

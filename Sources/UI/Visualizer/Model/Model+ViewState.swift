@@ -19,11 +19,14 @@ extension Model {
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
                 lesson: lessonExtent,
+                hasNodeCard: hasNodeCard && !selection.isNodeLookedAt,
                 isFigure: preferences.isFigure,
                 wantsTimeline: focusedPage?.shows(.timeline)
                     ?? (preferences.isFigure ? false : nil),
                 sideDiagram: selection.side.diagramSize(in: world)))
     }
+
+    var hasNodeCard: Bool { selection.focus == .nodes && selectedNode != nil }
 
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.
     var hasTints: Bool { preferences.hasTints && arrangement != .hall }
@@ -68,9 +71,12 @@ extension Model {
 
     var isAmongMessages: Bool { selection.isAmongMessages }
 
-    /// The message that keys act on: the selected one, while it is in flight and the Messages pane
-    /// has the focus.
+    /// The message in flight that keys act on: the one under the ballot grid's cursor, or the
+    /// selected one while the Messages pane has the focus.
     var messageInFocus: Int? {
+        if let campaign = selectedCampaign {
+            return campaign[target].messages.first { $0.fate == .inFlight }?.number
+        }
         guard isAmongMessages, let number = selection.message, world.network.flight(number) != nil
         else { return nil }
         return number
@@ -164,6 +170,15 @@ extension Model {
         return EntryNarrator(l10n, story: story).line(in: world, columns: columns, glyphs)
     }
 
+    /// Whether the session is recorded, and how to publish it.
+    var recordingAdvice: String {
+        guard runner.isRecorded, recording.problem == nil else {
+            return l10n.say("notice.hasNoRecording")
+        }
+        let file: String? = recording.number == 0 ? recording.fileName : nil
+        return l10n.say("notice.isRecorded", ["file": file ?? "last"])
+    }
+
     // MARK: Lessons
 
     package var isPresenting: Bool { lessonState.presentation != nil }
@@ -182,7 +197,7 @@ extension Model {
     /// The captions for the current moment.
     var captions: [CaptionView.Piece] {
         if let tour = lessonState.tour {
-            return tour.captions(hasTitle: arrangement != .hall, l10n)
+            return captions(of: tour)
         }
         guard let presentation = lessonState.presentation, !player.isAtSearchStop else {
             let own: [CaptionView.Piece]? = visitedPage.map {

@@ -84,7 +84,8 @@ package struct Model: Sendable {
         recording = old.recording
         recording.restart(after: lines)
         if old.runner.isRecorded { runner.beginRecord() }
-        let notice = l10n.say("notice.newCluster", count: setup.nodeCount)
+        var notice = l10n.say("notice.newCluster", count: setup.nodeCount)
+        if old.lessonState.tour != nil { notice += "; " + l10n.say("tour.theTourIsOver") }
         let rules = setup.options.rules
         let named = RuleSetFormatter(l10n).name(rules)
         showNotice(
@@ -259,6 +260,8 @@ package struct Model: Sendable {
         let lines = player.takeRecord(isFinal: hasQuit)
         return recording.takeChunks(adding: lines)
     }
+
+    package mutating func nameRecording(_ file: String?) { recording.fileName = file }
 
     /// Notes whether recording works, and shows a notice when that changes.
     package mutating func noteRecording(problem: String?) {

@@ -3,6 +3,8 @@
 struct RecordingState: Sendable {
     /// Why recording fails at the moment; nil while it works.
     var problem: String?
+    /// The file that the user has named for the cluster's recording.
+    var fileName: String?
     /// Which recording is written: 0 for the cluster, and a new number for each lesson.
     private(set) var number = 0
     /// Lines of the current recording that belong to a cluster that has been replaced.

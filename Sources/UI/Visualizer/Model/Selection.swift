@@ -9,7 +9,9 @@ package struct Selection: Equatable, Sendable {
     package internal(set) var isZoomed = false
     /// What the pane beside the nodes shows.
     package internal(set) var side = SideView.messages
-    var node: NodeID?
+    var node: NodeID? { didSet { isNodeLookedAt = false } }
+    /// Whether a script has drawn attention to that node, so that its card matters most.
+    private(set) var isNodeLookedAt = false
     /// The attached store that failed last. The Disk view stays with it.
     var failedStore: NodeID?
     /// Whether that node was selected for being the leader.
@@ -31,8 +33,13 @@ package struct Selection: Equatable, Sendable {
     package internal(set) var logOffset = 0
     /// The log index under the cursor, in the row of the selected node.
     package internal(set) var logCursor: LogIndex? {
-        didSet { if logCursor != nil { campaign = nil } }
+        didSet {
+            if logCursor != nil { campaign = nil }
+            isLogLookedAt = false
+        }
     }
+    /// Whether a script has put that cursor there, and not the user.
+    private(set) var isLogLookedAt = false
     /// The ID of the campaign under the cursor, once that has moved past the end of the logs.
     private(set) var campaign: Int?
 
@@ -41,6 +48,7 @@ package struct Selection: Equatable, Sendable {
 
     private struct CoveredView: Equatable {
         let node: NodeID?
+        let isNodeLookedAt: Bool
         let focus: PaneName
         let side: SideView
         let isZoomed: Bool
@@ -50,6 +58,8 @@ package struct Selection: Equatable, Sendable {
 
     /// Whether the fault keys act on messages rather than nodes, even if no message is selected.
     var isAmongMessages: Bool { focus == .messages && side == .messages }
+
+    var isAmongLinks: Bool { focus == .messages && side == .network }
 
     /// The selected node; nil while it does not exist, as before it was added.
     func node(in world: Simulation) -> NodeID? {
@@ -101,7 +111,10 @@ package struct Selection: Equatable, Sendable {
     mutating func look(at target: LookTarget, in world: Simulation) {
         switch target {
         case .node(let reference):
-            if let id = world.resolve(reference), world.node(id) != nil { node = id }
+            if let id = world.resolve(reference), world.node(id) != nil {
+                node = id
+                isNodeLookedAt = true
+            }
         case .log(let index):
             logCursor = index
             focus(on: .log, in: world)
@@ -113,19 +126,28 @@ package struct Selection: Equatable, Sendable {
             if let pane { focus(onPaneNamed: pane.rawValue, in: world) }
         case .branches, .focus: break
         }
+        isLogLookedAt = focus == .log
     }
 
     /// Shows what a caption's author saw, until `leavePage`.
     mutating func show(_ view: ShownView, in world: Simulation) {
-        covered = covered ?? CoveredView(node: node, focus: focus, side: side, isZoomed: isZoomed)
-        (node, isLeaderChosen) = (view.node, false)
+        covered =
+            covered
+            ?? CoveredView(
+                node: node, isNodeLookedAt: isNodeLookedAt, focus: focus, side: side,
+                isZoomed: isZoomed)
+        if node != view.node { (node, isLeaderChosen) = (view.node, false) }
         look(at: view.isZoomed ? .zoom(view.pane) : .pane(view.pane), in: world)
+        if view.pane == .messages { message = view.number }
+        if view.pane == .request { request = view.number }
     }
 
     /// Undoes `show`, and closes Why, whose explanation was about the page's moment.
     mutating func leavePage() {
         if let old = covered.take() {
             (node, focus, side, isZoomed) = (old.node, old.focus, old.side, old.isZoomed)
+            isNodeLookedAt = old.isNodeLookedAt
+            (message, request) = (nil, nil)
         }
         if focus == .why { _ = stepOut() }
     }

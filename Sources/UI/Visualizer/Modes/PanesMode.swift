@@ -10,12 +10,31 @@ struct PanesMode: Mode {
         let keyMap = model.preferences.keyMap
         let key = keyMap.boundForm(of: typed)
         if keyMap.startsPair(key) { return [.open(KeyChord(first: key))] }
+        if let turn = pageTurn(for: key, in: model) { return [.trigger(turn)] }
         // Some remotes turn pages with the tick key. An experiment needs it for ticks.
         let ticks = model.isExperimenting && keyMap.action(of: key) == .tick
         guard let action = keyMap.action(of: key, isPresenting: model.isPresenting && !ticks) else {
             return [.show(.unboundKey(named: key.name, model.l10n))]
         }
         return [.trigger(action)]
+    }
+
+    /// The tour's page keys, and the arrows that many remotes send. The arrows keep their usual
+    /// meaning once the user has moved the cursor with other keys.
+    private func pageTurn(for key: Key, in model: Model) -> Action? {
+        let keyMap: KeyMap = model.preferences.keyMap
+        let isTour: Bool = model.lessonState.tour != nil
+        switch keyMap.action(of: key) {
+        case .pageDown where isTour: return .nextStop
+        case .pageUp where isTour: return .previousStop
+        case .left, .right:
+            let hasCursor: Bool =
+                model.selectedCampaign != nil
+                || model.selection.focus == .log && !model.selection.isLogLookedAt
+            guard isTour || model.isOnScript, !hasCursor else { return nil }
+            return key == .right ? .nextStop : key == .left ? .previousStop : nil
+        default: return nil
+        }
     }
 
     /// A paste that no other mode wants goes into a new prompt, so it never triggers key bindings.
@@ -47,14 +66,28 @@ struct PanesMode: Mode {
     func hints(in model: Model) -> Hints? {
         // This saves an export the work in each of its frames.
         guard model.preferences.showsKeys else { return nil }
-        if let tour = model.lessonState.tour { return .actions(tour.hintedActions) }
+        if let actions = model.tourHints { return .actions(actions) }
         var actions: [Action] = ActionList.edits(in: model)
-        if model.stepBeforeAnswer != nil || model.canLeaveLesson { actions.append(.back) }
+        // On a lesson's page, the script has chosen the view, and the page keys matter most.
+        let hasOwnView: Bool = model.wayOut != nil && !model.isOnScript
+        if model.isExperimenting { actions.append(.nextStop) }
+        if hasOwnView || model.stepBeforeAnswer != nil || model.canLeaveLesson {
+            actions.append(.back)
+        }
+        if hasOwnView, actions.first != .remove { actions += targetedActions(in: model) }
         if model.world.stoppingFinding != nil { actions += [.source, .rebuild] }
         if model.isAtLessonEnd { actions += [.nextStop, .lessons] }
         actions += usualActions(in: model)
         let canUndo = model.playback.jumps.undoes(on: model.history.current)
         return .actions(actions.uniqued().filter { $0 != .visitedBack || canUndo })
+    }
+
+    /// The keys whose target the selection has changed.
+    private func targetedActions(in model: Model) -> [Action] {
+        if model.selection.isAmongLinks { return [.menu, .nextView, .fault] }
+        if model.messageInFocus != nil { return [.fault, .deliver, .menu] }
+        if model.selection.focus == .messages { return [.nextView] }
+        return model.selectedNode != nil || model.selectedCampaign != nil ? [.fault, .undo] : []
     }
 
     private func usualActions(in model: Model) -> [Action] {
@@ -66,8 +99,12 @@ struct PanesMode: Mode {
             return first + everydayActions(in: model) + browsing
         }
         if model.isPresenting {
-            guard model.focusedPage == nil else { return [.nextStop, .previousStop, .help] }
-            let first: [Action] = [.nextStop, .previousStop, .resetScene, .reveal, .present]
+            guard model.focusedPage == nil else {
+                return [.nextStop, .previousStop, .playOrPause, .help]
+            }
+            let first: [Action] = [
+                .nextStop, .previousStop, .playOrPause, .resetScene, .reveal, .present,
+            ]
             return first + everydayActions(in: model)
         }
         // Without a leader a proposal goes nowhere, so its hint makes room for the what-if key.
@@ -82,19 +119,13 @@ struct PanesMode: Mode {
         let repairs: [Action] =
             (model.world.partitionGroups.count > 1 ? [.healAll] : []) + (canRestart ? [.undo] : [])
         let rest: [Action] = [
-            .visitedBack, .help, .quit, .whatIf, .fault, .partition, .inspect, .inspectMessage,
-            .undo, .detail, .isolate, .campaign, .why, .menu, .command,
+            .visitedBack, .help, .quit, .whatIf, .fault, .partition, .menu, .nextView, .proposeTen,
+            .tick,
+            .inspect, .inspectMessage,
+            .undo, .detail, .isolate, .campaign, .why, .command,
         ]
         return [.overrule, .playOrPause, .stepForward, .stepBack, .propose]
             + (repairs.isEmpty || model.isAmongMessages ? [.fault] : repairs) + rest
-    }
-}
-
-extension Tour {
-    /// The keys that the current step asks for, and those that lead out of the tour.
-    var hintedActions: [Action] {
-        let own: [Action] = step.actions.isEmpty ? [.playOrPause] : step.actions
-        return (own + [.back, .help, .quit]).uniqued()
     }
 }
 
@@ -112,5 +143,15 @@ extension MouseEvent {
 extension Notice {
     static func unboundKey(named name: String, _ l10n: Localizer) -> Notice {
         Notice(l10n.say("notice.noSuchKey", ["key": name, "help": l10n.key(.help)]))
+    }
+}
+
+extension Model {
+    /// What escape undoes in the view, in a word or two; nil if the view is the usual one.
+    var wayOut: String? {
+        var inner: Selection = selection
+        if inner.stepOut() { return l10n.say("status.close") }
+        if !filter.isEmpty || !input.search.isEmpty { return l10n.say("status.clear") }
+        return selectedNode.map { l10n.say("status.deselect", ["node": $0]) }
     }
 }

@@ -43,7 +43,9 @@ struct AxisHeadings {
             let bracket = Rect(x: axis.start, y: y + 1, width: end - axis.start, height: 1)
             canvas.overlay(bracket, style: .logGround)
         }
-        guard page?.shows(.quorum) != false else { return }
+        // The labels of a joint configuration need the same row.
+        let hasLabels: Bool = page?.shows(.config) == true && cluster.members.isJoint
+        guard page?.shows(.quorum) != false, !hasLabels else { return }
         drawAcknowledgments(after: committed, y + 1, on: &canvas)
     }
 

@@ -66,7 +66,10 @@ struct BallotColumnView {
         if let other = others.first {
             details += format.forms(other.isReply ? "ballot.anotherReply" : "ballot.anotherRequest")
         }
-        details += format.comparison(at: voter) + (isCounted ? [] : format.progress(of: voter))
+        let isOldNews: Bool = !column.isCurrent && ballot.stage == .reply(.delivered)
+        details +=
+            format.comparison(at: voter)
+            + (isCounted || isOldNews ? [] : format.progress(of: voter))
         let isTile = isCounted && lines > 2
         canvas.put(
             canvas.fitting(isTile ? details.map { " " + $0 } + details : details, room), column.x,

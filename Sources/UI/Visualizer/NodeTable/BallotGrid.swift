@@ -134,20 +134,4 @@ struct BallotGrid: Localizing {
             NodeTableColumns.name, columns.shown.first?.x ?? canvas.area.maxX, y)
         canvas.put(canvas.fitting(texts, free.count - 1), free.lowerBound, y, .textDim)
     }
-
-    /// Writes `last` below the entries that the voters of the newest campaign have compared.
-    func markComparedEntries(on axis: LogAxis, _ canvas: inout Canvas) {
-        // A leader's matchIndex and nextIndex use the same line.
-        guard metrics.lines > 1, cluster.leaders.isEmpty,
-            let campaign = columns.shown.last?.campaign
-        else { return }
-        let own = layout.nodes.lazy.compactMap { campaign[$0.id].differingLogs }.first?.candidate
-        for (node, y) in layout.nodes {
-            guard let last = node == campaign.candidate ? own : campaign[node].differingLogs?.voter,
-                last == cluster.status(of: node).last, let cell = axis.column(of: last.index)
-            else { continue }
-            let text = canvas.fitting(forms("ballot.last"), cell.isCell ? cell.width + 1 : 0)
-            canvas.put(text, cell.x, y + min(2, metrics.lines - 1), .text, .bold)
-        }
-    }
 }

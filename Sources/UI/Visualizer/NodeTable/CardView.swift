@@ -2,7 +2,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
-/// A card with details of the node, entry or ballot under the cursor. It replaces the History pane.
+/// A card with details of the node, entry or ballot under the cursor.
 struct CardView: View {
     let page: TextPage
 

@@ -9,11 +9,17 @@ enum LegendSymbol: String, CaseIterable {
     case term, committed, stored, conflicting, memory, undeleted, pendingApplied, countedCopy,
         applied
     // Messages whose names have no room on their wires.
-    case appendEntries, installSnapshot, requestVote, noEntries, appendReply, voteReply
+    case appendEntries, severalEntries, installSnapshot, requestVote, noEntries, appendReply,
+        voteReply
     case snapshotReply, heartbeatReply
     case inFlight, underlinedApplied, compacted, unknown, elided
     case folded, matchIndex, nextIndex, acknowledged, candidate, crash, noLeader, held
     case lostBallot, moreMessages, message, timer
+
+    /// What the legend explains while the cluster moves, so that it holds still.
+    static func ofPlayback(hasCommitted: Bool) -> Set<LegendSymbol> {
+        hasCommitted ? [.term, .committed, .applied] : [.term]
+    }
 
     /// The kind of message that it stands for.
     fileprivate var kind: MessageKind? {
@@ -58,6 +64,7 @@ enum LegendSymbol: String, CaseIterable {
         }
         return switch self {
         case .appendEntries: packet("x=1")
+        case .severalEntries: packet("\(glyphs.times)3")
         case .installSnapshot: [Span("\(glyphs.arrowLeft)\(glyphs.boxFull)", .messageSnapshot)]
         case .requestVote: packet("n1?")
         case .appendReply: reply(l10n.say("wire.ok"))
@@ -126,8 +133,9 @@ struct Legend: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard !rect.isEmpty else { return }
         let glyphs = buffer.glyphs
-        // A named message and the timers are labeled in the table.
-        let items = LegendSymbol.allCases.filter(symbols.subtracting([.message, .timer]).contains)
+        // These are labeled where they are drawn, or need no explanation.
+        let items = LegendSymbol.allCases.filter(
+            symbols.subtracting([.message, .timer, .noLeader]).contains)
         // Only the symbols that there is room for are looked up, and each only once.
         var known: [(sample: [StyledLine.Span], width: Int, meanings: [String])] = []
         func lines(longer count: Int) -> [StyledLine] {

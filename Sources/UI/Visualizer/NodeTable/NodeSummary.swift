@@ -15,7 +15,7 @@ struct NodeSummary {
 
     init(
         _ cluster: NodeTableViewModel, _ columns: NodeTableColumns, _ page: FocusedPage?,
-        _ l10n: Localizer
+        _ l10n: Localizer, hasProgress: Bool
     ) {
         (self.cluster, self.columns, self.page, self.l10n) = (cluster, columns, page, l10n)
         slots = columns.slots.filter { slot in
@@ -24,7 +24,7 @@ struct NodeSummary {
             case .vote: page?.shows(.votes) ?? true
             case .timer: page?.shows(.timers) ?? true
             case .commit, .applied: page?.shows(.commit) ?? true
-            default: page == nil
+            case .matchIndex, .nextIndex: page == nil && hasProgress
             }
         }
         let usual: [NodeTableColumns.Field: [String]] = [
@@ -196,7 +196,7 @@ struct NodeSummary {
             let spelled: [String] =
                 countsTicks
                 ? l10n.forms("grid.heartbeatIn", ["left": l10n.say("grid.ticksLeft", count: ticks)])
-                    .dropLast() : []
+                : []
             let forms = spelled + l10n.forms("grid.heartbeatIn", ["left": time])
             canvas.put(canvas.fitting(forms, slot.width), slot.x, y, .textDim)
             return

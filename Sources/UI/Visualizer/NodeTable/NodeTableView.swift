@@ -192,7 +192,9 @@ struct NodeTableView: ModelLocalizing {
     @discardableResult
     func render(on buffer: inout ScreenBuffer) -> Set<LegendSymbol> {
         Canvas.draw(in: rect, on: &buffer, hasTints: model.hasTints) { canvas in
-            let summary = NodeSummary(cluster, columns, page, l10n)
+            // An experiment adds no indexes that its lesson never mentions.
+            let hasProgress: Bool = model.lessonExtent?.fields.contains(.progress) != false
+            let summary = NodeSummary(cluster, columns, page, l10n, hasProgress: hasProgress)
             let grid = axis.map { LogGrid(model, cluster, $0, lines: shape.lines) }
             let wiring = wiring
             summary.drawTitles(rect.y + 1, on: &canvas)
@@ -218,7 +220,6 @@ struct NodeTableView: ModelLocalizing {
                     columns: ballots, cluster: cluster, layout: rows, metrics: shape, l10n: l10n)
                 let cursor = model.selectedCampaign.map { ($0.id, model.target) }
                 grid.draw(cursor: cursor, chosen: chosenMessage, on: &canvas)
-                if let axis { grid.markComparedEntries(on: axis, &canvas) }
             }
             var store: StoreLayer? = storeLayer
             for (index, (id, y)) in rows.nodes.enumerated() {

@@ -88,10 +88,16 @@ struct Packet {
             let first = flights.map(\.message.index).min() ?? 0
             let last = flights.map { $0.message.index + $0.message.entries.count }.max() ?? 0
             let command = CommandFormatter(l10n).cell(message.entries[0])
-            let isShort = last - first == 1 && TextMetrics.width(command, glyphs: glyphs) <= 5
-            symbol = .appendEntries
-            head = isShort ? command : "\(glyphs.times)\(last - first)"
-            detail = (first + 1...last).text(glyphs)
+            // Messages that share a place on the wire need not carry consecutive entries.
+            let count: Int =
+                flights.count == 1
+                ? last - first : Set(flights.flatMap { $0.message.entries.map(\.index) }).count
+            symbol = count == 1 ? .appendEntries : .severalEntries
+            head =
+                count == 1
+                ? TextMetrics.truncated(command, columns: 5, glyphs: glyphs)
+                : "\(glyphs.times)\(count)"
+            if count == last - first { detail = (first + 1...last).text(glyphs) }
         case .append where message.isBeat:
             symbol = .noEntries
             if l10n.wording == .paper { names = l10n.forms("wire.heartbeat") }
@@ -120,7 +126,7 @@ struct Packet {
         case .message(.appendResponse): replies(to: .append)
         case .message(.voteResponse): replies(to: .vote)
         case .message(.preVoteResponse): replies(to: .preVote)
-        case .message(.heartbeatResponse): replies(to: .heartbeat)
+        case .message(.heartbeatResponse): replies(to: .heartbeat).dropLast()
         case .message(.readIndexResponse): replies(to: .readIndex)
         case .chunkReply: replies(to: .snapshot)
         default: [MessageFormatter(l10n).shortName(kind)]

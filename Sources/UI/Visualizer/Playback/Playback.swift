@@ -10,10 +10,12 @@ package struct Playback: Sendable {
     package internal(set) var speed = Speed.auto
     package internal(set) var detail = Detail.story
     /// What the last step changed.
-    package internal(set) var changes: StepChanges?
+    package var changes: StepChanges?
     /// What happens next if the user changes nothing, and whether it is shown.
     package internal(set) var forecast: UpcomingEvents?
     package internal(set) var isForecastShown = true
+    /// While a lesson plays by itself, the real microseconds until it leaves the current page.
+    var readingTimeLeft: Int?
     /// Where jumps came from.
     var jumps = JumpHistory()
     /// The message counts before the last step, for conditions such as `sent append`.

@@ -175,6 +175,12 @@ extension Player {
     /// Whose election timer expires next, in ticks and in milliseconds.
     func nextTimeoutNotice(_ l10n: Localizer) -> Notice? {
         guard let next = world.nextTimeout, !world.isNextTimeoutUncertain else { return nil }
+        // Heartbeats reset the timer of a node that hears its leader.
+        if let leader = world.currentLeader, world.node(leader)?.isRunning == true,
+            !next.nodes.contains(where: { world.network[leader, $0].isCut })
+        {
+            return nil
+        }
         let tick = world.options.tick.microseconds
         let ticks = (next.left.microseconds + tick - 1) / max(1, tick)
         let (nodes, left) = (l10n.names(next.nodes, most: 3), l10n.milliseconds(next.left))

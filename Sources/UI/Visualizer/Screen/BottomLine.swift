@@ -99,15 +99,25 @@ struct BottomLine: View, ModelLocalizing {
         guard model.preferences.showsKeys, case .actions(let actions, let labels) = hints else {
             return []
         }
-        var used = 0
-        var result: [(action: Action, key: String, words: String)] = []
-        for action in actions where action.disabledReason(in: model) == nil {
-            guard let key = model.preferences.keyMap.bindings(to: action).first else { continue }
-            let hint = labels[action] ?? hint(for: action)
-            used += TextMetrics.width(" \(key.name) \(hint) ", glyphs: model.glyphs)
-            guard used <= columns else { break }
-            result.append((action, " \(key.name)", " \(hint) "))
+        func entry(_ action: Action) -> (action: Action, key: String, words: String)? {
+            guard action.disabledReason(in: model) == nil,
+                let key = model.preferences.keyMap.bindings(to: action).first
+            else { return nil }
+            return (action, " \(key.name)", " \(labels[action] ?? hint(for: action)) ")
         }
+        // Help leads to all other keys, so it keeps its room.
+        let help = actions.contains(.help) ? entry(.help) : nil
+        var used: Int = help.map { TextMetrics.width($0.key + $0.words, glyphs: model.glyphs) } ?? 0
+        var result: [(action: Action, key: String, words: String)] = []
+        for action in actions {
+            guard let hint = entry(action) else { continue }
+            if action != .help {
+                used += TextMetrics.width(hint.key + hint.words, glyphs: model.glyphs)
+            }
+            guard used <= columns else { break }
+            result.append(hint)
+        }
+        if let help, !result.contains(where: { $0.action == .help }) { result.append(help) }
         return result
     }
 
@@ -129,13 +139,14 @@ struct BottomLine: View, ModelLocalizing {
         switch action {
         case .playOrPause where model.playback.isPlaying: return say("status.pause")
         case .propose, .fault, .undo, .isolate: return targetedHint(for: action)
-        case .back where model.lessonState.tour != nil:
-            let isAtTop = model.selection.focus == .nodes && model.selectedNode == nil
-            let leaves = isAtTop || model.lessonState.tour?.isAtEnd == true
-            return leaves ? say("status.leaveTour") : ActionFormatter(l10n).hint(action)
+        case .deliver: return targetedHint(for: action)
+        case .menu where model.selection.isAmongLinks: return say("status.links")
+        case .nextStop where model.lessonState.tour != nil:
+            return say(model.tourProgress == .strayed ? "status.toTheTour" : "status.skipPage")
         case .back:
             return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
-                ?? say("status.backToCluster")
+                ?? model.wayOut
+                ?? say(model.lessonState.tour == nil ? "status.backToCluster" : "status.leaveTour")
         case .nextStop: return nextStop
         case .present: return say("status.endOfPresenting")
         default: return ActionFormatter(l10n).hint(action)

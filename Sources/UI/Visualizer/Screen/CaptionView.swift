@@ -31,8 +31,8 @@ package struct CaptionView: View {
         guard model.lessonState.hasCaptions else { return 0 }
         let isSmall = size.width < 100 || size.height < 30
         if model.lessonState.tour != nil {
-            // Without the large letters, a page's headline takes a row of its own.
-            return (size.width < 80 ? 3 : 2) + (model.arrangement == .hall ? 0 : 1)
+            // A headline, a claim and an instruction. On a narrow screen, the last two wrap.
+            return size.width < 80 ? 5 : 3
         }
         let rows =
             model.lessonState.presentation != nil || model.lessonState.hasNarratedCaptions

@@ -10,6 +10,14 @@ struct HeadlineView: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0 else { return }
         buffer.fill(rect, style: .text)
+        var rect: Rect = rect
+        if model.lessonState.tour != nil, case let pieces = model.captions {
+            guard pieces.count == 1 else {
+                return CaptionView.render(pieces, in: rect, on: &buffer)
+            }
+            CaptionView.render(pieces, in: rect.dropFirst(rows: 2), on: &buffer)
+            rect = rect.prefix(rows: 2)
+        }
         guard model.world.verdict.isStopped && !explainsViolation || !hasCurrentCaptions else {
             return CaptionView(model: model).render(in: rect, on: &buffer)
         }
@@ -62,9 +70,10 @@ struct HeadlineView: View {
 
     /// Whether there are captions for this step; those left over from earlier do not count.
     private var hasCurrentCaptions: Bool {
-        guard model.lessonState.hasCaptions, !model.isExperimenting || model.player.isAtSearchStop
+        guard model.lessonState.hasCaptions, model.lessonState.tour == nil,
+            !model.isExperimenting || model.player.isAtSearchStop
         else { return false }
-        return model.lessonState.presentation != nil || model.lessonState.tour != nil
-            || !model.lessonState.goals.isEmpty || model.captions.contains { $0.kind != .aside }
+        return model.lessonState.presentation != nil || !model.lessonState.goals.isEmpty
+            || model.captions.contains { $0.kind != .aside }
     }
 }

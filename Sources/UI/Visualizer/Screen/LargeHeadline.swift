@@ -56,7 +56,7 @@ struct LargeHeadline: View {
             [text, String(text.prefix { !":,".contains($0) })]
         }
         let presentation = model.isOnScript ? model.lessonState.presentation : nil
-        var own = [model.focusedPage?.focus.headline].compactMap(\.self)
+        var own = [model.tourTitle ?? model.focusedPage?.focus.headline].compactMap(\.self)
         if model.isAtLessonEnd { return (own, l10n.say("focus.remember"), .text) }
         if let question = presentation?.question {
             if presentation?.isAnswered == true {

@@ -19,7 +19,8 @@ struct PanesView: ModelLocalizing {
         _model = Shared(wrappedValue: model)
         self.layout = layout
         table = NodeTableView(model, layout)
-        card = table.flatMap { CardView(in: model, $0.cluster) }
+        let keepsHistory: Bool = model.hasNodeCard && !model.selection.isNodeLookedAt
+        card = keepsHistory ? nil : table.flatMap { CardView(in: model, $0.cluster) }
     }
 
     /// Draws the panes that changed since the last frame, and copies the others from `cache`.
@@ -46,16 +47,42 @@ struct PanesView: ModelLocalizing {
                 slot: slot, key: key, why: why?.viewModel, question: question,
                 symbols: symbols)
         }
+        if new.contains(.history) { renderNodeCard(on: &buffer) }
         if let table, new.contains(.nodes) || new.contains(.time) {
             buffer.fill(layout.legend)
             Legend(
-                symbols: Set(panes.flatMap(\.symbols)), term: table.cluster.exampleTerm,
+                symbols: isMoving
+                    ? LegendSymbol.ofPlayback(hasCommitted: table.cluster.committed > 0)
+                    : Set(panes.flatMap(\.symbols)),
+                term: table.cluster.exampleTerm,
                 hasTints: model.hasTints, hasBareTerms: table.hasBareTerms,
                 isWatched: !model.world.source.appearance.hasDetailedLegend, l10n: l10n
             ).render(in: layout.legend, on: &buffer)
         }
         cache.store(panes, new: new, on: buffer)
         table?.renderCursor(on: &buffer)
+    }
+
+    /// Whether symbols come and go faster than their legend could be read.
+    private var isMoving: Bool {
+        let isReading: Bool = model.playback.readingTimeLeft ?? 0 > 0
+        return model.playback.isPlaying && !isReading && !model.world.isObserved
+    }
+
+    private func renderNodeCard(on buffer: inout ScreenBuffer) {
+        guard let area = layout.nodeCard,
+            let card = table.flatMap({ CardView(in: model, $0.cluster) })
+        else { return }
+        buffer.fill(area)
+        _ = title(of: card).render(in: area, on: &buffer)
+        card.render(in: area.dropFirst(rows: 1), on: &buffer)
+    }
+
+    private func title(of card: CardView) -> PaneFrame {
+        let note = "\(l10n.key(.inspect)) \(say("rows.showsAll"))"
+        return PaneFrame(
+            card.page.title, note: model.preferences.showsKeys ? note : "",
+            isFocused: model.selection.focus == .log, isBoxed: false)
     }
 
     /// The symbols that the table and the timeline show now.
@@ -102,13 +129,7 @@ struct PanesView: ModelLocalizing {
     }
 
     private func title(of pane: PaneName, _ why: WhyView?) -> PaneFrame {
-        if pane == .history, let card {
-            let note = "\(l10n.key(.inspect)) \(say("rows.showsAll"))"
-            return PaneFrame(
-                card.page.title, note: model.preferences.showsKeys ? note : "",
-                isFocused: model.selection.focus == .log,
-                isBoxed: false)
-        }
+        if pane == .history, let card { return title(of: card) }
         let note =
             switch pane {
             case .messages: model.selection.side.pane(in: model.world).note(model)
@@ -151,6 +172,9 @@ struct PanesView: ModelLocalizing {
         if let selected = model.selectedRow {
             let rows = present.visibleRows
             if let index = rows.offset(of: selected) { parts.append("\(index + 1)/\(rows.count)") }
+        }
+        if parts.isEmpty, model.preferences.showsKeys, model.hasNodeCard, layout.nodeCard == nil {
+            return say("screen.inspectsNode", ["key": l10n.key(.inspect), "node": model.target])
         }
         if parts.isEmpty, model.preferences.showsKeys, model.selection.focus == .nodes,
             model.focusedPage == nil, model.history.moves > 0

@@ -26,6 +26,10 @@ extension RootView {
             return BottomLine(model: model).action(at: point, in: layout.bottom).map(
                 PointerTarget.action)
         }
+        if PauseBadge(model: model).area(in: layout.badge).contains(point) {
+            return .action(
+                model.isPresenting || model.lessonState.tour != nil ? .nextStop : .playOrPause)
+        }
         if layout.tabs.contains(point) {
             let tabs = TabLine(model: model, layout: layout).tabs(in: layout.tabs)
             return tabs.first { $0.rect.contains(point) }.map { .tab($0.pane) }
@@ -78,7 +82,8 @@ extension RootView {
     /// The position of the menu's subject, which is the selected message or else a node; nil if it
     /// is not visible.
     var menuSubject: Point? {
-        model.messageInFocus == nil ? table?.point(of: model.target) : selection(in: .messages)
+        model.messageInFocus == nil || !model.isAmongMessages
+            ? table?.point(of: model.target) : selection(in: .messages)
     }
 
     private func selection(in pane: PaneName) -> Point? {

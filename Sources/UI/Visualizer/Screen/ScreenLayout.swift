@@ -78,6 +78,7 @@ package struct ScreenLayout: Sendable {
     /// The panes that the tab key cycles through, visible or not.
     package let reachable: [PaneName]
     private(set) var legend: Rect
+    private(set) var nodeCard: Rect?
     let metrics: NodeTableMetrics
     let parts: NodeTableView.Parts
 
@@ -93,6 +94,8 @@ package struct ScreenLayout: Sendable {
         /// Whether the ballot grid's tallies or a page's footnote take a row of the legend.
         var hasTallies = false
         var lesson: LessonExtent?
+        /// Whether the selected node's details should go above History, if there is room.
+        var hasNodeCard = false
         /// Whether it is for a figure, which can have as many rows as it needs.
         var isFigure = false
         /// Whether a focused page has the timeline; nil without one.
@@ -110,6 +113,8 @@ package struct ScreenLayout: Sendable {
     private enum Rows {
         /// The minimum useful height of a pane, including its title.
         static let pane = 4
+        /// The most that the details of the selected node take from History.
+        static let nodeCard = 7
         /// What the pane that the user asked for keeps before the legend and the timeline get any.
         static let askedPane = 10
         /// What a diagram keeps instead, so that it has room for its notes too.
@@ -283,6 +288,16 @@ package struct ScreenLayout: Sendable {
         }
         let fitsMoreThanTitle = rest.height > 1
         if fitsMoreThanTitle { placePanes(in: rest, needs) }
+        if needs.hasNodeCard { placeNodeCard() }
+    }
+
+    private mutating func placeNodeCard() {
+        guard let index = slots.firstIndex(where: { $0.pane == .history }),
+            case let rect = slots[index].rect, rect.height >= 2 * Rows.pane
+        else { return }
+        let rows: Int = min(Rows.nodeCard, rect.height - Rows.pane)
+        nodeCard = rect.prefix(rows: rows)
+        slots[index] = Slot(pane: .history, rect: rect.dropFirst(rows: rows))
     }
 
     private mutating func place(_ pane: PaneName, in rect: Rect) {

@@ -48,6 +48,15 @@ struct StatusLine: View, ModelLocalizing {
         case .log: return parts
         case .simulated: guard model.shows(.quorum) else { return parts }
         }
+        if let length = logLength {
+            parts.append(
+                (
+                    forms("status.logLength", ["length": length, "limit": world.options.gcLimit]),
+                    .text, []
+                ))
+            // A narrow screen has room for only one of them.
+            if model.size.width < 100, world.clusterQuorum.outgoing == nil { return parts }
+        }
         let quorum = world.clusterQuorum
         let majority =
             quorum.outgoing.map { old in
@@ -63,30 +72,59 @@ struct StatusLine: View, ModelLocalizing {
         return parts + [(majority, .textDim, [])]
     }
 
-    /// What is wrong with the run or its recording. It is shown before anything else.
+    /// From ten entries on, as after one burst of proposals, a log's limit starts to matter.
+    private static let longLog = 10
+
+    /// The number of entries in the leader's log; nil if it is short, or is never compacted.
+    private var logLength: Int? {
+        guard model.focusedPage == nil, model.world.options.gcLimit > 0,
+            let log = model.world.currentLeader.flatMap({ model.world.state(of: $0).log })
+        else { return nil }
+        let length: Int = log.lastIndex - log.base.index
+        // Right after a burst, most of its proposals are still in the queue.
+        return length + model.world.requests.openCount >= StatusLine.longLog ? length : nil
+    }
+
+    /// What is wrong with the run or its recording, and what will stop it. These come first.
     private var warnings: [StyledLine.Span] {
         let problem = model.recording.problem.map { _ in say("status.notRecorded") }
         let texts = [problem, InvariantFormatter(l10n).label(model.world.verdict)].compactMap(
             \.self)
-        return texts.map { StyledLine.Span($0, .invariantBroken, .bold) }
+        var spans: [StyledLine.Span] = texts.map { StyledLine.Span($0, .invariantBroken, .bold) }
+        if let condition = model.runner.stopCondition {
+            let text: String = l10n.withDisplayNames(
+                say("status.stopsWhen", ["condition": condition]))
+            spans.append(
+                StyledLine.Span(
+                    TextMetrics.truncated(
+                        text, columns: model.size.width / 2 - 4, glyphs: model.glyphs),
+                    .noticeWarning))
+        }
+        return spans
     }
 
-    /// The speed and the rule set, in the longest forms that fit. If only one of them fits, it is
-    /// the rule set, except that the speed's full form matters more than the default rules.
+    /// The rule set unless it is the default, the recording and the speed, as far as they fit.
     private func settings(within room: Int, _ canvas: Canvas) -> [StyledLine.Span] {
         guard !model.preferences.isFigure, model.focusedPage == nil || model.playback.isPlaying
         else { return [] }
         if model.player.isSkipping {
             return [StyledLine.Span(canvas.fitting(forms("rows.fastForward"), room - 2), .text)]
         }
-        let speeds = SpeedFormatter(l10n).slowdowns(model.divisor)
-        let speed = speeds.map { StyledLine.Span($0, .textDim) }
-        guard let rules = model.world.ruleSet else { return [speed[0]] }
-        let name = StyledLine.Span(
-            RuleSetFormatter(l10n).name(rules), rules == .default ? .textDim : .text)
-        let choices =
-            speed.map { [$0, name] } + (rules == .default ? [[speed[0]], [name]] : [[name]])
-        return choices.first { $0.reduce(0) { $0 + canvas.width($1.text) + 2 } <= room } ?? []
+        var parts: [StyledLine.Span] = []
+        if let rules = model.world.ruleSet, rules != .default {
+            parts.append(StyledLine.Span(RuleSetFormatter(l10n).name(rules), .text))
+        }
+        if model.runner.isRecorded, model.recording.problem == nil, !model.isPresenting {
+            parts.append(StyledLine.Span(say("status.recording"), .textDim))
+        }
+        // The automatic speed changes with every message, so a number would only distract.
+        let speeds: [String] =
+            model.playback.speed == .auto
+            ? forms("status.slowMotion") : SpeedFormatter(l10n).slowdowns(model.divisor)
+        let speed: String = canvas.fitting(
+            speeds, parts.reduce(room - 2) { $0 - canvas.width($1.text) - 2 })
+        let isRealTime: Bool = model.playback.speed == .auto && model.divisor == 1
+        return speed.isEmpty || isRealTime ? parts : parts + [StyledLine.Span(speed, .textDim)]
     }
 
     /// The other parts on the right, least important first.
@@ -102,7 +140,9 @@ struct StatusLine: View, ModelLocalizing {
                 ["stepCount": history.stepCount, "tipStepCount": history.tipStepCount])
             parts.insert(StyledLine.Span(steps, .textDim), at: 0)
         }
-        if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil {
+        if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil,
+            model.lessonState.tour == nil
+        {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(StyledLine.Span(say("status.on", ["name": name]), .textDim))
         }
@@ -119,7 +159,11 @@ struct PauseBadge: View, ModelLocalizing {
         guard !text.isEmpty else { return }
         buffer.write(
             " \(text) ", .statusPaused, .bold,
-            in: rect.dropLast(columns: 1).suffix(columns: width(buffer.glyphs)))
+            in: area(in: rect))
+    }
+
+    func area(in row: Rect) -> Rect {
+        row.dropLast(columns: 1).suffix(columns: width(model.glyphs))
     }
 
     /// The badge's width.

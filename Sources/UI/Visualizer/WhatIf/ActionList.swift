@@ -31,7 +31,7 @@ struct ActionList: Mode {
     func hints(in model: Model) -> Hints? {
         let own: [Action] = Self.edits(in: model) + [.back, .help]
         return .actions(
-            model.lessonState.tour?.hintedActions ?? own,
+            own,
             labels: [.back: model.l10n.say("status.close")])
     }
 

@@ -99,6 +99,9 @@ extension Model {
     mutating func adopt(_ whatIf: EditedReplay) {
         let (original, options) = (history.exactPlace, world.options)
         var edit = whatIf.intent.edit
+        // A chain of causes may have raised the level of detail.
+        while stepOutOfCause() {}
+        if let origin = why.origin(in: history) { playback.detail = origin.detail }
         runner = whatIf.session
         let unchecked = runner.narrationHere.count(where: \.isUnchecked)
         if unchecked > 0 {

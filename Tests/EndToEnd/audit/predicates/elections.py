@@ -159,6 +159,14 @@ def has_a_more_up_to_date_log(s: Sentence, truth: Truth) -> bool:
     )
 
 
+@claim("why.logSupport")
+def have_no_more_up_to_date_log(s: Sentence, truth: Truth) -> bool:
+    node = truth.nodes[s["id"]]
+    voters = node.configuration.voters & set(truth.nodes)
+    rivals = {id for id in voters if truth.nodes[id].last.is_more_up_to_date_than(node.last)}
+    return s.ids("nodes") == voters - rivals
+
+
 @claim("why.hasVotedFor")
 def has_voted_for(s: Sentence, truth: Truth) -> bool:
     vote = s.antecedent if s.values["vote"] == "itself" else s["vote"]

@@ -21,7 +21,7 @@ extension WhyAnswerTests {
             "a split vote goes back to what settled it, not to the last vote that was given",
             lines(
                 "cluster nodes=3 seed=1; cut n2 -> n1; campaign n1; run 6ms; campaign n3; "
-                    + "run 100ms"), ask: "why",
+                    + "run 12ms"), ask: "why",
             says: ["Nobody can win term 1", "Caused by step 18: n2 refuses to vote for n3"],
             neverSays: ["n2 votes for n1"]),
         AskedQuestion(

@@ -38,6 +38,9 @@ struct ComparisonOverlay: Overlay {
     }
 
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
+        if model.isOnScript, offset == 0, let turn = pageTurn(for: key, in: model) {
+            return [.closeOverlays, .trigger(turn)]
+        }
         switch key {
         case .escape where offset > 0:
             closePage()
@@ -56,6 +59,13 @@ struct ComparisonOverlay: Overlay {
             self = next
             return effects
         }
+    }
+
+    /// On a lesson's page, a remote still turns the page.
+    private func pageTurn(for key: Key, in model: Model) -> Action? {
+        if key == .right, sides.time >= sides.span.upperBound { return .nextStop }
+        let action: Action? = model.preferences.keyMap.action(of: key, isPresenting: true)
+        return [.nextStop, .previousStop, .playOrPause].contains(action) ? action : nil
     }
 
     private mutating func navigate(by key: Key, in model: Model) -> [Effect]? {
@@ -86,10 +96,18 @@ struct ComparisonOverlay: Overlay {
         explanation = nil
     }
 
-    func hints(in model: Model) -> Hints? { .text(model.l10n.say("comparison.keys")) }
+    func hints(in model: Model) -> Hints? {
+        .text(
+            model.isOnScript
+                ? model.l10n.say("comparison.lessonKeys", ["key": model.l10n.key(.nextStop)])
+                : model.l10n.say("comparison.keys"))
+    }
 
     func render(_ model: Model, in screen: Rect, on buffer: inout ScreenBuffer) {
-        view(model).render(in: screen, on: &buffer)
+        let rows: Int =
+            model.isOnScript && offset == 0 ? CaptionView.rows(model, in: screen.size) : 0
+        CaptionView(model: model).render(in: screen.prefix(rows: rows), on: &buffer)
+        view(model).render(in: screen.dropFirst(rows: rows), on: &buffer)
     }
 
     func spoken(in app: inout LinearApp) -> [String] {

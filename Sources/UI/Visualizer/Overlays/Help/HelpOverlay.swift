@@ -88,6 +88,10 @@ struct HelpOverlay: KeyedOverlay {
     }
 
     private func draft(_ line: String) -> [Effect] {
-        [.close, .open(Prompt(.command, text: line))]
+        let isComplete: Bool = !line.hasSuffix(" ")
+        return [
+            .close,
+            .open(isComplete ? Prompt(.command, suggestion: line) : Prompt(.command, text: line)),
+        ]
     }
 }

@@ -10,8 +10,9 @@ struct HelpView: ScrollingPage, ModelLocalizing {
 
     /// The keys that do the main job. The page opens on them.
     static let mainActions: [Action] = [
-        .playOrPause, .tick, .stepForward, .stepBack, .select1, .propose, .partition, .healAll,
-        .fault, .undo, .visitedBack, .why, .lessons, .quit,
+        .playOrPause, .tick, .stepForward, .stepBack, .select1, .propose, .proposeTen, .partition,
+        .healAll,
+        .fault, .undo, .visitedBack, .menu, .nextView, .why, .lessons, .quit,
     ]
 
     /// The frame fills the screen's height whatever the search finds, so that it does not jump.
@@ -155,7 +156,7 @@ struct HelpView: ScrollingPage, ModelLocalizing {
 
     private static let keysWidth = 15
 
-    /// An action's keys, its description and, if it is disabled, why; wrapped as needed.
+    /// An action's keys, and its description, wrapped as needed, and dim if it is disabled.
     private func lines(of row: ActionRow, columns: Int) -> [StyledLine] {
         // One row stands for the nine digits, unless the user has bound other keys.
         let isDigit =
@@ -168,23 +169,12 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         let texts = TextMetrics.wrap(help, columns: rest, glyphs: model.glyphs).map {
             StyledLine.Span($0, reason == nil ? .menu : .textDim)
         }
-        let notice = reason.map { say("screen.notNow", ["reason": $0]) }
-        let reasons = notice.map { TextMetrics.wrap($0, columns: rest, glyphs: model.glyphs) } ?? []
         let bound = isDigit ? (1...9).text(model.glyphs) : names(of: row).joined(separator: " ")
         let padded = TextMetrics.pad(bound, columns: HelpView.keysWidth - 1)
         let keys = StyledLine.Span(" " + padded, reason == nil ? .hintKey : .textDim, .bold)
-        var lines = texts.map { [$0] }
-        // The reason is appended to the description's last line if it fits there.
-        if let last = lines.last?.first, reasons.count == 1,
-            TextMetrics.width("\(last.text) \(reasons[0])", glyphs: model.glyphs) <= rest
-        {
-            lines[lines.count - 1].append(StyledLine.Span(" \(reasons[0])", .noticeWarning))
-        } else {
-            lines += reasons.map { [StyledLine.Span($0, .noticeWarning)] }
-        }
         let indent = StyledLine.Span(String(repeating: " ", count: HelpView.keysWidth))
-        return lines.enumerated().map { index, spans in
-            StyledLine([index == 0 ? keys : indent] + spans)
+        return texts.enumerated().map { index, text in
+            StyledLine([index == 0 ? keys : indent, text])
         }
     }
 
@@ -199,6 +189,8 @@ struct HelpView: ScrollingPage, ModelLocalizing {
 
     /// Whether an action matches the search filter, and so appears in the list of keys.
     private func lists(_ row: ActionRow) -> Bool {
+        let isForAttached: Bool = [.rebuild, .source, .breakpoint, .editor].contains(row.action)
+        if isForAttached, model.source == nil, filter.isEmpty { return false }
         let query = filter.lowercased()
         return query.isEmpty
             || ActionFormatter(l10n).help(row.action).lowercased().containsSubstring(query)

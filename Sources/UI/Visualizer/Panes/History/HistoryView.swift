@@ -92,7 +92,7 @@ struct HistoryView: View {
             pen.put(
                 entry == model.selection.entry ? "\(buffer.glyphs.now)" : "", 1, .eventNow,
                 on: &buffer)
-            pen.right(time.map(model.l10n.time) ?? "", 8, .textDim, on: &buffer)
+            pen.right(time.map(shortTime) ?? "", 8, .textDim, on: &buffer)
             pen.put(isAction ? " :" : " \(buffer.glyphs.captionBar)", 3, .eventMark, on: &buffer)
             pen.put(model.label(of: entry), pen.remaining, .text, on: &buffer)
         }
@@ -115,7 +115,7 @@ struct HistoryView: View {
         let isSelected = number == model.selectedRow && model.selection.entry == nil
         var pen = TableRowWriter(rect)
         pen.put(isNow || isSelected ? "\(buffer.glyphs.now)" : "", 1, .eventNow, on: &buffer)
-        pen.right(model.l10n.time(row.time), 8, .textDim, on: &buffer)
+        pen.right(shortTime(row.time), 8, .textDim, on: &buffer)
         let term = StyleRole.term(
             model.timeline.roles.highestTerm(at: model.moves(ofRow: number).upperBound))
         pen.put(" \(buffer.glyphs.leftHalf)", 3, term, on: &buffer)
@@ -132,6 +132,14 @@ struct HistoryView: View {
         buffer.write(sentence, isElection ? term : viewModel.style, isNow ? .bold : [], in: area)
         if isSelected { buffer.overlay(rect, style: .selection) }
         markMatch(sentence, in: area, on: &buffer)
+    }
+
+    /// A time that fits its column: a long one loses decimals, and not its unit.
+    private func shortTime(_ time: VirtualTime) -> String {
+        let text: String = model.l10n.time(time)
+        guard text.count > 8, text.hasSuffix("s"), text.prefix(8).contains(".") else { return text }
+        let number: Substring = text.prefix(7)
+        return (number.hasSuffix(".") ? number.dropLast() : number) + "s"
     }
 
     /// The longest form of a row's sentence that fits.
@@ -194,7 +202,7 @@ struct HistoryView: View {
             var pen = TableRowWriter(line)
             pen.put(
                 index == 0 ? "\(buffer.glyphs.next)" : "", 1, .eventFuture, on: &buffer)
-            pen.right(model.l10n.time(row.time), 8, .eventFuture, on: &buffer)
+            pen.right(shortTime(row.time), 8, .eventFuture, on: &buffer)
             pen.skip(3)
             let viewModel = EventRowViewModel(row, of: forecast.events, l10n)
             if let ladder {

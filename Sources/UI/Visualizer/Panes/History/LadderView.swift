@@ -69,8 +69,9 @@ struct LadderView {
                 call.isAnswer ? .messageReply : .message, arrives: true, in: rect, on: &buffer)
         }
         if let marker = row.marker {
+            // The sentence says what happened, so the lane only shows where.
             buffer.put(
-                marker.text, at: Point(x: rect.x + center(of: .node(row.node)), y: rect.y),
+                "\(glyphs.boxFull)", at: Point(x: rect.x + center(of: .node(row.node)), y: rect.y),
                 style: marker.style, modifiers: .bold, maxWidth: 1)
         }
     }

@@ -48,7 +48,7 @@ struct NetworkView: View {
         buffer.write(lines.dropFirst(first), in: rect)
         let hidden = lines.count - first - rect.height
         guard hidden > 0 else { return }
-        let more = " \(buffer.glyphs.moreBelow)\(hidden)"
+        let more = " \(buffer.glyphs.moreBelow) " + model.l10n.say("screen.more", count: hidden)
         let x = rect.maxX - TextMetrics.width(more, glyphs: buffer.glyphs)
         buffer.put(more, at: Point(x: x, y: rect.maxY - 1), style: .textDim)
     }

@@ -34,6 +34,8 @@ struct LoopView: View, ModelLocalizing {
         for (index, line) in lines.enumerated() {
             render(line, in: area.row(index < linesAbove ? index : index + height), on: &buffer)
         }
+        // In an article, explaining is left to the author.
+        guard !model.preferences.isFigure || model.selection.isZoomed else { return }
         renderExplanations(of: loop, in: area.dropFirst(rows: Self.explanationRow), on: &buffer)
     }
 

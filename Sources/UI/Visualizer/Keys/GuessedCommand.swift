@@ -1,0 +1,70 @@
+import Narrators
+import RaftSim
+
+/// What a line at the prompt most likely means, although it is not in the script language.
+enum GuessedCommand {
+    case lines([String])
+    case advice(String)
+
+    /// - Returns: nil if the line is valid, or if the parser's own error is the best answer.
+    init?(_ line: String, in model: Model) {
+        guard (try? SessionParser().parseLine(line)) == nil else { return nil }
+        let words: [String] = line.split(separator: " ").map(String.init)
+        let (rest, l10n): (Substring, Localizer) = (line.after(words: 1), model.l10n)
+        switch words.first {
+        case "crash", "restart", "freeze", "thaw", "isolate":
+            guard let set = try? SessionParser.nodes(in: rest) else { return nil }
+            let all: [String] = model.world.resolve(set).map { "\(words[0]) \($0)" }
+            // `restart all` means those that are down.
+            let possible: [String] = all.filter {
+                (try? SessionParser().parseLine($0))?.command.disabledReason(in: model.world, l10n)
+                    == nil
+            }
+            guard !all.isEmpty else { return nil }
+            self = .lines(possible.isEmpty ? [all[0]] : possible)
+        case let word? where model.backend.takes(word): return nil
+        case "set" where words.count == 3 && !line.contains("="):
+            self = .lines(["set \(words[1])=\(words[2])"])
+        case "put", "get", "delete": self = .lines(["propose leader \(line)"])
+        case "caption", "note", "comment":
+            self = words.count > 1 ? .lines(["say\(rest)"]) : .advice(model.recordingAdvice)
+        case "record", "recording", "save", "export", "w", "wq":
+            self = .advice(model.recordingAdvice)
+        case "break"
+        where words.count == 1 || ["when", "if", "at", "on"].contains(words[1])
+            || (try? SessionParser.condition(in: rest)) != nil || line.contains(":"):
+            self = .advice(l10n.say("notice.breakIsNoBreakpoint"))
+        default:
+            guard Grammar.row(named: line) == nil,
+                let action = GuessedCommand.action(named: line, l10n)
+            else { return nil }
+            self = .advice(l10n.say("notice.hasKey", ["word": line, "key": l10n.key(action)]))
+        }
+    }
+
+    private static func action(named word: String, _ l10n: Localizer) -> Action? {
+        let synonyms: [String: Action] = [
+            "pause": .playOrPause, "exit": .quit, "next": .stepForward,
+        ]
+        return synonyms[word]
+            ?? Action.allCases.first { $0 != .rebuild && ActionFormatter(l10n).hint($0) == word }
+    }
+}
+
+extension Model {
+    /// - Returns: false if there is nothing to guess.
+    mutating func performGuess(_ line: String) -> Bool {
+        switch GuessedCommand(line, in: self) {
+        case nil: return false
+        case .advice(let text): showNotice(text)
+        case .lines(let lines):
+            let start: Player.Checkpoint = player.checkpoint
+            for line in lines where !input.hasError { performTyped(line) }
+            player.joinSteps(since: start)
+            if lines.count > 1, !input.hasError {
+                showNotice(l10n.withDisplayNames(lines.joined(separator: ", ")))
+            }
+        }
+        return true
+    }
+}
