@@ -28,8 +28,16 @@ struct AuthoredPageTests {
         let pages: [Page] = try history.itemsOnPath(
             author.model.runner.narrationHere, on: history.branch
         )
-        .compactMap(\.narration.removableText).map { caption in
-            (caption, try #require(author.screens[caption.replacing("!", with: "")]))
+        .filter(\.narration.isCaption).map { item in
+            let caption: String = item.narration.removableText ?? ""
+            var seen: Model = try #require(author.screens[caption.replacing("!", with: "")])
+            // If the author went back and acted before a caption's time, it moves to that action.
+            if author.model.runner.narration.first(where: { $0.order == item.order })?.later
+                != item.later
+            {
+                seen.travel(to: ExactPlace(seen.history.place, later: item.later))
+            }
+            return (caption, seen)
         }
         let recorded = try Walkthrough(script: author.recording)
         let tidied = try Walkthrough(

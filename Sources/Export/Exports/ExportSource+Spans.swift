@@ -58,8 +58,10 @@ extension ExportSource {
         var span = whole
         var first: (leg: Int, place: Place) = (0, span.start)
         if let start { first = try find(start) }
-        if let caption = legs[first.leg].page?.captions.first,
-            let leg = legs.firstIndex(where: { $0.item == caption })
+        // A page begins with the lines at its caption's moment, such as its heading.
+        if let page = legs[first.leg].page, let caption = page.captions.first,
+            let line = page.lines.first(where: { $0.exactPlace == caption.exactPlace }),
+            let leg = legs.firstIndex(where: { $0.item == line })
         {
             first = (leg, caption.place)
         }

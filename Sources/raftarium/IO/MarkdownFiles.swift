@@ -8,7 +8,8 @@ struct MarkdownFiles {
 
     /// `notes-figures` for `notes.md`.
     var folderName: String {
-        URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent + "-figures"
+        let name: String = URL(fileURLWithPath: path).lastPathComponent
+        return name.dropLast(name.hasSuffix(".md") ? ".md".count : 0) + "-figures"
     }
 
     private var folder: String {

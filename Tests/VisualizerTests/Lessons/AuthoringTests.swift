@@ -138,6 +138,21 @@ struct AuthoringTests {
         #expect(try published() == [#"0 mark "top""#, #"0 say "one""#, #"0 say "two!""#])
     }
 
+    @Test("taking back an action keeps the caption before it", arguments: ["u", "S", ":retake\n"])
+    mutating func takenBack(keys: String) throws {
+        press(":run 1s\n:say A\nx\(keys)1i:say B\n", on: &model)
+        #expect(try recording().presentedItems.compactMap(\.narration.removableText) == ["A", "B"])
+    }
+
+    @Test("an edit and a removal are for the caption on the screen, even beside an equal one")
+    mutating func shownCaption() throws {
+        press(":run 1s\n:say A\nx:say A\n:say B\n⇞:unsay\n:say A\n⇞⇞;!\n", on: &model)
+        #expect(
+            try recording().presentedItems.compactMap(\.narration.removableText) == [
+                "A!", "A", "B",
+            ])
+    }
+
     @Test("at the prompt, # is text, and Chinese needs no blanks")
     mutating func typedText() throws {
         type(

@@ -166,12 +166,12 @@ extension SessionRunner {
     private mutating func later(of line: SessionLine, order: Int, at place: Place) -> Duration {
         guard let branch = history?.branch(place.branch) else { return .zero }
         if line.moment == nil { return history?.exactPlace.later ?? .zero }
+        if let later = vacancies.last(where: { $0.order == order })?.impliedLater { return later }
         guard line.later == .zero, case .narration(let command) = line.command, command.isPresented
         else { return line.later }
         if case .mark(let name) = line.moment {
             return narration.last { $0.narration == .mark(name) }?.later ?? .zero
         }
-        if let later = vacancies.last(where: { $0.order == order })?.impliedLater { return later }
         // The line names no time, so it belongs right after the last move, which may be an input.
         let step: Int = branch.steps(atMove: place.moves)
         guard let input = branch.journal.prefix(place.moves - step).last, input.step == step,

@@ -5,7 +5,7 @@ extension SessionRunner {
         let narration: Narration
         let step: Int?
         let order: Int
-        /// Its time since the step, if `unsay` named none, as in recordings of earlier versions.
+        /// Its time since the step, if `unsay` named another, as in recordings of earlier versions.
         var impliedLater: Duration?
         /// Whether no line has been added since, so that the next one may be its correction.
         var isFresh = true
@@ -45,17 +45,23 @@ extension SessionRunner {
         throws(Failure)
     {
         let step = moment?.step
-        let last = narration.last { item in
-            guard item.narration.matches(text), later == .zero || item.later == later else {
-                return false
-            }
+        let placed: [Narrated] = narration.filter { item in
+            guard item.narration.matches(text) else { return false }
             guard let step, let history else { return true }
             return item.step == step && history.isPast(item.place, of: history.branch)
         }
-        let waiting = pending.lastIndex { item in
-            item.narration.matches(text) && (step == nil || item.line.moment?.step == step)
-                && (later == .zero || item.line.later == later)
+        // Equal lines in one step differ by their inputs or their time.
+        let exact: Narrated? = placed.last {
+            guard step != nil, $0.later == later else { return false }
+            guard case .amongInputs = moment else { return true }
+            return history?.branch.moment(atMove: $0.place.moves) == moment
         }
+        let last: Narrated? = exact ?? placed.last
+        let due: [Int] = pending.indices.filter {
+            pending[$0].narration.matches(text)
+                && (step == nil || pending[$0].line.moment?.step == step)
+        }
+        let waiting: Int? = due.last { step != nil && pending[$0].line.later == later } ?? due.last
         let removed: Narration
         if let waiting, pending[waiting].order > last?.order ?? -1 {
             let item = removePending(at: waiting)
@@ -63,14 +69,14 @@ extension SessionRunner {
             vacate(
                 Vacancy(
                     narration: removed, step: item.line.moment?.step, order: item.order,
-                    impliedLater: item.line.later > later ? item.line.later : nil))
+                    impliedLater: item.line.later != later ? item.line.later : nil))
         } else if let last {
             narration.removeAll { $0.order == last.order }
             removed = last.narration
             vacate(
                 Vacancy(
                     narration: removed, step: last.step, order: last.order,
-                    impliedLater: last.later > later ? last.later : nil))
+                    impliedLater: last.later != later ? last.later : nil))
             // Only in this case: a pending line was never recorded, so its removal is not either.
             recordUnsay(removed.removableText, step: step)
         } else {

@@ -12,7 +12,7 @@ extension Walkthrough {
         // What a script teaches rests on all of its expectations.
         let keepsExpectations: Bool = items.allSatisfy {
             if case .expect = $0.narration {
-                history.isOnPath($0, to: history.branch)
+                history.isPast($0.place, of: history.branch)
             } else {
                 true
             }

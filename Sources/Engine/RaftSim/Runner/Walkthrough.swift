@@ -175,22 +175,23 @@ extension History {
     /// The items on the path from the start to the tip of a branch, in order, with their places
     /// moved onto that branch. Lines at the same moment keep their order.
     package func itemsOnPath(_ items: [Narrated], on branch: Branch) -> [Narrated] {
-        items.filter { isOnPath($0, to: branch) }
-            .map { $0.moved(to: Place(branch: branch.id, moves: $0.place.moves)) }
+        items.filter { isPast($0.place, of: branch) }.map { moving($0, onto: branch) }
             .sorted { ($0.place.moves, $0.later, $0.order) < ($1.place.moves, $1.later, $1.order) }
     }
 
-    /// Whether a branch passes through a line's moment. It may share the line's place, but leave it
-    /// by an input at an earlier time.
-    package func isOnPath(_ item: Narrated, to branch: Branch) -> Bool {
-        guard isPast(item.place, of: branch) else { return false }
-        guard item.later > .zero, item.place.branch != branch.id,
-            let input = branch.journal.dropFirst(item.place.moves - item.step).first,
-            input.step == item.step, let own = self.branch(item.place.branch),
-            own.journal.dropFirst(item.place.moves - item.step).first != input,
+    /// A branch may fork at a line's place, but before its time. The line then comes as late as
+    /// that branch allows, so that taking back an action never loses the caption before it.
+    private func moving(_ item: Narrated, onto branch: Branch) -> Narrated {
+        var moved: Narrated = item.moved(to: Place(branch: branch.id, moves: item.place.moves))
+        guard item.later > .zero, item.place.branch != branch.id else { return moved }
+        let input: JournalEntry? = branch.journal.dropFirst(item.place.moves - item.step).first
+        let end: VirtualTime? = item.place.moves == branch.tip.moves ? branch.tip.time : nil
+        if let limit = input?.step == item.step ? input?.time : end,
             let lastStepAt = world(at: item.place)?.lastStepAt
-        else { return true }
-        return lastStepAt + item.later <= input.time
+        {
+            moved.later = min(item.later, limit - lastStepAt)
+        }
+        return moved
     }
 
     /// Returns whether `place`, possibly on another branch, is on the path to the tip of `branch`.

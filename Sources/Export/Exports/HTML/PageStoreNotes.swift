@@ -1,6 +1,5 @@
 import Narrators
 import RaftSim
-import TerminalUI
 
 /// What a page says about each node's data, its snapshot and the user's client.
 struct PageStoreNotes {
@@ -66,7 +65,9 @@ struct PageStoreNotes {
         }
         for id in all {
             guard let range = world.undeletedEntries(at: id) else { continue }
-            let forms: [String] = l10n.forms("grid.undeleted", ["range": range.text(.unicode)])
+            let text: String =
+                "\(range.lowerBound)" + (range.count > 1 ? "–\(range.upperBound)" : "")
+            let forms: [String] = l10n.forms("grid.undeleted", ["range": text])
             notes[id.arrayIndex].activity = forms.dropFirst().first ?? forms[0]
         }
         guard old.count == all.count else { return all }

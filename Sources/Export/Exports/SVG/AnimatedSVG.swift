@@ -146,7 +146,9 @@ package struct AnimatedSVG {
         var (steps, shown): (String, Int?) = ("", nil)
         for frame in frames where frame.drawings[tile] != shown {
             shown = frame.drawings[tile]
-            let percent: String = (frame.time * 100_000_000 / length).millionths
+            let percent: String = length.dividingFullWidth(
+                frame.time.multipliedFullWidth(by: 100_000_000)
+            ).quotient.millionths
             let offset: Int = -slots[frame.drawings[tile], default: 0] * height
             steps += "\(percent)%{transform:translateY(\(offset)px)}"
         }

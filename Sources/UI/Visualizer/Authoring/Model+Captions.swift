@@ -73,6 +73,13 @@ extension Model {
     }
 
     private mutating func unsay(_ quoted: String?) {
+        if quoted == nil,
+            let shown = runner.narration.first(where: {
+                $0.order == visitedPage?.captions.last?.order
+            })
+        {
+            return takeBack(shown)
+        }
         guard let item = runner.lastRemovable(quoted) else {
             // A caption outside the cursor's past is removed only if `unsay` quotes it.
             if quoted == nil { return showError(l10n.say("notice.nothingToTakeBack")) }

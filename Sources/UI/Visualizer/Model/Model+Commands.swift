@@ -238,6 +238,7 @@ extension Model {
         playback.isPlaying = false
         perform(.branch(.branch(name, from: branch.name, at: last.step, inputs: earlier)))
         guard history.current != branch.id else { return true }
+        runner.history?.moveClock(to: last.time)
         let result = l10n.say("notice.forgotten", ["branch": branch.name])
         showNotice(result, of: l10n.withDisplayNames(last.input.line(changing: world.options)))
         return true

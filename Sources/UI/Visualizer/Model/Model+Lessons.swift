@@ -114,7 +114,7 @@ extension Model {
             case .resetView:
                 resetView()
                 // Back on the script, there is no experiment left to undo.
-                playback.jumps = JumpHistory()
+                playback.jumps.forgetPlaces()
             case .look(let target): look(at: target)
             case .leavePage: leavePage()
             case .show(let view): selection.show(view, in: world)

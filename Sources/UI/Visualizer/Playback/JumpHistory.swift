@@ -36,6 +36,14 @@ struct JumpHistory: Sendable {
         push(.replace(new, with: old))
     }
 
+    /// Forgets jumps and actions. Changes to captions can still be undone.
+    mutating func forgetPlaces() {
+        let isVisit: (Entry) -> Bool = { if case .visit = $0 { true } else { false } }
+        backStack.removeAll(where: isVisit)
+        forwardStack.removeAll(where: isVisit)
+        actions = [:]
+    }
+
     private mutating func push(_ entry: Entry) {
         forwardStack = []
         if backStack.last != entry { backStack.append(entry) }
