@@ -31,9 +31,9 @@ struct EverySourceTests {
         case .simulated: return false
         case .attached: break
         case .attachedWithoutLogs: words += ["log n1", "agree", ".first", ".last", ".truncated"]
-        case .log: words += ["quiet", "voters", "outgoing", "learners", "sent MsgSnap"]
+        case .log: words += ["quiet", "cuts", "voters", "outgoing", "learners", "sent MsgSnap"]
         case .sparseLog:
-            words += ["quiet", "voters", "outgoing", "learners", "sent", "log n1", "agree"]
+            words += ["quiet", "cuts", "voters", "outgoing", "learners", "sent", "log n1", "agree"]
             words += [".first", ".last", ".truncated", ".vote", "commit", "applied"]
         }
         // The known half decides these.

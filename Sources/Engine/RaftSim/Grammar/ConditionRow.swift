@@ -37,6 +37,7 @@ public struct ConditionRow: Sendable {
         count(.voters),
         count(.outgoing),
         count(.learners),
+        count(.cuts),
         ConditionRow(
             "no", "no leader|violation|value K [on SET]",
             example: "no value x on n3", parse: no),

@@ -127,6 +127,8 @@ public enum CountWord: String, Hashable, Sendable, CaseIterable {
     /// configuration.
     case voters, outgoing
     case learners
+    /// Pairs of nodes whose link is cut in one or both directions.
+    case cuts
 }
 
 /// A field of a node that refers to another node, such as `n2.vote`.

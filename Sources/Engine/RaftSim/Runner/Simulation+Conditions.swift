@@ -169,7 +169,19 @@ extension Simulation {
         case .outgoing: configuration.outgoing.count
         case .learners: configuration.learners.count
         case .transfers: nodes.reduce(0) { $0 + $1.outgoingSnapshots.count }
+        case .cuts: cutLinkCount
         }
+    }
+
+    private var cutLinkCount: Int {
+        let all = NodeSet(first: nodes.count)
+        var count = 0
+        for one in all {
+            for other in all where one.arrayIndex < other.arrayIndex {
+                if network[one, other].isCut || network[other, one].isCut { count += 1 }
+            }
+        }
+        return count
     }
 
     /// Returns the node that `reference` denotes, or nil for `leader` if there is no leader.
@@ -246,6 +258,8 @@ extension Condition {
         switch self {
         case .not(let condition): condition.cost
         case .and(let all), .or(let all): all.reduce(0) { $0 + $1.cost }
+        // It looks at every pair of nodes.
+        case .count(.cuts, _, _): 16
         default: 1 + fillerSize / 1_024
         }
     }

@@ -63,8 +63,8 @@ extension Simulation {
                 ? [(Unknown(node: .none, name: "sent \(kind.word)"), KnownFields())] : []
         case .quiet: return isLog ? simulatedOnly("quiet") : []
         case .count(let word, _, _):
-            let isMembership = [.voters, .outgoing, .learners].contains(word)
-            return isMembership && !isLog ? [] : simulatedOnly(word.rawValue)
+            let isKnownIfAttached = [.voters, .outgoing, .learners, .cuts].contains(word)
+            return isKnownIfAttached && !isLog ? [] : simulatedOnly(word.rawValue)
         case .value, .noValue: return simulatedOnly("value")
         }
     }
