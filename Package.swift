@@ -260,7 +260,7 @@ let package = Package(
                 "Narrators", "HelpSearch", "LogChecker", "Platform", "Exports", "Forecasts",
                 "LogReports", "IncidentUI", "LogEvents", "TestSupport",
             ],
-            excluding: ["Questions"]),
+            excluding: ["Questions", "Snapshots"]),
         testTarget(
             "RepositoryTests", uses: ["Localization", "RaftSim", "TestSupport"]),
     ],

@@ -9,6 +9,10 @@ package struct ScenarioGroup: Hashable, Sendable {
     package let summary: String
     /// In the order in which they should be seen.
     package let scenarios: [Scenario]
+    /// How the UI's list shows it, as `lessons.txt` spells that.
+    package var style: String?
+    /// The names of near-duplicates, which the UI lists only in a search.
+    package var unlisted: Set<String> = []
 }
 
 /// All scenarios embedded in the binary, as `lessons.txt` lists them.
@@ -22,10 +26,21 @@ package enum ScenarioLibrary {
                     return parts.count == 2
                         ? Scenario(name: parts[1], group: parts[0])
                         : Scenario(name: file, group: group.name)
-                })
+                }, style: group.style, unlisted: group.unlisted)
         }
 
     package static let all: [Scenario] = groups.flatMap(\.scenarios)
+
+    /// The chapters that are named after a lab's test, by the name of their lesson.
+    package static let tests: [String: [String]] = Dictionary(
+        all.map { ($0.name, $0.marks.filter { $0.hasPrefix("Test") }) }, uniquingKeysWith: +)
+
+    /// The group with this name, or else the lessons in this folder.
+    package static func group(named name: String) -> ScenarioGroup? {
+        if let group = groups.first(where: { $0.name == name }) { return group }
+        let inFolder: [Scenario] = all.filter { $0.group == name }
+        return inFolder.isEmpty ? nil : ScenarioGroup(name: name, summary: "", scenarios: inFolder)
+    }
 
     /// One entry for each lesson, for the search.
     package static var entries: [HelpEntry] { all.map(\.entry) }
@@ -47,6 +62,10 @@ package struct FileGroup: Sendable {
     package let summary: String
     /// Their names without extension, and without the folder if that has the group's name.
     package let files: [String]
+    /// The word between the name and the colon, if any.
+    let style: String?
+    /// The files that are followed by the word `unlisted`.
+    let unlisted: Set<String>
 
     /// The groups of a list. Empty lines separate them, and a line that begins with `#` is a
     /// comment.
@@ -55,9 +74,14 @@ package struct FileGroup: Sendable {
             .split(whereSeparator: \.isEmpty)
             .map { lines in
                 let head = lines[lines.startIndex].split(separator: ":", maxSplits: 1)
+                let words: [String] = head[0].split(separator: " ").map(String.init)
+                let rows: [[String]] = lines.dropFirst().map {
+                    $0.split(separator: " ").map(String.init)
+                }
                 return FileGroup(
-                    name: String(head[0]), summary: String(head[1].dropFirst()),
-                    files: lines.dropFirst().map(String.init))
+                    name: words[0], summary: String(head[1].dropFirst()), files: rows.map { $0[0] },
+                    style: words.dropFirst().first,
+                    unlisted: Set(rows.filter { $0.last == "unlisted" }.map { $0[0] }))
             }
     }
 }

@@ -27,7 +27,9 @@ struct ScenariosCommand: ParsableCommand, ValidatedCommand {
             }
             return printOut(scenario.text, terminator: "")
         }
-        let groups = ScenarioLibrary.groups.filter { name == nil || $0.name == name }
+        let groups: [ScenarioGroup] =
+            name.map { [ScenarioLibrary.group(named: $0)].compactMap(\.self) }
+            ?? ScenarioLibrary.groups
         guard !groups.isEmpty, let first = ScenarioLibrary.groups.first?.scenarios.first else {
             throw refusal(
                 say("cli.scenarios.noGroup", ["name": name ?? ""]), name ?? "",

@@ -160,11 +160,16 @@ extension Model {
             lessons: ScenarioLibrary.groups.map { group in
                 LessonGroup(
                     name: group.name, summary: group.summary,
+                    style: group.style.flatMap(LessonGroup.Style.init) ?? .shelf,
                     lessons: group.scenarios.map { scenario in
                         Lesson(
                             name: scenario.name, title: scenario.title, summary: scenario.summary,
                             point: scenario.point,
-                            isTour: scenario.name == Scenario.tourName, text: { scenario.text })
+                            isTour: scenario.name == Scenario.tourName,
+                            folder: scenario.group,
+                            isListed: !group.unlisted.contains(scenario.name),
+                            tests: ScenarioLibrary.tests[scenario.name] ?? [],
+                            text: { scenario.text })
                     })
             })
     }

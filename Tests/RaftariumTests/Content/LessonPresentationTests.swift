@@ -105,11 +105,13 @@ struct LessonPresentationTests {
         }
     }
 
-    @Test("the eight lessons on the paper follow the tour, use its rules, and lead to each other")
-    func paper() throws {
-        let group = ScenarioLibrary.groups[1]
-        #expect(ScenarioLibrary.groups[0].scenarios.map(\.name) == ["tour"])
-        #expect(group.name == "paper" && group.scenarios.count == 8)
+    @Test(
+        "both courses follow the tour, use their rules, and lead from lesson to lesson",
+        arguments: [(1, "paper"), (2, "tinykv")])
+    func course(index: Int, rules: String) throws {
+        let group = ScenarioLibrary.groups[index]
+        #expect(ScenarioLibrary.groups[0].scenarios.map(\.name) == ["tour", "the-screen"])
+        #expect(group.name.hasPrefix(rules) && group.scenarios.count == 8)
         var model = Model()
         try model.offerLibrary()
         for (scenario, next) in zip(group.scenarios, group.scenarios.dropFirst()) {
@@ -117,7 +119,7 @@ struct LessonPresentationTests {
             #expect(model.lessonState.nextLesson?.name == next.name)
         }
         for scenario in group.scenarios {
-            #expect(scenario.text.contains("rules=paper") && scenario.point != nil)
+            #expect(scenario.text.contains("rules=\(rules)") && scenario.point != nil)
         }
     }
 

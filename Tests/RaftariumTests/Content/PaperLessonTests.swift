@@ -7,30 +7,12 @@ import Testing
 @testable import raftarium
 
 @Suite("The eight lessons on the paper in a lecture hall")
-struct PaperLessonTests {
+struct PaperLessonTests: LessonPaging {
     private static let names = ScenarioLibrary.groups[1].scenarios.map(\.name)
-
-    /// The model on each page, before any question is answered.
-    private func pages(_ name: String) throws -> [Model] {
-        var model = try LessonPresentationTests.model(try #require(ScenarioLibrary.named(name)))
-        model.pin(.hall)
-        return try #require(model.lessonState.script).stops.indices.map { stop in
-            for _ in 0..<3 where model.lessonState.presentation?.stop != stop {
-                model.handle(.pageDown)
-            }
-            return model
-        }
-    }
-
-    private func text(_ model: Model) -> String {
-        var buffer = ScreenBuffer(size: model.size)
-        RootView(model).render(in: buffer.bounds, on: &buffer)
-        return buffer.text
-    }
 
     @Test(
         "on every page, crashing the leader starts an election within five seconds",
-        arguments: names)
+        arguments: names + TinyKVCourseTests.names)
     func crash(_ name: String) throws {
         for (number, var model) in try pages(name).enumerated() {
             let (place, before) = (model.history.place, model.world.states)

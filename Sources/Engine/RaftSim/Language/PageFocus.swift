@@ -6,6 +6,17 @@ public struct PageFocus: Hashable, Sendable {
     package enum Field: String, Sendable, CaseIterable {
         case timers, votes, ballots, messages, commit, quorum, progress
         case values, client, config, changes, timeline
+        case ready, disk, snapshots
+
+        /// The side view that it opens, if any.
+        package var pane: LookPane? {
+            switch self {
+            case .ready: .loop
+            case .disk: .disk
+            case .snapshots: .snapshots
+            default: nil
+            }
+        }
     }
 
     /// The large headline of the hall layout.
@@ -14,6 +25,16 @@ public struct PageFocus: Hashable, Sendable {
     package var nodes: NodeSetReference?
     package var entries: ClosedRange<LogIndex>?
     package var fields: Set<Field> = []
+
+    /// The side view that a field opens, for the first node. Without a number, that is the leader.
+    package var view: ShownView? {
+        let field: Field? = Field.allCases.first { $0.pane != nil && fields.contains($0) }
+        guard let pane = field?.pane else { return nil }
+        var view = ShownView()
+        view.pane = pane
+        view.node = nodes?.items.first?.numbered.first
+        return view
+    }
 
     /// The first node that it names by number and that a cluster of this size lacks.
     package func absentNode(among count: Int) -> NodeID? {

@@ -10,7 +10,8 @@ struct PageSideViews {
 
     init(_ script: ExportSource, _ span: ExportSource.Span, dark: Theme, light: Theme) {
         let hasViews: Bool = script.legs.compactMap(\.item).contains {
-            if case .look = $0.narration { $0.narration.focus == nil } else { $0.view != nil }
+            if let focus = $0.narration.focus { return focus.view != nil }
+            return if case .look = $0.narration { true } else { $0.view != nil }
         }
         guard hasViews else { return }
         var settings = ScreenAnimation.Settings()

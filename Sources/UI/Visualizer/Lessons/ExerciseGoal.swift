@@ -5,6 +5,8 @@ import RaftSim
 struct ExerciseGoal: Sendable {
     let condition: Condition
     let within: Duration?
+    /// The goal in the words of its author; nil if the script has none.
+    let task: String?
     /// Where the goal was set; steps and inputs are counted from here.
     let place: Place
     let step: Int
@@ -28,22 +30,38 @@ struct ExerciseGoal: Sendable {
     }
 
     /// - Returns: nil if the line is not a `goal`.
-    init?(_ line: Narrated, in history: History) {
+    init?(_ line: Narrated, among lines: [Narrated], in history: History) {
         guard case .goal(let condition, let within) = line.narration else { return nil }
         self.condition = condition
         self.within = within
+        task = Self.task(before: line, among: lines)
         place = line.place
         step = line.step
         let world = line.place == history.place ? history.world : history.world(at: line.place)
         time = world?.now ?? .start
     }
 
+    /// The caption that opens the chapter `task`, if that chapter begins after the previous goal.
+    private static func task(before goal: Narrated, among lines: [Narrated]) -> String? {
+        let earlier: [Narration] = lines.filter { $0.order < goal.order }.map(\.narration)
+        let own = earlier[(earlier.lastIndex { $0.isGoal } ?? 0)...]
+        for case .say(let text) in own.drop(while: { $0 != .mark("task") }) { return text }
+        return nil
+    }
+
+    func announcement(of result: Reached, _ l10n: Localizer) -> String {
+        task == nil
+            ? l10n.say("exercise.reached", ["goal": condition, "cost": result.cost(l10n)])
+            : l10n.say("exercise.done", ["cost": result.cost(l10n)])
+    }
+
     /// The last moment at which reaching the goal still counts; nil if there is no time limit.
     var deadline: VirtualTime? { within.map { time + $0 } }
 
-    /// The goal as written in the script; the catalog does not translate it.
+    /// The task without its period, or else the condition. The catalog translates neither.
     var text: String {
-        "\(condition)" + (within.map { " within \($0)" } ?? "")
+        if let task { return task.hasSuffix(".") ? String(task.dropLast()) : task }
+        return "\(condition)" + (within.map { " within \($0)" } ?? "")
     }
 
     /// Where the goal was reached before the cursor; nil if it has not been reached yet.

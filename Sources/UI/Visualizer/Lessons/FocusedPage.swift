@@ -27,6 +27,10 @@ struct LessonExtent: Sendable {
     var longestLog = 0
     /// The sides of the first partition that a page shows.
     var groups: [NodeSet]?
+
+    /// Whether a page has a side view. The table then changes its shape between pages anyway, so it
+    /// gives the logs all the room that a page doesn't use.
+    var hasSideViews: Bool { fields.contains { $0.pane != nil } }
 }
 
 extension Model {
@@ -48,6 +52,11 @@ extension Model {
         lessonState.presentation?.script.extent
     }
 
+    /// Whether the table keeps no room for the fields that the page hides.
+    var isTableCompact: Bool {
+        focusedPage.map { lessonExtent?.hasSideViews ?? ($0.focus.view != nil) } ?? false
+    }
+
     /// Whether the screen has a field: it does unless a focused page leaves it out.
     func shows(_ field: PageFocus.Field) -> Bool { focusedPage?.shows(field) ?? true }
 
@@ -55,6 +64,7 @@ extension Model {
     var rowGroups: [NodeSet] {
         let groups = world.partitionGroups
         guard groups.count == 1, let reserved = lessonExtent?.groups,
+            focusedPage?.focus.view == nil,
             reserved.reduce(0, { $0 + $1.count }) == world.nodes.count
         else { return groups }
         return reserved

@@ -25,10 +25,10 @@ struct LessonList: KeyedOverlay {
         case .backspace: filter = String(filter.dropLast())
         case .character(let character): filter.append(character)
         case .enter:
-            let found = model.lessonState.catalog.filtered(filter).lessons
+            let found = model.lessonState.catalog.listed(filter).lessons
             if found.indices.contains(selected) { return [.openLesson(found[selected])] }
         default:
-            let found = model.lessonState.catalog.filtered(filter)
+            let found = model.lessonState.catalog.listed(filter)
             guard let index = index(after: key, in: found, on: model.size) else { return nil }
             selected = max(0, min(index, found.lessons.count - 1))
         }
@@ -45,10 +45,23 @@ struct LessonList: KeyedOverlay {
         case .pageDown: selected + page
         case .home: 0
         case .end: .max
-        case .left: found.starts.last { $0 < selected } ?? selected
-        case .right: found.starts.first { $0 > selected } ?? selected
+        case .left: beside(-1, in: found) ?? found.starts.last { $0 < selected } ?? selected
+        case .right: beside(1, in: found) ?? found.starts.first { $0 > selected } ?? selected
         default: nil
         }
+    }
+
+    /// The lesson with the same number in the next or the previous course.
+    private func beside(_ change: Int, in found: LessonCatalog) -> Int? {
+        let (groups, starts) = (found.groups, found.starts)
+        guard filter.isEmpty, let here = starts.lastIndex(where: { $0 <= selected }) else {
+            return nil
+        }
+        let there: Int = here + change
+        guard groups.indices.contains(there), groups[here].style == .course,
+            groups[there].style == .course
+        else { return nil }
+        return starts[there] + min(selected - starts[here], groups[there].lessons.count - 1)
     }
 
     mutating func handle(paste text: String, in model: Model) -> [Effect]? {

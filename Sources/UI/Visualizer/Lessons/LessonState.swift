@@ -59,9 +59,12 @@ package struct LessonState: Sendable {
     /// The gap between captions that playback is crossing (see `Playback`).
     var captionGap: Int { presentation?.captionGap ?? 0 }
 
-    /// Whether the lesson has reached a chapter. The names of later ones would give too much away.
-    func hasBegun(chapter name: String) -> Bool {
-        presentation.map { !$0.script.begins(chapter: name, after: $0.presentedCount) } ?? true
+    /// Whether History names a chapter. Later ones would give too much away, and those of an
+    /// exercise only separate its setup from its task.
+    func names(chapter name: String) -> Bool {
+        if let script, script.isExercise, script.begins(chapter: name, after: 0) { return false }
+        return presentation.map { !$0.script.begins(chapter: name, after: $0.presentedCount) }
+            ?? true
     }
 
     // MARK: Captions
@@ -88,7 +91,7 @@ package struct LessonState: Sendable {
     /// Adds the `goal` lines that are not among `goals` yet.
     mutating func addGoals(from lines: [Narrated], in history: History) {
         for line in lines.filter({ $0.narration.isGoal }).dropFirst(goals.count) {
-            if let goal = ExerciseGoal(line, in: history) { goals.append(goal) }
+            if let goal = ExerciseGoal(line, among: lines, in: history) { goals.append(goal) }
         }
     }
 
@@ -107,7 +110,7 @@ package struct LessonState: Sendable {
     /// The next lesson in the same group.
     var nextLesson: Lesson? {
         guard let lessons = group?.lessons else { return nil }
-        return lessons.drop { $0.name != lessonName }.dropFirst().first
+        return lessons.drop { $0.name != lessonName }.dropFirst().first(where: \.isListed)
     }
 
     /// Whether the lesson is finished: all its goals are reached or, if it has none, it is over.

@@ -124,7 +124,7 @@ struct Presentation: Sendable {
         }
         let leaving: [Cue] = isAtStop ? [.leavePage] : []
         (isPlaying, isAtStop, isAnswered) = (true, false, false)
-        return leaving
+        return leaving + next.viewCues
             + (start == history.place ? [.play] : [.travel(to: ExactPlace(start)), .play])
     }
 
@@ -194,7 +194,7 @@ struct Presentation: Sendable {
         var cues: [Cue] = []
         for page in script.stops {
             for index in page.items.clamped(to: presentedCount..<end) {
-                if index == page.items.lowerBound { cues.append(.leavePage) }
+                if index == page.items.lowerBound { cues += [.leavePage] + page.viewCues }
                 let item: Narrated = script.items[index]
                 if let view = item.view { cues.append(.show(view)) }
                 if case .look(let target) = item.narration, item.narration.focus == nil {
@@ -284,6 +284,11 @@ struct Presentation: Sendable {
         let hint = l10n.say("caption.goesOn", ["key": l10n.key(.nextStop)])
         return [CaptionView.Piece(.title, script.scene(at: presentedCount) ?? script.title ?? hint)]
     }
+}
+
+extension ScriptPage {
+    /// Opens the side view of its focus, which is already worth watching on the way to the page.
+    fileprivate var viewCues: [Presentation.Cue] { focus?.view.map { [.show($0)] } ?? [] }
 }
 
 extension History {

@@ -63,13 +63,17 @@ struct PresentedScript: Sendable {
         }
     }
 
+    var isExercise: Bool { items.contains { $0.narration.isGoal } }
+
     /// Whether a chapter begins after the first `count` items.
     func begins(chapter name: String, after count: Int) -> Bool {
         items.dropFirst(count).contains { $0.narration == .mark(name) }
     }
 
-    /// The name of the chapter that an item belongs to: the last mark before it.
+    /// The name of the chapter that an item belongs to: the last mark before it. An exercise goes
+    /// by its title instead.
     func scene(at item: Int) -> String? {
+        guard !isExercise || title == nil else { return nil }
         for index in items.indices.prefix(item).reversed() {
             if case .mark(let name) = items[index].narration { return name }
         }

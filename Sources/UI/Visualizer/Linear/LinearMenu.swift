@@ -101,13 +101,17 @@ extension LinearApp {
 
     /// Lists the lessons that match a filter, group by group; without a filter, lists the groups.
     mutating func offerLessons(_ filter: String) -> [String] {
-        for group in model.lessonState.catalog.filtered(filter).groups {
+        let catalog: LessonCatalog = model.lessonState.catalog
+        let named: [LessonGroup] = catalog.groups.filter { $0.name == filter }
+        for group in named.isEmpty ? catalog.filtered(filter).groups : named {
             if filter.isEmpty {
                 offer("\(group.name): \(group.summary)", line: "lessons \(group.name)")
                 continue
             }
             for lesson in group.lessons {
-                offer("\(lesson.name): \(lesson.summary)", line: ":lessons \(lesson.name)")
+                offer(
+                    "\(lesson.name): \(lesson.firstChapter ?? lesson.summary)",
+                    line: ":lessons \(lesson.name)")
             }
         }
         return numbered(nothing: l10n.say("lessons.notFound"))

@@ -24,8 +24,7 @@ extension Model {
                 let result = lessonState.goals[index].check(from: first, in: player)
             else { continue }
             playback.isPlaying = false
-            let goal = lessonState.goals[index].condition
-            showNotice(l10n.say("exercise.reached", ["goal": goal, "cost": result.cost(l10n)]))
+            showNotice(lessonState.goals[index].announcement(of: result, l10n))
         }
     }
 
@@ -146,6 +145,8 @@ extension Model {
         if case .branches = target {
             apply(ComparisonOverlay.compare(named: [], in: self))
         } else if case .focus(let focus) = target {
+            if lessonState.lastFocus?.page.focus.view != nil { selection.leavePage() }
+            if let view = focus.view { selection.show(view, in: world) }
             let page = FocusedPage(focus: focus, before: lessonState.lastFocus?.nodes)
             lessonState.lastFocus = (page, history.place, StepChanges(before: world))
         } else {
@@ -207,6 +208,7 @@ extension Model {
         self = model
         if endsTour { showNotice(l10n.say("tour.theTourIsOver")) }
         if lesson.isTour { startTour() }
+        if let chapter = lesson.firstChapter { _ = begin(at: chapter) }
         announceLessonRules()
         synchronize()
     }

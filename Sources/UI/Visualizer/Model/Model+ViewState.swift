@@ -18,7 +18,7 @@ extension Model {
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
-                lesson: lessonExtent,
+                lesson: lessonExtent, page: focusedPage?.focus,
                 hasNodeCard: hasNodeCard && !selection.isNodeLookedAt,
                 isFigure: preferences.isFigure,
                 wantsTimeline: focusedPage?.shows(.timeline)

@@ -81,6 +81,11 @@ struct AxisPlanner {
         let roomy: [CellOption] = (commandPitches + [Width.cell + 1, Width.cell]).flatMap {
             [($0, Width.wideGap, preferred), ($0, Width.gap, preferred)]
         }
+        if needs.prefersCommands {
+            let pitches = (commandPitches[1]...commandPitches[0] + 2).reversed()
+            let widest: [CellOption] = pitches.map { ($0, Width.narrowGap, most) }
+            return widest + roomy + [(Width.cell, Width.narrowGap, most)]
+        }
         // The commands matter more than the length of the wires.
         return isTall ? roomy : [roomy[0], (commandPitches[1] + 1, Width.gap, most)] + roomy
     }

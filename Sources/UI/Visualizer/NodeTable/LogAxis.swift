@@ -37,6 +37,8 @@ struct LogAxis {
         var cardStart: LogIndex?
         /// Whether narrow cells are better than a fold, because captions refer to single entries.
         var prefersCells = false
+        /// Whether a page's commands matter more than the width of its compacted range.
+        var prefersCommands = false
         /// The width of an entry's command; 0 if that is unknown.
         var commandWidth: (LogIndex) -> Int = { _ in 0 }
     }

@@ -35,10 +35,11 @@ struct NodeTableColumns {
     ///   - digits: the number of digits in the highest index.
     ///   - lines: the lines of a node's band; 0 for names only.
     ///   - hasIndices: false if the grid may take the room of the commit and applied indices.
+    ///   - hasVotesAndTimers: the same for those columns, in a band of one line.
     ///   - isPage: whether it is for a focused page, which spells out its labels.
     init(
         width: Int, names: Int, digits: Int, lines: Int, hasIndices: Bool = true,
-        isPage: Bool = false, wording: Wording = .paper
+        hasVotesAndTimers: Bool = true, isPage: Bool = false, wording: Wording = .paper
     ) {
         nameWidth = min(max(2, names), max(3, width / 8))
         hasLabels = lines > 1
@@ -46,7 +47,7 @@ struct NodeTableColumns {
         grid = roleEnd + 1
         let digits = max(width < 100 ? 2 : 3, digits)
         if lines > 1 { placeLabeled(width, digits, lines, isPage: isPage, wording) }
-        if lines == 1 { placeInOneLine(width, digits) }
+        if lines == 1 { placeInOneLine(width, digits, hasVotesAndTimers: hasVotesAndTimers) }
         if !hasIndices, let commit = slots.first(where: { $0.field == .commit }) { grid = commit.x }
     }
 
@@ -84,7 +85,7 @@ struct NodeTableColumns {
         grid = end + (width < 100 ? 1 : 2)
     }
 
-    private mutating func placeInOneLine(_ width: Int, _ digits: Int) {
+    private mutating func placeInOneLine(_ width: Int, _ digits: Int, hasVotesAndTimers: Bool) {
         roleEnd += width < 100 ? 9 : 13
         var fields: [(Field, Int)] = [
             (.term, 4), (.vote, max(4, nameWidth)), (.timer, width < 100 ? 5 : 14),
@@ -92,6 +93,7 @@ struct NodeTableColumns {
             (.applied, max(digits, width < 100 ? 3 : 7)),
         ]
         if width >= 120 { fields += [(.matchIndex, max(5, digits)), (.nextIndex, max(4, digits))] }
+        if !hasVotesAndTimers { fields.removeAll { [.vote, .timer].contains($0.0) } }
         // With long names or indices, the timer and then the vote are dropped, so no digit is cut.
         let room = width - roleEnd - (width < 60 ? -1 : 14)
         for spare in [Field.timer, .vote] where fields.reduce(0, { $0 + $1.1 + 1 }) > room {

@@ -46,7 +46,9 @@ struct NodeTableView: ModelLocalizing {
             digits: String(longest + 1).count,
             lines: layout.parts == .namesAndGrid ? 0 : shape.lines,
             hasIndices: model.shows(.commit)
-                || model.lessonExtent?.fields.contains(.commit) != false, isPage: page != nil,
+                || !model.isTableCompact && model.lessonExtent?.fields.contains(.commit) != false,
+            hasVotesAndTimers: !model.isTableCompact || model.shows(.votes) || model.shows(.timers),
+            isPage: page != nil,
             wording: model.l10n.wording)
         let campaigns = cluster.world.campaigns
         flights = cluster.flights.filter {
@@ -89,6 +91,10 @@ struct NodeTableView: ModelLocalizing {
             (preferred, usual, minimum) = (
                 all.preferred, all.preferred * 2 / 3, BallotColumns.narrowest
             )
+            if model.isTableCompact, ballots == nil {
+                let fields = model.lessonExtent?.fields ?? page.focus.fields
+                if !fields.contains(.messages) { (usual, minimum) = (all.minimum, all.minimum) }
+            }
             widths = page.shows(.messages) ? [preferred, usual] : [0]
         } else if let ballots, limit > min(6, minimum) + BallotColumns.narrowest {
             (grid, widths) = (ballots.widths, widths + [minimum])
@@ -121,6 +127,7 @@ struct NodeTableView: ModelLocalizing {
         var needs: LogAxis.Needs = snapshots.axisNeeds(for: logs)
         needs.focus = model.selection.logIndexInFocus(in: model.world)
         needs.reserved = page == nil ? 0 : reservedEntries
+        needs.prefersCommands = model.isTableCompact
         needs.prefersCells = page != nil || model.isPresenting
         needs.commandWidth = { [all = needs.logs, format = CommandFormatter(l10n)] index in
             guard let log = all.first(where: { $0.knownRange?.contains(index) == true }) else {

@@ -17,7 +17,11 @@ struct PageNotes: Localizing {
             let request = cluster.world.network.flightsInOrder.map(\.message).last {
                 $0.to == node.id && $0.kind == .append
             }
-            if page.shows(.messages), let request {
+            if l10n.wording == .tinykv {
+                notes.append(
+                    forms("focus.labProgress", ["match": known.match, "next": known.next]))
+                if page.shows(.messages) { notes.append(fieldsInFlight(at: node.id)) }
+            } else if page.shows(.messages), let request {
                 notes.append(forms("focus.probe", ["next": known.next, "previous": request.index]))
             } else {
                 notes.append(forms("focus.progress", ["match": known.match, "next": known.next]))
@@ -40,10 +44,26 @@ struct PageNotes: Localizing {
         return notes
     }
 
+    /// The fields that decide what a follower's newest message does, under TinyKV's names.
+    private func fieldsInFlight(at id: NodeID) -> [String] {
+        let messages = cluster.world.network.flightsInOrder.map(\.message)
+        guard let message = messages.last(where: { $0.to == id || $0.from == id }) else {
+            return []
+        }
+        switch message.kind {
+        case .append:
+            return forms(
+                "focus.labAppend",
+                ["index": message.index, "term": message.logTerm, "commit": message.commit])
+        case .heartbeat: return forms("focus.labHeartbeat", ["commit": message.commit])
+        default: return message.reject ? forms("focus.labReject") : []
+        }
+    }
+
     /// Draws below a log what its snapshot holds, and the entries that it has deleted.
     func drawRail(of node: NodeState, _ y: Int, on canvas: inout Canvas) {
         let file = peer(node)?.disk.files.last { $0.position == node.log?.base }
-        if page.shows(.values), let file {
+        if page.shows(.values), let file, !file.data.isEmpty {
             let forms = DataFormatter(l10n, naming: []).forms(file.data).map {
                 say("focus.snapshot", ["pairs": $0])
             }
@@ -79,14 +99,7 @@ struct PageNotes: Localizing {
     /// The forms of the line below the table: what the clients were told, or who is a majority.
     var footnote: [String] {
         if page.shows(.client) {
-            let requests = cluster.world.requests.records.suffix(5).map { request -> String in
-                let command = CommandFormatter(l10n).short(request.payload)
-                return switch request.answer {
-                case nil: say("focus.waiting", ["command": command])
-                case .result: say("focus.done", ["command": command])
-                default: say("focus.failed", ["command": command])
-                }
-            }
+            let requests = cluster.world.requests.records.suffix(5).map(outcome)
             return requests.indices.map {
                 say("focus.client", ["requests": requests[$0...].joined(separator: ", ")])
             }
@@ -102,6 +115,22 @@ struct PageNotes: Localizing {
         }
         return cluster.groups.count > 1 && page.shows(.quorum)
             ? [sides.joined(separator: "    ")] : []
+    }
+
+    private func outcome(of request: RequestRecord) -> String {
+        let format = CommandFormatter(l10n)
+        let command = format.short(request.payload)
+        switch request.answer {
+        case nil: return say("focus.waiting", ["command": command])
+        case .result:
+            guard let value = request.replies.compactMap(format.result).first else {
+                return say("focus.done", ["command": command])
+            }
+            return say("focus.returned", ["command": command, "answer": value])
+        case let error? where l10n.wording == .tinykv:
+            return say("focus.returned", ["command": command, "answer": format.answer(error)])
+        default: return say("focus.failed", ["command": command])
+        }
     }
 
     /// Names the halves of a joint configuration that pass a test; nil if neither does.

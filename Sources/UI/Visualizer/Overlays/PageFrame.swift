@@ -35,9 +35,12 @@ struct PageFrame {
         max(0, lines - max(1, box(in: screen, lines: lines).height - 2))
     }
 
-    /// - Parameter selected: the line that is chosen, if one is.
+    /// - Parameters:
+    ///   - selected: the line that is chosen, if one is.
+    ///   - selectedColumns: the chosen part of that line; nil for all of it.
     func render(
-        _ lines: [StyledLine], offset: Int, selected: Int? = nil, in screen: Rect,
+        _ lines: [StyledLine], offset: Int, selected: Int? = nil,
+        selectedColumns: Range<Int>? = nil, in screen: Rect,
         on buffer: inout ScreenBuffer
     ) {
         let box = box(in: screen, lines: lines.count)
@@ -49,7 +52,11 @@ struct PageFrame {
             in: box)
         for (row, line) in lines[first..<last].enumerated() {
             line.render(in: inside.row(row).inset(columns: 1), on: &buffer)
-            if first + row == selected { buffer.overlay(inside.row(row), style: .selection) }
+            guard first + row == selected else { continue }
+            let part: Rect? = selectedColumns.map {
+                inside.row(row).dropFirst(columns: $0.lowerBound).prefix(columns: $0.count + 2)
+            }
+            buffer.overlay(part ?? inside.row(row), style: .selection)
         }
         buffer.overlay(box, style: .menu, replacing: false)
     }

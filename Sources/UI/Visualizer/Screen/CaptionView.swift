@@ -37,7 +37,7 @@ package struct CaptionView: View {
         let rows =
             model.lessonState.presentation != nil || model.lessonState.hasNarratedCaptions
             ? max(isSmall ? 2 : 3, rowsOfLongest(in: model, size)) : 0
-        return rows + (model.lessonState.goals.isEmpty ? 0 : 1)
+        return rows + GoalView.rows(model, in: size)
     }
 
     /// A long caption may take up to a quarter of the screen.
@@ -54,8 +54,9 @@ package struct CaptionView: View {
         buffer.fill(rect, style: .text)
         var body = rect
         if !model.lessonState.goals.isEmpty, model.lessonState.tour == nil {
-            renderGoals(in: rect.row(rect.height - 1), on: &buffer)
-            body = rect.dropLast(rows: 1)
+            let rows: Int = GoalView.rows(model, in: model.size)
+            GoalView(model: model).render(in: rect.suffix(rows: rows), on: &buffer)
+            body = rect.dropLast(rows: rows)
         }
         Self.render(model.captions, in: body, on: &buffer)
     }
@@ -113,30 +114,6 @@ package struct CaptionView: View {
         case .answer: (.invariantOK, .bold)
         case .aside: (.textDim, [])
         }
-    }
-
-    /// Draws the first open goal, or else the last goal, and the forbidden commands.
-    func renderGoals(in rect: Rect, on buffer: inout ScreenBuffer) {
-        let goals = model.lessonState.goals
-        let open = goals.first { $0.result(in: model.history) == nil }
-        guard let goal = open ?? goals.last else { return }
-        let (l10n, glyphs) = (model.l10n, buffer.glyphs)
-        let result = goal.result(in: model.history)
-        let (status, style): (String, StyleRole) =
-            if result != nil {
-                (l10n.say("caption.reached", ["check": glyphs.check]), .invariantOK)
-            } else if goal.isLate(in: model.history) {
-                (l10n.say("caption.tooLate", ["cross": glyphs.cross]), .invariantBroken)
-            } else {
-                (l10n.say("caption.goal"), .eventMark)
-            }
-        var line = StyledLine(" \(status) ", style, .bold)
-        line.append(goal.text + (result.map { ", \($0.cost(l10n))" } ?? ""))
-        if !model.runner.forbidden.isEmpty {
-            let commands = model.runner.forbidden.joined(separator: ", ")
-            line.append("  " + l10n.say("caption.forbidden", ["commands": commands]), .textDim)
-        }
-        line.render(in: rect, on: &buffer)
     }
 
     /// The latest narration up to the cursor; dim once the cursor has moved past it.

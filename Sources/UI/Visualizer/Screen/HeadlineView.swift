@@ -50,8 +50,8 @@ struct HeadlineView: View {
             buffer.write(" \(text)", style, index == 0 ? .bold : [], in: rect.row(index))
         }
         if model.isExperimenting, rect.height > 2 {
-            CaptionView(model: model).renderGoals(
-                in: rect.row(rect.height - 1), on: &buffer)
+            let rows: Int = GoalView.rows(model, in: model.size)
+            GoalView(model: model).render(in: rect.suffix(rows: rows), on: &buffer)
         }
         buffer.overlay(rect, style: .row, replacing: false)
     }

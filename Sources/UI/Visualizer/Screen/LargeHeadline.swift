@@ -20,6 +20,7 @@ struct LargeHeadline: View {
         buffer.fill(rect, style: .text)
         guard !rect.isEmpty else { return }
         let (forms, fallback, style) = headline
+        guard !forms.isEmpty || !fallback.isEmpty else { return }
         // Use the largest size that fits, shortening the text if needed: the full text is below.
         let scales = [LargeHeadline.scale(on: model.size), .single]
         func drawsLarge(_ forms: [String]) -> Bool {
@@ -35,11 +36,9 @@ struct LargeHeadline: View {
             return false
         }
         if drawsLarge(forms) { return }
-        // A page's own headline is nowhere else on the screen.
-        let isTitle: Bool = model.lessonState.presentation?.isAtTitle == true
-        if let own = forms.first,
-            own == model.focusedPage?.focus.headline || isTitle && model.focusedPage != nil
-        {
+        // A page's own headline, or the title in its place, is nowhere else on the screen.
+        let title: String? = model.lessonState.presentation?.script.title
+        if let own = forms.first, own == model.focusedPage?.focus.headline || own == title {
             let text: String = TextMetrics.truncated(
                 own, columns: rect.width - 2, glyphs: buffer.glyphs)
             buffer.write(" \(text)", style, .bold, in: rect.row(rect.height / 2))
@@ -53,7 +52,7 @@ struct LargeHeadline: View {
         let (world, l10n) = (model.world, model.l10n)
         if world.verdict.isStopped { return ([], l10n.say("rows.ruleBroken"), .noticeError) }
         func starts(_ text: String) -> [String] {
-            [text, String(text.prefix { !":,".contains($0) })]
+            [text, String(text.prefix { !":,(".contains($0) }).trimmed]
         }
         let presentation = model.isOnScript ? model.lessonState.presentation : nil
         var own = [model.tourTitle ?? model.focusedPage?.focus.headline].compactMap(\.self)
@@ -68,6 +67,12 @@ struct LargeHeadline: View {
         }
         if let presentation, presentation.isAtTitle {
             own = presentation.script.title.map(starts) ?? []
+        }
+        // The news is about the last event, which is seldom what a caption is about.
+        if own.isEmpty, let presentation, presentation.script.hasPages,
+            presentation.isAtStop || presentation.script.extent == nil
+        {
+            return (presentation.script.title.map(starts) ?? [], "", .text)
         }
         let state =
             world.currentLeader.map { l10n.say("rows.leads", ["node": $0]) }

@@ -1,3 +1,4 @@
+import RaftSim
 import TerminalUI
 
 /// One way to lay out the screen. All have the same parts; they differ in how many lines a node may
@@ -94,6 +95,7 @@ package struct ScreenLayout: Sendable {
         /// Whether the ballot grid's tallies or a page's footnote take a row of the legend.
         var hasTallies = false
         var lesson: LessonExtent?
+        var page: PageFocus?
         /// Whether the selected node's details should go above History, if there is room.
         var hasNodeCard = false
         /// Whether it is for a figure, which can have as many rows as it needs.
@@ -104,7 +106,13 @@ package struct ScreenLayout: Sendable {
         var sideDiagram: Size?
 
         /// The rows that the focused pane's diagram needs; nil if it has none.
-        var diagramRows: Int? { focus == .messages ? sideDiagram?.height : nil }
+        var diagramRows: Int? {
+            guard focus == .messages else { return nil }
+            return sideDiagram?.height ?? (hasPageView ? Rows.stages : nil)
+        }
+
+        /// Whether the page's focus has opened the side view.
+        var hasPageView: Bool { focus == .messages && page?.view != nil }
 
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
@@ -119,6 +127,8 @@ package struct ScreenLayout: Sendable {
         static let askedPane = 10
         /// What a diagram keeps instead, so that it has room for its notes too.
         static let askedDiagram = 13
+        /// The stages of one snapshot, with their titles.
+        static let stages = 7
         /// The timeline's lanes must leave History its title and two rows.
         static let historyBelowLanes = 3
         /// The lanes are a luxury, so they must leave a pane that was asked for much more.
@@ -201,10 +211,11 @@ package struct ScreenLayout: Sendable {
     }
 
     /// On a short screen, the large letters make room for a pane below the table. A lesson keeps
-    /// them while it zooms or explains, because they are what the class reads.
+    /// them while it zooms, explains or shows a diagram, because they are what the class reads.
     private static func largeLetterRows(on size: Size, _ needs: Needs) -> Int {
         let showsOnlyTable = needs.focus == .nodes
-        let lessonKeepsThem = needs.lesson != nil && (needs.isZoomed || needs.focus == .why)
+        let lessonKeepsThem =
+            needs.hasPageView || needs.lesson != nil && (needs.isZoomed || needs.focus == .why)
         let hasRoomForAll = size.height >= Rows.screenWithLettersAndPane
         return showsOnlyTable || lessonKeepsThem || hasRoomForAll ? LargeHeadline.rows(on: size) : 0
     }
@@ -265,7 +276,10 @@ package struct ScreenLayout: Sendable {
         let askedRows = needs.diagramRows == nil ? Rows.askedPane : Rows.askedDiagram
         let spareRows = rect.height - (isPaneAsked ? askedRows : 0)
         let isTableAlone = needs.isZoomed || (arrangement == .hall && needs.focus == .nodes)
-        let legendRows = Self.legendRows(among: spareRows, isTableAlone: isTableAlone, needs)
+        let needsFootnote = needs.hasPageView && needs.page?.fields.contains(.client) == true
+        let legendRows = max(
+            needsFootnote && rect.height > Rows.pane ? 1 : 0,
+            Self.legendRows(among: spareRows, isTableAlone: isTableAlone, needs))
         placeLegend(in: rect.prefix(rows: legendRows), needs)
 
         var rest = rect.dropFirst(rows: legendRows)

@@ -20,7 +20,8 @@ struct DiskView: View, ModelLocalizing {
     private static let rowsWithBoxes = DatabaseView.height + 2
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        guard let disk = DiskViewModel(model.target, in: model.world, l10n) else { return }
+        guard var disk = DiskViewModel(model.target, in: model.world, l10n) else { return }
+        disk.omitsEmptyFiles = model.focusedPage != nil
         let overview = rect.prefix(rows: overviewHeight(in: rect))
         renderOverview(of: disk, in: overview.dropFirst(columns: 1), on: &buffer)
         guard model.selection.isZoomed else { return }

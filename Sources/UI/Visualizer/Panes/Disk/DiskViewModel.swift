@@ -37,6 +37,8 @@ struct DiskViewModel: Localizing {
 
     let l10n: Localizer
     let batches: [WriteBatch]
+    /// Whether to leave out the empty snapshot that a cluster starts from, which TinyKV lacks.
+    var omitsEmptyFiles = false
     private let isUp: Bool
     private let undeletedEntries: ClosedRange<LogIndex>?
     private let dataFormat: DataFormatter
@@ -130,7 +132,8 @@ struct DiskViewModel: Localizing {
         if let first = raft.orphans.first?.index, let last = raft.orphans.last?.index {
             notes.append(say("disk.orphans", ["indexes": indexes(first...last)]))
         }
-        let files = peer.disk.files.reversed().map(describe)
+        let files = peer.disk.files.reversed().filter { !omitsEmptyFiles || !$0.data.isEmpty }.map(
+            describe)
         if !files.isEmpty {
             notes.append(
                 say("disk.files", count: files.count, ["files": files.joined(separator: ", ")]))

@@ -270,7 +270,7 @@ enum HistoryLine: Hashable {
         let listsAll = isFocused && model.filter.isEmpty
         let entries = (hasEntries ? model.pastEntries(withActions: listsAll) : []).filter {
             guard case .mark(let name)? = $0.narrated?.narration else { return listsAll }
-            return model.lessonState.hasBegun(chapter: name)
+            return model.lessonState.names(chapter: name)
         }
         guard !entries.isEmpty else { return rows[range].map(HistoryLine.row) }
         return range.flatMap { index -> [HistoryLine] in

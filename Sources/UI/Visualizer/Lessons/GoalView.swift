@@ -1,0 +1,62 @@
+import RaftSim
+import TerminalUI
+
+/// An exercise's first open goal, or else its last one, with its limits.
+struct GoalView: View, ModelLocalizing {
+    @Shared var model: Model
+
+    /// The room for the status before a task. It is constant, so that the task always wraps alike.
+    private static let statusColumns = 13
+
+    /// A condition shares one row with its limits. A task wraps, and has them below it.
+    static func rows(_ model: Model, in size: Size) -> Int {
+        let needed: [Int] = model.lessonState.goals.map { goal in
+            goal.task.map { wrap($0, width: size.width).count + 1 } ?? 1
+        }
+        return min(needed.max() ?? 0, max(1, size.height / 5))
+    }
+
+    private static func wrap(_ task: String, width: Int) -> [String] {
+        TextMetrics.wrap(TextMetrics.unshaped(task), columns: max(1, width - statusColumns))
+    }
+
+    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
+        let goals = model.lessonState.goals
+        let open = goals.first { $0.result(in: model.history) == nil }
+        guard let goal = open ?? goals.last else { return }
+        let cost: String? = goal.result(in: model.history)?.cost(l10n)
+        var line: StyledLine = status(of: goal, buffer.glyphs)
+        guard let task = goal.task else {
+            line.append(goal.text + (cost.map { ", \($0)" } ?? ""))
+            if let forbidden {
+                line.append("  " + say("caption.forbidden", ["commands": forbidden]), .textDim)
+            }
+            return line.render(in: rect, on: &buffer)
+        }
+        line.render(in: rect.row(0), on: &buffer)
+        let time: String? = goal.within.map { say("caption.within", ["time": $0]) }
+        let banned: String? = forbidden.map { say("caption.notAllowed", ["commands": $0]) }
+        let limits: String = [time, banned].compactMap(\.self).joined(separator: "; ")
+        let lines: [StyledLine] = Self.wrap(task, width: rect.width).map { StyledLine($0) }
+        buffer.write(
+            lines + [StyledLine(cost ?? limits, .textDim)],
+            in: rect.dropFirst(columns: line.width(buffer.glyphs)))
+    }
+
+    private func status(of goal: ExerciseGoal, _ glyphs: Glyphs) -> StyledLine {
+        let (text, style): (String, StyleRole) =
+            if goal.result(in: model.history) != nil {
+                (say("caption.reached", ["check": glyphs.check]), .invariantOK)
+            } else if goal.isLate(in: model.history) {
+                (say("caption.tooLate", ["cross": glyphs.cross]), .invariantBroken)
+            } else {
+                (say("caption.goal"), .eventMark)
+            }
+        return StyledLine(" \(text) ", style, .bold)
+    }
+
+    private var forbidden: String? {
+        let commands: String = model.runner.forbidden.joined(separator: ", ")
+        return commands.isEmpty ? nil : commands
+    }
+}

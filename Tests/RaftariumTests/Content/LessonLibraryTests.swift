@@ -1,0 +1,88 @@
+import ContentLibrary
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Visualizer
+@testable import raftarium
+
+@Suite("Finding and opening the built-in lessons")
+struct LessonLibraryTests: LessonPaging {
+    private func list(searching words: String = "") throws -> Model {
+        var model = Model()
+        try model.offerLibrary()
+        for character in "L" + words { model.handle(.character(character)) }
+        return model
+    }
+
+    @Test("no name, path or chapter ever disappears (UPDATE=1 only adds new ones)")
+    func frozenNames() throws {
+        let file = "Tests/RaftariumTests/Snapshots/lesson-names.txt"
+        let frozen = Set(try Repository.text(file).split(separator: "\n").map(String.init))
+        let current: [String] = ScenarioLibrary.all.flatMap { scenario in
+            [scenario.path] + scenario.marks.map { "\(scenario.path)#\($0)" }
+        }
+        let lost: [String] = frozen.subtracting(current).sorted()
+        #expect(lost == [])
+        try expectSnapshot(frozen.union(current).sorted().joined(separator: "\n") + "\n", at: file)
+        for group in [
+            "start", "paper", "first-steps", "elections", "logs", "raftstore", "members", "labs",
+        ] {
+            #expect(ScenarioLibrary.group(named: group) != nil)
+        }
+    }
+
+    @Test("the list opens on the tour and both courses, and right crosses between them")
+    func firstScreen() throws {
+        var model = try list()
+        try expectSnapshot(text(model) + "\n", at: "Tests/RaftariumTests/Snapshots/lesson-list.txt")
+        for key in [Key.right, .down, .down, .right, .enter] { model.handle(key) }
+        let opened: String? = model.lessonState.lessonName
+        #expect(opened == "raw-node")
+    }
+
+    @Test("a search finds every lesson, and every test")
+    func search() throws {
+        let catalog: LessonCatalog = try list().lessonState.catalog
+        #expect(catalog.listed("").named("figure-7-a") == nil)
+        for lesson in sample(12, of: ScenarioLibrary.all.map(\.name)) + ["figure-7-a"] {
+            #expect(catalog.listed(lesson).named(lesson) != nil)
+        }
+        let tests: [String] = catalog.listed("Test").lessons.compactMap(\.firstChapter)
+        #expect(tests.sorted() == HelpText.tests.map(\.name).sorted())
+    }
+
+    @Test("a test's name opens its chapter")
+    func labTest() throws {
+        var model = try list(searching: "testrejoin3b")
+        model.handle(.enter)
+        let captions: [String] = model.captions.map(\.text)
+        #expect(captions == ["TestRejoin3B"])
+    }
+
+    @Test(
+        "an exercise keeps its task on the screen, in words",
+        arguments: ScenarioLibrary.all.map(\.name).filter { $0.hasPrefix("exercise-") })
+    func task(_ name: String) throws {
+        var model = try #require(try pages(name).last)
+        model.pin(.rows)
+        model.perform("isolate n2")
+        let goal = try #require(model.lessonState.goals.first)
+        let task: String = try #require(goal.task)
+        let shown: String = text(model).split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        #expect(shown.contains(task) && !shown.contains("\(goal.condition)"))
+        let namesSetup: Bool = model.lessonState.names(chapter: "the world")
+        #expect(namesSetup != ScenarioLibrary.named(name)?.marks.contains("the world"))
+    }
+
+    @Test("pages without a headline have the title in its place, and not the news")
+    func headline() throws {
+        let tops: [String] = try pages("exercise-a-leader-of-your-choice").map { page in
+            var buffer = ScreenBuffer(size: TerminalUI.Size(width: 80, height: 3))
+            LargeHeadline(model: page).render(in: buffer.bounds, on: &buffer)
+            return buffer.text
+        }
+        #expect(Set(tops).count == 1)
+    }
+}
