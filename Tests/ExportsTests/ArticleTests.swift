@@ -32,6 +32,20 @@ struct ArticleTests {
         #expect(!marked.contains("<h2>end</h2>"))
     }
 
+    @Test("a goal is stated in its author's words, if it has any")
+    func wordedGoal() throws {
+        let exercise = """
+            cluster nodes=3
+            mark task
+            say "Get n3 elected."
+            wait
+            goal leader == n3
+            """
+        let article = try #require(try article(exercise))
+        #expect(article.contains("Your task: Get n3 elected."))
+        #expect(!article.contains("leader == n3"))
+    }
+
     @Test("it has the commit and applied indexes, and a snapshot's progress")
     func progress() throws {
         let script = try ExportSourceTests.script(

@@ -65,7 +65,8 @@ function giveUp(why) {
 
 function goalOf({ goals, time }) {
   const goal = goals.find((one) => !one.isReached) ?? goals.at(-1);
-  const values = { goal: goal.text, left: ((goal.deadline - time) / 1000).toFixed(1) };
+  const task = data.live.tasks[goal.text] ?? goal.text;
+  const values = { goal: task, left: ((goal.deadline - time) / 1000).toFixed(1) };
   if (goal.isReached) return say('goalReached', values);
   if (goal.deadline === undefined) return say('goal', values);
   return time > goal.deadline ? say('goalMissed', values) : say('goalWithin', values);

@@ -148,7 +148,7 @@ struct JumpHistoryTests {
         #expect(model.selection.sideOffset == side && model.selection.snapshotsOffset == 0)
     }
 
-    @Test("an automatic change of speed is not announced, and the speed is shown")
+    @Test("an automatic change of speed is not announced, and slow motion is shown")
     func speed() {
         var model = Model(size: Size(width: 120, height: 40))
         var told: [String] = []
@@ -161,7 +161,7 @@ struct JumpHistoryTests {
             model.clearNotice()
         }
         #expect(!told.contains { $0.contains("slower") })
-        #expect(screen(of: model).text.contains("\(model.divisor) times slower"))
+        #expect(screen(of: model).text.contains("slow motion"))
     }
 
     // MARK: The timeline

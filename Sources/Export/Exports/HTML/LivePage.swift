@@ -1,5 +1,6 @@
 import Localization
 import RaftSim
+import TerminalUI
 
 /// The data that lets a page's reader take control: the engine, the messages that it needs, and the
 /// inputs that take it to each stop.
@@ -55,6 +56,14 @@ package struct LivePage {
                 guard let end = moves.max() else { continue }
                 let lines = LivePage.lines(on: branch, of: script).filter { $0.moves <= end }
                 json.array("\(branch.id)", of: lines) { $1.write(to: &$0) }
+            }
+        }
+        json.object("tasks") { json in
+            for case .item(let item) in script.legs {
+                guard let goal = ExportedGoal(item, of: script), let task = goal.task else {
+                    continue
+                }
+                json.field(TextMetrics.escaped("\(goal.condition)"), TextMetrics.escaped(task))
             }
         }
         let used = catalog.keys.filter { phrase in

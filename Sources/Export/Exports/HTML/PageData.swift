@@ -143,7 +143,7 @@ struct PageData {
             let comparison = found.map { ($0.sides, $0.json(&texts)) }
             article.comparison = comparison
         default:
-            guard let task = line.narration.task(l10n) else { return }
+            guard let task = ExportedGoal(line, of: script)?.request(l10n) else { return }
             article.add(task: task, stop: stops.count, world)
             addTextStop(.narration, task, item, world)
         }

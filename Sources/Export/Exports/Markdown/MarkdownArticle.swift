@@ -32,7 +32,7 @@ package struct MarkdownArticle {
             }
             for leg in section.span.legs {
                 if let item = leg.item { camera.note(item) }
-                if let task = leg.item?.narration.task(l10n) {
+                if let item = leg.item, let task = ExportedGoal(item, of: script)?.request(l10n) {
                     blocks.append("> " + MarkdownText.plain(task))
                 }
                 guard let page = leg.page else { continue }
@@ -108,14 +108,5 @@ package struct MarkdownArticle {
         figures.append((name + ".svg", svg))
         let target: String = MarkdownText.target("\(folder)/\(name).svg")
         blocks.append("![\(MarkdownText.plain(description))](\(target))")
-    }
-}
-
-extension Narration {
-    /// What a `goal` line asks of the reader; nil for other lines.
-    func task(_ l10n: Localizer) -> String? {
-        guard case .goal(let goal, let time) = self else { return nil }
-        return time.map { l10n.say("page.taskWithin", ["goal": goal, "time": $0]) }
-            ?? l10n.say("page.task", ["goal": goal])
     }
 }

@@ -34,19 +34,11 @@ struct ExerciseGoal: Sendable {
         guard case .goal(let condition, let within) = line.narration else { return nil }
         self.condition = condition
         self.within = within
-        task = Self.task(before: line, among: lines)
+        task = line.task(among: lines)
         place = line.place
         step = line.step
         let world = line.place == history.place ? history.world : history.world(at: line.place)
         time = world?.now ?? .start
-    }
-
-    /// The caption that opens the chapter `task`, if that chapter begins after the previous goal.
-    private static func task(before goal: Narrated, among lines: [Narrated]) -> String? {
-        let earlier: [Narration] = lines.filter { $0.order < goal.order }.map(\.narration)
-        let own = earlier[(earlier.lastIndex { $0.isGoal } ?? 0)...]
-        for case .say(let text) in own.drop(while: { $0 != .mark("task") }) { return text }
-        return nil
     }
 
     func announcement(of result: Reached, _ l10n: Localizer) -> String {
@@ -118,5 +110,16 @@ extension Narration {
     var isGoal: Bool {
         if case .goal = self { return true }
         return false
+    }
+}
+
+extension Narrated {
+    /// A goal in its author's words: the caption that opens the chapter `task`, if that chapter
+    /// begins after the previous goal.
+    package func task(among lines: [Narrated]) -> String? {
+        let earlier: [Narration] = lines.filter { $0.order < order }.map(\.narration)
+        let own = earlier[(earlier.lastIndex { $0.isGoal } ?? 0)...]
+        for case .say(let text) in own.drop(while: { $0 != .mark("task") }) { return text }
+        return nil
     }
 }
