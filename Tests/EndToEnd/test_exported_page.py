@@ -215,7 +215,7 @@ def test_compaction_alone_is_not_called_a_snapshot(page, program, module_folder)
     text += 'compact n1 1\nexpect n1.snapshot == 0\nsay "Done."\n'
     program.output("export", "-", "--html", file, input=text)
     page.open(f"file://{file}#at=1")
-    page.until("/compacted entries/i.test($('said').textContent)")
+    page.until("/compacts its log/i.test($('said').textContent)")
     assert "snapshot" not in page.text("#said")
 
 
@@ -407,7 +407,7 @@ def test_article_shows_a_side_view_only_on_its_page(page, program, module_folder
     script = 'raftarium 1\ncluster nodes=3\nrun 1s\nshowing n2 disk say "磁盘 `a`"\nsay "没有了"\n'
     program.output("export", "-", "--html", file, input=script)
     page.open(f"file://{file}")
-    assert "raftdb" in page.text("#side") and page.text(".moment code") == "a"
+    assert "Raft store" in page.text("#side") and page.text(".moment code") == "a"
     assert page.run("document.documentElement.lang") == "zh"
     visible = "[...$('side').querySelectorAll('svg')].filter((svg) => svg.clientHeight).length"
     assert page.run(visible) == 1

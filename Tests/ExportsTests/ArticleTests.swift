@@ -232,7 +232,7 @@ struct ArticleTests {
         ]
         let inTables: Set = [
             "node", "log", "cell", "answer", "task", "taskWithin", "compactedThrough",
-            "moreEntries",
+            "moreEntries", "wordedTask", "wordedTaskWithin",
         ]
         let throughNames: Set = ["above", "below"]
         let family = MessageCatalog.english.keys.map(\.key).filter { $0.hasPrefix("page.") }

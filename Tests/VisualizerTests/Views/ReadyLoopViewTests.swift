@@ -11,7 +11,7 @@ struct ReadyLoopViewTests {
         let model = try StoreScene.model(StoreScene.sharedReady, showing: .loop)
         expectOnScreen(
             "raftCh 2 waiting: MsgAppendResponse from n2", "stabled 7, last 9",
-            "Entries 8 z=3, 9 get x │─┼► SaveReadyState",
+            "Entries 8: z=3, 9: get x │─┼► SaveReadyState",
             "Messages 4 MsgAppend to n2 n3 │─── Send waits for disk",
             "CommittedEntries none │─── apply nothing to do",
             "proposals 3 waiting: index 7 t6, index 8 t6, index 9 t6", in: model)
@@ -23,21 +23,21 @@ struct ReadyLoopViewTests {
         var model = try StoreScene.model(script, showing: .loop)
         expectOnScreen("raftCh 2 waiting: put y 2, put z 3", in: model)
         model.perform("run until n1.last == 9")
-        expectOnScreen("raftCh empty; 2 inputs waited", "Entries 8 y=2, 9 z=3", in: model)
+        expectOnScreen("raftCh empty; 2 inputs waited", "Entries 8: y=2, 9: z=3", in: model)
     }
 
     @Test("a field keeps its value after its call has consumed it")
     func consumedFields() throws {
         let model = try StoreScene.model("propose n1 put x 1\nrun 2ms", showing: .loop)
         expectOnScreen(
-            "last Ready", "HasReady is false", "Entries 7 x=1 │─┼─ SaveReadyState ✓ done",
+            "last Ready", "HasReady is false", "Entries 7: x=1 │─┼─ SaveReadyState ✓ done",
             "2 MsgAppend to n2 n3 │─── Send ✓ done", in: model)
     }
 
     @Test("a new commit index alone is not synced")
     func commitOnly() throws {
         let model = try StoreScene.model(StoreScene.applying, showing: .loop)
-        expectOnScreen("Commit 9", "done, no sync", "7 x=1, 8 y=2, 9 z=3 │──► apply", in: model)
+        expectOnScreen("Commit 9", "done, no sync", "7: x=1, 8: y=2, 9: z=3 │──► apply", in: model)
     }
 
     @Test("SoftState is only in the Ready that changes it")
@@ -100,7 +100,7 @@ struct ReadyLoopViewTests {
         var model = try StoreScene.model(
             "disk n2 latency=20ms\npropose n1 put x 1", showing: .loop,
             cluster: "nodes=3 rules=etcd writes=4")
-        expectOnScreen("2 x=1 │─┼─ persist in the background", "send running", in: model)
+        expectOnScreen("2: x=1 │─┼─ persist in the background", "send running", in: model)
         #expect(!screen(of: model).text.contains("Bug"))
         model.perform("run 7ms")
         model.perform("look n2")

@@ -92,7 +92,7 @@ enum LegendSymbol: String, CaseIterable {
         case .inFlight: [Span(twice(glyphs.inFlight), style)]
         case .applied: [Span(twice(glyphs.applied), .logApplied)]
         case .underlinedApplied: [Span(" \(name) ", style, [.solid, .underlined])]
-        case .compacted: [Span("1\(glyphs.dash)9", .logSnapshot, .pale)]
+        case .compacted: [Span("1\(glyphs.dash)N", .logSnapshot, .pale)]
         case .unknown: [Span("?", .textDim)]
         case .elided: [Span("\(glyphs.ellipsis)", .textDim)]
         case .folded: [Span("\(name)\(glyphs.ellipsis) \(glyphs.times)9", style)]
@@ -111,11 +111,15 @@ enum LegendSymbol: String, CaseIterable {
     /// What a symbol means: a sentence for help, then shorter forms for the legend.
     func meanings(_ l10n: Localizer) -> [String] {
         let forms = l10n.forms(.member(rawValue, of: "legend"))
-        if self == .snapshotReply, l10n.wording != .paper {
-            return [forms[0], MessageFormatter(l10n).name(.chunkReply)]
-        }
-        guard l10n.wording != .paper, let kind = kind else { return forms }
-        return [forms[0], l10n.name(kind)]
+        guard l10n.wording != .paper else { return forms }
+        let nameInCode: String? =
+            switch self {
+            case .snapshotReply: MessageFormatter(l10n).name(.chunkReply)
+            case .matchIndex: "Match"
+            case .nextIndex: "Next"
+            default: kind.map { l10n.name($0) }
+            }
+        return nameInCode.map { [forms[0], $0] } ?? forms
     }
 }
 

@@ -5,7 +5,7 @@ import TerminalUI
 ///
 ///     ┌ Ready ─────────────────────────┐    HandleRaftReady
 ///     │ HardState         unchanged    │─┐
-///     │ Entries           8 z=3, 9 y=1 │─┼► SaveReadyState ███░░░░ 12.0ms
+///     │ Entries           8: z=3       │─┼► SaveReadyState ███░░░░ 12.0ms
 ///     │ Snapshot          none         │─┘  into raftdb
 ///     │ Messages          4 MsgAppend  │─── Send           waits for disk
 ///     │ CommittedEntries  none         │─── apply          nothing to do
@@ -32,7 +32,7 @@ struct ReadyDiagram: View {
             .render(in: rect.prefix(columns: boxWidth), on: &buffer)
         let calls = ready.calls
         let unconsumed = softState.map { [$0] } ?? []
-        render(unconsumed + calls.flatMap(\.fields), in: inside.inset(columns: 1), on: &buffer)
+        render(unconsumed + calls.flatMap(\.fields), in: inside.dropFirst(columns: 1), on: &buffer)
 
         var rest = rect.dropFirst(columns: boxWidth)
         buffer.write(ready.heading, .title, in: rest.dropFirst(columns: Self.linkWidth))
