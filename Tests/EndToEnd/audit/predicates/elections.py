@@ -163,6 +163,9 @@ def has_a_more_up_to_date_log(s: Sentence, truth: Truth) -> bool:
 def have_no_more_up_to_date_log(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s["id"]]
     voters = node.configuration.voters & set(truth.nodes)
+    # The report has a crashed node's applied configuration, but its log may hold a newer one.
+    if not node.is_up and node.configuration != truth.configuration:
+        raise CannotJudge
     rivals = {id for id in voters if truth.nodes[id].last.is_more_up_to_date_than(node.last)}
     return s.ids("nodes") == voters - rivals
 
