@@ -76,6 +76,16 @@ struct LessonLibraryTests: LessonPaging {
         #expect(namesSetup != ScenarioLibrary.named(name)?.marks.contains("the world"))
     }
 
+    @Test("a client's label leaves no half of a message beside it")
+    func labelOverMessage() throws {
+        var model = try pages("tinykv-2ab-append")[5]
+        model.handle(.resize(Size(width: 100, height: 30)))
+        model.pin(.rows)
+        let rows = text(model).split(separator: "\n")
+        let row = try #require(rows.first { $0.contains("ErrStaleCommand") })
+        #expect(!row.contains("lost"))
+    }
+
     @Test("pages without a headline have the title in its place, and not the news")
     func headline() throws {
         let tops: [String] = try pages("exercise-a-leader-of-your-choice").map { page in

@@ -66,14 +66,21 @@ struct WireHead {
         let text: String =
             fitting.isEmpty ? canvas.fitting(labels.suffix(1), end - minColumn) : fitting
         guard !text.isEmpty else { return }
+        let start: Int = min(columns.lowerBound, end - canvas.width(text))
+        let covered: Range<Int> = (start..<start + canvas.width(text)).clamped(to: columns)
+        let coversMessage: Bool =
+            lines > 2
+            && canvas.freeColumns(covered.lowerBound, covered.upperBound, row).count < covered.count
         // Half of a tile or of a message would be unreadable.
-        if lines == 2 { canvas.fill(" ", columns.lowerBound, end, row, .background) }
+        if lines == 2 || coversMessage {
+            canvas.fill(" ", columns.lowerBound, end, row, .background)
+        }
         let (style, modifiers): (StyleRole, Modifiers) =
             switch request.outcome {
             case .waiting, .forwarded: (.messageSnapshot, .pale)
             case .unknown, .refusal(.staleCommand): (.noticeWarning, .bold)
             default: (request.isSuccess ? .term(term) : .messageReplyNo, [.solid, .bold])
             }
-        canvas.put(text, min(columns.lowerBound, end - canvas.width(text)), row, style, modifiers)
+        canvas.put(text, start, row, style, modifiers)
     }
 }

@@ -225,6 +225,8 @@ def role_is_unchanged(s: Sentence, truth: Truth) -> bool:
         raise CannotJudge
     # Queued inputs are handled in one step, and their changes can cancel out.
     changes = _round_events("roleChanged", s, truth)
+    # The Ready has been taken, so no later change can be part of it.
+    changes = [change for change in changes if change["moment"] <= truth.now.number]
     steps = (matching(changes, step=each["step"], moment=each["moment"]) for each in changes)
     return all(step[0]["from"] == step[-1]["to"] for step in steps)
 
