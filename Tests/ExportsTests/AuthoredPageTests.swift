@@ -54,6 +54,21 @@ struct AuthoredPageTests {
         try checkWebPage(try ExportSource(recorded), pages)
     }
 
+    @Test("a caption that is undone and said again gets the focus that was typed in between")
+    func focusBeforeSecondTry() throws {
+        let script = """
+            raftarium 1
+            cluster nodes=3
+            say "Look."
+            unsay
+            focus n1 commit
+            say "Look."
+            run 10ms
+            """
+        let source = try ExportSource(try Walkthrough(script: script))
+        #expect(source.pages.first?.focus?.fields == [.commit])
+    }
+
     /// A screen without what only its user has: key hints and the forecast.
     private func published(_ original: Model) -> Model {
         var model = Model(

@@ -17,7 +17,8 @@ extension StoreEvent {
             row("truncated", .story, says: "store.truncated", [.index("upTo", index)])
         case .logDeleted(let from, let through):
             row(
-                "logDeleted", .phases, says: "store.logDeleted",
+                "logDeleted", .phases,
+                says: from == through ? "store.entryDeleted" : "store.logDeleted",
                 [.number("from", from), .number("through", through)])
         case .deletionFailed(let through):
             row(

@@ -116,8 +116,15 @@ extension SessionRunner {
     /// The order number for a new line. A line that corrects or restores a removed one gets its
     /// number, so that a mark stays above its captions.
     mutating func takeOrder(for command: Narration, at moment: Moment?) -> Int {
+        let step: Int? = moment == nil ? history?.stepCount ?? 0 : moment?.step
+        // The caption that a focus is meant for must come after it.
+        if command.focus != nil {
+            for (index, free) in vacancies.enumerated()
+            where free.step == step && free.narration.isCaption {
+                vacancies[index].isTaken = true
+            }
+        }
         if command.removableText != nil, let last = vacancies.indices.last {
-            let step: Int? = moment == nil ? history?.stepCount ?? 0 : moment?.step
             let isCorrection: Bool =
                 vacancies[last].isFresh && vacancies[last].narration.name == command.name
             vacancies[last].isFresh = false

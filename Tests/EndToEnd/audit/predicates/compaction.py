@@ -11,6 +11,7 @@ from .registry import claim
 narrates("event.compacted", "compacted", "node index=to")
 narrates("store.truncated", "truncated", "node index=upTo")
 narrates("store.logDeleted", "logDeleted", "node from through")
+narrates("store.entryDeleted", "logDeleted", "node through")
 narrates("compaction.proposes", "compactionProposed", "node index=upTo")
 narrates("compaction.applies", "truncated", "node index=upTo")
 narrates("compaction.compacts", "compacted", "node index=to")
