@@ -59,8 +59,8 @@ package struct LessonState: Sendable {
     /// The gap between captions that playback is crossing (see `Playback`).
     var captionGap: Int { presentation?.captionGap ?? 0 }
 
-    /// Whether History names a chapter. Later ones would give too much away, and those of an
-    /// exercise only separate its setup from its task.
+    /// Whether History names a chapter. Later ones would give too much away, and an exercise's
+    /// chapters only separate its setup from its task.
     func names(chapter name: String) -> Bool {
         if let script, script.isExercise, script.begins(chapter: name, after: 0) { return false }
         return presentation.map { !$0.script.begins(chapter: name, after: $0.presentedCount) }
