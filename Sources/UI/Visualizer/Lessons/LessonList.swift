@@ -22,6 +22,7 @@ struct LessonList: KeyedOverlay {
         switch key {
         case .escape where !filter.isEmpty: filter = ""
         case .escape, .control("c"): return [.close]
+        case .control("u"): filter = ""
         case .backspace: filter = String(filter.dropLast())
         case .character(let character): filter.append(character)
         case .enter:

@@ -66,7 +66,8 @@ struct BallotColumnView {
         if let other = others.first {
             details += format.forms(other.isReply ? "ballot.anotherReply" : "ballot.anotherRequest")
         }
-        let isOldNews: Bool = !column.isCurrent && ballot.stage == .reply(.delivered)
+        let isOver: Bool = !column.isCurrent || column.campaign.outcome != .running
+        let isOldNews: Bool = isOver && ballot.stage == .reply(.delivered)
         details +=
             format.comparison(at: voter)
             + (isCounted || isOldNews ? [] : format.progress(of: voter))

@@ -18,7 +18,7 @@ enum LegendSymbol: String, CaseIterable {
 
     /// What the legend explains while the cluster moves, so that it holds still.
     static func ofPlayback(hasCommitted: Bool) -> Set<LegendSymbol> {
-        hasCommitted ? [.term, .committed, .applied] : [.term]
+        hasCommitted ? [.term, .committed, .applied] : []
     }
 
     /// The kind of message that it stands for.

@@ -22,6 +22,7 @@ struct HelpOverlay: KeyedOverlay {
         case .escape where isSearching: return search(for: "")
         case .enter where isSearching: return view(model).offer.map { accept($0, in: model) } ?? []
         case .escape, .enter, .control("c"): return [.close]
+        case .control("u") where isSearching: return search(for: "")
         case .backspace: return search(for: String(question.dropLast()))
         case .character(let character): return append(String(character))
         case .up, .down, .pageUp, .pageDown:
