@@ -50,6 +50,13 @@ struct NewcomerTests {
         ])
     func guidance(keys: String, words: String) { #expect(text(keys).contains(words)) }
 
+    @Test("ctrl-u clears the search in help")
+    func clearingASearch() {
+        var searching: Model = model("?vote")
+        searching.handle(.control("u"))
+        #expect(screen(of: searching).text == text("?"))
+    }
+
     @Test("guessed commands work, and are undone as one")
     func guesses() {
         #expect(
