@@ -85,7 +85,14 @@ def send_before_the_write(player: Player) -> None:
     _watch(player, 2, 15)
 
 
+def compact_one_entry(player: Player) -> None:
+    _elect(player)
+    _do(player, "propose n1 put k1 1", "run 40ms", "compact n1 1")
+    _watch(player, 1, 4)
+
+
 SCENES = {
+    compact_one_entry: {"store.entryDeleted"},
     align_the_timers: {"why.nobodyLeadsTimersTie"},
     overwrite_a_key: {"disk.inMemory", "grid.keys", "disk.differs"},
     crash_with_many_batches: {"disk.inMemory", "disk.batches", "disk.moreBatches"},
