@@ -215,8 +215,9 @@ def test_compaction_alone_is_not_called_a_snapshot(page, program, module_folder)
     text += 'compact n1 1\nexpect n1.snapshot == 0\nsay "Done."\n'
     program.output("export", "-", "--html", file, input=text)
     page.open(f"file://{file}#at=1")
-    page.until("/compacts its log/i.test($('said').textContent)")
-    assert "snapshot" not in page.text("#said")
+    labels = "[...document.querySelectorAll('svg text')].map((text) => text.textContent).join()"
+    page.until(f"{labels}.includes('1–1')")
+    assert "snapshot" not in page.run(labels) + page.text("#said")
 
 
 def test_log_grid_shows_the_stale_leaders_conflict(page):

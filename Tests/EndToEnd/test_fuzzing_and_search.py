@@ -129,7 +129,8 @@ def test_why_benchmark_confirms_a_cause_in_a_long_session(program):
 
 def test_export_benchmark_measures_every_export_at_two_sizes(program):
     results = json.loads(program.output("bench", "--exports", "--steps", 40, "--json"))["exports"]
-    assert [result["size"] for result in results] == ([1] * 5 + [10] * 5) * 3
+    # The last two compare a walkthrough's cast with its Markdown.
+    assert [result["size"] for result in results] == ([1] * 5 + [10] * 5) * 3 + [1, 1]
     for name in ("seconds", "runSeconds", "peakBytes", "fileBytes"):
         assert all(result[name] > 0 for result in results)
 

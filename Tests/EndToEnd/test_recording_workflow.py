@@ -163,11 +163,11 @@ def test_mistakes_can_be_corrected_without_an_editor(program, module_folder, fol
         # A full disk leaves an empty recording behind. `last` skips it, and `resume` names it.
         (folder / "raftarium/recordings/empty.raft").touch()
         tidied = program.output("tidy", "last", XDG_STATE_HOME=folder)
-        assert re.findall(r"^((?:say|crash|isolate).*?)(?: keep=.*)?$", tidied, re.M) == [
+        assert re.findall(r"^((?:say|showing|crash|isolate).*?)(?: keep=.*)?$", tidied, re.M) == [
             'say "This is the first leader."',
             'say "Now it crashes."',
             "crash n2",
-            'say "The end."',
+            'showing n2 nodes say "The end."',
         ]
         page = program.output("export", "last", "--html", "-", XDG_STATE_HOME=folder)
         assert "<p>This is the first leader.</p>" in page

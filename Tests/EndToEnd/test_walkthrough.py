@@ -23,7 +23,11 @@ def make_the_change(folder):
     steps = {
         "NodeField.swift": {"case role\n": "@case retained\n", "case .role: .text(": value + "@"},
         "NodeTableColumns.swift": {"case term,": "@ retained,", " grid = end": slot + "@"},
-        "NodeSummary.swift": {".term: [Node": label + "@", "case .commit: draw(": drawing + "@"},
+        "NodeSummary.swift": {
+            ".term: [Node": label + "@",
+            ".applied: page?": ".retained, @",
+            "case .commit: draw(": drawing + "@",
+        },
     }
     for name, edits in steps.items():
         for old, new in edits.items():
