@@ -1,6 +1,6 @@
 import RaftSim
 
-/// Ends a text with a comment by which a later export recognizes it, and knows that nobody has
+/// Ends a file with a comment by which a later export recognizes it, and knows that nobody has
 /// edited it. The comment is valid in Markdown and in SVG.
 enum SignedText {
     /// - Precondition: `text` ends with a newline.

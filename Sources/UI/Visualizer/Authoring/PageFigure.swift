@@ -10,7 +10,7 @@ package struct PageFigure {
 
     /// At 700 pixels, this many columns give letters of about 13 pixels.
     private static let columns = 88
-    /// A side view stands beside the text, and needs no more.
+    /// A side view appears beside the text, and needs no more.
     private static let sideViewColumns = 80
     /// Enough rows for every node to have all its lines, and for the pane below them.
     private static let rowsPerNode = 5
