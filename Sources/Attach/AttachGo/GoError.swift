@@ -16,6 +16,10 @@ package enum GoError: Error, Hashable, Sendable {
     case missingDependencies(output: String)
     /// The user's code compiles, but lacks something that the adapter uses.
     case incompatible(output: String)
+    /// The raftstore uses a name that our stand-in for badger lacks. The real one may lack it too.
+    case notInStandIn(output: String)
+    /// The machine has run out of space or memory.
+    case machine(output: String)
     /// TinyKV's `newRaft` is still the skeleton's.
     case skeleton
     /// The raftstore applies entries on a goroutine of its own, as this line shows.

@@ -124,17 +124,16 @@ package struct GoProject: Sendable {
                 }
                 // Without the overlay, the errors are exactly those of the user's own build.
                 if firstErrors == nil, plain.store == nil, let own = try go.build(["."]) {
-                    throw GoProject.classify(own)
+                    throw GoError(ownBuild: own)
                 }
                 if firstErrors == nil || trapsExits { firstErrors = errors }
             }
         }
-        let errors = firstErrors ?? ""
-        // A store's own build would need the real badger, so the errors have to tell.
-        let isOurs =
-            plain.store == nil || [GoOverlay.marker, "badger."].contains { errors.contains($0) }
-        if isOurs, let line = plain.store?.source.applyWorker { throw .applyWorker(location: line) }
-        throw isOurs ? .incompatible(output: errors) : GoProject.classify(errors)
+        let error = GoError(adapterBuild: firstErrors ?? "", isOwnCodeBuilt: plain.store == nil)
+        if case .incompatible = error, let line = plain.store?.source.applyWorker {
+            throw .applyWorker(location: line)
+        }
+        throw error
     }
 
     /// Shows the compiler's errors to the instrumenter, until it has left out what causes them.
@@ -157,14 +156,14 @@ package struct GoProject: Sendable {
 
     private func overlay(for go: GoToolchain) throws(GoError) -> GoOverlay {
         guard let packages = try go.packages(), let raft = packages.last else {
-            throw GoProject.classify(try go.build(["."]) ?? "")
+            throw GoError(ownBuild: try go.build(["."]) ?? "")
         }
         guard let folder = kind.storeFolder else {
             return GoOverlay(raft: raft, among: packages, version: go.version)
         }
         let path = raft.importPath.parentFolder + "/" + folder
         guard let all = try go.dependencies(of: path), let store = all.last, !store.name.isEmpty
-        else { throw GoProject.classify(try go.build([path]) ?? "") }
+        else { throw GoError(ownBuild: try go.build([path]) ?? "") }
         return GoOverlay(raft: raft, store: store, among: all, version: go.version)
     }
 
@@ -178,23 +177,5 @@ package struct GoProject: Sendable {
         let main = overlay.importPath(of: "main", from: overlay.raft.folder)
         let errors = try go.build(["-ldflags=-w", "-o", go.scratch + "/" + name, main])
         return errors?.split(separator: "\n").map(go.restoringPath).joined(separator: "\n")
-    }
-
-    private static func classify(_ output: String) -> GoError {
-        let missing = [
-            "cannot find package", "cannot find module", "is not in std", "is not in GOROOT",
-            "no required module provides",
-            "missing go.sum entry", "module lookup disabled", "go: downloading",
-            "inconsistent vendoring",
-            "updates to go.mod needed", "replacement directory",
-        ]
-        let trouble = ["no space left on device", "disk quota exceeded", "signal: killed"]
-        if trouble.contains(where: { output.contains($0) }) { return .goFailed(output: output) }
-        // After a download, the compiler may still have run.
-        let isCompiled = output.split(separator: "\n").contains { $0.hasPrefix("# ") }
-        if !isCompiled, missing.contains(where: { output.contains($0) }) {
-            return .missingDependencies(output: output)
-        }
-        return output.contains(".go:") ? .compile(output: output) : .goFailed(output: output)
     }
 }

@@ -130,7 +130,8 @@ package struct GoTestWriter {
         case .violation(.log(.acceptedStaleAppend)), .violation(.log(.acceptedMismatch)):
             "zzCheckAppend"
         case .violation(.log(.differs)): "zzCheckLogMatching"
-        case .violation(.log): "zzCheckDeletion"
+        case .observed(.stayedCandidate): "zzCheckCandidate"
+        case .violation(.log), .observed(.snapshotWentBack): "zzCheckDeletion"
         case .violation(.commit(.olderTerm)): "zzCheckCommitTerm"
         case .violation(.commit), .observed(.acceptedOtherEntry),
             .observed(.leaderCommittedBeyondLog), .observed(.committedUnsaved):

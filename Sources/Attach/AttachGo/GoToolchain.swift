@@ -27,7 +27,16 @@ struct GoToolchain {
         }
         guard version >= required else { throw .oldGo(found: version, required: required) }
         self.version = version
+        let original = self
         try protectModuleFiles()
+        guard environment["GO111MODULE"] == "off", try packages() == nil else { return }
+        // TinyKV's Makefile turns modules on, so its tests work for a student who has them off.
+        var modular = original
+        modular.environment["GO111MODULE"] = "on"
+        try modular.protectModuleFiles()
+        if try modular.packages() != nil {
+            (environment, flags) = (modular.environment, modular.flags)
+        }
     }
 
     /// Selects GOPATH mode if there is no module, and otherwise keeps Go from updating it.

@@ -111,7 +111,9 @@ package final class AdapterProcess: Adapter {
             if announced.popFirst() == nil { request.encode(into: &unsent) }
             startedNodes.insert(request.node)
             var result: NodeAnswer
-            if let problem = try exchange(with: child, Watchdog(isStarting: false)) {
+            let watchdog = Watchdog(
+                isStarting: false, isTraced: request.isTraced && !request.isLast)
+            if let problem = try exchange(with: child, watchdog) {
                 result = NodeAnswer(problems: [problem])
             } else {
                 result = try parseAnswer(NodeAnswer.init)

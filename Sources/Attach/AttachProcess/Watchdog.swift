@@ -38,8 +38,9 @@ struct Watchdog {
 
     /// - Parameter isStarting: whether this is the greeting, before which an adapter may have to
     ///   compile or to study the implementation.
-    init(isStarting: Bool) {
-        cpuLimit = (isStarting ? 30 : 1) * 1_000_000_000
+    /// - Parameter isTraced: whether the request is traced, which makes it many times slower.
+    init(isStarting: Bool, isTraced: Bool = false) {
+        cpuLimit = (isStarting ? 30 : isTraced ? 5 : 1) * 1_000_000_000
         idleLimit = (isStarting ? 60 : 3) * Watchdog.checksPerSecond
         unmeasuredSeconds = isStarting ? 60 : 10
     }

@@ -76,6 +76,7 @@ struct AnnotatedSchedule: Localizing {
         let node = step.node.description
         var effects: [String] = []
         if case .restart = step.request.action {
+            guard step.answer.state != nil else { return [] }
             return [say("attach.effect.restarts", ["node": node, "term": new.term])]
         }
         let grants = step.sent.filter {
@@ -96,6 +97,7 @@ struct AnnotatedSchedule: Localizing {
         }
         if !step.answer.applied.contains(where: \.isSnapshot), let log = new.log,
             let before = old.log, new.role == old.role,
+            step.answer.store?.lastIndex ?? log.lastIndex == log.lastIndex,
             log.lastIndex != before.lastIndex || log.terms.last ?? 0 > before.terms.last ?? .max
         {
             effects.append(say("attach.effect.logEnds", ["node": node, "index": log.lastIndex]))

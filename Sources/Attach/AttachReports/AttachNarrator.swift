@@ -67,6 +67,28 @@ package struct AttachNarrator: Localizing {
         }
     }
 
+    /// What happened, in one sentence.
+    func headline(_ finding: AttachFinding) -> String {
+        let text = sentence(finding)
+        // A panic's message may have periods of its own.
+        guard finding.problem == nil, let end = text.firstRange(of: ". ") else { return text }
+        return String(text[...end.lowerBound])
+    }
+
+    /// Which of the user's fields the adapter has taken for the values in a finding.
+    /// - Returns: nil if the finding rests on no guess.
+    package func guesses(behind finding: AttachFinding, _ greeting: Greeting) -> String? {
+        let readings: [String] = finding.premises.compactMap { premise in
+            greeting.guessedFields[premise].map { field in
+                let meaning = say(.member(premise.rawValue, of: "attach.premise"))
+                return say(
+                    "attach.reading",
+                    ["field": PrintedOutput.line(field, limit: 80), "meaning": meaning])
+            }
+        }
+        return readings.isEmpty ? nil : say("attach.guessed", ["readings": l10n.series(readings)])
+    }
+
     /// The violated rule with its section of the paper; nil for a problem in the code.
     package func rule(of finding: AttachFinding) -> String? {
         switch finding.kind {
@@ -132,6 +154,21 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.appliedAfterSnapshot",
                 ["node": node, "index": index, "last": snapshot])
+        case .snapshotWentBack(let old, let new, let last):
+            say(
+                "attach.says.snapshotWentBack",
+                ["node": node, "old": old, "index": new, "last": last])
+        case .misstatedLog, .campaignNotSaved, .timerNeverExpired, .stayedCandidate:
+            sentence(aboutCampaign: violation, node)
+        }
+    }
+
+    private func sentence(aboutCampaign violation: AttachViolation, _ node: String) -> String {
+        switch violation {
+        case .stayedCandidate(let kind, let leader, let term):
+            say(
+                "attach.says.stayedCandidate",
+                ["node": node, "other": "\(leader)", "kind": kind.name, "term": term])
         case .misstatedLog(let stated, let actual):
             say(
                 "attach.says.misstatedLog",
@@ -146,6 +183,7 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.timerNeverExpired",
                 ["node": node, "time": StallNarrator.seconds(milliseconds), "refusals": refusals])
+        default: sentence(violation, node)
         }
     }
 

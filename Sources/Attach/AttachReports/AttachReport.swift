@@ -7,26 +7,28 @@ package struct AttachReport {
         package let failing: FailingSchedule
         /// What happened when it ran for the last time.
         let events: [ClusterEvent]
-        /// Whether no plain delay or loss can stand in for its pause.
-        let needsPause: Bool
+        /// Nil for a warning.
+        let circumstances: Circumstances?
+        /// The line at which it showed, with its code.
+        var place: String?
         /// The evidence in the user's code, or why there is none.
         var source: [SourceLine] = []
         var sourceProblem: String?
         /// Where the goroutines of a stuck node wait, and who holds a lock.
         var goroutines: [String] = []
-        /// The part of a store that is responsible. A trace may confirm or refute the suspect.
+        /// The part of a store that is responsible. Nil unless a trace shows it.
         var function: LabFunction?
 
         /// Runs the schedule once more to learn what each command did.
-        package init(_ failing: FailingSchedule, on tree: AnswerTree) {
+        package init(_ failing: FailingSchedule, at stage: Stage, on tree: AnswerTree) {
             self.failing = failing
             var cluster = AttachedCluster(
                 failing.schedule.setup, on: tree, ignoring: failing.ignoredRules,
                 recordsEvents: true)
             cluster.run(failing.schedule.commands)
-            function = failing.finding.function
             events = cluster.takeEvents()
-            needsPause = failing.needsPause(on: tree)
+            circumstances =
+                failing.finding.isWarning ? nil : Circumstances(of: failing, at: stage, on: tree)
         }
     }
 
@@ -117,6 +119,13 @@ package struct AttachReport {
     /// This report, and then the raftstore's if there is one.
     package var layers: [AttachReport] {
         if case .tested(let next) = store { [self, next] } else { [self] }
+    }
+
+    /// The failures of all layers that need no other failure before them.
+    package var ownFailures: [(layer: Int, item: Case)] {
+        layers.enumerated().flatMap { number, layer in
+            layer.failures.filter { layer.rules(before: $0).isEmpty }.map { (number, $0) }
+        }
     }
 
     /// The rules that are violated earlier in a failure's run.

@@ -67,6 +67,7 @@ extension AttachReportFormatter {
         json.text("statement", narrator.rule(of: finding))
         json.text("node", finding.node?.description)
         json.field("says", narrator.sentence(finding))
+        json.text("assumes", narrator.guesses(behind: finding, report.greeting))
         json.array("where", of: finding.locations) { $0.value($1) }
         json.text("trigger", account(of: item).trigger)
         json.array("pauses", of: account(of: item).overtakings) { $0.value($1) }

@@ -64,7 +64,13 @@ package struct AttachReportFormatter: Localizing {
     }
 
     package func warning(_ item: AttachReport.Case) -> String {
-        brief(say("attach.warning", ["finding": narrator.sentence(item.failing.finding)]), item)
+        let finding = item.failing.finding
+        let sentences: [String?] = [
+            say("attach.warning", ["finding": narrator.sentence(finding)]),
+            narrator.guesses(behind: finding, report.greeting),
+            item.place.map { say("attach.showedAt", ["place": $0]) },
+        ]
+        return brief(sentences.compactMap(\.self).joined(separator: " "), item)
     }
 
     /// What follows the failures, or the verdict if there are none.
@@ -91,7 +97,7 @@ package struct AttachReportFormatter: Localizing {
         }
     }
 
-    private func paragraph(_ sentences: [String]) -> String {
+    func paragraph(_ sentences: [String]) -> String {
         sentences.joined(separator: " ").wrapped(columns: columns)
     }
 
@@ -236,7 +242,7 @@ package struct AttachReportFormatter: Localizing {
 
     private func advice(on failure: AttachReport.Case) -> [String] {
         let (failing, finding) = (failure.failing, failure.failing.finding)
-        var advice: [String] = []
+        var advice: [String] = narrator.guesses(behind: finding, report.greeting).map { [$0] } ?? []
         if let test = finding.problem?.labTest {
             advice.append(say("attach.labTest", ["test": test]))
         }
@@ -247,24 +253,12 @@ package struct AttachReportFormatter: Localizing {
             let part = say(.member(earlier.rawValue, of: "attach.next"))
             advice.append(say("attach.halfWritten", ["part": part, "stage": earlier.rawValue]))
         }
-        if report.greeting.hasStore, finding.isInRaftPackage {
+        if report.greeting.hasStore, finding.problem?.isWrongReady == true {
             advice.append(say("attach.inRaftPackage"))
         }
         if !failing.skippedRules.isEmpty {
             advice.append(
                 say("attach.afterIgnored", ["rules": l10n.series(failing.skippedRules.sorted())]))
-        }
-        if failure.needsPause, !account(of: failure).overtakings.isEmpty {
-            advice.append(say("attach.pause.advice"))
-        }
-        if !failing.harshFaults.isEmpty {
-            advice.append(say("attach.needsHarshFaults", ["faults": list(failing.harshFaults)]))
-        }
-        let compacts = failing.schedule.commands.contains {
-            if case .compact = $0 { true } else { false }
-        }
-        if report.greeting.isMITLab, finding.labTest == nil, compacts {
-            advice.append(say("attach.ownSnapshots"))
         }
         if !failing.isRepeatable { advice.append(say("attach.notRepeatable")) }
         if let lesson = narrator.lesson(for: finding) {
@@ -289,7 +283,7 @@ package struct AttachReportFormatter: Localizing {
         }
     }
 
-    private func list(_ faults: Set<HarshFault>) -> String {
+    func list(_ faults: Set<HarshFault>) -> String {
         let names = HarshFault.allCases.filter(faults.contains)
         return l10n.series(names.map { say(.member($0.rawValue, of: "attach.fault")) })
     }

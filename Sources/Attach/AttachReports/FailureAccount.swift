@@ -22,7 +22,7 @@ struct FailureAccount: Localizing {
 
     static func steps(before finding: AttachFinding, in events: [ClusterEvent]) -> [NodeStep] {
         // A loop is interrupted on another line in each run.
-        let isLoop = finding.problem.map { [.loop, .memory, .flood].contains($0.kind) } == true
+        let isLoop = finding.problem?.kind.isRunaway == true
         let before = events.prefix { event in
             guard case .finding(let other) = event.kind else { return true }
             return

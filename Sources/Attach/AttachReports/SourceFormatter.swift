@@ -34,6 +34,13 @@ package struct SourceFormatter: Localizing {
             .joined(separator: "; ")
     }
 
+    package func sentence(_ obstacle: TracedRun.Obstacle) -> String {
+        switch obstacle {
+        case .departure: say("source.departs")
+        case .overload: say("source.overload")
+        }
+    }
+
     /// What a node was doing.
     package func heading(_ request: TracedRun.Request) -> String {
         let node = "\(request.node)"
@@ -53,13 +60,16 @@ package struct SourceFormatter: Localizing {
         }
     }
 
+    /// Such as `raft.go:61 in Start: rf.persist()`.
+    func text(of line: Trace.Line, in folder: String) -> String {
+        let at = say("source.place", ["place": folder + line.location, "function": line.function])
+        return PrintedOutput.line("\(at): \(line.text)", limit: 500)
+    }
+
     /// Who holds each lock, and then how many goroutines wait at each line.
     func sentences(_ goroutines: Goroutines, in run: TracedRun, _ folder: String) -> [String] {
         func describe(_ place: TracedRun.Place) -> String {
-            guard let line = run[place] else { return "" }
-            let at = say(
-                "source.place", ["place": folder + line.location, "function": line.function])
-            return PrintedOutput.line("\(at): \(line.text)", limit: 500)
+            run[place].map { text(of: $0, in: folder) } ?? ""
         }
         let locks = Dictionary(grouping: goroutines.locks, by: \.holder)
         let waits = goroutines.waits.filter { locks[$0] == nil }.map(describe)
@@ -146,10 +156,11 @@ extension AttachReport.Case {
             run.requests.isEmpty
             ? nil : Evidence(of: failing.finding, in: run, through: run.requests.count - 1)
         let problems =
-            [tracer.problem, run.hasDeparted ? l10n.say("source.departs") : nil].compactMap(\.self)
+            [tracer.problem, run.obstacle.map(format.sentence)].compactMap(\.self)
             + tracer.omissions(l10n)
         sourceProblem = problems.isEmpty ? nil : problems.joined(separator: " ")
-        guard let evidence, evidence.focus != nil else { return }
+        guard let evidence, let focus = evidence.focus.flatMap({ run[$0] }) else { return }
+        place = format.text(of: focus, in: tracer.folder)
         function = evidence.function
         goroutines = evidence.goroutines.map { format.sentences($0, in: run, tracer.folder) } ?? []
         var shown: Set<String> = []

@@ -116,6 +116,8 @@ struct StallNarrator: Localizing {
                 ["node": "\(leader)", "index": index, "holders": l10n.series(holders)])
         case .compacted(let follower, let base, let previous):
             say("attach.cause.compacted", ["node": "\(follower)", "base": base, "index": previous])
+        case .notAccepted(let leader): say("attach.cause.notAccepted", ["node": "\(leader)"])
+        case .stillCandidate(let node): say("attach.cause.stillCandidate", ["node": "\(node)"])
         case .notAppended(let leader): say("attach.cause.notAppended", ["node": "\(leader)"])
         case .notCommitted(let leader, let index, let holders, let commit, let match):
             say(

@@ -159,7 +159,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     /// Why there are no lines; nil if there are some.
     func problem(in model: Model) -> String? {
         if longTask.isCanceled, trace == nil { return model.l10n.say("source.canceled") }
-        if run.hasDeparted { return model.l10n.say("source.departs") }
+        if let obstacle = run.obstacle { return SourceFormatter(model.l10n).sentence(obstacle) }
         guard let tracer = driver?.code.tracer else {
             return run.requests.isEmpty ? model.l10n.say("source.notRecorded") : nil
         }

@@ -94,7 +94,11 @@ struct StepWriter {
             last.finding = finding
             let keyword = finding.isWarning ? "WARNING" : "FINDING"
             let node = finding.node?.traceName
-            let sentence = PrintedOutput.line(narrator.sentence(finding), limit: 1_000)
+            let parts = [
+                narrator.sentence(finding), narrator.guesses(behind: finding, after.greeting),
+            ]
+            let sentence = PrintedOutput.line(
+                parts.compactMap(\.self).joined(separator: " "), limit: 1_000)
             last.changes.append(
                 "\(keyword) \(node ?? "-") \(finding.rule?.name ?? finding.ruleName) \(sentence)")
         }

@@ -32,9 +32,14 @@ struct ControllingTerminal {
     }
 
     /// Whether the next line is empty; anything else means no.
-    func readsEnter() -> Bool {
+    func readsEnter() -> Bool { readLine() == "" }
+
+    /// The next line without its line break; nil at the end of the input.
+    func readLine() -> String? {
         var bytes = [UInt8](repeating: 0, count: 256)
-        return read(descriptor, &bytes, bytes.count) == 1 && bytes[0] == UInt8(ascii: "\n")
+        let count = read(descriptor, &bytes, bytes.count)
+        guard count > 0, bytes[count - 1] == UInt8(ascii: "\n") else { return nil }
+        return String(decoding: bytes[..<(count - 1)], as: UTF8.self)
     }
 
     func replaceInput() { dup2(descriptor, STDIN_FILENO) }

@@ -194,6 +194,17 @@ func zzCheckOldTerm(c *zzCluster, s *zzStep) {
 	}
 }
 
+// zzCheckCandidate requires that a candidate steps down when it answers the leader of its term
+// (section 5.2).
+func zzCheckCandidate(c *zzCluster, s *zzStep) {
+	staysCandidate := s.before.role == "candidate" && s.after.role == "candidate"
+	for _, kind := range []string{"AppendEntries", "Heartbeat"} {
+		if m, _ := s.answers(kind); staysCandidate && m != nil && m.term == s.after.term && len(s.sent) > 0 {
+			c.failf("n%d answers the leader of term %d, but stays a candidate", s.node, m.term)
+		}
+	}
+}
+
 // zzCheckDeletion requires that a node deletes only entries that conflict with the leader's
 // (section 5.3). A committed entry never does, and neither does one of the current term.
 func zzCheckDeletion(c *zzCluster, s *zzStep) {

@@ -87,8 +87,7 @@ package struct AttachFinding: Hashable, Sendable {
         switch kind {
         case .violation, .observed, .endlessMessages: true
         case .problem(let problem):
-            problem.locations.contains { $0.hasPrefix("raft/") }
-                || problem.kind == .invalid && problem.message.hasPrefix("Ready.")
+            problem.locations.contains { $0.hasPrefix("raft/") } || problem.isWrongReady
         case .store, .stall: false
         }
     }
@@ -119,8 +118,10 @@ package struct AttachFinding: Hashable, Sendable {
             default: return false
             }
         }
+        // A warning persists from Ready to Ready, whatever the store is working on.
+        let isInSamePart = isWarning || function == other.function
         return ruleName == other.ruleName && labTest == other.labTest
-            && isWarning == other.isWarning && function == other.function
+            && isWarning == other.isWarning && isInSamePart
     }
 }
 
@@ -141,6 +142,10 @@ package enum AttachViolation: Hashable, Sendable {
     case keptLeading(from: Int, to: Int)
     /// A leader stepped down for a request from an earlier term.
     case yieldedToOldTerm(NodeMessage.Kind, from: NodeID, theirs: Int, own: Int)
+    /// A node went back to an older snapshot, and lacks entries that its last one covered.
+    case snapshotWentBack(from: Int, to: Int, last: Int)
+    /// A candidate accepted a request from the leader of its term, and is still a candidate.
+    case stayedCandidate(NodeMessage.Kind, leader: NodeID, term: Int)
     case appliedAfterSnapshot(index: Int, snapshot: Int)
     case misstatedLog(stated: LoggedPosition, actual: LoggedPosition)
     /// A candidate restarted in an earlier term.
@@ -156,6 +161,8 @@ package enum AttachViolation: Hashable, Sendable {
         case .keptLeading: .higherTermWins
         case .yieldedToOldTerm: .staleTermIgnored
         case .appliedAfterSnapshot: .applyInOrder
+        case .snapshotWentBack: .committedNeverTruncated
+        case .stayedCandidate: .leaderOfTermIsFollowed
         case .misstatedLog: .requestTellsLast
         case .campaignNotSaved: .termGrows
         case .timerNeverExpired: .campaignAfterSilence

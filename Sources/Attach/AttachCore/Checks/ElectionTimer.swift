@@ -3,7 +3,7 @@
 struct ElectionTimer {
     private var ticks = 0
     private var refusals = 0
-    private var isPaused = false
+    private(set) var isPaused = false
 
     /// Rivals with the same timeouts must have timed out this often, over this many milliseconds.
     private static let (refusalLimit, timeLimit) = (5, 2_000)

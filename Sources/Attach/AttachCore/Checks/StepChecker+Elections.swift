@@ -8,6 +8,9 @@ import RaftCore
 /// leader. A candidate's vote for itself binds it once it wins with that vote. Until then, nobody
 /// else relies on it.
 extension StepChecker {
+    /// The time between two heartbeats in MIT's lab.
+    private static let ticksToStepDown = 4
+
     /// A reply that granted a vote, or may have.
     struct Grant {
         let voter: NodeID
@@ -56,6 +59,30 @@ extension StepChecker {
         report(
             .yieldedToOldTerm(flight.message.kind, from: flight.from, theirs: theirs, own: term),
             by: transition.node)
+    }
+
+    /// Checks that a candidate steps down when it accepts a request from the leader of its term.
+    mutating func checkCandidate(_ transition: Transition) {
+        let node = transition.node
+        guard let state = transition.new, state.role == .candidate,
+            transition.old?.role == .candidate, transition.isExact, !self[node].timer.isPaused,
+            let request = transition.step.delivered, request.message.term == state.term,
+            leaders[state.term] == request.from,
+            [.append, .heartbeat].contains(request.message.kind)
+        else { return }
+        let isAccepted = transition.step.sent.contains {
+            $0.to == request.from && $0.message.isSuccess ?? ($0.message.kind == .heartbeatReply)
+        }
+        guard isAccepted else { return }
+        if self[node].acceptedAsCandidate?.term != state.term {
+            self[node].acceptedAsCandidate = (state.term, request.sentAtTick)
+        }
+        // The handler of a call may leave the change of role to a goroutine that polls.
+        let waited = request.sentAtTick - (self[node].acceptedAsCandidate?.tick ?? 0)
+        guard request.message.call == nil || waited >= Self.ticksToStepDown else { return }
+        let violation = AttachViolation.stayedCandidate(
+            request.message.kind, leader: request.from, term: state.term)
+        report(violation, by: node, isWarning: true)
     }
 
     /// Remembers a message that may count as a vote. One of an unknown kind may, too.

@@ -22,6 +22,7 @@ extension StepChecker {
             checkAccepted(transition, old, before)
         }
         guard log != before else { return }
+        checkSnapshot(of: log, after: before, transition)
         if let firstLost { checkLoss(from: firstLost, of: before, leaving: log, transition) }
         for index in log.indices
         where log.term(at: index) != before.term(at: index)
@@ -29,6 +30,17 @@ extension StepChecker {
         {
             checkMatching(at: index, in: log, of: transition.node)
         }
+    }
+
+    /// Checks that a running node still has the committed entries that it had compacted.
+    private mutating func checkSnapshot(
+        of log: ReportedLog, after before: ReportedLog, _ transition: Transition
+    ) {
+        guard log.lastIndex < before.base, before.base <= committed.lastIndex, !transition.isRestart
+        else { return }
+        report(
+            .snapshotWentBack(from: before.base, to: log.base, last: log.lastIndex),
+            by: transition.node)
     }
 
     /// Checks an AppendEntries that changed a follower's log or commit index.

@@ -30,6 +30,8 @@ struct StepChecker {
         /// Whether it has received something that may be a vote of any term.
         var hasUndatedGrant = false
         var timer = ElectionTimer()
+        /// The first request of its term's leader that it has accepted as a candidate.
+        var acceptedAsCandidate: (term: Int, tick: Int)?
         /// The votes that it has received.
         var grants: [Grant] = []
         var applied: Int
@@ -128,6 +130,7 @@ struct StepChecker {
         }
         for flight in step.sent { checkSent(flight, transition) }
         if let new = answer.state, new.role == .leader { checkLeader(transition, new) }
+        checkCandidate(transition)
         checkReplication(transition)
         if let new = answer.state {
             forgetGrants(of: node, before: new.term)

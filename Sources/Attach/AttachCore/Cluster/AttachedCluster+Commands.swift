@@ -203,7 +203,10 @@ extension AttachedCluster {
             let flight = network.messages[next]
             let (kind, from) = (flight.message.kind, flight.from)
             // Code with blocking calls may retry until a timer stops it, so it only needs time.
-            if count > 200, flight.message.call != nil { return }
+            if count > 200, flight.message.call != nil {
+                if repeats.isAlternating { cycleCount += 1 }
+                return
+            }
             // Most exchanges are over before it is worth comparing their messages.
             if setup.isStrict, count > 4 * nodes.count, flight.number >= firstNew,
                 flight.message.reply == nil

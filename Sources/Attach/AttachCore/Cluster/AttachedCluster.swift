@@ -14,7 +14,7 @@ package struct AttachedCluster {
         /// Whether a pause has been ordered and not ended, and whether a goroutine waits in one.
         package internal(set) var (hasPause, isWaiting) = (false, false)
         /// The last command that it accepted.
-        var accepted: (index: Int, term: Int?)?
+        var accepted: (index: Int, term: Int?, command: Int)?
         /// How many tasks its store has run since any other request.
         var tasksInARow = 0
         /// How many more messages its store handles before its next Ready; 0 outside a `batch`.
@@ -191,7 +191,7 @@ package struct AttachedCluster {
         if let state = answer.state { nodes[node.arrayIndex].state = state }
         if !answer.paused.isEmpty { nodes[node.arrayIndex].isWaiting = true }
         if let index = answer.accepted {
-            nodes[node.arrayIndex].accepted = (index, self[node].state?.term)
+            nodes[node.arrayIndex].accepted = (index, self[node].state?.term, proposals.count)
             acceptedCount += 1
         }
         var sent = answer.sent.compactMap {

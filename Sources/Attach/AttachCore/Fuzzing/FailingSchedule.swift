@@ -86,11 +86,6 @@ package struct FailingSchedule: Sendable {
         return nil
     }
 
-    /// Whether it has a pause for which no plain delay or loss can stand in.
-    package func needsPause(on tree: AnswerTree) -> Bool {
-        schedule.hasPause && withoutPauses(on: tree) == nil
-    }
-
     /// Runs the schedule again in a new process.
     /// - Returns: nil if the bug does not show this time.
     func repeated(on adapter: any Adapter) -> FailingSchedule? {

@@ -40,7 +40,7 @@ struct PlannedRound {
     /// Later messages overtake held ones. Where that is not allowed, messages just stay queued.
     private var postponement: MessageAction { allows(.reordering) ? .hold : .release }
 
-    private func allows(_ fault: HarshFault) -> Bool {
+    func allows(_ fault: HarshFault) -> Bool {
         setup.usesAllFaults || !greeting.harshFaults.contains(fault)
     }
 
@@ -57,6 +57,7 @@ struct PlannedRound {
         case .overtakenBySnapshot: overtake(&random)
         case .longDivergence: diverge
         case .longLog: fillLog
+        case .lateReply(let reply): LateReplyRound.steps(reply, in: self)
         case .uniform, .idle, .changingLeaders, .fallingBehind, .interrupted: []
         }
     }

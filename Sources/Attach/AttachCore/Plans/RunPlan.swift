@@ -34,6 +34,11 @@ enum RunPlan: Equatable {
     case longDivergence
     /// More entries are committed than the lab allows a node to keep saved.
     case longLog
+    /// One reply is held across one change.
+    case lateReply(LateReply)
+
+    /// One run in this many has a late reply.
+    private static let lateReplyPeriod = 5
 
     init(seed: Int, _ greeting: Greeting, _ stage: Stage) {
         var plans: [RunPlan] = [.uniform, .uniform, .changingLeaders, .changingLeaders]
@@ -47,9 +52,13 @@ enum RunPlan: Equatable {
             if !greeting.points.isEmpty { plans += [.overtakenBySnapshot, .overtakenBySnapshot] }
         }
         let points = greeting.pointsToInterrupt
+        let lateReplies = LateReply.all(at: stage)
+        let (lateCount, phase) = seed.quotientAndRemainder(dividingBy: Self.lateReplyPeriod)
+        // The run's number among those without a late reply.
+        let number = seed - lateCount
         // The plans take turns, so that a short search has each of them. The stride is a prime that
         // divides none of the list's lengths.
-        let turn = (points.isEmpty ? seed : seed - seed / 4) * 13 % plans.count
+        let turn = (points.isEmpty ? number : number - number / 4) * 13 % plans.count
         // The first three vary little, and the long ones cost as much as many other runs.
         self =
             switch seed {
@@ -58,8 +67,10 @@ enum RunPlan: Equatable {
             // Its test is in the lab's part on persistence.
             case _ where seed % 500 == 58 && greeting.isMITLab && stage >= .persistence:
                 .longDivergence
-            case _ where seed % 4 == 3 && !points.isEmpty:
-                .interrupted(points[seed / 4 % points.count])
+            case _ where phase == 0 && lateCount > 0:
+                .lateReply(lateReplies[(lateCount - 1) % lateReplies.count])
+            case _ where number % 4 == 3 && !points.isEmpty:
+                .interrupted(points[number / 4 % points.count])
             default: plans[turn]
             }
     }
@@ -87,6 +98,10 @@ enum RunPlan: Equatable {
             setup.snapshotEvery = random.pick([2, 3])
         case .unheardFollower: setup.snapshotEvery = setup.hasStore ? 2 : 0
         case .matchingTail, .staleSnapshot, .compactedConflict, .interrupted: setup.nodeCount = 3
+        case .lateReply(let reply):
+            setup.nodeCount = 3
+            // A store compacts only by itself.
+            if setup.hasStore, reply.stage == .snapshots { setup.snapshotEvery = 2 }
         case .returningLeader: setup.nodeCount = random.pick([3, 5, 5])
         // The lab's test delays most replies by far more.
         case .longDivergence: (setup.nodeCount, setup.replyDelay) = (3, 50)

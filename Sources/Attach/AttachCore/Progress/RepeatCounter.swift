@@ -11,6 +11,17 @@ struct RepeatCounter {
 
     private var counts: [Arrival: Int] = [:]
 
+    /// Requests that take turns share the deliveries of one tick, so each arrives less often.
+    private static let turnsInCycle = 8
+
+    /// Whether several requests on one link keep taking turns.
+    var isAlternating: Bool {
+        let links: [[NodeID]] = counts.filter { $0.value >= Self.turnsInCycle }.keys.map {
+            [$0.from, $0.message.to]
+        }
+        return Set(links).count < links.count
+    }
+
     /// - Returns: how often it has arrived like this, including now.
     mutating func add(_ flight: MessageInFlight, in cluster: borrowing AttachedCluster) -> Int {
         var arrival = Arrival(
@@ -18,7 +29,9 @@ struct RepeatCounter {
             receiver: cluster[flight.to].state)
         arrival.message.call = nil
         // Some calls carry a serial number or the time, for the log.
-        if flight.message.call != nil, flight.message.kind == .append, flight.message.index != nil {
+        if flight.message.call != nil, [.append, .snapshot].contains(flight.message.kind),
+            flight.message.index != nil
+        {
             arrival.message.data = []
         }
         let count = counts[arrival, default: 0] + 1

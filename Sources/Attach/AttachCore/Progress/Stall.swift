@@ -52,6 +52,10 @@ package struct Stall: Hashable, Sendable {
         /// A majority has the entry, but the leader has not applied it. commitIndex is unknown.
         case storedButNotApplied(leader: NodeID, index: Int, holders: NodeSet)
         case notAppended(leader: NodeID)
+        /// The leader's `Start` has accepted none of the new commands.
+        case notAccepted(leader: NodeID)
+        /// The node is a candidate in the leader's term.
+        case stillCandidate(NodeID)
         case notCommitted(leader: NodeID, index: Int, holders: NodeSet, commit: Int, match: [Int])
         case commitNotLearned(follower: NodeID, commit: Int, leaderCommit: Int?, actual: Int)
         case notApplied(NodeID, commit: Int, applied: Int)
@@ -107,8 +111,8 @@ package struct Stall: Hashable, Sendable {
         case .notCommitted: .heldIsCommitted
         case .commitNotLearned: .commitIsLearned
         case .busy, .impatient, .leadsUnannounced, .neverAsked, .refused, .leadersChanged, .behind,
-            .compacted,
-            .notAppended, .storedButNotApplied, .notApplied, nil:
+            .compacted, .notAccepted, .stillCandidate, .notAppended, .storedButNotApplied,
+            .notApplied, nil:
             nil
         }
     }

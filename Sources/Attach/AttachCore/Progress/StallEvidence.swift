@@ -261,9 +261,12 @@ struct StallEvidence {
         guard let state = cluster[leader].state?.signed else { return [] }
         let behind = stall.behind
         let waiting = behind.subtracting([leader])
+        if acceptsNothing(leader, since: firstCommand), behind.contains(leader) {
+            return [.notAccepted(leader: leader)]
+        }
         // The last state that a busy node reported may be out of date.
         guard let log = state.log, !group.contains(where: cluster.isBusy) else {
-            return waiting.first.map(exchange) ?? []
+            return (waiting.first.map(exchange) ?? []).filter { !$0.isHealthyHeartbeat }
         }
         func common(_ node: NodeID) -> Int? { cluster[node].state?.log?.lastCommonIndex(with: log) }
         let holders = NodeSet(group.filter { common($0) == log.lastIndex })
@@ -283,7 +286,10 @@ struct StallEvidence {
         }
         if let follower = waiting.subtracting(holders).first {
             let position: Stall.Cause? = logCause(of: follower, leader: state)
-            return exchange(with: follower) + [position].compactMap(\.self)
+            let own = cluster[follower].state
+            let isCandidate = own?.role == .candidate && own?.term == state.term
+            let role: Stall.Cause? = isCandidate ? .stillCandidate(follower) : nil
+            return exchange(with: follower) + [role, position].compactMap(\.self)
         }
         let wasProposed = cluster.proposals.count >= firstCommand
         let areCommandsKnown = !log.commands.isEmpty || log.lastIndex == 0
@@ -292,6 +298,19 @@ struct StallEvidence {
             return [.notAppended(leader: leader)]
         }
         return Array(behind.compactMap { applyCause(of: $0, leader: state) }.prefix(1))
+    }
+
+    /// Whether a leader was given new commands, and shows no sign of having taken one. Only the
+    /// adapter for MIT's lab is known to report each accepted command.
+    private func acceptsNothing(_ leader: NodeID, since firstCommand: Int) -> Bool {
+        guard cluster.greeting.isMITLab, cluster.proposals.count >= firstCommand,
+            !cluster.isBusy(leader)
+        else { return false }
+        let newest: [Int?] = cluster.nodes.flatMap {
+            [$0.accepted?.command, $0.state?.log?.commands.max()]
+        }
+        let sendsEntries = recent(Lookback.exchange).contains { $0.flight.message.count ?? 0 > 0 }
+        return !sendsEntries && newest.allSatisfy { $0 ?? 0 < firstCommand }
     }
 
     /// How the log of a follower that lacks entries relates to the leader's; nil if it is unknown.
@@ -364,6 +383,15 @@ struct StallEvidence {
         return .repeated(
             request, times: similar.count, reply: reply?.message,
             unanswered: similar.count { $0.number > latest })
+    }
+}
+
+extension Stall.Cause {
+    /// Such an exchange explains nothing, unless the follower is known to lack entries.
+    fileprivate var isHealthyHeartbeat: Bool {
+        guard case .repeated(let request, _, let reply, _) = self else { return false }
+        return request.message.kind != .snapshot && request.message.count ?? 0 == 0
+            && reply?.isSuccess == true
     }
 }
 

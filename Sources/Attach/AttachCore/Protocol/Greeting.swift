@@ -28,6 +28,8 @@ package struct Greeting: Hashable, Sendable {
     package var canTrace = false
     /// Whether each node has a key-value store around its Raft, and reports on it.
     package var hasStore = false
+    /// The user's fields that the adapter has chosen by their names and their behavior.
+    package var guessedFields: [Premise: String] = [:]
 
     /// The version of the protocol in AttachProtocol.md.
     package static let version = 1
@@ -55,6 +57,8 @@ package struct Greeting: Hashable, Sendable {
             case "trace": canTrace = try reader.ifUnderstood { try $0.boolean() } ?? false
             case "store": hasStore = try reader.ifUnderstood { try $0.boolean() } ?? false
             case "tester": isMITLab = try reader.ifUnderstood { try $0.string() } == "mit"
+            case "guessed":
+                for text in try reader.ifUnderstood({ try $0.strings() }) ?? [] { addGuess(text) }
             case "options": options = try reader.ifUnderstood { try $0.strings() } ?? []
             case "points": points = try reader.ifUnderstood { try $0.array(PausePoint.init) } ?? []
             default: try reader.skipValue()
@@ -62,6 +66,13 @@ package struct Greeting: Hashable, Sendable {
         }
         let spoken = try reader.required(version, "protocol")
         guard spoken == Greeting.version else { throw reader.error(.unsupportedVersion(spoken)) }
+    }
+
+    /// - Parameter text: such as `commit=Raft.commitIndex`.
+    private mutating func addGuess(_ text: String) {
+        let parts: [String] = text.split(separator: "=").map(String.init)
+        guard parts.count == 2, let premise = Premise(rawValue: parts[0]) else { return }
+        guessedFields[premise] = parts[1]
     }
 
     /// The faults that the implementation's own tests never inject.

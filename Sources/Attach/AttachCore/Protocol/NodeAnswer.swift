@@ -90,6 +90,8 @@ package struct NodeProblem: Hashable, Sendable {
         case tester
 
         package var isWarning: Bool { self == .polling || self == .sleepWithLock }
+        /// Whether the node was stopped for using too much time, memory or output.
+        package var isRunaway: Bool { self == .loop || self == .memory || self == .flood }
         package var isFatal: Bool { !isWarning && self != .tester }
     }
 
@@ -101,6 +103,9 @@ package struct NodeProblem: Hashable, Sendable {
     package var labTest: String?
     /// The function that has returned something wrong.
     var function: String?
+
+    /// Whether a Raft has returned a Ready that no store could save or apply.
+    package var isWrongReady: Bool { kind == .invalid && message.hasPrefix("Ready.") }
 
     package init(_ kind: Kind, message: String = "", locations: [String] = []) {
         (self.kind, self.message, self.locations) = (kind, message, locations)

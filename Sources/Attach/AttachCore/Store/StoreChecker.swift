@@ -18,6 +18,7 @@ struct StoreChecker {
         var hasChanged = false
         var promises: [NodeMessage] = []
         var hasSnapshot = false
+        var givenTerms: [Int: Int] = [:]
     }
 
     private(set) var nodes: [Node]
@@ -67,7 +68,7 @@ struct StoreChecker {
         }
         if isSettled || report?.hasCrashed == true {
             (nodes[server].hasChanged, nodes[server].hasSnapshot) = (false, false)
-            nodes[server].promises = []
+            (nodes[server].promises, nodes[server].givenTerms) = ([], [:])
         }
         func finding(_ item: (StoreViolation, LabFunction)) -> AttachFinding {
             AttachFinding(.store(item.0, item.1), node: step.node, isWarning: item.0.isWarning)
@@ -78,7 +79,7 @@ struct StoreChecker {
 
     private func take(_ step: NodeStep, into node: inout Node) {
         if step.request.action == .restart { node.hasChanged = true }
-        if step.request.action == .crash { node.tasks = [] }
+        if step.request.action == .crash { (node.tasks, node.givenTerms) = ([], [:]) }
         if !step.answer.applied.isEmpty { node.hasChanged = true }
         for flight in step.sent where flight.message.isSuccess == true {
             guard [.voteReply, .appendReply].contains(flight.message.kind) else { continue }
@@ -88,6 +89,7 @@ struct StoreChecker {
         guard let report = step.answer.store else { return }
         for write in report.writes { node.disk.take(write) }
         node.hasSnapshot = node.hasSnapshot || report.hasSnapshot || report.tasks.contains("apply")
+        node.givenTerms.merge(report.givenTerms) { _, later in later }
         (node.handed, node.tasks) = (report.handed, report.tasks)
         (node.waits, node.hasChanged) = (report.waits, true)
     }
@@ -132,21 +134,35 @@ struct StoreChecker {
                 .compactLog
             )
         }
+        return checkEntries(of: node, local, apply).map { ($0, .append) }
+    }
+
+    /// Checks that the disk has the entries that Raft has handed over, and no others.
+    private func checkEntries(
+        of node: Node, _ local: ReportedDisk.LocalState, _ apply: ReportedDisk.ApplyState
+    ) -> StoreViolation? {
+        let (disk, handed) = (node.disk, node.handed)
+        let (truncated, last) = (apply.truncatedIndex, local.lastIndex)
         if last > handed.lastIndex, handed.lastIndex > truncated {
-            return (.staleTail(saved: last, actual: handed.lastIndex), .append)
+            return .staleTail(saved: last, actual: handed.lastIndex)
         }
         if let hole = (truncated + 1..<last + 1).first(where: { disk.terms[$0] == nil }) {
-            return (.entryMissing(index: hole, truncated: truncated, last: last), .append)
+            return .entryMissing(index: hole, truncated: truncated, last: last)
+        }
+        for (index, term) in node.givenTerms.sorted(by: <)
+        where index > truncated && index <= min(last, handed.lastIndex) && disk.terms[index] != term
+        {
+            return .entryNotWritten(index: index, term: term)
         }
         let term = last == truncated ? apply.truncatedTerm : disk.terms[last] ?? 0
         // The skeleton starts a region with LastTerm 0.
         if term != local.lastTerm, last != base {
-            return (.wrongLastTerm(index: last, saved: local.lastTerm, actual: term), .append)
+            return .wrongLastTerm(index: last, saved: local.lastTerm, actual: term)
         }
         guard last == handed.lastIndex, last > truncated, term != handed.lastTerm else {
             return nil
         }
-        return (.entryNotWritten(index: last, term: handed.lastTerm), .append)
+        return .entryNotWritten(index: last, term: handed.lastTerm)
     }
 
     /// Checks that a restart would lose no vote and no entry that the node has acknowledged.

@@ -33,12 +33,17 @@ package struct StoreReport: Hashable, Sendable {
     package var tasks: [String] = []
     package var ran: Task?
     var handed = Handed()
+    /// The term of each entry that a Ready has given the store to save, by index.
+    var givenTerms: [Int: Int] = [:]
     /// Whether a Ready had a snapshot.
     var hasSnapshot = false
     /// Whether the Ready is unfinished, because the node waits for its next task.
     var waits = false
     /// Whether the node has crashed before a write, as it was told to.
     package var hasCrashed = false
+
+    /// The end of Raft's log. The log on disk is reported only up to its first gap.
+    package var lastIndex: Int { handed.lastIndex }
 
     init(_ reader: inout JSONReader) throws(ProtocolError) {
         try reader.object { reader, key throws(ProtocolError) in
@@ -51,6 +56,9 @@ package struct StoreReport: Hashable, Sendable {
             case "vote": handed.vote = try reader.integer()
             case "last": handed.lastIndex = try reader.integer()
             case "lastTerm": handed.lastTerm = try reader.integer()
+            case "entries":
+                var numbers = try reader.integers()[...]
+                while let index = numbers.popFirst() { givenTerms[index] = numbers.popFirst() }
             case "snapshot": hasSnapshot = try reader.boolean()
             case "waits": waits = try reader.boolean()
             case "crashed": hasCrashed = try reader.boolean()

@@ -33,8 +33,12 @@ package struct Goroutines {
             let exit = run.last(before: Place(taken.request, .max)) { line, _ in
                 line.thread == thread
             }
-            locks.append(
-                (taken, waits.first { owner != nil && root($0) == owner } ?? exit ?? taken))
+            // The holder may have run again since the request in which it took the lock.
+            let later = run.last(before: end, since: taken.request + 1) { line, _ in
+                owner != nil && line.call == owner
+            }
+            let wait = waits.first { owner != nil && root($0) == owner }
+            locks.append((taken, wait ?? later ?? exit ?? taken))
         }
     }
 }

@@ -24,7 +24,7 @@ struct Suspicion {
         switch finding.kind {
         case .violation(.vote(.withoutMajority)), .violation(.vote(.countedStaleVote)),
             .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
-            .observed(.yieldedToOldTerm):
+            .observed(.yieldedToOldTerm), .observed(.stayedCandidate):
             variables = [.role, .vote]
         case .observed(.appendWithoutLeading):
             (variables, operations, isSendWrong) = ([.role], [.send], true)
@@ -34,6 +34,7 @@ struct Suspicion {
         case .violation(.log), .observed(.acceptedWithoutStoring), .observed(.acceptedOtherEntry),
             .observed(.misstatedLog):
             variables = [.log, .base]
+        case .observed(.snapshotWentBack): variables = [.base, .log]
         case .violation(.commit), .observed(.leaderCommittedBeyondLog): variables = [.commit, .log]
         case .observed(.committedUnsaved):
             (variables, functions) = ([.stable, .snapshot, .log], ["Ready", "Advance"])
@@ -71,6 +72,8 @@ struct Suspicion {
         switch cause {
         case .busy(let id): node = id
         case .leadsUnannounced(let id): (node, variables) = (id, [.role])
+        case .notAccepted(let id): (node, functions) = (id, ["Start"])
+        case .stillCandidate(let id): (node, variables) = (id, [.role])
         case .notAppended(let id): (node, variables) = (id, [.log])
         case .notApplied(let id, _, _):
             (node, variables, operations) = (id, [.applied, .commit], [.wake, .apply])

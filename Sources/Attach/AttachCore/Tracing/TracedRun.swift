@@ -46,9 +46,16 @@ package final class TracedRun {
         }
     }
 
+    /// Why no trace can be had or trusted.
+    package enum Obstacle {
+        /// A traced replay has answered differently.
+        case departure
+        /// A traced replay has run out of time or memory, which says nothing about the code.
+        case overload
+    }
+
     package var requests: [Request] = []
-    /// Whether a traced replay has answered differently, so that no trace can be trusted.
-    package private(set) var hasDeparted = false
+    package private(set) var obstacle: Obstacle?
     /// Whether to ask for traces without the later passes of long loops.
     package var isBrief = false
     /// Is told the step that is being traced, and returns false to give up.
@@ -81,12 +88,15 @@ package final class TracedRun {
     /// A trace as the adapter sends it. Only the earlier ones in the window are kept.
     package func json(ofTrace request: Int, window: Int = 1) -> [UInt8]? {
         for _ in 0..<3 {  // Go's own randomness may cause a difference that the next attempt lacks.
-            guard requests.indices.contains(request), !hasDeparted, proceeds(requests[request].step)
+            guard requests.indices.contains(request), obstacle == nil,
+                proceeds(requests[request].step)
             else { return nil }
             guard let adapter else { return requests[request].recorded?() }
             if let json = replay(through: request, window, on: adapter) { return json }
         }
-        if proceeds(requests[request].step) { (hasDeparted, traces) = (true, [:]) }
+        if obstacle == nil, proceeds(requests[request].step) {
+            (obstacle, traces) = (.departure, [:])
+        }
         return nil
     }
 
@@ -120,6 +130,7 @@ package final class TracedRun {
             }
             let answer = adapter.ask(next)
             guard next.isLast ? answer.isFatal : answer.agrees(with: old.answer) else {
+                if answer.problems.contains(where: \.kind.isRunaway) { obstacle = .overload }
                 return nil
             }
             json = answer.trace

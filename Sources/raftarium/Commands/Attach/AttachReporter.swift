@@ -52,7 +52,14 @@ struct AttachReporter {
         }
         let broken = layers.firstIndex { $0.run.report.verdict == .broken }
         try writeTest(for: layers[0], isStoreBroken: broken == 1)
-        try keep(layers[broken ?? layers.lastIndex { $0.run.schedule != nil } ?? 0])
+        let kept = layers[broken ?? layers.lastIndex { $0.run.schedule != nil } ?? 0]
+        try saveRun(of: kept)
+        if !options.json {
+            for paragraph in layers[0].run.formatter.ending { printOut("\n" + paragraph) }
+            if ObservedScreen.canOffer(options.appearance) {
+                try offerRun(of: layers, otherwise: kept)
+            }
+        }
         let verdict = layers[0].run.report.overallVerdict
         if verdict != .none { throw ExitCode(verdict == .broken ? 1 : 2) }
     }
@@ -120,24 +127,45 @@ struct AttachReporter {
         try save(text, to: file, note: say("cli.attach.wroteTest", ["file": file]))
     }
 
-    /// Saves the run that is worth keeping, and offers to open it.
-    private func keep(_ layer: Layer) throws {
-        guard let schedule = layer.run.schedule else { return }
+    private func saveRun(of layer: Layer) throws {
+        guard let schedule = layer.run.schedule, let file = options.save else { return }
         let attachment = layer.run.attachment
-        if let file = options.save {
-            let traced = options.source ? SourceRecorder(on: attachment.tracer.adapter) : nil
-            let text = AttachRecording.text(
-                of: schedule, on: attachment.adapter, ignoring: rules, source: traced, l10n)
-            for note in traced.map({ $0.notes(l10n) + attachment.tracer.omissions(l10n) }) ?? [] {
-                printError(note)
-            }
-            guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
-            try save(text, to: file, note: say("cli.attach.saved", ["file": file]))
+        let traced = options.source ? SourceRecorder(on: attachment.tracer.adapter) : nil
+        let text = AttachRecording.text(
+            of: schedule, on: attachment.adapter, ignoring: rules, source: traced, l10n)
+        for note in traced.map({ $0.notes(l10n) + attachment.tracer.omissions(l10n) }) ?? [] {
+            printError(note)
         }
-        if !options.json, ObservedScreen.canOffer(options.appearance), ObservedScreen.isWanted() {
-            try AttachScreen(layer.target, attachment, options.appearance).show(
-                schedule, ignoring: rules)
+        guard let text else { throw reportError(say("cli.attach.tooLongToSave")) }
+        try save(text, to: file, note: say("cli.attach.saved", ["file": file]))
+    }
+
+    /// Lets the user choose among several failures, or else offers the run that is worth keeping.
+    private func offerRun(of layers: [Layer], otherwise kept: Layer) throws {
+        let failures = layers[0].run.report.ownFailures
+        if failures.count > 1 {
+            guard let number = chooseFailure(among: failures.count) else { return }
+            let (layer, item) = failures[number - 1]
+            try open(item.failing.schedule, of: layers[layer])
+        } else if let schedule = kept.run.schedule, ObservedScreen.isWanted() {
+            try open(schedule, of: kept)
         }
+    }
+
+    /// - Returns: the failure's number, from 1; nil to quit.
+    private func chooseFailure(among count: Int) -> Int? {
+        while true {
+            printOut("\n" + say("cli.attach.choose", ["last": count]))
+            guard let line = ControllingTerminal()?.readLine(),
+                let number = line.isEmpty ? 1 : Int(line)
+            else { return nil }
+            if (1...count).contains(number) { return number }
+        }
+    }
+
+    private func open(_ schedule: Schedule, of layer: Layer) throws {
+        try AttachScreen(layer.target, layer.run.attachment, options.appearance).show(
+            schedule, ignoring: rules)
     }
 
     private func save(_ text: String, to file: String, note: String) throws {

@@ -108,7 +108,8 @@ struct AttachRun {
         let shrunk = fuzzer.shortestRun(like: failure, on: attachment.adapter) {
             Interruption.isRequested
         }
-        let item = AttachReport.Case(shrunk, on: AnswerTree(attachment.adapter))
+        let item = AttachReport.Case(
+            shrunk, at: report.probe.stage, on: AnswerTree(attachment.adapter))
         try attachment.checkAdapter()
         return item
     }
@@ -122,16 +123,25 @@ struct AttachRun {
         let position = report.failures.count { !isOwn || report.rules(before: $0).isEmpty }
         report.failures.insert(failure, at: position)
         show(formatter.story(of: failure, number: position + 1))
-        guard isOwn, !Interruption.isRequested else { return }
-        showProgress(say("source.tracing"))
-        report.failures[position].addEvidence(from: attachment.tracer, l10n)
-        attachment.tracer.adapter?.stop()
+        guard isOwn else { return }
+        report.failures[position] = withEvidence(failure)
         for paragraph in formatter.evidence(of: report.failures[position]) { show(paragraph) }
     }
 
     private mutating func add(warning: AttachReport.Case) {
-        report.warnings.append(warning)
-        show(formatter.warning(warning))
+        // A warning about the code itself already names its line.
+        let item = warning.failing.finding.locations.isEmpty ? withEvidence(warning) : warning
+        report.warnings.append(item)
+        show(formatter.warning(item))
+    }
+
+    private func withEvidence(_ item: AttachReport.Case) -> AttachReport.Case {
+        guard !Interruption.isRequested else { return item }
+        showProgress(say("source.tracing"))
+        var traced = item
+        traced.addEvidence(from: attachment.tracer, l10n)
+        attachment.tracer.adapter?.stop()
+        return traced
     }
 
     /// Runs a script's commands up to the first failure.
@@ -150,7 +160,8 @@ struct AttachRun {
         report.idleCommands = result.notes
         report.hadRecordedFailure = script.recording?.hasFailure(ignoring: ignoredRules) == true
         func describe(_ finding: AttachFinding) -> AttachReport.Case {
-            AttachReport.Case(FailingSchedule(schedule, finding, in: cluster), on: tree)
+            AttachReport.Case(
+                FailingSchedule(schedule, finding, in: cluster), at: report.probe.stage, on: tree)
         }
         try attachment.checkAdapter()
         if let failure = cluster.failure { try add(describe(failure)) }

@@ -206,6 +206,8 @@ struct AttachTargetError: Error {
             case .missingDependencies(let output):
                 say("cli.attach.missingDependencies", ["output": output])
             case .incompatible(let output): say("cli.attach.incompatible", ["output": output])
+            case .notInStandIn(let output): say("cli.attach.store.notInStandIn", ["output": output])
+            case .machine(let output): say("cli.attach.limit.machine") + "\n" + output
             case .skeleton: say("cli.attach.store.skeleton")
             case .applyWorker(let place): say("cli.attach.store.applyWorker", ["place": place])
             case .unknownField(_, []): say("cli.attach.noFields")

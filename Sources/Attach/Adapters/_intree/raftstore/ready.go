@@ -47,6 +47,7 @@ func (n *zzNode) takeReady(ready zzraft.Ready) {
 			refuse("Entries", entry.Index, "the saved log ends at index", h.Last)
 		} else if entry.Index > truncated {
 			h.Last, h.LastTerm = entry.Index, entry.Term
+			n.report.Entries = append(n.report.Entries, entry.Index, entry.Term)
 		}
 	}
 	for _, entry := range ready.CommittedEntries {

@@ -3,6 +3,7 @@
 package host
 
 import (
+	"fmt"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -16,6 +17,10 @@ const (
 	patience  = 10 * time.Second
 	// How long heartbeats may take to bring every node up to date.
 	settlingTime = 600 * time.Millisecond
+	// A solution may resend until time passes.
+	messagesPerTick = 200
+	// This many copies of a request within one tick show that it does.
+	endlessCopies = 15
 )
 
 // A calmRun takes three nodes through a history in which it knows what every variable must be, and
@@ -34,10 +39,11 @@ type calmRun struct {
 	// Whether the history is still the one that the guesses expect.
 	isGuessing bool
 
-	inFlight []flight
-	failed   []flight // calls that fail at the next tick
-	isolated int
-	commands int64
+	inFlight       []flight
+	failed         []flight // calls that fail at the next tick
+	isolated       int
+	keepsResending bool
+	commands       int64
 	// The term of the entry at each index, and the index of each command, as far as Start has told.
 	terms   map[int64]int64
 	indexes map[int64]int64
@@ -64,7 +70,7 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 		return
 	}
 	options := fieldOptions(fields)
-	if err := options.check(c.lab); err != nil {
+	if err := options.check(c.node(1)); err != nil {
 		save(&profile{Error: err.Error()})
 		return
 	}
@@ -85,6 +91,7 @@ func (c *calmRun) perform(fields map[string]string, save func(*profile)) {
 		save(c.profile(true))
 	}
 	if !c.hasFailed && len(c.indexes) > 1 && !c.states.log.plain.wasTested && c.leader() != nil {
+		c.messages.trustSuccess()
 		c.states.checkUnapplied(c.leader(), c.terms, c.indexes)
 		c.anyStates.checkUnapplied(c.leader(), c.terms, c.indexes)
 	}
@@ -112,6 +119,7 @@ func (c *calmRun) profile(isIncomplete bool) *profile {
 	if p.Written == "elections" { // A heartbeat needn't succeed yet.
 		unknowns = slices.DeleteFunc(unknowns, func(u unknown) bool { return appendName.matches(u.option) })
 	}
+	p.Guessed = p.guessedFields(c.lab, c.states.options)
 	p.Notes = append(p.Notes, c.states.options.notes(unknowns)...)
 	if isIncomplete && len(unknowns) == 0 {
 		p.Notes = append(p.Notes, stoppedEarlyNote)
@@ -302,12 +310,7 @@ func (c *calmRun) leader() (leader *node) {
 
 func (c *calmRun) runUntil(limit time.Duration, isDone func() bool) bool {
 	for range limit / tick {
-		// The count is limited, because a solution may resend until time passes.
-		for count := 0; len(c.inFlight) > 0 && count < 200; count++ {
-			next := c.inFlight[0]
-			c.inFlight = c.inFlight[1:]
-			c.deliver(next)
-		}
+		c.deliverAll()
 		if c.hasFailed || isDone() {
 			return !c.hasFailed
 		}
@@ -323,9 +326,23 @@ func (c *calmRun) runUntil(limit time.Duration, isDone func() bool) bool {
 	return false
 }
 
-func (c *calmRun) deliver(f flight) {
+// deliverAll delivers the messages of one tick. Once a solution has kept resending, the copies of a
+// request are lost, or else they would use up the time for the whole run.
+func (c *calmRun) deliverAll() {
+	copies := map[string]int{}
+	for count := 0; len(c.inFlight) > 0 && count < messagesPerTick; count++ {
+		next := c.inFlight[0]
+		c.inFlight = c.inFlight[1:]
+		key := fmt.Sprintf("%d %d %s", next.from, next.To, next.Data)
+		copies[key]++
+		c.keepsResending = c.keepsResending || next.Reply == 0 && copies[key] > endlessCopies
+		c.deliver(next, c.keepsResending && next.Reply == 0 && copies[key] > 1)
+	}
+}
+
+func (c *calmRun) deliver(f flight, isLost bool) {
 	switch {
-	case f.from != c.isolated && f.To != c.isolated:
+	case !isLost && f.from != c.isolated && f.To != c.isolated:
 		c.ask(protocol.Request{
 			Do: "deliver", Node: f.To, From: f.from, Data: f.Data, Call: f.Call, Reply: f.Reply,
 		})

@@ -3,6 +3,7 @@
 package host
 
 import (
+	"maps"
 	"reflect"
 	"regexp"
 	"slices"
@@ -16,6 +17,8 @@ type field struct {
 	Name   string // such as "state.votedFor"
 	Path   []int
 	Offset int64 `json:",omitempty"` // what to add to a number, for logs that count from 0
+	// The type that was behind each interface on the path, by its position in the path.
+	Behind map[int]string `json:",omitempty"`
 	typ    reflect.Type
 }
 
@@ -26,9 +29,12 @@ func (f *field) value(root reflect.Value) reflect.Value {
 		return reflect.Value{}
 	}
 	v := bare(root)
-	for _, i := range f.Path {
+	for position, i := range f.Path {
 		if v.IsValid() {
 			v = bare(v.Field(i))
+		}
+		if expected, ok := f.Behind[position]; ok && v.IsValid() && v.Type().String() != expected {
+			return reflect.Value{}
 		}
 	}
 	return v
@@ -60,8 +66,12 @@ func (f *field) flag(root reflect.Value) protocol.Flag {
 }
 
 // fieldsOf lists the fields of a struct and of the user's structs within it, the outermost first.
-func fieldsOf(root reflect.Type) (fields []*field) {
-	if root = bareType(root); root.Kind() != reflect.Struct {
+func fieldsOf(root reflect.Type) []*field { return fieldsIn(reflect.Zero(root)) }
+
+// fieldsIn is like fieldsOf, but also looks at what the interfaces of this instance hold.
+func fieldsIn(instance reflect.Value) (fields []*field) {
+	root := bareType(instance.Type())
+	if root.Kind() != reflect.Struct {
 		return nil
 	}
 	for queue := []*field{{typ: root}}; len(queue) > 0; queue = queue[1:] {
@@ -70,6 +80,8 @@ func fieldsOf(root reflect.Type) (fields []*field) {
 			member := parent.typ.Field(i)
 			name := strings.TrimPrefix(parent.Name+"."+member.Name, ".")
 			f := &field{Name: name, Path: append(slices.Clip(parent.Path), i), typ: bareType(member.Type)}
+			f.Behind = parent.Behind
+			f.resolveInterface(instance)
 			if inner, ok := atomicContents(f.typ); ok {
 				f.Path, f.typ = append(f.Path, inner.Index...), inner.Type
 			}
@@ -81,6 +93,17 @@ func fieldsOf(root reflect.Type) (fields []*field) {
 		}
 	}
 	return fields
+}
+
+// resolveInterface gives a field the type of the struct or the slice that its interface holds.
+func (f *field) resolveInterface(instance reflect.Value) {
+	held := f.value(instance)
+	if !isInterface(f.typ) || held.Kind() != reflect.Struct && held.Kind() != reflect.Slice {
+		return
+	}
+	behind := map[int]string{len(f.Path) - 1: held.Type().String()}
+	maps.Copy(behind, f.Behind)
+	f.typ, f.Behind = held.Type(), behind
 }
 
 func atomicContents(t reflect.Type) (reflect.StructField, bool) {
@@ -122,7 +145,7 @@ func pick(fields []*field, suits func(reflect.Type) bool, spellings ...spelling)
 func withOffsets(fields []*field, offsets ...int64) (copies []*field) {
 	for _, offset := range offsets {
 		for _, f := range fields {
-			copies = append(copies, &field{f.Name, f.Path, offset, f.typ})
+			copies = append(copies, &field{f.Name, f.Path, offset, f.Behind, f.typ})
 		}
 	}
 	return copies

@@ -116,37 +116,37 @@ func fieldsNamed(name string, fields []*field) []*field {
 	})
 }
 
-func (o fieldOptions) check(lab *lab) error {
+func (o fieldOptions) check(n *node) error {
 	for _, name := range slices.Sorted(maps.Keys(o)) {
-		owner := structFor(name, lab)
-		if owner == nil {
+		owner := structFor(name, n)
+		if !owner.IsValid() {
 			return fmt.Errorf("--field doesn't know the name %s. Use one of %s, or the name of an RPC "+
 				"handler followed by one of .%s.", name, strings.Join(stateNames, ", "),
 				strings.Join(slices.Concat(requestNames, replyNames), ", ."))
 		}
-		if fields := fieldsOf(owner); len(fieldsNamed(o[name], fields)) == 0 {
+		if fields := fieldsIn(owner); len(fieldsNamed(o[name], fields)) == 0 {
 			var names []string
 			for _, f := range fields {
 				names = append(names, f.Name)
 			}
 			return fmt.Errorf("--field %s=%s: %s has no field %s. Its fields are %s.",
-				name, o[name], bareType(owner).Name(), o[name], strings.Join(names, ", "))
+				name, o[name], bareType(owner.Type()).Name(), o[name], strings.Join(names, ", "))
 		}
 	}
 	return nil
 }
 
-// structFor returns the type to whose fields an option's name refers, or nil.
-func structFor(name string, lab *lab) reflect.Type {
+// structFor returns the struct to whose fields an option's name refers, or an invalid value.
+func structFor(name string, n *node) reflect.Value {
 	method, part, _ := strings.Cut(name, ".")
-	handler, isHandler := lab.handler(method)
+	handler, isHandler := n.lab.handler(method)
 	switch {
 	case slices.Contains(stateNames, name):
-		return lab.raftType
+		return n.raft
 	case isHandler && slices.Contains(requestNames, part):
-		return handler.Type.In(1)
+		return reflect.Zero(handler.Type.In(1))
 	case isHandler && slices.Contains(replyNames, part):
-		return handler.Type.In(2)
+		return reflect.Zero(handler.Type.In(2))
 	}
-	return nil
+	return reflect.Value{}
 }

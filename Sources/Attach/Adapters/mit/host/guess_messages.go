@@ -180,6 +180,16 @@ func (g *rpcGuesses) checkReply(kind kind, n *node, reply reflect.Value) {
 	}
 }
 
+// trustSuccess is for a cluster that replicates nothing. Its followers may have rejected every
+// AppendEntries, so the paper's name is all there is to go by.
+func (m *messageGuesses) trustSuccess() {
+	for rpc, g := range m.byRPC {
+		if rpc.kind == appendKind && g.ok.hasFailed() {
+			g.ok.confirm(func(f *field) bool { return f.Name == "Success" })
+		}
+	}
+}
+
 func (m *messageGuesses) conclude(p *profile) (unknowns []unknown) {
 	p.Messages = map[string]*messageLayout{}
 	byKey := func(a, b rpc) int { return cmp.Compare(a.key(), b.key()) }

@@ -33,7 +33,7 @@ type stateGuesses struct {
 
 // newStateGuesses takes a node that has just started.
 func newStateGuesses(n *node, options fieldOptions) *stateGuesses {
-	fields := fieldsOf(n.lab.raftType)
+	fields := fieldsIn(n.raft)
 	var roles []*roleLayout
 	for _, f := range options.pick("role", fields, canBeRole, roleName) {
 		role := &roleLayout{f, map[string]string{}}

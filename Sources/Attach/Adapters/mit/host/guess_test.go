@@ -110,6 +110,24 @@ func TestEveryConventionGivesTheSameState(t *testing.T) {
 	}
 }
 
+func TestALogBehindAnInterfaceIsReadWhileItKeepsItsType(t *testing.T) {
+	type memoryLog struct{ entries []testEntry }
+	type sliceLog []testEntry
+	for _, log := range []any{&memoryLog{testLog}, sliceLog(testLog)} {
+		raft := &struct{ log any }{log}
+		n := idleNode(raft)
+		g := newStateGuesses(n, nil)
+		g.checkSettled(n, testTerms)
+		if got := concluded(g).state(n).Log; got == nil || !slices.Equal(got.Commands, testCommands) {
+			t.Errorf("%T: got the log %+v", log, got)
+		}
+		raft.log = struct{}{}
+		if got := concluded(g).state(n).Log; got != nil {
+			t.Errorf("%T: got the log %+v from another type", log, got)
+		}
+	}
+}
+
 func TestAFieldNeedsBothItsNameAndItsBehavior(t *testing.T) {
 	raft := &struct{ commitIndex, settled, currentTerm int }{9, 3, 6}
 	for _, c := range []struct {
@@ -323,13 +341,13 @@ func TestAnRPCIsClassifiedByItsNameOrElseItsArguments(t *testing.T) {
 }
 
 func TestAWrongFieldOptionListsTheChoices(t *testing.T) {
-	l := new(lab)
-	l.learnType(reflect.ValueOf(new(pushRaft)))
-	if err := (fieldOptions{"vote": "ballot", "Push.index": "PrevIdx"}).check(l); err != nil {
+	n := &node{lab: new(lab), raft: reflect.ValueOf(new(pushRaft))}
+	n.lab.learnType(n.raft)
+	if err := (fieldOptions{"vote": "ballot", "Push.index": "PrevIdx"}).check(n); err != nil {
 		t.Error(err)
 	}
 	for name, want := range map[string]string{"vote": "ballot", "Push.ok": "Conflict, Accepted", "Pull.ok": "baseTerm"} {
-		if err := (fieldOptions{name: "choice"}).check(l); err == nil || !strings.Contains(err.Error(), want) {
+		if err := (fieldOptions{name: "choice"}).check(n); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s among the choices", name, err, want)
 		}
 	}

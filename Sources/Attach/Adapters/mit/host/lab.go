@@ -75,6 +75,20 @@ func (l *lab) learnType(raft reflect.Value) {
 	l.methods, l.raftType, l.standingFields = methods, raft.Type(), standingFields(raft.Type())
 }
 
+// accepts reports whether a call of the named method with such arguments would compile.
+func (l *lab) accepts(name string, arguments ...any) bool {
+	method, ok := l.methods[name]
+	if !ok || method.Type.NumIn() != len(arguments)+1 {
+		return false
+	}
+	for i, argument := range arguments {
+		if !reflect.TypeOf(argument).AssignableTo(method.Type.In(i + 1)) {
+			return false
+		}
+	}
+	return true
+}
+
 // handler returns the named method if it has the form of an RPC handler.
 func (l *lab) handler(name string) (reflect.Method, bool) {
 	method, ok := l.methods[name]

@@ -52,6 +52,7 @@ func serve(lab *lab) {
 			Written:  lab.profile.Written,
 			Untested: lab.profile.Untested,
 			Notes:    lab.profile.Notes,
+			Guessed:  lab.profile.Guessed,
 			Error:    lab.profile.Error,
 		}
 	}

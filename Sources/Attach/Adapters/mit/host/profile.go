@@ -18,7 +18,7 @@ type profile struct {
 	Error                    string // about the option --field
 	Stage, Written, Untested string // as in the greeting
 	HidesNoOps, KillPanics   bool
-	Notes                    []string
+	Notes, Guessed           []string
 	Role                     *roleLayout
 	Vote                     *voteLayout
 	Commit                   *field
@@ -59,6 +59,39 @@ func (p *profile) variables() map[string]string {
 		}
 	}
 	return variables
+}
+
+// guessedFields lists the fields that the user has not named, as the greeting's "guessed" does.
+func (p *profile) guessedFields(l *lab, chosen fieldOptions) (guessed []string) {
+	add := func(meaning, option string, owner reflect.Type, f *field) {
+		if f != nil && chosen[option] == "" {
+			guessed = append(guessed, meaning+"="+bareType(owner).Name()+"."+f.Name)
+		}
+	}
+	log := cmp.Or(p.Log, &logLayout{})
+	for name, f := range map[string]*field{
+		"role":   cmp.Or(p.Role, &roleLayout{}).Field,
+		"vote":   cmp.Or(p.Vote, &voteLayout{}).Field,
+		"commit": p.Commit,
+		"log":    log.Slice,
+		"base":   first(cmp.Or(log.Compaction, &compactionLayout{}).Bases),
+		"match":  cmp.Or(p.Match, &progressLayout{}).List,
+		"next":   cmp.Or(p.Next, &progressLayout{}).List,
+	} {
+		add(name, name, l.raftType, f)
+	}
+	for name, method := range l.methods {
+		if layout := p.Messages[rpc{name, appendKind}.key()]; layout != nil {
+			add("previous", name+".index", method.Type.In(1), layout.Index)
+			add("success", name+".ok", method.Type.In(2), layout.OK)
+		}
+		if layout := p.Messages[rpc{name, voteKind}.key()]; layout != nil {
+			add("last", name+".index", method.Type.In(1), layout.Index)
+			add("granted", name+".ok", method.Type.In(2), layout.OK)
+		}
+	}
+	slices.Sort(guessed)
+	return guessed
 }
 
 func (p *profile) state(n *node) *protocol.State {

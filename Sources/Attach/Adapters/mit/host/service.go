@@ -183,15 +183,13 @@ func (s *service) report(applied protocol.Applied) {
 // prescribed since 2021. Before that, each solution had its own.
 func (l *lab) hasSnapshots() bool {
 	_, hasField := l.makeRaft.Type().In(3).Elem().FieldByName("SnapshotValid")
-	method, ok := l.methods["Snapshot"] // Its results, if it has any, don't matter.
-	return hasField && ok && method.Type.NumIn() == 3 &&
-		method.Type.In(1) == reflect.TypeFor[int]() && method.Type.In(2) == reflect.TypeFor[[]byte]()
+	return hasField && l.accepts("Snapshot", 0, []byte{}) // Its results, if it has any, don't matter.
 }
 
 // hasCondInstallSnapshot reports whether the solution has this method of 2021 and 2022.
 func (l *lab) hasCondInstallSnapshot() bool {
-	method, ok := l.methods["CondInstallSnapshot"]
-	return ok && reflect.Zero(l.raftType).Method(method.Index).Type() == reflect.TypeFor[func(int, int, []byte) bool]()
+	method := l.methods["CondInstallSnapshot"].Type
+	return l.accepts("CondInstallSnapshot", 0, 0, []byte{}) && method.NumOut() == 1 && isBool(method.Out(0))
 }
 
 // snapshotMarker lets the service find its snapshot inside a struct in which a solution has saved it.

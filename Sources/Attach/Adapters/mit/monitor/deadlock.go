@@ -41,7 +41,7 @@ func (m *Monitor) Deadlock(method string) protocol.Problem {
 		}
 		return problem
 	}
-	taken := m.raftLock.holder
+	taken := m.raftLock.holder()
 	problem.Message = fmt.Sprintf("the lock from %s is never released", taken.place())
 	// Where is the stack of one blocked goroutine: the holder, or else one that needs a lock.
 	if holder := findHolder(goroutines, taken.frames()); holder != nil {
@@ -73,13 +73,7 @@ func findHolder(goroutines []goroutine, taken []protocol.Frame) (holder *gorouti
 		if g.state == "sleep" || slices.Equal(g.frames, taken) {
 			continue
 		}
-		score := 0
-		for depth := 1; depth <= min(len(g.frames), len(taken)); depth++ {
-			if g.frames[len(g.frames)-depth].Function != taken[len(taken)-depth].Function {
-				break
-			}
-			score += 2
-		}
+		score := 2 * commonCallers(g.frames, taken)
 		if score > 0 && !g.waitsForLock {
 			score++
 		}

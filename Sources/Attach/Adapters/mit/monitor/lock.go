@@ -10,8 +10,8 @@ type Lock struct {
 	owner       *Monitor
 	readers     int
 	hasWriter   bool
-	holder      stack // where the latest holder took the lock
-	wait        *wait // what that holder is waiting for, if it is a sleep or an RPC
+	holders     []stack // where each holder took the lock, oldest first
+	wait        *wait   // what a holder is waiting for, if it is a sleep or an RPC
 	first, last *waiter
 }
 
@@ -47,9 +47,33 @@ func (l *Lock) admits(writes bool) bool { return !l.hasWriter && (!writes || l.r
 
 func (l *Lock) grant(writes bool, holder stack) {
 	l.owner.heldLocks = append(l.owner.heldLocks, l)
-	if l.hasWriter, l.holder = writes, holder; !writes {
+	l.holders = append(l.holders, holder)
+	if l.hasWriter = writes; !writes {
 		l.readers++
 	}
+}
+
+// holder returns where the lock was taken by the goroutine that has held it longest.
+func (l *Lock) holder() stack {
+	if len(l.holders) == 0 {
+		return stack{}
+	}
+	return l.holders[0]
+}
+
+// forgetHolder removes the caller from the holders. Go doesn't identify goroutines, so among several
+// readers that is the latest one which took the lock within the most of the same functions.
+func (l *Lock) forgetHolder() {
+	own := 0
+	if len(l.holders) > 1 {
+		here := callers().frames()
+		for i, holder := range l.holders {
+			if commonCallers(holder.frames(), here) >= commonCallers(l.holders[own].frames(), here) {
+				own = i
+			}
+		}
+	}
+	l.holders = slices.Delete(l.holders, own, own+1)
 }
 
 // Acquire takes the lock. If it isn't free, Acquire waits or returns false.
@@ -98,6 +122,7 @@ func (l *Lock) Release(writes bool) {
 	default:
 		panic("sync: unlock of unlocked mutex")
 	}
+	l.forgetHolder()
 	position := slices.Index(l.owner.heldLocks, l)
 	if position >= 0 { // A copy of a held lock is not among them.
 		l.owner.heldLocks = slices.Delete(l.owner.heldLocks, position, position+1)

@@ -100,7 +100,9 @@ func (m *Monitor) HeldLocks() (places []string) {
 	guard.Lock()
 	defer guard.Unlock()
 	for _, lock := range m.heldLocks {
-		places = append(places, lock.holder.place())
+		for _, holder := range lock.holders {
+			places = append(places, holder.place())
+		}
 	}
 	return places
 }
@@ -115,7 +117,7 @@ func (m *Monitor) warn(kind, message string, where []string) {
 func (m *Monitor) warnAbout(lock *Lock) {
 	if wait := lock.wait; !wait.isReported {
 		wait.isReported = true
-		message := wait.call + " is called with the lock from " + lock.holder.place() + " held"
+		message := wait.call + " is called with the lock from " + lock.holder().place() + " held"
 		m.warn("sleepWithLock", message, wait.stack.lines())
 	}
 }
@@ -135,7 +137,7 @@ func Wait(call string, block func()) {
 	var own *wait
 	if lock.isHeld() && lock.wait == nil {
 		// Go doesn't identify goroutines, but the holder must have started in the same function.
-		if here := callers(); here.entry() == lock.holder.entry() {
+		if here := callers(); here.entry() == lock.holder().entry() {
 			own = &wait{call: call, stack: here}
 			lock.wait = own
 		}

@@ -33,3 +33,11 @@ func (s stack) lines() []string { return innermostLines(s.frames()) }
 func (s stack) place() string { return append(s.lines(), "an unknown line")[0] }
 
 func innermostLines(frames []protocol.Frame) []string { return protocol.Lines(frames, 3) }
+
+// commonCallers counts the outermost functions that two stacks share.
+func commonCallers(one, other []protocol.Frame) (count int) {
+	for count < min(len(one), len(other)) && one[len(one)-1-count].Function == other[len(other)-1-count].Function {
+		count++
+	}
+	return count
+}

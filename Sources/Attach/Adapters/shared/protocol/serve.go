@@ -11,6 +11,7 @@ import (
 	"runtime/debug"
 	"sort"
 	"syscall"
+	"time"
 )
 
 // The build makes each of the user's packages import this one, so this runs before they can print.
@@ -61,6 +62,9 @@ func Abandon(trace interface{}) {
 	os.Exit(0)
 }
 
+// Raftarium limits the time between two answers, so slow requests must not wait for each other.
+const longestBatch = 20 * time.Millisecond
+
 // Serve answers requests until its input ends, and then exits. It seeds the random numbers before
 // each request, reports a panic in handle as a problem, and sorts the messages by receiver.
 func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
@@ -70,11 +74,15 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 	lines := bufio.NewReaderSize(requests, 64<<10)
 	var out encoder
 	var unsent []byte
+	var batchStart time.Time
 	lastStates := map[int][]byte{}
 	for {
 		line, err := lines.ReadBytes('\n')
 		if err != nil {
 			break
+		}
+		if len(unsent) == 0 {
+			batchStart = time.Now()
 		}
 		var request Request
 		if err := request.decode(line[:len(line)-1]); err != nil {
@@ -96,7 +104,7 @@ func Serve(greet func() Greeting, handle func(*Request, *Answer)) {
 		out.close('\n')
 		// The fuzzer sends the ticks of all nodes together, and gets their answers together.
 		unsent = append(unsent, out.bytes...)
-		if lines.Buffered() > 0 {
+		if lines.Buffered() > 0 && time.Since(batchStart) < longestBatch {
 			continue
 		}
 		if _, err := answers.Write(unsent); err != nil {

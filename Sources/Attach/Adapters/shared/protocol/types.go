@@ -19,6 +19,7 @@ type Greeting struct {
 	Points   []Point  `json:"points,omitempty"`
 	Trace    bool     `json:"trace,omitempty"` // Serve sets it.
 	Store    bool     `json:"store,omitempty"`
+	Guessed  []string `json:"guessed,omitempty"`
 }
 
 // Point is a place in the code at which a goroutine can be paused.
@@ -139,9 +140,10 @@ type Store struct {
 	Tasks   []string `json:"tasks,omitempty"` // those that wait, in the order in which they will run
 	Ran     *Task    `json:"ran,omitempty"`
 	Handed
-	Snapshot bool `json:"snapshot,omitempty"` // whether a Ready had one
-	Waits    bool `json:"waits,omitempty"`
-	Crashed  bool `json:"crashed,omitempty"`
+	Entries  []uint64 `json:"entries,omitempty"`  // the index and the term of each entry to save
+	Snapshot bool     `json:"snapshot,omitempty"` // whether a Ready had one
+	Waits    bool     `json:"waits,omitempty"`
+	Crashed  bool     `json:"crashed,omitempty"`
 }
 
 // Handed is the HardState and the last entry that Raft has given its store to save.

@@ -127,6 +127,8 @@ func (n *node) flatten(v reflect.Value, path, own string) {
 	t, kind := v.Type(), v.Kind()
 	isList := (kind == reflect.Slice || kind == reflect.Array || kind == reflect.Map) && v.Len() <= mostElements
 	switch inner := bare(t); {
+	case kind == reflect.Interface && holdsOwnState(v, own):
+		n.flatten(v.Elem(), path, own)
 	case len(n.fields) > 200 || len(path) > 100 || kind == reflect.Interface || inner.Name() == "Persister":
 	case isList && bare(t.Elem()).Kind() != reflect.Uint8 && bare(t.Elem()).Kind() != reflect.Interface &&
 		(bare(t.Elem()).Kind() != reflect.Struct || isProgress(bare(t.Elem()))):
@@ -155,6 +157,12 @@ func (n *node) flatten(v reflect.Value, path, own string) {
 			}
 		}
 	}
+}
+
+// holdsOwnState reports whether an interface holds one of the user's types, such as a log. The
+// interfaces of TinyKV and etcd, which queue their messages, hold only a storage or a logger.
+func holdsOwnState(v reflect.Value, own string) bool {
+	return protocol.Variables["msgs"] == "" && !v.IsNil() && strings.HasPrefix(bare(v.Elem().Type()).PkgPath(), own)
 }
 
 var timeType = reflect.TypeOf(time.Time{})

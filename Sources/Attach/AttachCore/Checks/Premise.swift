@@ -1,0 +1,73 @@
+import LogChecker
+
+/// A value that a finding can rest on, and for which an adapter may have guessed the field.
+package enum Premise: String, CaseIterable, Sendable {
+    case role, vote, commit, log, base, match, next
+    /// The results of AppendEntries and RequestVote.
+    case success, granted
+    /// prevLogIndex and lastLogIndex.
+    case previous, last
+}
+
+extension AttachFinding {
+    /// The values that its check or its sentences have read.
+    package var premises: [Premise] {
+        switch kind {
+        case .violation(let violation): violation.premises
+        case .observed(let violation): violation.premises
+        case .stall(let stall): Premise.allCases.filter(stall.causes.flatMap(\.premises).contains)
+        case .problem, .store, .endlessMessages: []
+        }
+    }
+}
+
+extension LogViolation {
+    fileprivate var premises: [Premise] {
+        switch self {
+        case .vote(.twice): [.granted, .vote]
+        case .vote(.forOlderLog): [.granted, .log]
+        case .vote(.secondLeader): []
+        case .vote: [.granted]
+        case .log(.acceptedMismatch): [.log, .previous, .success]
+        case .log(.oldSnapshot): [.log, .base]
+        case .log: [.log]
+        case .commit(.decreased): [.commit]
+        case .commit: [.commit, .log]
+        default: []
+        }
+    }
+}
+
+extension AttachViolation {
+    fileprivate var premises: [Premise] {
+        switch self {
+        case .matchIndexTooHigh: [.match, .success]
+        case .acceptedWithoutStoring, .acceptedOtherEntry: [.log, .success]
+        case .leaderCommittedBeyondLog, .committedUnsaved: [.commit, .log]
+        case .snapshotWentBack: [.log, .base]
+        case .stayedCandidate: [.role]
+        case .misstatedLog: [.log, .last]
+        case .appendWithoutLeading, .timerNeverExpired: [.granted]
+        case .keptLeading, .yieldedToOldTerm, .appliedAfterSnapshot, .campaignNotSaved: []
+        }
+    }
+}
+
+extension Stall.Cause {
+    fileprivate var premises: [Premise] {
+        switch self {
+        case .votesIgnored, .refused, .splitVotes: [.granted]
+        case .repeated(_, _, let reply, _): reply?.isSuccess == nil ? [] : [.success]
+        case .crawled: [.previous]
+        case .compacted: [.base, .previous]
+        case .behind: [.log, .next]
+        case .storedButNotApplied, .notAppended: [.log]
+        case .notCommitted: [.commit, .log, .match]
+        case .commitNotLearned, .notApplied: [.commit]
+        case .stillCandidate: [.role]
+        case .busy, .neverCampaigned, .leadsUnannounced, .neverAsked, .leadersChanged,
+            .noHeartbeats, .silent, .impatient, .notAccepted:
+            []
+        }
+    }
+}
