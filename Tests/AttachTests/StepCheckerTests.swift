@@ -19,6 +19,41 @@ struct StepCheckerTests {
         try #require(nodes.failure == nil)
     }
 
+    @Test("an older snapshot may not take committed entries away", arguments: [[1], []])
+    mutating func olderSnapshot(kept: [Int]) throws {
+        try commitOneEntry()
+        try nodes.run("tick n2", .state(.follower, term: 1, base: 1, commit: 1))
+        try nodes.run("tick n2", .state(.follower, term: 1, log: kept, commit: 1))
+        let loss = AttachFinding.Kind.observed(.snapshotWentBack(from: 1, to: 0, last: 0))
+        #expect(nodes.failure == (kept.isEmpty ? loss : nil))
+    }
+
+    @Test(
+        "a candidate steps down for its term's heartbeat", arguments: [Role.candidate, .follower])
+    mutating func loser(role: Role) throws {
+        try nodes.elect(1, by: 2, term: 1)
+        try nodes.run(
+            "tick n3; tick n1; deliver n1 -> n3", .state(.candidate, term: 1),
+            NodeAnswer().sending(.heartbeat, to: 3, term: 1),
+            .state(role, term: 1).sending(.heartbeatReply, to: 1, term: 1))
+        #expect(nodes.failure == nil)
+        #expect(
+            nodes.cluster.warnings.map(\.rule)
+                == (role == .candidate ? [.leaderOfTermIsFollowed] : []))
+    }
+
+    @Test("a reply's own term does not date a vote whose request has no known term")
+    mutating func undatedVote() throws {
+        try nodes.run(
+            "tick n1; deliver n1 -> n2; deliver n2 -> n1",
+            .state(.candidate, term: 2).sending(.vote, to: 2, term: 2) {
+                ($0.term, $0.call) = (nil, 1)
+            },
+            .state(.follower, term: 2).sending(.voteReply, to: 1, term: 1) { $0.reply = 1 },
+            .state(.leader, term: 2))
+        #expect(nodes.failure == nil)
+    }
+
     @Test("a second vote in one term is found, even across a restart")
     mutating func secondVote() throws {
         try nodes.elect(1, by: 2, term: 1)

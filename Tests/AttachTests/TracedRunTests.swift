@@ -47,6 +47,36 @@ struct TracedRunTests {
         #expect(origins == [TracedRun.Place(0, 0), TracedRun.Place(0, 1)])
     }
 
+    @Test(
+        "a traced replay that is too slow has not answered differently", arguments: [true, false])
+    func obstacle(isSlow: Bool) {
+        let adapter = ScriptedAdapter()
+        var cluster = AttachedCluster(AttachSetup(), on: AnswerTree(adapter), recordsEvents: true)
+        let run = TracedRun(on: adapter)
+        run.requests = cluster.takeEvents().compactMap {
+            if case .step(let step, _) = $0.kind { TracedRun.Request(step) } else { nil }
+        }
+        adapter.start =
+            isSlow ? NodeAnswer(problems: [NodeProblem(.loop)]) : .state(.leader, term: 9)
+        #expect(run.trace(0) == nil)
+        #expect(run.obstacle == (isSlow ? .overload : .departure))
+    }
+
+    @Test("the condition that led to a line may be on the other side of a channel")
+    func channel() {
+        let json = """
+            {"lines": [
+              {"line": 1, "kind": "condition", "result": "true", "until": 3},
+              {"line": 2, "does": "put", "text": "rf.won <- true"},
+              {"thread": 2, "line": 8, "kind": "branch", "does": "take", "text": "case <-rf.won:"},
+              {"thread": 2, "line": 9}
+            ]}
+            """
+        let run = TracedRun(on: nil)
+        run.requests = [TracedRun.Request(node: NodeID(1)) { Array(json.utf8) }]
+        #expect(Lineage(run).condition(leadingTo: TracedRun.Place(0, 3))?.line == 0)
+    }
+
     @Test("two locks from one line are not both given to the goroutine that ran it last")
     func locksFromOneLine() {
         let json = """

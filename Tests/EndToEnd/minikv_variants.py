@@ -15,6 +15,11 @@ EDITS = {
                     r.msgs[len(r.msgs)-1].Term++
                 })
             }""",
+        "MsgHeartbeat, pb.MessageType_MsgSnapshot:": """@
+            if has("loser-stays-candidate") && r.State == StateCandidate && m.MsgType != pb.MessageType_MsgAppend {
+                if r.resetTimer(); m.MsgType == pb.MessageType_MsgHeartbeat { r.handleLeader(m) }
+                return nil
+            }""",
         "isStaleVote := ": """if m.MsgType == pb.MessageType_MsgRequestVote && m.Commit == 1 {
                 r.send(m.From, pb.Message{MsgType: pb.MessageType_MsgRequestVoteResponse, Commit: 1})
                 return nil

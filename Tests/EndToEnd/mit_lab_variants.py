@@ -17,14 +17,21 @@ EDITS = {
             if made++; habit == "counts-nodes" && made > 60 { panic("too many nodes") }
         """,
         "\trf.broadcast()\n": 'if habit != "slow" && bug != "next-index-set-late" { @ }\n',
+        "\tgo rf.apply()\n": '@ if bug == "read-lock-twice" { go rf.readTwice() }\n',
+        "mu        sync.Mutex": "mu sync.RWMutex",
         "\tisBeating ": "noOpsCompacted int; isPreparing bool; archive []Entry\n@",
         "return rf.lastIndex(), rf": "return rf.commandIndex(rf.lastIndex()), rf",
         "SnapshotIndex: rf.baseIndex": "SnapshotIndex: rf.commandIndex(rf.baseIndex)",
         "true, Command: command, CommandIndex: rf.lastApplied": (
             "command != nil, Command: command, CommandIndex: rf.commandIndex(rf.lastApplied)"
         ),
-        "type savedState struct {": "@ NoOps int; Archive []Entry",
-        "savedState{": "@rf.noOpsCompacted, rf.archive, ",
+        "type savedState struct {": "@ Applied, NoOps int; Archive []Entry",
+        "savedState{": "@rf.lastApplied, rf.noOpsCompacted, rf.archive, ",
+        '\tif bug == "vote-not-restored" {': """if bug == "last-applied-restored" {
+                rf.lastApplied = saved.Applied
+            }
+            @""",
+        "!replicates ||": '@ bug == "leader-refuses" ||',
         "\trf.baseIndex, rf.baseTerm = saved": "rf.noOpsCompacted = saved.NoOps\n@",
         "func (rf *Raft) GetState()": """func (rf *Raft) Kill() {
                 if bug == "kill-panics" { var ticker *time.Ticker; ticker.Stop() }
@@ -37,6 +44,14 @@ EDITS = {
                 return index - rf.noOpsCompacted
             }
             var made int
+            func (rf *Raft) readTwice() {
+                time.Sleep(time.Second)
+                rf.mu.RLock() // the outer read lock
+                rf.read()
+                time.Sleep(30 * time.Millisecond)
+                rf.read()
+            }
+            func (rf *Raft) read() { rf.mu.RLock(); rf.mu.RUnlock() }
             func (rf *Raft) peerCount() int {
                 rf.mu.Lock()
                 defer rf.mu.Unlock()
@@ -91,6 +106,11 @@ EDITS = {
         "rf.commit(verified)": """
             if bug == "trickles" && verified > rf.commitIndex { verified = rf.commitIndex + 1 }
             @""",
+        "\tisLatest := ": '@ bug == "late-rejection-pins-next" || bug == "older-snapshot-wins" ||',
+        "\tif index > rf.matchIndex[peer] {": """
+            if bug == "late-rejection-pins-next" && index <= rf.matchIndex[peer] { return }
+            @""",
+        "case !isCurrent": '@ || bug == "requests-alternate"',
         "rf.committed.Signal()": 'if bug != "never-applies" { @ }',
         "\trf.postponeElection()\n": 'if bug != "timer-not-reset" { @ }\n',
         "func (rf *Raft) AppendEntries(": "var handlers sync.Mutex\n@",
@@ -115,7 +135,13 @@ EDITS = {
         "\tif compacts &&": """command := index
             for index = rf.baseIndex; rf.commandIndex(index) < command; { index++ }
             @""",
-        "\tif rf.follow(args.Term)": 'if bug == "old-snapshot-deposes" { rf.role = follower }\n@',
+        "\tif rf.follow(args.Term)": """if bug == "old-snapshot-deposes" { rf.role = follower }
+            if bug == "older-snapshot-wins" && rf.follow(args.Term) && index < rf.baseIndex {
+                rf.compact(index, term, args.Data, false)
+            }
+            @""",
+        "rf.acknowledge(peer, args.LastIncludedIndex)": """@
+            if bug == "requests-alternate" { go rf.request(peer)() }""",
         "\t\trf.commit(index)\n": """rf.noOpsCompacted = args.NoOps
             rf.persist()
             if bug == "applier-not-woken" { rf.commitIndex = index }

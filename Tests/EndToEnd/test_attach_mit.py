@@ -499,6 +499,24 @@ def test_a_field_that_holds_something_else_is_not_believed(fuzz, lab_of_2021):
     assert re.search(r"applied its last entry at index \d+, but currentTerm was \d+", notes)
 
 
+def test_a_log_behind_an_interface_and_a_named_byte_slice(fuzz, folder):
+    replacements = {
+        '"lab/labrpc"': '"../labrpc"',
+        r"\tlog +\[\]Entry": "\tstorage interface{ self() *memory }",
+        "votedFor: -1,": r"\g<0> storage: &memory{},",
+        r"rf\.log\b": "rf.storage.self().entries",
+        r"Snapshot\(index int, snapshot \[\]byte": "Snapshot(index int, snapshot image",
+    }
+    types = """package raft
+        type image []byte
+        type memory struct{ entries []Entry }
+        func (m *memory) self() *memory { return m }"""
+    write(copy_lab(folder, replacements) / "raft/types.go", types)
+    report = fuzz(100, lab=folder, bug="always-truncates", code=1)
+    assert (report["stage"], report["failure"]["rule"]) == ("snapshots", "truncateOnlyConflict")
+    assert any("rf.storage.entries [" in line["values"] for line in report["failure"]["source"])
+
+
 def test_a_wrong_field_name_gets_the_list_of_fields(attach):
     error = attach("--fuzz", "--field", "vote=choice", code=2).stderr
     assert "Raft has no field choice" in error and "currentTerm, votedFor, log" in error

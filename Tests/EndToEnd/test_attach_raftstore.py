@@ -23,19 +23,20 @@ pytestmark = pytest.mark.cpu
 STORE = ["--layer", "raftstore"]
 
 # The twelve most common bugs, each with the rule that it violates first and the function named.
+# None is named where the harm shows only in a later step, or has several possible causes.
 BUGS = {
-    "answers-in-order": ("answerMatchesTerm", "HandleRaftReady"),
+    "answers-in-order": ("answerMatchesTerm", None),
     "last-index-only-grows": ("diskHoldsLog", "Append"),
     "snapshot-state-in-wrong-engine": ("startsFromDisk", "ApplySnapshot"),
-    "applied-index-not-saved": ("diskHoldsLog", "CompactLog"),
+    "applied-index-not-saved": ("diskHoldsLog", None),
     "raft-state-only-with-entries": ("persistBeforeSend", "SaveReadyState"),
     "old-compaction-obeyed": ("truncatedIndex", "CompactLog"),
     "scan-without-txn": ("response", "HandleRaftReady"),
     "append-deletes-last-entry": ("diskHoldsLog", "Append"),
     "read-skips-log": ("readsAreFresh", "proposeRaftCommand"),
-    "snapshot-not-awaited": ("sameData", "ApplySnapshot"),
+    "snapshot-not-awaited": ("sameData", None),
     "region-state-not-rewritten": ("startsFromDisk", "ApplySnapshot"),
-    "batch-not-reset": ("sameData", "HandleRaftReady"),
+    "batch-not-reset": ("sameData", None),
 }
 
 # For these bugs, the report shows only the function. Two leave out a line. The third sets the start

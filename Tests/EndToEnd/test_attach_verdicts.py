@@ -64,6 +64,66 @@ def test_the_option_sets_the_stage_in_either_direction(attach, lab):
     assert "may be half written" in report and "use --stage elections" in report
 
 
+# Late replies
+
+
+@pytest.mark.parametrize(
+    "bug, rule, line",
+    [
+        ("late-rejection-pins-next", "progress", "rf.nextIndex[peer] = reply.RetryFrom"),
+        ("older-snapshot-wins", "committedNeverTruncated", "index < rf.baseIndex"),
+    ],
+)
+def test_a_rejection_arrives_after_both_nodes_have_compacted(fuzz, lab, bug, rule, line):
+    failure = fuzz(10, lab=lab, bug=bug, code=1)["failure"]
+    assert (failure["rule"], failure["harshFaults"]) == (rule, [])
+    assert any(line in shown["code"] for shown in failure["source"])
+    assert "Raft.log holds the log" in failure["assumes"]
+
+
+# What a report says
+
+
+def test_the_last_write_of_a_field_is_shown_with_its_values_and_its_event(fuzz, lab):
+    arguments = ["--stage", "persistence"]
+    source = fuzz(30, *arguments, lab=lab, bug="last-applied-restored", code=1)["failure"]["source"]
+    [line] = [line for line in source if line["code"] == "rf.lastApplied = saved.Applied"]
+    assert "rf.lastApplied 0 → " in line["values"] and "restarts" in line["during"]
+
+
+def test_every_send_on_the_apply_channel_is_shown(attach, lab, folder):
+    commands = write(folder / "commands", LATE_ENTRY)
+    report = text(attach("--replay", commands, lab=lab, bug="handler-applies-snapshot", code=1))
+    assert report.count("rf.applyCh <- message") == 2
+    assert "This run has something rare: a goroutine" in report.split("The failure: ")[1]
+
+
+def test_the_holder_of_a_read_lock_is_the_one_that_has_not_released_it(fuzz, lab):
+    before = (lab / "raft/raft.go").read_text().split("// the outer read lock")[0]
+    says = fuzz(5, lab=lab, bug="read-lock-twice", code=1)["failure"]["says"]
+    assert f"the lock from raft.go:{len(before.splitlines())} is never released" in says
+
+
+def test_healthy_heartbeats_explain_nothing(attach, lab):
+    arguments = ["--fuzz", "--runs", 5, "--stage", "replication"]
+    report = text(attach(*arguments, lab=lab, bug="leader-refuses", code=1))
+    assert "Start accepted none" in report and "similar request" not in report
+    assert report.endswith("and no message was lost. It needs no fault.")
+
+
+def test_requests_that_take_turns_are_cut_short(fuzz, lab):
+    says = fuzz(5, lab=lab, bug="requests-alternate", code=1)["failure"]["says"]
+    assert "AppendEntries reply (rejected" in says
+    assert max(map(int, re.findall(r"request (\d+) times", says))) < 1000
+
+
+def test_a_field_that_the_user_has_named_is_no_guess(attach, lab):
+    arguments = ["--fuzz", "--runs", 50, "--field", "log=log", "--field", "base=baseIndex"]
+    report = text(attach(*arguments, lab=lab, bug="figure-8", code=1))
+    assert "This finding assumes that Raft.commitIndex holds commitIndex." in report
+    assert report.endswith("only faults that the lab's own tests inject.")
+
+
 # Earlier runs
 
 
@@ -217,6 +277,6 @@ def test_a_finding_reaches_a_pipe_before_its_lines_are_traced(program, search_pa
     command = [program.path, "attach", lab, "--fuzz"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, env=os.environ | variables) as process:
         chunks = list(iter(process.stdout.read1, b""))
-    [story] = [chunk for chunk in chunks if b"panicked" in chunk]
+    story = next(chunk for chunk in chunks if b"panicked" in chunk)
     assert b"These lines" not in story and b"These lines" in b"".join(chunks)
-    assert re.search(rb"The command took [\d.]+ s", chunks[-1])
+    assert re.search(rb"The command took [\d.]+ s\b.*\n\nThe failure: ", b"".join(chunks))

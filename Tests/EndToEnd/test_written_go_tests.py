@@ -31,6 +31,7 @@ RULES = {
     "zzCheckElection": "votesOfTerm majority oneLeader higherTermWins leaderIsComplete",
     "zzCheckAppend": "staleTermIgnored previousEntryMatches heartbeatIsChecked",
     "zzCheckOldTerm": "staleTermIgnored",
+    "zzCheckCandidate": "leaderOfTermIsFollowed",
     "zzCheckDeletion": "leaderAppendOnly truncateOnlyConflict committedNeverTruncated "
     "snapshotCovers persistBeforeSend",
     "zzCheckLogMatching": "logMatching",
@@ -51,6 +52,11 @@ CORRECT_VARIANTS = [
 # Runs that `attach` accepts although they look like violations: MINIKV_BUG, the rules of the
 # warnings, and the commands.
 NEAR_MISSES = {
+    "the loser of an election answers a heartbeat as a candidate": (
+        "loser-stays-candidate",
+        ["leaderOfTermIsFollowed"],
+        "timeout n1; timeout n3; settle n1 n2; drop to n3; timeout n1; deliver n1 -> n3",
+    ),
     "a node wins and steps down in one batch": (
         "",
         [],

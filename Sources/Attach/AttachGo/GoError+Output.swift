@@ -37,8 +37,12 @@ extension GoError {
         }
         if isOwnCodeBuilt || own.isEmpty {
             self = .incompatible(output: output)
-        } else if own.allSatisfy({ $0.contains("undefined") && $0.contains("badger.") }) {
+        } else if own.allSatisfy(GoError.isAboutMissingBadgerName) {
             self = .notInStandIn(output: output)
         }
+    }
+
+    private static func isAboutMissingBadgerName(_ line: Substring) -> Bool {
+        line.contains("badger.") && (line.contains("undefined") || line.contains("unknown field"))
     }
 }

@@ -59,11 +59,17 @@ package struct AttachNarrator: Localizing {
         case .endlessMessages(let kind, isCycle: true):
             return say(
                 "attach.says.endlessCycle",
-                ["node": node, "kind": kind.name, "limit": AttachFinding.endlessRepeatCount])
+                [
+                    "node": node, "kind": MessageDescription(l10n: l10n).name(kind),
+                    "limit": AttachFinding.endlessRepeatCount,
+                ])
         case .endlessMessages(let kind, isCycle: false):
             return say(
                 "attach.says.endlessMessages",
-                ["node": node, "kind": kind.name, "limit": AttachFinding.endlessMessageCount])
+                [
+                    "node": node, "kind": MessageDescription(l10n: l10n).name(kind),
+                    "limit": AttachFinding.endlessMessageCount,
+                ])
         }
     }
 

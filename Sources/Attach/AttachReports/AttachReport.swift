@@ -28,7 +28,8 @@ package struct AttachReport {
             cluster.run(failing.schedule.commands)
             events = cluster.takeEvents()
             circumstances =
-                failing.finding.isWarning ? nil : Circumstances(of: failing, at: stage, on: tree)
+                failing.finding.isWarning
+                ? nil : Circumstances(of: failing, events: events, at: stage, on: tree)
         }
     }
 

@@ -288,7 +288,7 @@ func (n *zzNode) checkSaved(after uint64) error {
 					"erased that entry from the disk, and Ready.Entries didn't have it again", index, term)
 			}
 		}
-		return fmt.Errorf("it acknowledges entries, but index %d of term %d was never in Ready.Entries",
+		return fmt.Errorf("it acknowledges entries, and RaftLog.Term(%d) is %d, but that entry was never in Ready.Entries",
 			index, term)
 	}
 	return nil

@@ -5,8 +5,8 @@ package enum Premise: String, CaseIterable, Sendable {
     case role, vote, commit, log, base, match, next
     /// The results of AppendEntries and RequestVote.
     case success, granted
-    /// prevLogIndex and lastLogIndex.
-    case previous, last
+    /// prevLogIndex, prevLogTerm, lastLogIndex and lastLogTerm.
+    case previous, previousTerm, last, lastTerm
 }
 
 extension AttachFinding {
@@ -28,11 +28,10 @@ extension LogViolation {
         case .vote(.forOlderLog): [.granted, .log]
         case .vote(.secondLeader): []
         case .vote: [.granted]
-        case .log(.acceptedMismatch): [.log, .previous, .success]
-        case .log(.oldSnapshot): [.log, .base]
-        case .log: [.log]
+        case .log(.acceptedMismatch): [.log, .previous, .previousTerm, .success]
+        case .log: [.log, .base]
         case .commit(.decreased): [.commit]
-        case .commit: [.commit, .log]
+        case .commit: [.commit, .log, .base]
         default: []
         }
     }
@@ -46,7 +45,7 @@ extension AttachViolation {
         case .leaderCommittedBeyondLog, .committedUnsaved: [.commit, .log]
         case .snapshotWentBack: [.log, .base]
         case .stayedCandidate: [.role]
-        case .misstatedLog: [.log, .last]
+        case .misstatedLog: [.log, .last, .lastTerm]
         case .appendWithoutLeading, .timerNeverExpired: [.granted]
         case .keptLeading, .yieldedToOldTerm, .appliedAfterSnapshot, .campaignNotSaved: []
         }

@@ -75,10 +75,10 @@ extension StepChecker {
         }
         guard isAccepted else { return }
         if self[node].acceptedAsCandidate?.term != state.term {
-            self[node].acceptedAsCandidate = (state.term, request.sentAtTick)
+            self[node].acceptedAsCandidate = (state.term, 0)
         }
         // The handler of a call may leave the change of role to a goroutine that polls.
-        let waited = request.sentAtTick - (self[node].acceptedAsCandidate?.tick ?? 0)
+        let waited = self[node].acceptedAsCandidate?.ticks ?? 0
         guard request.message.call == nil || waited >= Self.ticksToStepDown else { return }
         let violation = AttachViolation.stayedCandidate(
             request.message.kind, leader: request.from, term: state.term)
@@ -266,6 +266,8 @@ extension StepChecker {
 extension MessageInFlight {
     /// The term of the vote that a reply is about. Some replies carry the voter's previous term.
     var voteTerm: Int? {
-        possibleTerms.isEmpty ? (requestTerm ?? message.term).flatMap { $0 > 0 ? $0 : nil } : nil
+        let isOfUnknownRequest = message.reply != nil && requestTerm == nil
+        guard possibleTerms.isEmpty, !isOfUnknownRequest else { return nil }
+        return (requestTerm ?? message.term).flatMap { $0 > 0 ? $0 : nil }
     }
 }

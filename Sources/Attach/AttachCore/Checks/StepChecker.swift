@@ -30,8 +30,8 @@ struct StepChecker {
         /// Whether it has received something that may be a vote of any term.
         var hasUndatedGrant = false
         var timer = ElectionTimer()
-        /// The first request of its term's leader that it has accepted as a candidate.
-        var acceptedAsCandidate: (term: Int, tick: Int)?
+        /// The term in which it has accepted its leader's request as a candidate, and its ticks since.
+        var acceptedAsCandidate: (term: Int, ticks: Int)?
         /// The votes that it has received.
         var grants: [Grant] = []
         var applied: Int
@@ -115,6 +115,7 @@ struct StepChecker {
         if let checkedTick, let violation = nodes[node.arrayIndex].timer.check(step, checkedTick) {
             report(violation, by: node, isWarning: true)
         }
+        if step.request.action == .tick { self[node].acceptedAsCandidate?.ticks += 1 }
         let wasBusy = self[node].isBusy
         // A crashed node keeps its last state, which may have been out of date.
         if step.request.action != .crash { self[node].isBusy = answer.isBusy }

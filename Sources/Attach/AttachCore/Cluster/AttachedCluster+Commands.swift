@@ -204,7 +204,8 @@ extension AttachedCluster {
             let (kind, from) = (flight.message.kind, flight.from)
             // Code with blocking calls may retry until a timer stops it, so it only needs time.
             if count > 200, flight.message.call != nil {
-                if repeats.isAlternating { cycleCount += 1 }
+                // Only in a check of progress, so that other commands keep their steps.
+                if traffic != nil, repeats.isAlternating { cycleCount += 1 }
                 return
             }
             // Most exchanges are over before it is worth comparing their messages.

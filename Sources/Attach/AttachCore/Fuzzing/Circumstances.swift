@@ -16,13 +16,19 @@ package enum Circumstances: Equatable, Sendable {
     private static let labSnapshotInterval = 10
 
     /// Finds out by running variants of the schedule.
-    /// - Parameter stage: the last one that is tested.
-    package init(of failure: FailingSchedule, at stage: Stage, on tree: AnswerTree) {
+    /// - Parameters:
+    ///   - events: what has happened in the failing run.
+    ///   - stage: the last one that is tested.
+    package init(
+        of failure: FailingSchedule, events: [ClusterEvent], at stage: Stage, on tree: AnswerTree
+    ) {
         let schedule = failure.schedule
         let compacts = schedule.commands.contains { if case .compact = $0 { true } else { false } }
-        let isCalm = schedule.commands.allSatisfy(\.isCalm) && schedule.setup.replyDelay == 0
-        let calm = Circumstances.calmSchedule(like: schedule.setup, at: stage)
-        if isCalm || failure.trying(calm, on: tree) != nil {
+        // In MIT's lab, a tick loses the requests that are still in flight.
+        let hasLoss = events.contains { if case .lost = $0.kind { true } else { false } }
+        let hasDelay = schedule.setup.replyDelay > 0 || !failure.harshFaults.isEmpty
+        let isCalm = schedule.commands.allSatisfy(\.isCalm) && !hasLoss && !hasDelay
+        if isCalm || Circumstances.showsInCalmRun(failure, at: stage, on: tree) {
             self = .noFault
         } else if !failure.harshFaults.isEmpty {
             self = .harshFaults(failure.harshFaults)
@@ -33,6 +39,15 @@ package enum Circumstances: Equatable, Sendable {
         } else {
             self = .usualFaults
         }
+    }
+
+    private static func showsInCalmRun(
+        _ failure: FailingSchedule, at stage: Stage, on tree: AnswerTree
+    ) -> Bool {
+        let schedule = calmSchedule(like: failure.schedule.setup, at: stage)
+        guard let calm = failure.trying(schedule, on: tree)?.finding else { return false }
+        // Most stalls are alike for the shrinker, but here they need the same cause too.
+        return calm.rule == failure.finding.rule && calm.premises == failure.finding.premises
     }
 
     /// An election, and enough commands for a snapshot.

@@ -72,12 +72,29 @@ struct LateReplyRound {
                 return [.deliver(from: callee, to: caller)] + provoke(within: roundTrips - 1)
             }
             if reorders { return [.message(.hold, .from(callee))] }
-            guard reply.kind == .logTooShort || reply.kind == .conflict else { return [] }
+            let isRejection = reply.kind == .logTooShort || reply.kind == .conflict
+            let keepsTerm = reply.change != .newTerm && reply.change != .callerIsReelected
+            guard isRejection, keepsTerm else { return [] }
             // One rejection has to arrive for the follower to catch up, so a second one is late.
-            let first = PlanStep.message(.deliver, .one(from: callee, to: caller, position: 0))
-            return round.proposals(1, at: caller) + request + [first]
+            return round.proposals(1, at: caller) + request + [
+                backUp(within: 2 * Self.maxRoundTrips)
+            ]
         }
         return request + [next]
+    }
+
+    /// Delivers the replies one at a time, until the follower has accepted entries.
+    private func backUp(within replies: Int) -> PlanStep {
+        .then { cluster, _ in
+            let queue: [NodeMessage] = cluster.network.messages(.from(callee)).map(\.message)
+            let hasAccepted = queue.contains { $0.kind == .appendReply && $0.isSuccess == true }
+            guard !hasAccepted, !queue.isEmpty, replies > 0 else { return [] }
+            let oldest = MessageSelection.one(from: callee, to: caller, position: 0)
+            return [
+                .message(.deliver, oldest), .deliver(from: caller, to: callee),
+                backUp(within: replies - 1),
+            ]
+        }
     }
 
     private var change: Steps {
@@ -88,7 +105,8 @@ struct LateReplyRound {
         // The caller's snapshot is then older than the callee's.
         case .bothCompact: catchUp + [.run(.compact(caller))] + catchUp + [.run(.compact(callee))]
         case .newTerm: [nextTerm]
-        case .callerIsReelected: reelection
+        // With the shorter log, the caller could not win.
+        case .callerIsReelected: reply.kind == .voteDenied ? catchUp + reelection : reelection
         }
     }
 
@@ -98,20 +116,24 @@ struct LateReplyRound {
         let election = PlanStep.then { cluster, _ in
             cluster.leader == nil ? [.run(.elect(among: group))] : []
         }
-        let steps = [election] + round.proposals(1) + [.replicate(among: group)]
+        // A candidate may still win its election without the held vote.
+        let steps: Steps =
+            [.run(.settle(among: others)), election] + round.proposals(1) + [
+                .replicate(among: group)
+            ]
         return reorders ? steps : steps + [.message(.deliver, .to(callee))]
     }
 
     /// A leader is replaced, and a candidate times out.
     private var nextTerm: PlanStep {
         .then { start, _ in
-            guard start.leader == caller else {
-                return [
-                    .wait(among: [caller]) { $0[caller].state?.term != start[caller].state?.term }
-                ]
+            let isLeader = start.leader == caller
+            let wait = PlanStep.wait(among: isLeader ? others : [caller]) {
+                $0[caller].state?.term != start[caller].state?.term
             }
+            guard isLeader else { return [wait] }
             let rest = round.all.subtracting([caller])
-            return [.message(.drop, .from(caller)), .run(.elect(among: rest))] + catchUp
+            return [.message(.drop, .from(caller)), .run(.elect(among: rest))] + catchUp + [wait]
         }
     }
 
@@ -124,11 +146,5 @@ struct LateReplyRound {
             .run(.elect(among: others)),
         ]
         return round.proposals(1, at: caller) + election + round.proposals(1)
-    }
-}
-
-extension AttachedCluster {
-    fileprivate func isAskingForVotes(_ node: NodeID) -> Bool {
-        network.messages(.from(node)).contains(where: \.message.kind.asksForVote)
     }
 }

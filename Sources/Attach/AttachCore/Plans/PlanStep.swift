@@ -56,6 +56,10 @@ enum PlanStep {
 }
 
 extension AttachedCluster {
+    func isAskingForVotes(_ node: NodeID) -> Bool {
+        network.messages(.from(node)).contains(where: \.message.kind.asksForVote)
+    }
+
     /// Whether a group follows one leader, and has applied all that this leader can commit.
     /// - Parameter group: empty for all nodes.
     fileprivate func hasReplicated(among group: NodeSet) -> Bool {

@@ -51,6 +51,7 @@ struct PlannedRound {
         case .blackout: restartAll(&random)
         case .lossDuringCompaction: loseDuringCompaction(&random)
         case .unheardFollower: compactUnheard(&random)
+        case .lostElection: loseElection
         case .matchingTail: sendSnapshotOverTail(&random)
         case .compactedConflict: compactConflict(&random)
         case .staleSnapshot: sendStaleSnapshot(&random)
@@ -130,6 +131,27 @@ struct PlannedRound {
         steps += proposals(random.next(in: 3...6), at: leader)
         steps += [loss, .run(.settle(among: others)), loss]
         return steps + [.replicate(among: others, rounds: random.pick([1, 3])), loss]
+    }
+
+    /// Both followers campaign, and the old leader votes for the later one. Little time passes from
+    /// then on, so the loser stays in the winner's term.
+    private var loseElection: Steps {
+        let rivals = all.subtracting([leader])
+        let campaigns = PlanStep.wait(among: [leader]) { cluster in
+            rivals.allSatisfy { cluster[$0].state?.role != .follower }
+        }
+        let outcome = PlanStep.then { cluster, _ in
+            let winner = cluster.network.messages.last(where: \.message.kind.asksForVote)?.from
+            let loser = rivals.first { $0 != winner } ?? follower
+            let rest = all.subtracting([loser])
+            let exchange = PlanStep.run(.settle(among: rest))
+            var steps: Steps =
+                [.message(.drop, .from(loser)), exchange] + proposals(2) + [exchange]
+            // Many solutions of MIT's lab send entries only with their heartbeats.
+            if greeting.isMITLab { steps.append(.replicate(among: rest, rounds: 1)) }
+            return steps + rest.map { .run(.compact($0)) } + [.message(.drop, .to(loser))]
+        }
+        return [campaigns, outcome]
     }
 
     /// The follower applies entries, but the leader never hears that it has them.

@@ -20,6 +20,8 @@ enum RunPlan: Equatable {
     case lossDuringCompaction
     /// A follower's replies are lost while it compacts beyond what the leader sends it.
     case unheardFollower
+    /// A candidate loses its election, and falls behind a snapshot before it hears from the winner.
+    case lostElection
     /// A snapshot arrives at a follower whose log matches it and is longer.
     case matchingTail
     /// A follower reports a conflict at an index that the leader has compacted by then.
@@ -48,7 +50,9 @@ enum RunPlan: Equatable {
         if stage == .snapshots {
             plans += [.fallingBehind, .fallingBehind, .fallingBehind, .fallingBehind]
             plans += [.lossDuringCompaction, .unheardFollower]
-            if !greeting.hasStore { plans += [.matchingTail, .staleSnapshot, .compactedConflict] }
+            if !greeting.hasStore {
+                plans += [.matchingTail, .staleSnapshot, .compactedConflict, .lostElection]
+            }
             if !greeting.points.isEmpty { plans += [.overtakenBySnapshot, .overtakenBySnapshot] }
         }
         let points = greeting.pointsToInterrupt
@@ -97,7 +101,8 @@ enum RunPlan: Equatable {
         case .fallingBehind, .overtakenBySnapshot, .lossDuringCompaction:
             setup.snapshotEvery = random.pick([2, 3])
         case .unheardFollower: setup.snapshotEvery = setup.hasStore ? 2 : 0
-        case .matchingTail, .staleSnapshot, .compactedConflict, .interrupted: setup.nodeCount = 3
+        case .matchingTail, .staleSnapshot, .compactedConflict, .lostElection, .interrupted:
+            setup.nodeCount = 3
         case .lateReply(let reply):
             setup.nodeCount = 3
             // A store compacts only by itself.

@@ -29,7 +29,7 @@ struct RepeatCounter {
             receiver: cluster[flight.to].state)
         arrival.message.call = nil
         // Some calls carry a serial number or the time, for the log.
-        if flight.message.call != nil, [.append, .snapshot].contains(flight.message.kind),
+        if flight.message.call != nil, flight.message.kind == .append,
             flight.message.index != nil
         {
             arrival.message.data = []

@@ -33,13 +33,32 @@ package struct Provenance {
         if line.kind == .call {
             source = caller(of: found) ?? found
         } else if line.operation == .take {
-            source =
-                run.last(before: found) { other, _ in
-                    other.operation == .put && other.reads.contains { $0.text == write.text }
-                } ?? found
+            source = put(takenAt: found) ?? found
         }
         return source == found && member == nil
             ? Origin(place: found) : maker(of: write.text, member, at: source, hops)
+    }
+
+    /// The line that has sent what another line takes from a channel. Traces don't identify
+    /// channels, so the value has to tell, or else the channel's name.
+    func put(takenAt place: Place) -> Place? {
+        guard let take = run[place], take.operation == .take else { return nil }
+        let values: [String] = take.writes.map(\.text)
+        let words: [Substring] = take.text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+        return run.last(before: place) { line, at in
+            guard line.operation == .put else { return false }
+            if line.reads.contains(where: { values.contains($0.text) }) { return true }
+            // A constant or the result of a comparison is no operand.
+            let isSignal = values.allSatisfy { Bool($0) != nil || line.text.hasSuffix($0) }
+            let channel = line.text.prefix { $0 != "<" }.split { $0 == " " || $0 == "." }.last
+            return isSignal && at.request == place.request && channel.map(words.contains) == true
+        }
+    }
+
+    /// For the last line of a call of `Ready`, where a member of its result was made.
+    func maker(of member: String, returnedAt exit: Place) -> Origin {
+        origin(of: Trace.Value(returnedAt: exit.line).selecting(member), at: exit)
+            ?? Origin(place: exit)
     }
 
     private func lastWrite(of value: Trace.Value, before place: Place) -> (Place, Trace.Value)? {

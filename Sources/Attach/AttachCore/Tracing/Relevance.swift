@@ -52,54 +52,22 @@ struct LineTraits {
         line.location + (line.isCondition ? line.result ?? "" : "")
     }
 
-    /// Helpers of TinyKV's skeleton that run for every message.
-    private static let helpers: Set<String> = [
-        "IsLocalMsg", "IsResponseMsg", "AnyNewPeerCatchUp", "CollectPendingPeers",
-        "HeartbeatScheduler", "insertPeerCache", "getPeerFromCache", "PeerId", "storeID",
-        "isInitialized",
-    ]
-    /// Its filters for messages, which matter only where a condition holds.
-    private static let filters: Set<String> = [
-        "onRaftMsg", "validateRaftMessage", "checkMessage", "sendRaftMessage",
-    ]
-
-    private static func isRoutine(_ line: Trace.Line) -> Bool {
-        helpers.contains(line.function)
-            || line.file.hasPrefix("kv/") && filters.contains(line.function)
-                && !(line.isCondition && line.result == "true")
-    }
-
     /// This counts like the length of a link, but not for the line's causes.
     /// - Returns: nil for a line that is never worth showing.
     func cost(of place: TracedRun.Place) -> Int? {
-        guard let line = run[place], line.kind != .call, !LineTraits.isRoutine(line),
-            let trace = run.trace(place.request),
-            !([place.line] + trace.callers(of: place.line)).contains(where: {
-                trace.lines[$0].operation == .print
-            })
-        else { return nil }
+        guard let line = run[place], !run.isRoutine(place) else { return nil }
         let count = counts[LineTraits.key(line)] ?? 0
-        let opposite = counts[line.location + (line.result == "true" ? "false" : "true")]
         let isCondition = line.kind == .condition
         let makesFlag = (line.writes.map(\.text) + [line.result ?? ""]).contains { Bool($0) != nil }
         let declares = line.reads.isEmpty && line.writes.contains { $0.old == nil }
-        let onlyPrints = line.result == "false" && line.until != nil && line.skips.isEmpty
-        let isAlive =
-            line.function == "killed" && line.result == "false"
-            || line.reads.map(\.name) == ["killed()"] && (line.skips.isEmpty || line.isPassedGuard)
-        let onlySkipsSelf =
-            isCondition && opposite == count && line.reads.count == 2
-            && line.reads.contains { [".me", ".id"].contains($0.lastName) }
         let costs: [(applies: Bool, cost: Int)] = [
             (isCondition || line.computes && makesFlag, -4),
-            (line.writes.contains { $0.local?.contains(".") == true }, -3),  // fills in a message
             (line.writes.contains { $0.field != nil }, -2),
             ((1...2).contains(line.skips.count) && !line.isPassedGuard, -2),  // skips one thing
             (isCondition ? line.result == "true" : line.computes, -1),
             (line.isPassedGuard, 1),
             (isCondition && !line.computes && !line.reads.isEmpty, 2),  // was decided elsewhere
             (line.kind == .branch || declares && !line.computes, 4),
-            (onlyPrints || isAlive || onlySkipsSelf, 6),
             // What has run with this outcome in many requests has mostly gone well.
             (!isStall, [4, 16, 64].count { count >= $0 }),
         ]

@@ -18,9 +18,11 @@ struct Suspicion {
     var functions: [String] = []
     /// Whether the two nodes keep exchanging messages that get them nowhere.
     var repeats = false
+    /// The index that was applied wrongly.
+    var appliedIndex: Int?
 
     init(_ finding: AttachFinding) {
-        node = finding.node
+        (node, appliedIndex) = (finding.node, finding.appliedIndex)
         switch finding.kind {
         case .violation(.vote(.withoutMajority)), .violation(.vote(.countedStaleVote)),
             .violation(.vote(.secondLeader)), .violation(.log(.leadsWithoutCommitted)),
@@ -42,7 +44,8 @@ struct Suspicion {
             (variables, operations) = ([.log, .snapshot], [.apply])
         case .violation(.service), .observed(.appliedAfterSnapshot):
             (variables, operations) = ([.applied, .snapshot], [.apply])
-        case .observed(.matchIndexTooHigh): variables = [.match, .role]
+        case .observed(.matchIndexTooHigh(let follower, _, _, _)):
+            (peer, variables) = (follower, [.match, .role])
         case .observed(.timerNeverExpired): (variables, operations) = ([.timer], [.timer])
         case .endlessMessages: (variables, operations, repeats) = ([.next], [.send], true)
         case .problem(let problem): suspect(problem)
@@ -121,6 +124,21 @@ struct Suspicion {
         case .successWithoutCommit, .answerToAnother, .neverAnswered, .answeredTwice,
             .errorAfterApply:
             (variables, operations) = ([.proposals], [.answer])
+        }
+    }
+}
+
+extension AttachFinding {
+    fileprivate var appliedIndex: Int? {
+        switch kind {
+        case .violation(.service(.outOfOrder(let index, _))),
+            .violation(.service(.twice(let index))),
+            .violation(.service(.againAfterRestart(let index, _))),
+            .violation(.service(.differentCommand(let index, _))),
+            .violation(.service(.decreased(_, let index))),
+            .observed(.appliedAfterSnapshot(let index, _)):
+            index
+        default: nil
         }
     }
 }

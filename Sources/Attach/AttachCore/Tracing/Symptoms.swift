@@ -7,6 +7,15 @@ struct Symptoms {
 
     /// The most direct comes first.
     private(set) var lines: [(place: Place, link: Link)] = []
+    /// The last writes of the variable that is wrong, one for each statement, latest first. A send
+    /// on applyCh counts as a write, and so does what a restart has saved and restored.
+    private(set) var writes: [Place] = []
+    /// The lines of one cycle of the exchange in which the node is stuck.
+    private(set) var cycle: [Place] = []
+    /// The conditions that have kept that variable from being written in the failing step.
+    private(set) var omissions: [Place] = []
+    /// Where goroutines were paused.
+    private(set) var pauses: [Place] = []
     /// Nil unless a node is stuck for another reason than an exchange that repeats.
     private(set) var goroutines: Goroutines?
 
@@ -15,6 +24,9 @@ struct Symptoms {
     private let suspicion: Suspicion
     /// Whether the finding is about what has not happened.
     private let isStall: Bool
+
+    /// How many statements that write the wrong variable are always shown.
+    private static let writeLimit = 3
 
     /// - Parameter end: the last request before the finding.
     init(of finding: AttachFinding, in run: TracedRun, through end: Int) {
@@ -29,7 +41,16 @@ struct Symptoms {
         if isStall || finding.problem?.kind == .deadlock { addWaits(finding, after) }
         addRecords(before: after)
         for operation in suspicion.operations { addUses(of: operation, before: after, own) }
-        for variable in suspicion.variables { addChanges(of: variable, before: after) }
+        // What ran after an entry was applied cannot have caused that.
+        let deed =
+            suspicion.appliedIndex == nil ? nil : lines.first { $0.link == .operation }?.place
+        let cutoff = deed.map { run[$0]?.operation == .apply ? $0 : after } ?? after
+        for variable in suspicion.variables { addChanges(of: variable, before: cutoff) }
+        if case .observed(.stayedCandidate) = finding.kind {
+            // The role was right when it was last written. It is this handler that has left it alone.
+            let handler = omissions.first ?? run.ownWork(in: own).first
+            lines = [handler].compactMap(\.self).map { ($0, .failure) } + lines
+        }
         addPauses(of: node)
         if isStall || suspicion.repeats {
             addExchange(of: node, before: after)
@@ -78,6 +99,8 @@ struct Symptoms {
     }
 
     private mutating func addWaits(_ finding: AttachFinding, _ after: Place) {
+        // A goroutine may have moved on in a request that is not traced.
+        guard run.skipped.isEmpty else { return }
         let all = Goroutines(after: after.request, in: run)
         // A lock matters only if somebody needs it.
         let isContended =
@@ -105,6 +128,7 @@ struct Symptoms {
                     line.waits && point.hasPrefix(line.function.prefix { $0 != "." } + "/")
                 }
                 add([place], run.requests[index].node == node ? .suspect : .related)
+                if let place { pauses.append(place) }
             }
         }
     }
@@ -116,8 +140,18 @@ struct Symptoms {
             let exit = run.last(before: after, where: { line, _ in line.function == "Ready" })
         {
             // TinyKV's and etcd's raft apply entries by returning them.
-            let entries = Trace.Value(returnedAt: exit.line).selecting("CommittedEntries")
-            done = [Provenance(run).origin(of: entries, at: exit)?.place ?? exit]
+            done = [Provenance(run).maker(of: "CommittedEntries", returnedAt: exit).place]
+        } else if operation == .apply, done.isEmpty, suspicion.variables.first == .applied {
+            // Nothing was ever applied, perhaps because no goroutine was started for that.
+            writes += run.distinctLines(before: after) { [run] line, place in
+                line.operation == .spawn && run.requests[place.request].isStart
+            }
+        }
+        if operation == .apply, let index = suspicion.appliedIndex {
+            let wrong = run.last(before: after, since: own) { line, _ in line.applies(index: index)
+            }
+            done = [wrong].compactMap(\.self) + done
+            writes += done.prefix(Self.writeLimit + 1)
         }
         let isRoutine = operation == .send && !suspicion.isSendWrong
         let link: Link = isStall ? .related : isRoutine ? .skipped : .operation
@@ -162,7 +196,7 @@ struct Symptoms {
     /// Adds the latest changes of a variable, and the conditions that have kept it from changing.
     private mutating func addChanges(of variable: RaftVariable, before after: Place) {
         let latest = run.last(before: after) { _, _ in true } ?? after
-        let fields = run.trace(latest.request)?.fields(holding: variable) ?? []
+        let fields = run.trace(latest.request)?.fields(holding: variable, for: suspicion.peer) ?? []
         guard !fields.isEmpty else { return }
         let changes = run.distinctLines(before: after) { line, place in
             !run.requests[place.request].isStart
@@ -173,22 +207,36 @@ struct Symptoms {
             add([changes.first], isWrong && !isStall ? .change : .suspect)
         }
         add(changes, .related)
+        if isWrong { writes += changes.prefix(Self.writeLimit) }
         let isStuck = isWrong && (isStall || !suspicion.records.isEmpty)
         if isWrong {
             // It may have been assigned the value that it had, or never be assigned at all.
-            let use = run.last(before: after) { line, _ in
-                (line.writes + (changes.isEmpty ? line.reads : [])).contains {
+            let use = run.last(before: after) { [run] line, place in
+                let countsReads =
+                    changes.isEmpty && (variable.isForReady || !run.isInReadyLoop(place))
+                return (line.writes + (countsReads ? line.reads : [])).contains {
                     fields.contains(where: $0.overlaps)
                 }
             }
             add([use], .suspect)
         }
         for name in Set(fields.map(\.lastName)).sorted() {
-            for skip in run.skips(of: name, before: after) {
+            for skip in run.skips(of: name, before: after) where !isAboutThirdNode(skip) {
                 let isRecent = skip.request >= changes.first?.request ?? 0
                 add([skip], isRecent && isStuck ? .suspect : .related)
+                if isWrong, skip.request == end, changes.first?.request != end {
+                    omissions.append(skip)
+                }
             }
         }
+    }
+
+    /// Whether a line has run for a message that is no part of the exchange which repeats.
+    private func isAboutThirdNode(_ place: Place) -> Bool {
+        guard suspicion.repeats, let peer = suspicion.peer,
+            let sender = run.requests[place.request].exchange?.delivered?.from
+        else { return false }
+        return sender != peer
     }
 
     /// Adds the last messages in both directions, and the node's last tick in which a line ran.
@@ -197,34 +245,45 @@ struct Symptoms {
         func sender(_ index: Int) -> NodeID? { run.requests[index].exchange?.delivered?.from }
         let heard = recent.first { run.requests[$0].node == node && sender($0) != nil }
         let peer = suspicion.peer ?? heard.flatMap(sender)
-        for (from, to) in [(peer, node), (node, peer)] where peer != nil {
-            // Two requests can take turns, such as a snapshot and a rejected AppendEntries.
-            let deliveries = recent.filter { run.requests[$0].node == to && sender($0) == from }
-            for request in deliveries.prefix(2) {
-                addStep(request, suspicion.repeats ? .repeating : .step)
-            }
+        let exchange = peer.map { ExchangeCycle(between: node, and: $0, in: run, through: end) }
+        for request in exchange?.deliveries ?? [] {
+            addStep(request, suspicion.repeats ? .repeating : .step)
         }
-        let tick = run.last(before: after) { [run] _, at in run.requests[at.request].isTick }
+        // Otherwise, the messages may be healthy heartbeats.
+        let isSilent = suspicion.operations.contains(.send)
+        let isAboutVotes = suspicion.variables == [.role]
+        if suspicion.repeats || suspicion.peer != nil && !isSilent && !isAboutVotes {
+            cycle = exchange?.lines ?? []
+        }
+        add(cycle, suspicion.repeats ? .suspect : .step)
+        if isAboutVotes, !isSilent { add([exchange?.lines.first], .suspect) }
+        guard !suspicion.repeats else { return }
+        let tick = run.last(before: after) { [run] _, at in
+            run.requests[at.request].isTick && !run.isInReadyLoop(at)
+        }
         if let tick { addStep(tick.request, .step) }
+        if isSilent {
+            cycle =
+                Array(run.skips(of: "!send", before: after).prefix(2)) + [tick].compactMap(\.self)
+        }
+        // Without a cause to go by, the new command is what has got nowhere.
+        let proposal = recent.first {
+            if case .propose = run.requests[$0].exchange?.request.action { true } else { false }
+        }
+        if let proposal, suspicion.node == nil, suspicion.variables.isEmpty {
+            addStep(proposal, .suspect)
+        }
     }
 
     /// Adds what a node decided and changed in one request.
     private mutating func addStep(_ request: Int, _ link: Link, through last: Int? = nil) {
-        guard let trace = run.trace(request) else { return }
-        let helpers = trace.minorCalls(isTick: false)
         var seen: Set<[String?]> = []
-        for (index, line) in trace.lines.prefix(last ?? .max).enumerated().reversed()
-        where line.isCondition || line.writes.contains(where: { $0.old != nil }) {
-            // What helpers and the ready loop do matters only if another line depends on it.
-            let isRoutine = ([index] + trace.callers(of: index)).map { trace.lines[$0] }.contains {
-                $0.caller != nil && helpers.contains($0.start)
-                    || ["HasReady", "Ready", "Advance"].contains($0.function)
-            }
-            guard !isRoutine, seen.insert([line.location, line.result]).inserted else { continue }
-            // In a stall, a handler's last decision is where it has stopped short.
-            let isLast = isStall && seen.count == 1 && !run.requests[request].isTick
-            add([Place(request, index)], isLast && line.isCondition ? .suspect : link)
+        // Other goroutines matter only if the failing one depends on them.
+        let thread = last.flatMap { run[Place(request, $0)]?.thread }
+        let work = run.ownWork(in: request).filter {
+            $0.line < last ?? .max && !run[$0].map(\.thread).differs(from: thread)
         }
+        add(work.filter { seen.insert([run[$0]?.location, run[$0]?.result]).inserted }, link)
     }
 
     /// Adds the change, the save and the restore of each variable that a restart has lost.
@@ -234,13 +293,26 @@ struct Symptoms {
             for field in trace.fields(holding: variable) {
                 guard let loss = Provenance(run).loss(of: field, in: restart) else { continue }
                 let link: Link =
-                    isOwn && suspicion.variables.contains(variable) ? .suspect : .related
+                    isOwn && (suspicion.variables.contains(variable) || restart == end)
+                    ? .suspect : .related
                 let ready = Place(restart, .max)
                 let restore = run.uses(of: .restore, before: ready, since: restart).first
                 let write = run.last(before: ready, since: restart) { line, _ in
                     line.writes.contains(where: field.overlaps)
                 }
-                add([write, restore, loss.change, loss.save], link)
+                // TinyKV's and etcd's raft save by returning a Ready.
+                let saved = loss.save.map {
+                    Provenance(run).maker(of: variable.readyMember, returnedAt: $0).place
+                }
+                // A missing assignment belongs with those that follow the decoding.
+                let neighbor = run.lines(before: ready, since: restart, limit: .max) {
+                    line, place in
+                    place > restore ?? ready && line.writes.contains { $0.field != nil }
+                }.last
+                add([write, restore, loss.change, saved], link)
+                if link == .suspect {
+                    writes += [write, neighbor, loss.change, saved].compactMap(\.self)
+                }
                 for name in [field.lastName, "!restore"] {
                     add(run.skips(of: name, before: ready, since: restart), link)
                 }
@@ -254,5 +326,16 @@ struct Symptoms {
                 add(run.skips(of: name, before: save ?? stop, since: request), link)
             }
         }
+    }
+}
+
+extension Trace.Line {
+    /// Whether it sends the entry or the snapshot with this index on applyCh.
+    fileprivate func applies(index: Int) -> Bool {
+        let parts: [(name: String, text: String)] = reads.flatMap {
+            $0.members + [($0.into ?? "", $0.text)]
+        }
+        return operation == .apply
+            && parts.contains { $0.name.hasSuffix("Index") && $0.text == "\(index)" }
     }
 }

@@ -1,3 +1,5 @@
+import RaftCore
+
 extension Trace {
     /// An operand, a result, or a field.
     package struct Value: Hashable {
@@ -84,6 +86,17 @@ extension Trace {
         return known.isEmpty
             ? all.filter { $0.variable == nil && RaftVariable(guessing: $0) == variable } : known
     }
+
+    /// The same, but of matchIndex and nextIndex only the element for one follower, if it is known.
+    func fields(holding variable: RaftVariable, for follower: NodeID?) -> [Value] {
+        let all = fields(holding: variable)
+        guard let follower, variable == .match || variable == .next else { return all }
+        let countsFromZero = all.contains { $0.name.contains("[0]") }
+        let own = all.filter {
+            $0.name.contains("[\(follower.arrayIndex + (countsFromZero ? 0 : 1))]")
+        }
+        return own.isEmpty ? all : own
+    }
 }
 
 extension Trace.Value {
@@ -111,6 +124,18 @@ enum RaftVariable: String, CaseIterable {
 
     /// Those that a restart must not lose.
     static let persistent: [RaftVariable] = [.term, .vote, .log, .base, .snapshot]
+
+    /// Whether it decides what a Ready holds.
+    var isForReady: Bool { self == .applied || self == .stable || self == .snapshot }
+
+    /// The member of a Ready through which a persistent variable is saved.
+    var readyMember: String {
+        switch self {
+        case .log: "Entries"
+        case .base, .snapshot: "Snapshot"
+        default: "HardState"
+        }
+    }
 
     /// Parts of the usual names. The first that fits decides.
     private static let spellings: [(RaftVariable?, [String])] = [

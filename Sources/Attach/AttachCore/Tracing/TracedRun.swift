@@ -62,6 +62,8 @@ package final class TracedRun {
     package var proceeds: (_ step: Int) -> Bool = { _ in true }
     /// The first request that a search reaches.
     var horizon = 0
+    /// The requests that a search passes over without tracing them.
+    var skipped: Set<Int> = []
     private var traces: [Int: Trace] = [:]
     private var keys: [Int: Set<Trace.Key>] = [:]
     private let adapter: (any Adapter)?
@@ -77,6 +79,7 @@ package final class TracedRun {
 
     /// - Parameter window: how many of the node's requests up to this one are worth tracing.
     package func trace(_ request: Int, window: Int = 8) -> Trace? {
+        if skipped.contains(request) { return Trace(json: []) }
         if let known = traces[request] { return known }
         guard let json = json(ofTrace: request, window: window) else { return nil }
         // A recording's traces are quickly read again, and take far more memory than its text.
@@ -111,7 +114,9 @@ package final class TracedRun {
         func request(_ index: Int, _ offset: Int) -> NodeRequest? {
             guard let old = requests[index].exchange else { return nil }
             var request = old.request
-            let isWanted = rest.count - offset <= window && index >= horizon && traces[index] == nil
+            let isWanted =
+                rest.count - offset <= window && index >= horizon && traces[index] == nil
+                && !skipped.contains(index)
             // The adapter finds the node's struct while the node starts.
             request.isTraced = isWanted || index == last || old.request.action.startsNode
             request.isBrief = isBrief
@@ -155,7 +160,7 @@ package final class TracedRun {
     ) -> [Place] {
         var found: [Place] = []
         for request in stride(from: place.request, through: max(first, horizon), by: -1)
-        where requests[request].node == requests[place.request].node {
+        where requests[request].node == requests[place.request].node && !skipped.contains(request) {
             if let key, keys[request]?.contains(key) == false { continue }
             let window = TracedRun.window(after: place.request - request)
             guard let trace = trace(request, window: window) else { break }

@@ -113,8 +113,9 @@ func TestEveryConventionGivesTheSameState(t *testing.T) {
 func TestALogBehindAnInterfaceIsReadWhileItKeepsItsType(t *testing.T) {
 	type memoryLog struct{ entries []testEntry }
 	type sliceLog []testEntry
+	type solution struct{ log any }
 	for _, log := range []any{&memoryLog{testLog}, sliceLog(testLog)} {
-		raft := &struct{ log any }{log}
+		raft := &solution{log}
 		n := idleNode(raft)
 		g := newStateGuesses(n, nil)
 		g.checkSettled(n, testTerms)

@@ -83,10 +83,12 @@ func (p *profile) guessedFields(l *lab, chosen fieldOptions) (guessed []string) 
 	for name, method := range l.methods {
 		if layout := p.Messages[rpc{name, appendKind}.key()]; layout != nil {
 			add("previous", name+".index", method.Type.In(1), layout.Index)
+			add("previousTerm", name+".logTerm", method.Type.In(1), layout.LogTerm)
 			add("success", name+".ok", method.Type.In(2), layout.OK)
 		}
 		if layout := p.Messages[rpc{name, voteKind}.key()]; layout != nil {
 			add("last", name+".index", method.Type.In(1), layout.Index)
+			add("lastTerm", name+".logTerm", method.Type.In(1), layout.LogTerm)
 			add("granted", name+".ok", method.Type.In(2), layout.OK)
 		}
 	}

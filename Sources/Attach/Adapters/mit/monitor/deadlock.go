@@ -41,7 +41,7 @@ func (m *Monitor) Deadlock(method string) protocol.Problem {
 		}
 		return problem
 	}
-	taken := m.raftLock.holder()
+	taken := m.raftLock.holders[0]
 	problem.Message = fmt.Sprintf("the lock from %s is never released", taken.place())
 	// Where is the stack of one blocked goroutine: the holder, or else one that needs a lock.
 	if holder := findHolder(goroutines, taken.frames()); holder != nil {

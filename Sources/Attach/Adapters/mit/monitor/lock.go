@@ -53,14 +53,6 @@ func (l *Lock) grant(writes bool, holder stack) {
 	}
 }
 
-// holder returns where the lock was taken by the goroutine that has held it longest.
-func (l *Lock) holder() stack {
-	if len(l.holders) == 0 {
-		return stack{}
-	}
-	return l.holders[0]
-}
-
 // forgetHolder removes the caller from the holders. Go doesn't identify goroutines, so among several
 // readers that is the latest one which took the lock within the most of the same functions.
 func (l *Lock) forgetHolder() {

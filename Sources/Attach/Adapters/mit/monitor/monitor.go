@@ -117,16 +117,16 @@ func (m *Monitor) warn(kind, message string, where []string) {
 func (m *Monitor) warnAbout(lock *Lock) {
 	if wait := lock.wait; !wait.isReported {
 		wait.isReported = true
-		message := wait.call + " is called with the lock from " + lock.holder().place() + " held"
+		message := wait.call + " is called with the lock from " + wait.taken.place() + " held"
 		m.warn("sleepWithLock", message, wait.stack.lines())
 	}
 }
 
 // A wait is a sleep or an RPC by the holder of a lock.
 type wait struct {
-	call       string
-	stack      stack
-	isReported bool
+	call         string
+	stack, taken stack // where it waits, and where it took the lock
+	isReported   bool
 }
 
 // Wait runs block, which takes time, on behalf of the named call in the user's code.
@@ -137,9 +137,12 @@ func Wait(call string, block func()) {
 	var own *wait
 	if lock.isHeld() && lock.wait == nil {
 		// Go doesn't identify goroutines, but the holder must have started in the same function.
-		if here := callers(); here.entry() == lock.holder().entry() {
-			own = &wait{call: call, stack: here}
-			lock.wait = own
+		here := callers()
+		for _, holder := range lock.holders {
+			if here.entry() == holder.entry() {
+				own = &wait{call: call, stack: here, taken: holder}
+				lock.wait = own
+			}
 		}
 	}
 	guard.Unlock()
