@@ -171,7 +171,7 @@ func TestThePeersAreNotTakenForAHiddenLog(t *testing.T) {
 	raft := &struct {
 		peers []*peer
 		log   any
-	}{[]*peer{{"a", 1}, {"b", 2}, {"c", 3}}, &testLog}
+	}{[]*peer{{"a", 1}, {"b", 2}, {"c", 3}}, func() []testEntry { return testLog }}
 	_, objections := studyLeader(raft, nil)
 	if objection, isUnknown := objections["log"]; !isUnknown || objection != "" {
 		t.Errorf("got the objections %q", objections)
