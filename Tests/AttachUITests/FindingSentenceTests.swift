@@ -51,7 +51,7 @@ struct FindingSentenceTests {
             AttachFinding(.problem(NodeProblem(.panic)), node: NodeID(2)),
             in: AttachedCluster(setup, on: AnswerTree(raft)))
         failing.isRepeatable = isRepeatable
-        let item = AttachReport.Case(failing, on: AnswerTree(raft))
+        let item = AttachReport.Case(failing, at: .snapshots, on: AnswerTree(raft))
         let formatter = AttachReportFormatter(report, l10n: Localizer(), columns: 500)
         let story = formatter.story(of: item, number: 1)
         #expect(story.contains("reproduce") == isRepeatable)

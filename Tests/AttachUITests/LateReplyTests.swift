@@ -16,7 +16,7 @@ struct LateReplyTests {
 
     @Test("the held message is of the planned kind", arguments: LateReply.all(at: .replication))
     func heldMessage(reply: LateReply) throws {
-        let toy = ToyRaft()
+        let toy = ToyRaft([.startsAtLogEnd])
         var setup = AttachSetup(for: toy.greeting, at: .replication)
         setup.seed = try #require(
             (1...200).first { RunPlan(seed: $0, toy.greeting, .replication) == .lateReply(reply) })

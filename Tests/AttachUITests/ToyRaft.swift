@@ -6,6 +6,8 @@ final class ToyRaft: Adapter {
     enum Quirk {
         case forgetsVote, votesTwice, neverVotes, panicsOnPropose, hidesLog, printsColors
         case winsOnAnyReply
+        /// As in the paper, a new leader starts at the end of its log, and so gets rejections.
+        case startsAtLogEnd
         /// A reply to RequestVote has the previous term, and leaves in the node's next step.
         case repliesLate
         /// The timeouts change each time a node is started.
@@ -177,7 +179,13 @@ final class ToyRaft: Adapter {
             node.voters.insert(sender)
             guard 2 * node.voters.count > size else { return }
             (node.state.role, node.elapsed, node.next, node.match) = (.leader, 0, [:], [:])
+            for peer in peers where quirks.contains(.startsAtLogEnd) {
+                node.next[peer] = node.log.lastIndex + 1
+            }
             replicate()
+        case .append where quirks.contains(.startsAtLogEnd) && message.logTerm != term(at: index):
+            (node.state.role, node.elapsed) = (.follower, 0)
+            send(.appendReply, to: sender, index: 0, ok: false)
         case .append: append(message, after: index, from: sender)
         case .appendReply where node.state.role == .leader:
             (node.next[sender], node.match[sender]) = (index + 1, index)
@@ -187,7 +195,7 @@ final class ToyRaft: Adapter {
         }
     }
 
-    /// A new leader starts at index 1, so the previous entry always matches.
+    /// By default, a new leader starts at index 1, so the previous entry always matches.
     private func append(_ message: NodeMessage, after index: Int, from leader: NodeID) {
         (node.state.role, node.elapsed) = (.follower, 0)
         let entry = message.data.map(Int.init)

@@ -377,7 +377,7 @@ def test_a_saved_failure_opens_at_its_disk_and_in_its_function(program, variants
         pane.until(r"RULE VIOLATED")
         pane.until(r"RaftLocalState +term")
         pane.press("#")
-        pane.until(r'►.*has\("last-index-only-grows"\)')
+        pane.until(r'has\("last-index-only-grows"\).*\n *►.*return nil')
 
 
 @pytest.mark.screen

@@ -102,7 +102,7 @@ struct AnnotatedSchedule: Localizing {
         {
             effects.append(say("attach.effect.logEnds", ["node": node, "index": log.lastIndex]))
         }
-        if greeting.hasStore, let base = new.log?.base, base != old.log?.base,
+        if greeting.hasStore, let base = new.log?.base, base != old.log?.base, base > 0,
             !step.answer.applied.contains(where: \.isSnapshot)
         {
             effects.append(say("attach.effect.truncates", ["node": node, "index": base]))

@@ -200,7 +200,7 @@ func zzCheckCandidate(c *zzCluster, s *zzStep) {
 	staysCandidate := s.before.role == "candidate" && s.after.role == "candidate"
 	for _, kind := range []string{"AppendEntries", "Heartbeat"} {
 		if m, _ := s.answers(kind); staysCandidate && m != nil && m.term == s.after.term && len(s.sent) > 0 {
-			c.failf("n%d answers the leader of term %d, but stays a candidate", s.node, m.term)
+			c.reportf(true, "n%d answers the leader of term %d, but stays a candidate", s.node, m.term)
 		}
 	}
 }

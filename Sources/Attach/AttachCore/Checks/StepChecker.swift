@@ -30,7 +30,7 @@ struct StepChecker {
         /// Whether it has received something that may be a vote of any term.
         var hasUndatedGrant = false
         var timer = ElectionTimer()
-        /// The term in which it has accepted its leader's request as a candidate, and its ticks since.
+        /// The term in which it accepted a leader's request as a candidate, and its ticks since.
         var acceptedAsCandidate: (term: Int, ticks: Int)?
         /// The votes that it has received.
         var grants: [Grant] = []

@@ -76,7 +76,7 @@ package struct Evidence {
         !isAboutStore || run[place]?.file.hasPrefix("kv/") == true
     }
 
-    /// The requests in the middle of a stall, but the last ones that changed something. Tracing them
+    /// The requests in the middle of a stall, except the last to change something. Tracing them
     /// would take longer than the search did, and is needed only to tell where goroutines wait.
     private static func repetitions(
         before finding: AttachFinding, in requests: ArraySlice<TracedRun.Request>
@@ -84,12 +84,17 @@ package struct Evidence {
         let hasCalls = requests.contains { $0.exchange?.delivered?.message.call != nil }
         let hasMessages = requests.contains { $0.delivered != nil }
         let isSequential = hasMessages && !hasCalls
-        guard Suspicion(finding).repeats || finding.stall != nil && isSequential else { return [] }
+        let isStall = Suspicion(finding).repeats || finding.stall != nil && isSequential
+        guard isStall || isSequential else { return [] }
         let middle = requests.indices.dropFirst(stallMargin.start).dropLast(stallMargin.end)
         let changes = middle.filter { index in
             guard let answer = requests[index].exchange?.answer else { return true }
             return answer.state != nil || !answer.applied.isEmpty || answer.store != nil
         }
-        return Set(middle).subtracting(changes.suffix(stallMargin.start))
+        if isStall { return Set(middle).subtracting(changes.suffix(stallMargin.start)) }
+        // Of another long run, only the ticks in which nothing happens are left out.
+        return Set(middle).subtracting(changes).filter {
+            requests[$0].delivered == nil && requests[$0].exchange?.answer.sent.isEmpty == true
+        }
     }
 }

@@ -1,4 +1,4 @@
-/// The part of a store that a trace shows to have done the wrong thing, or to have left out its job.
+/// The part of a store that a trace shows to have done the wrong thing, or to have skipped its job.
 struct StoreCulprit {
     typealias Place = TracedRun.Place
 
@@ -21,6 +21,8 @@ struct StoreCulprit {
         let deed: Place? =
             switch violation {
             case .wrongTruncatedTerm, .truncatedWentBack: symptom(.change)
+            // No real entry has term 0, so the store may have saved what the raft package made up.
+            case .wrongLastTerm(_, saved: 0, _) where symptom(.change) != nil: nil
             case .wrongLastTerm: symptom(.change) ?? exit(of: .append)
             case .termNotSaved, .voteNotSaved: exit(of: .saveReadyState)
             case .entriesNotSaved, .entryNotWritten, .entryMissing, .staleTail:

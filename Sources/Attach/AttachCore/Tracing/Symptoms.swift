@@ -47,7 +47,7 @@ struct Symptoms {
         let cutoff = deed.map { run[$0]?.operation == .apply ? $0 : after } ?? after
         for variable in suspicion.variables { addChanges(of: variable, before: cutoff) }
         if case .observed(.stayedCandidate) = finding.kind {
-            // The role was right when it was last written. It is this handler that has left it alone.
+            // The role was right when it was last written. This handler failed to change it.
             let handler = omissions.first ?? run.ownWork(in: own).first
             lines = [handler].compactMap(\.self).map { ($0, .failure) } + lines
         }

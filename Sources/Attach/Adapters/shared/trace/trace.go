@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"reflect"
-	"regexp"
 	"runtime"
 	"strconv"
 	"strings"
@@ -100,7 +99,6 @@ var (
 	latest   map[string]*line // by goroutine
 	running  *Call
 	cutLines int
-	probe    = regexp.MustCompile(`(zzRawNode\.(status|progress|termInMemory|lastIndex)|ZZStatus)\(`)
 	stack    = make([]byte, 16<<10)
 )
 
@@ -347,7 +345,7 @@ func (c *Call) locate() {
 		if placeOf(frame) != "" {
 			c.depth++
 		} else if i > 0 && c.depth > 0 {
-			c.isProbe = c.isProbe || strings.Contains(frames[i-1], "(*Monitor).Probe(") || probe.MatchString(frames[i-1])
+			c.isProbe = c.isProbe || isProbe(frames[i-1])
 		}
 	}
 	if c.hasEnded { // The deferred function has a frame of its own.
@@ -392,4 +390,20 @@ func (c *Call) noteChanges(s *site) {
 	if !l.isKept && len(changes) > 0 && len(lines) < 3*lineLimit {
 		lines, l.isKept = append(lines, l), true
 	}
+}
+
+// The functions through which an adapter reads a node's state.
+var probes = []string{
+	"(*Monitor).Probe(", "ZZStatus(", "zzRawNode.status(", "zzRawNode.progress(",
+	"zzRawNode.termInMemory(", "zzRawNode.lastIndex(",
+}
+
+// isProbe runs for most frames of every call, where a regular expression is too slow.
+func isProbe(frame string) bool {
+	for _, name := range probes {
+		if strings.Contains(frame, name) {
+			return true
+		}
+	}
+	return false
 }
