@@ -547,11 +547,11 @@ class Browser:
         elif event == "Log.entryAdded" and parameters["entry"]["level"] == "error":
             self.errors.append(parameters["entry"]["text"])
 
-    def assert_clean(self, folder):
-        """Since the last call, pages have logged no error and loaded nothing outside `folder`."""
+    def assert_clean(self, folder, *addresses):
+        """Since the last call, pages have logged no error and loaded nothing from elsewhere."""
         self.run("0")  # Collects the events that are still queued.
         requests, errors, self.requests, self.errors = self.requests, self.errors, [], []
-        local = (f"file://{folder}/", "data:", "about:")
+        local = (f"file://{folder}/", "data:", "about:", *addresses)
         assert [url for url in requests if not url.startswith(local)] == []
         assert errors == []
 

@@ -19,7 +19,9 @@ def checkout(module_folder):
     root = copy_with_variants(module_folder / "variants").parents[1]
     edit(root / "raft/raft.go", "r.elapsed++", "if r.Term == 0 { return }; @")
     loop = "\tfor i := range entries {\n"
-    skip = 'if has("keeps-old-entries") && entries[i].Index <= ps.raftState.LastIndex { continue }\n'
+    skip = (
+        'if has("keeps-old-entries") && entries[i].Index <= ps.raftState.LastIndex { continue }\n'
+    )
     edit(root / "kv/raftstore/peer_storage.go", loop, "@" + skip)
     return root
 
@@ -84,4 +86,4 @@ def test_a_loser_that_stays_a_candidate_stalls_and_gets_a_warning_with_a_line(pr
     output = attach(program, *arguments, code=1, MINIKV_BUG="loser-stays-candidate").stdout
     text = " ".join(output.split())
     assert "is still a candidate in the leader's term" in text
-    assert re.search(r"Warning: .* but stayed a candidate\. See \S+\.go:\d+", text)
+    assert re.search(r"Warning: .* but stayed a candidate\. This line .*: \S+\.go:\d+", text)

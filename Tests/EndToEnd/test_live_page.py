@@ -1,9 +1,8 @@
 """The page from `export --live`, in Chromium: a reader takes control of the cluster."""
 
-import json
-
 import pytest
-from support import Browser, write
+from live_browser import LiveBrowser
+from support import write
 
 pytestmark = pytest.mark.usefixtures("page_engine")
 
@@ -15,7 +14,6 @@ N1_FOLLOWER = "n1, follower"
 CRASHES = "{} crashes"
 CLIENT_WAITS = "c1 waits"
 ALL_APPLIED = "commit 2, applied 2"
-RECONNECT_HINT = "To reconnect n4"
 TIME_IS_UP = "Time is up"
 GOAL_REACHED = "Goal reached"
 TOUR_BUTTONS = ["Start the clock", "Send it x=1", "Crash n3"]
@@ -41,15 +39,23 @@ compact n1 2
 restart n3
 run 200ms
 """
+ELECTION = """raftarium 1
+cluster nodes=3 seed=30
+campaign n1
+run 3ms
+say "n1 asks for votes."
+run 1s
+"""
 EXERCISE = """raftarium 1
 cluster nodes=5 seed=30
+say "The reader starts before the task."
 run 1s
 forbid campaign
 goal leaders == 2 within 2s
 """
 
 
-class LivePage(Browser):
+class LivePage(LiveBrowser):
     def __init__(self, program, file):
         super().__init__()
         self.program, self.file = program, file
@@ -59,27 +65,7 @@ class LivePage(Browser):
 
     def visit(self, fragment=""):
         self.open(f"file://{self.file}{fragment}")
-        is_ready = "document.querySelector('#touches button, .sides') && !$('tools').hidden"
-        self.until(is_ready, seconds=120)
-
-    def until_text(self, selector, text):
-        element = f"document.querySelector({json.dumps(selector)})"
-        self.until(f"{element}?.textContent.includes({json.dumps(text)})", seconds=120)
-
-    def use_tool(self, tool, *nodes):
-        self.click(f"[name=tool][value={tool}]")
-        for node in nodes:
-            self.run(f"$('touches').children[{node - 1}].focus()")
-            self.press("Enter")
-
-    def enter(self, command):
-        self.run("$('command').focus(); $('command').select()")
-        self.call("Input.insertText", text=command)
-        self.press("Enter")
-
-    def copied_script(self):
-        self.run("$('copy').click()")
-        return self.run("$('session').value")
+        self.until_ready()
 
 
 @pytest.fixture(scope="module")
@@ -95,6 +81,7 @@ def page(browser, module_folder):
     # Without animations, time jumps from one event to the next.
     browser.emulate({"prefers-reduced-motion": "reduce"})
     yield browser
+    browser.forget_sessions()
     browser.assert_clean(module_folder)
 
 
@@ -108,7 +95,7 @@ def test_reader_crashes_the_leader_and_returns_to_the_story(story, program):
     story.emulate({})
     story.visit()
     story.until_text("#said", N3_LEADS)
-    story.click("#touches [value='3']")
+    story.act(3, "crash n3")
     story.until_text("#states", N3_CRASHED)
     story.until_text("#states", NEW_LEADER)
     story.until_text("#trail li", CRASHES.format("n3"))
@@ -134,22 +121,79 @@ def test_taking_over_at_any_step_keeps_the_picture(page):
     assert [node["indexes"] for node in frames[-1][1]] == [ALL_APPLIED] * 3
 
 
-def test_every_tool_records_its_command(story):
+def test_every_action_on_a_node_records_its_command(story):
     story.visit()
-    story.use_tool("cut", 1, 2, 1, 2)
-    story.use_tool("isolate", 4, 4)
-    story.use_tool("crash", 5, 5)
-    story.use_tool("propose", 3)
-    lines = story.copied_script().splitlines()[2:-1]
-    assert [line.split("  #")[0].split(" ", 1)[1] for line in lines] == [
-        "cut n1 n2",
-        "heal n1 n2",
-        "isolate n4",
-        "heal n4",
-        "crash n5",
-        "restart n5",
-        "propose n3 put x 1",
-    ]
+    commands = ["cut n1 n2", "heal n1 n2", "isolate n1", "heal n1", "crash n1", "restart n1"]
+    commands += ["freeze n1", "thaw n1", "campaign n1"]
+    for command in commands:
+        story.act(1, command)
+    story.act(3, "propose n3 put x 1")
+    assert story.commands() == [*commands, "propose n3 put x 1"]
+
+
+def test_examining_a_node_changes_nothing_and_follows_the_story(story):
+    story.visit()
+    story.examine(3)
+    story.until_text("#fields", "nextIndex n1:2 n2:2 n4:2 n5:2")
+    story.until_text("#fields", "matchIndex n1:1 n2:1 n4:1 n5:1")
+    story.click("#later")
+    story.until_text("#count", "2 of 2")
+    assert story.run("article.live === null && !$('inspector').hidden")
+
+
+def test_message_in_the_story_can_be_examined_and_dropped(page):
+    page.export("-", script=ELECTION)
+    page.visit()
+    page.click("#drawing .pill")
+    page.until_text("#subject", "RequestVote from n1")
+    page.until_text("#fields", "lastLogIndex 0")
+    page.click("#actions [value^=drop]")
+    page.until_text("#subject", "not in flight")
+    assert page.run("article.live.view.flights.length") == 1
+
+
+def test_sessions_survive_the_story_a_second_attempt_and_a_reload(story):
+    story.visit()
+    story.act(3, "crash n3")
+    story.until_text("#rest.shown", "idle")
+    first = story.copied_script()
+    story.click(".moment:not(.now) p")
+    story.until_text("#said", N3_LEADS)
+    story.enter("freeze n2")
+    second = story.copied_script()
+    story.reload()
+    assert story.copied_script() == second != first
+    story.click("#sessions summary")
+    story.click("#sessions button")
+    assert story.copied_script() == first
+    story.run("while (article.live.view.kept) turn(-1)")
+    story.until_text("#states", "n3, leader")
+
+
+def test_every_example_in_the_help_runs(story):
+    story.visit()
+    story.enter("help")
+    assert story.run("$('help').open")
+    examples = story.run("[...$('examples').querySelectorAll('dt')].map((one) => one.textContent)")
+    story.press("Escape")
+    assert examples
+    for example in examples:
+        story.enter(example)
+        assert story.text("#notice") == "", example
+
+
+def test_speed_scales_the_clock(story):
+    story.emulate({})
+    story.visit()
+    slow, fast = story.run("""['1', '4'].map((speed) => {
+        read(0);
+        $('speed').value = speed;
+        steer((live) => live.playOrPause());
+        const start = article.live.view.time;
+        tick(article.last + 10);
+        return article.live.view.time - start;
+    })""")
+    assert fast == pytest.approx(4 * slow, rel=0.01) and slow > 0
 
 
 def test_typed_commands_get_hints_and_can_be_undone(story):
@@ -161,9 +205,6 @@ def test_typed_commands_get_hints_and_can_be_undone(story):
     story.click("#earlier")
     story.until_text("#states", N1_FOLLOWER)
     assert story.run("$('trail').lastChild.children.length") == 0
-    story.use_tool("isolate", 4)
-    story.use_tool("propose", 3)
-    story.until_text("#notice", RECONNECT_HINT)
 
 
 def test_exercise_enforces_its_rules_and_can_be_solved(page):
@@ -174,9 +215,13 @@ def test_exercise_enforces_its_rules_and_can_be_solved(page):
     for command in ("run 3s", "isolate n3", "run 1s"):
         page.enter(command)
     page.until_text("#goal", TIME_IS_UP)
-    page.visit("#embed")
-    page.use_tool("isolate", 3)
+    page.click("#take")
+    page.act(3, "isolate n3")
+    page.click("#run")
     page.until_text("#goal", GOAL_REACHED)
+    page.run("while (article.live.view.kept) turn(-1)")
+    page.reload()
+    page.until_text("#sessions", GOAL_REACHED)
 
 
 def test_playground_has_a_tour(page):
@@ -225,7 +270,7 @@ def test_page_reports_an_engine_that_diverges_from_its_story(story):
     story.resize(760, 480)
     story.visit("#embed")
     story.run("data.live.digests[article.way.stop] = 'of another engine'")
-    story.use_tool("crash", 1)
+    story.examine(1)
     story.until_text("#notice", WRONG_ENGINE)
 
 

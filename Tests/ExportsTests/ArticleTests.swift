@@ -179,7 +179,7 @@ struct ArticleTests {
             branch "better" from "main" at 4
             @4 crash n2
             """)
-        let live = LivePage(engine: "", isPlayground: false)
+        let live = LivePage(engine: PageEngineFile(module: ""), isPlayground: false)
         let page = PageData.make(script, span: script.whole, name: "", live: live)
         #expect(page.json.contains(",\"crash n2\"]]}") && !page.json.contains("blunder"))
         #expect(page.article?.contains("take over") == true)
@@ -229,6 +229,7 @@ struct ArticleTests {
         let parts: Set = [
             "language", "title", "colors", "articleStyle", "articleMedia", "playerStyle",
             "playerMedia", "article", "data", "script", "engineAllowed", "authorLanguage",
+            "navigation", "contents",
         ]
         let inTables: Set = [
             "node", "log", "cell", "answer", "task", "taskWithin", "compactedThrough",

@@ -58,7 +58,7 @@ struct StyleTests {
             ("Themes", "Sources/UI/TerminalUI/Themes/BuiltInThemes.swift"),
             ("Sources/Content/Languages", "Sources/Text/Localization/BuiltInLanguages.swift"),
             ("Sources/Content/Lessons", "Sources/Content/ContentLibrary/"),
-            ("Sources/Export/Page", "Sources/Export/Exports/HTML/HTMLPage.swift"),
+            ("Sources/Export/Page", "Sources/Export/Exports/HTML/"),
             ("Sources/Content/Snippets", "Sources/raftarium/Commands/Explain/ExplainCommand.swift"),
         ])
     func plainFiles(folder: String, list: String) throws {

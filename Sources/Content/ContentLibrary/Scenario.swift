@@ -29,8 +29,15 @@ package struct Scenario: Hashable, Sendable {
     static let pointPrefix: StaticString = "# Remember: "
 
     /// The last `# Remember:` comment of any script.
-    package static func point(of text: String) -> String? {
-        let start = pointPrefix.description.utf8
+    package static func point(of text: String) -> String? { lastLine(after: pointPrefix, in: text) }
+
+    /// The `# Summary:` comment of any script.
+    package static func summary(of text: String) -> String? {
+        lastLine(after: summaryPrefix, in: text)
+    }
+
+    private static func lastLine(after prefix: StaticString, in text: String) -> String? {
+        let start = prefix.description.utf8
         return text.utf8.split(separator: UInt8(ascii: "\n")).last { $0.starts(with: start) }
             .flatMap { String($0.dropFirst(start.count)) }
     }

@@ -8,6 +8,8 @@ const article = {
   at: 0, way: null, time: 0, isMoving: false, isPlaying: false, timer: null, last: 0, layout: null,
   // The two branches that the sentence compares, and the live cluster once the reader takes over.
   sides: null, live: null,
+  // The messages in the picture.
+  flights: [],
   // Programmatic scrolling must not change the current sentence.
   isScrolledByHand: false,
 };
@@ -270,7 +272,8 @@ function draw(passed) {
   const source = article.live ?? article.way;
   const time = article.live?.view.time ?? article.time;
   const frame = source.frame(time);
-  const flights = source.flights(time);
+  article.flights = source.flights(time);
+  showInspector();
   showSaid(frame);
   showSideView();
   showStates(frame);
@@ -280,7 +283,7 @@ function draw(passed) {
   const isGliding = glide(layout, passed);
   $('drawing').innerHTML = isComparing()
     ? comparisonOf(article.sides, layout.width, Math.min(64, layout.row - 6))
-    : pictureOf(frame, flights, time, layout);
+    : pictureOf(frame, article.flights, time, layout);
   showTouches(frame, layout);
   return isGliding;
 }
@@ -288,12 +291,13 @@ function draw(passed) {
 function tick(now) {
   const passed = Math.max(0, Math.min(50, now - article.last));
   article.last = now;
+  const played = passed * Number($('speed').value);
   if (article.isMoving) {
     const { way } = article;
-    article.time = way.after(article.time, passed);
+    article.time = way.after(article.time, played);
     if (article.time >= way.end) arrive();
   }
-  if (article.live?.isRunning) steer((live) => live.play(passed));
+  if (article.live?.isRunning) steer((live) => live.play(played));
   if (draw(passed) || article.isMoving || article.live?.isRunning) requestAnimationFrame(tick);
   else article.last = 0;
 }
@@ -325,7 +329,7 @@ function followScrolling() {
 }
 
 function onKey(event) {
-  if (!isArticle() || event.ctrlKey || event.altKey || event.metaKey) return;
+  if (!isArticle() || event.ctrlKey || event.altKey || event.metaKey || $('help').open) return;
   if (event.key === 'Escape') (isComparing() ? closeComparison : onEscape)(event);
   if (event.target.matches('input, select, textarea')) return;
   const change = { ArrowRight: 1, ArrowLeft: -1 }[event.key];

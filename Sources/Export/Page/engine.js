@@ -1,14 +1,25 @@
 // The program's engine, compiled to WebAssembly. PageEngine.swift lists the requests that it
 // accepts.
 
+// The engine of a site is a script, because a page on disk may load scripts but not fetch files.
+function loadSharedEngine(src) {
+  return new Promise((resolve, reject) => {
+    const script = element('script', { src });
+    script.addEventListener('load', () => resolve(window.sharedEngine));
+    script.addEventListener('error', reject);
+    document.head.append(script);
+  });
+}
+
 class Engine {
   // `live` is what LivePage.swift writes.
   static async open(live) {
-    const packed = Uint8Array.from(atob(live.engine), (sign) => sign.charCodeAt(0));
+    const parts = live.file ? await loadSharedEngine(live.file) : live;
+    const packed = Uint8Array.from(atob(parts.engine), (sign) => sign.charCodeAt(0));
     const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
     const { instance } = await WebAssembly.instantiate(await new Response(stream).arrayBuffer());
     const engine = new Engine(instance.exports);
-    for (const row of live.language) engine.ask('learn', ...row);
+    for (const row of parts.language) engine.ask('learn', ...row);
     engine.ask('speak');
     return engine;
   }

@@ -3,19 +3,51 @@
 
 // How long the clock pauses at a new headline, in real milliseconds, so that it can be read.
 const READING = 1100;
+// How many of the latest headlines are listed and saved.
+const TRAIL_LENGTH = 100;
 
 class Live {
-  constructor(engine) {
+  // `origin` says where the reader took over.
+  constructor(engine, origin) {
     this.engine = engine;
+    this.origin = origin;
     this.isRunning = false;
-    // After an explicit pause, the reader can run several commands before the clock resumes.
-    this.isPaused = false;
-    // The current page of the tour, and its value at each of the engine's undo points.
+    // The current page of the tour.
     this.page = data.live.isPlayground ? 0 : null;
-    this.pages = [];
+    // Each undo point's step, time and page, and the line that was run there, if any.
+    this.journal = [];
     // The headlines so far.
     this.trail = [];
     this.lookAnew();
+    // While paused, the reader can run several commands before the clock resumes. An exercise
+    // always waits for play, because its time is limited.
+    this.isPaused = this.view.goals.length > 0;
+  }
+
+  get actions() { return this.journal.filter(({ line }) => line); }
+
+  get position() {
+    return { step: this.view.step, time: Math.round(this.view.time * 1000), page: this.page };
+  }
+
+  // All that `restore` needs: the simulation is deterministic.
+  get progress() {
+    const { position, isSolved, view: { kept } } = this;
+    return {
+      journal: [...this.journal], trail: this.trail.slice(-TRAIL_LENGTH), position, kept, isSolved,
+    };
+  }
+
+  restore({ journal, trail, position, kept }) {
+    journal.forEach(({ step, time, line }, number) => {
+      this.engine.ask('reach', step, time);
+      if (number >= journal.length - kept) this.engine.ask('keep');
+      if (line) this.engine.ask('run', line);
+    });
+    this.engine.ask('reach', position.step, position.time);
+    Object.assign(this, { journal: [...journal], trail: [...trail], page: position.page });
+    this.look();
+    this.noteNews();
   }
 
   lookAnew() {
@@ -73,12 +105,14 @@ class Live {
     if (headline !== this.trail.at(-1)?.headline) this.trail.push({ headline, more, kept });
   }
 
-  keep() {
+  keep(line) {
     this.engine.ask('keep');
-    this.pages.push(this.page);
+    this.journal.push({ ...this.position, line });
   }
 
   get goalsReached() { return this.view.goals.filter((goal) => goal.isReached).length; }
+
+  get isSolved() { return this.goalsReached > 0 && this.goalsReached === this.view.goals.length; }
 
   // Advances by at most `span` milliseconds. Returns whether there is a new headline.
   pass(span) {
@@ -112,7 +146,7 @@ class Live {
   }
 
   playOrPause() {
-    this.isPaused = this.isRunning;
+    this.isPaused = this.isRunning || this.view.goals.length > 0;
     this.isRunning = !this.isRunning;
     this.noteNews();
     this.standing = 0;
@@ -128,7 +162,7 @@ class Live {
     if (!this.view.kept) return;
     this.isRunning = false;
     this.engine.ask('back');
-    this.page = this.pages.pop();
+    this.page = this.journal.pop().page;
     this.lookAnew();
     this.trail = this.trail.filter(({ kept }) => kept <= this.view.kept);
   }
@@ -136,7 +170,7 @@ class Live {
   // Runs a line of script. Returns an error message, or null.
   act(line) {
     const { goalsReached } = this;
-    this.keep();
+    this.keep(line);
     const { problem } = this.engine.ask('run', line);
     this.look();
     if (problem) {

@@ -229,7 +229,7 @@ function drawNode(frame, node, time, place, columns) {
 const CARD_WIDTH = 170;
 const DATA_WIDTH = 150;
 // A row this tall has a line below its log.
-const TALL_ROW = 56;
+const TALL_ROW = 62;
 
 // Draws what follows a log: the snapshot that is on its way and, in a short row, the data.
 function drawStore(node, columns, place, left, line) {
@@ -328,15 +328,17 @@ function drawFlights(place, flights, time) {
     const middle = Math.max(wide / 2, Math.min(x, room - wide / 2));
     const isHidden = taken.some(([left, top, width]) => Math.abs(left - middle) < (width + wide) / 2
       && Math.abs(top - y) < 22);
+    const clickable = { 'data-flight': flights.indexOf(flight) };
     if (!text || isHidden || size < 9) {
-      lines.push(tag('circle', { cx: x, cy: y, r: 4, fill: paint }));
+      const halo = tag('circle', { cx: x, cy: y, r: 14, fill: 'transparent' });
+      lines.push(tag('g', clickable, halo + tag('circle', { cx: x, cy: y, r: 4, fill: paint })));
       continue;
     }
     taken.push([middle, y, wide]);
-    words.push(tag('rect', {
+    words.push(tag('g', clickable, tag('rect', {
       x: middle - wide / 2, y: y - 11, width: wide, height: 22, rx: 11, class: 'pill', stroke: paint })
       + word(middle, y + 4.5, size, escaped(text), {
-        class: 'mid', 'font-weight': 600, ...painted(tone) }));
+        class: 'mid', 'font-weight': 600, ...painted(tone) })));
   }
   return lines.join('') + words.join('');
 }

@@ -1,9 +1,7 @@
-// How a reader takes over, and what they can do then: tap nodes, type commands, copy the recording.
+// How a reader takes over the cluster, runs commands on it, and leaves it.
 
-// `first` is the already chosen end of a link, and `newest` is the last headline in the list.
-const touching = { engine: null, first: null, newest: null };
-const tools = [...document.querySelectorAll('[name=tool]')];
-const tool = () => tools.find((one) => one.checked).value;
+// `newest` is the last headline in the list.
+const touching = { engine: null, sessions: null, newest: null };
 
 function notice(text = '', isProblem = false) {
   $('notice').textContent = text;
@@ -22,42 +20,74 @@ function steer(deed = () => {}) {
     giveUp(say('engineStopped'));
     return;
   }
+  // Not on every frame of an animation; `pagehide` saves the rest.
+  if (!article.live.isRunning) saveSession();
   showCluster(article.live);
   wake();
 }
 
-function takeOver() {
+function saveSession() {
+  if (!article.live) return;
+  touching.sessions.save(article.live);
+  touching.sessions.noteOpen(article.live.origin.id);
+}
+
+// The cluster at a stop of the story, or a new one under other rules; null if the engine disagrees.
+function clusterAt(origin) {
   const { engine } = touching;
+  const isReady = origin.rules === data.ruleSet ? engine.follow(data, origin.stop)
+    : engine.start(data.live.clusters[origin.rules]);
+  if (isReady) return new Live(engine, origin);
+  giveUp(say('otherEngine'));
+  return null;
+}
+
+function takeOver() {
+  // Whatever a reader does on an exercise's page must count, and obey its rules.
+  const task = moments.findIndex((moment) => moment.querySelector('.task'));
+  const isEarly = article.at < task || (article.at === task && article.isMoving);
+  if (isEarly) read(task, { isJump: true, hasScroll: true });
   const rules = $('rule-sets').value || data.ruleSet;
-  const isReady = rules === data.ruleSet ? engine.follow(data, article.way.stop)
-    : engine.start(data.live.clusters[rules]);
-  if (!isReady) {
-    giveUp(say('otherEngine'));
-    return false;
-  }
+  return enter({ id: newSessionID(), at: article.at, stop: article.way.stop, rules });
+}
+
+function enter(origin) {
+  const live = clusterAt(origin);
+  if (!live) return false;
   clearTimeout(article.timer);
-  Object.assign(article, { live: new Live(touching.engine), isPlaying: false, isMoving: false });
+  Object.assign(article, { live, isPlaying: false, isMoving: false });
   root.classList.add('taken');
   $('trail').open = !isNarrow() && !isEmbedded();
   $('take').textContent = data.live.isPlayground ? say('startAgain') : say('toStory');
+  notice();
   return true;
+}
+
+function resume(session) {
+  const { at, stop, rules, id } = session;
+  read(at, { isJump: true, hasScroll: true });
+  if (data.live.isPlayground) $('rule-sets').value = rules;
+  if (enter({ id, at, stop, rules })) steer((live) => live.restore(session));
 }
 
 function leaveCluster() {
   if (!article.live) return;
+  saveSession();
+  touching.sessions.noteOpen();
   article.live = null;
-  touching.first = null;
   root.classList.remove('taken', 'broken');
-  $('take').textContent = say('takeOver');
+  $('take').textContent = invitation();
   $('goal').hidden = true;
-  for (const one of tools) one.disabled = false;
+  showSessions();
   notice();
 }
+
+const invitation = () => (document.querySelector('.task') ? say('startExercise') : say('takeOver'));
 
 function giveUp(why) {
   touching.engine = null;
   read(article.at, { isJump: true });
-  for (const id of ['tools', 'take']) $(id).hidden = true;
+  for (const id of ['tools', 'take', 'sessions']) $(id).hidden = true;
   notice(why, true);
 }
 
@@ -75,7 +105,7 @@ function goalOf({ goals, time }) {
 function showTrail({ trail }) {
   if (touching.newest === trail.at(-1)) return;
   touching.newest = trail.at(-1);
-  $('trail').lastChild.replaceChildren(...trail.slice(-100).map(
+  $('trail').lastChild.replaceChildren(...trail.slice(-TRAIL_LENGTH).map(
     ({ headline, more }) => element('li', {}, element('b', {}, headline), ` ${more}`)));
   showEndOfTrail();
 }
@@ -87,134 +117,71 @@ function showCluster(live) {
   const goal = view.goals.length ? goalOf(view) : '';
   showControls();
   showTrail(live);
+  showSessions();
   root.classList.toggle('broken', view.isBroken);
   $('goal').hidden = !goal;
   $('goal').textContent = goal;
-  $('goal').classList.toggle('reached', live.goalsReached === view.goals.length);
-  for (const one of tools) one.disabled = view.forbidden.includes(one.value);
+  $('goal').classList.toggle('reached', live.isSolved);
   const isAtRest = live.timeToRest <= 0;
-  $('rest').classList.toggle('shown', isAtRest);
+  $('rest').textContent = live.isSolved ? say('handIn') : isAtRest ? say('atRest') : say('paused');
+  $('rest').classList.toggle('shown', !live.isRunning);
   const spoken = isAtRest ? say('atRest')
     : `${view.headline} ${view.more} ${live.isRunning ? '' : goal}`;
   if ((live.isAtNews || isAtRest) && $('news').textContent !== spoken) $('news').textContent = spoken;
   if (data.live.isPlayground) showMinute(live);
 }
 
-// Places a button over each node. The buttons survive redraws, so they keep the focus.
-function showTouches(frame, place) {
-  const box = $('touches');
-  box.hidden = !touching.engine || isComparing();
-  $('states').hidden = !box.hidden;
-  if (box.hidden) return;
-  while (box.children.length > frame.nodes.length) box.lastChild.remove();
-  frame.nodes.forEach((node, number) => {
-    const button = box.children[number] ?? box.appendChild(element('button'));
-    const size = Math.min(place.row, place.ring * 2 + 8);
-    button.value = node.id;
-    button.className = node.id === touching.first ? 'chosen' : '';
-    button.setAttribute('aria-label', `${deedAt(node, frame).name}: ${stateOf(node)}`);
-    button.style.cssText =
-      `left:${place.x}px;top:${place.y[node.id]}px;width:${size}px;height:${size}px`;
-  });
-}
-
 // MARK: Actions
 
-// A value that is not in any log yet.
-function newValue(frame) {
-  const texts = new Set(frame.nodes.flatMap((node) => node.entries.map((entry) => entry.text)));
-  return 1 + Math.max(0, ...[...texts].map((text) => Number(/^x=(\d{1,9})$/.exec(text)?.[1] ?? 0)));
-}
-
-// What a tap does to a node; a second tap undoes it.
-function deedAt(node, frame) {
-  const id = `n${node.id}`;
-  const values = { node: node.name };
-  switch (tool()) {
-    case 'crash':
-      return node.tone === 'broken' ? { name: say('restart'), line: `restart ${id}` }
-        : { name: say('crash'), line: `crash ${id}`, hint: say('touchToRestart', values) };
-    case 'isolate':
-      return node.away.length === frame.nodes.length - 1
-        ? { name: say('connect'), line: `heal ${id}` }
-        : { name: say('isolate'), line: `isolate ${id}`, hint: say('touchToConnect', values) };
-    case 'propose':
-      values.value = newValue(frame);
-      return {
-        name: say('write'), line: `propose ${id} put x ${values.value}`, hint: say('sent', values),
-      };
-    default: {
-      const other = frame.nodes.find((one) => one.id === touching.first);
-      if (!other) return { name: say('cut'), first: node.id, hint: say('touchOther') };
-      if (other === node) return { name: say('cut') };
-      return node.away.includes(other.id) || other.away.includes(node.id)
-        ? { name: say('connect'), line: `heal n${other.id} ${id}` }
-        : { name: say('cut'), line: `cut n${other.id} ${id}`, hint: say('touchToMend') };
-    }
-  }
-}
-
-// A hint on how to restore a node that another tool crashed or isolated.
-function wayBack({ nodes }) {
-  const alone = nodes.find((node) => node.away.length && node.away.length === nodes.length - 1);
-  const down = nodes.find((node) => node.tone === 'broken');
-  if (alone && tool() !== 'isolate') {
-    return say('toConnect', { node: alone.name, tool: say('isolate') });
-  }
-  if (!down || tool() === 'crash') return '';
-  return say('toRestart', { node: down.name, tool: say('crash') });
-}
-
-function touchNode(live, id) {
-  const deed = deedAt(live.shown.nodes.find((node) => node.id === id), live.shown);
-  const problem = deed.line && live.act(deed.line);
-  touching.first = deed.first ?? null;
-  const hints = [deed.hint, deed.first ? '' : wayBack(live.shown)].filter(Boolean);
-  notice(problem ?? hints.join(' '), Boolean(problem));
+// Returns whether the line was accepted.
+function runLine(live, line, startsClock) {
+  const { isRunning } = live;
+  const problem = live.act(line);
+  if (!startsClock) live.isRunning &&= isRunning;
+  saveSession();
+  notice(problem ?? (touching.sessions.hasStorage ? '' : say('notStored')), Boolean(problem));
+  return !problem;
 }
 
 // A typed command leaves the clock as it is: `run 1s` means one second.
-function runTyped(live) {
-  const { isRunning } = live;
-  const problem = live.act($('command').value.replace(/^\s*:/, ''));
-  live.isRunning &&= isRunning;
-  if (!problem) $('command').value = '';
-  notice(problem ?? '', Boolean(problem));
+function runTyped() {
+  const line = $('command').value.replace(/^\s*:/, '').trim();
+  if (/^(help\b|\?)/i.test(line)) {
+    $('command').value = '';
+    $('help').showModal();
+  } else if (line) {
+    steer((live) => { if (runLine(live, line, false)) $('command').value = ''; });
+  }
 }
 
-async function copySession({ engine }) {
-  const { text } = engine.ask('recording');
-  $('session').value = text;
-  try {
-    await navigator.clipboard.writeText(text);
-    notice(say('copied'));
-  } catch {
-    // An iframe may not have clipboard access.
-    notice(say('copyByHand'));
-    $('session').hidden = false;
-    $('session').select();
+function offerHelp() {
+  $('help-text').textContent = say('helpText');
+  // Each line is an example, a colon and what it does.
+  for (const [example, meaning] of say('examples').split('\n').map((line) => line.split(': '))) {
+    const choose = button(example, () => {
+      $('help').close();
+      // A phone shows the field only after the reader has taken over.
+      steer();
+      $('command').value = example;
+      $('command').focus();
+    });
+    $('examples').append(element('dt', {}, choose), element('dd', {}, meaning));
   }
 }
 
 function takeOrLeave() {
   if (!article.live) {
-    steer((live) => live.playOrPause());
+    steer();
     return;
   }
   read(article.at, { isJump: true, hasScroll: true });
   if (data.live.isPlayground) steer();
 }
 
-function forgetTouch() {
-  touching.first = null;
-  notice();
-  wake();
-}
-
 function onEscape(event) {
-  if (!article.live) return;
-  if (touching.first || event.target.matches('#command, #session')) forgetTouch();
-  else if (!data.live.isPlayground) takeOrLeave();
+  if (inspector.subject) closeInspector();
+  else if (event.target.matches('#command, #session')) notice();
+  else if (article.live && !data.live.isPlayground) takeOrLeave();
 }
 
 // Choosing a rule set starts the playground over.
@@ -234,22 +201,32 @@ async function beginTouching() {
     notice(say('noEngine'), true);
     return;
   }
+  touching.sessions = new Sessions(data.live);
+  root.classList.add('touchable');
   root.classList.toggle('playground', data.live.isPlayground);
   if (data.live.isPlayground) offerRuleSets();
-  $('rest').textContent = say('atRest');
-  $('take').textContent = say('takeOver');
+  offerHelp();
+  beginInspecting();
+  showSessions();
+  $('take').textContent = invitation();
   for (const id of ['tools', 'take']) $(id).hidden = false;
   $('take').addEventListener('click', takeOrLeave);
-  $('copy').addEventListener('click', () => steer(copySession));
-  $('earlier').addEventListener('click', forgetTouch);
+  $('resume').addEventListener('click', () => resume(touching.sessions.newestFirst[0]));
+  $('copy').addEventListener('click', () => withRecording(copyRecording));
+  $('download').addEventListener('click', () => withRecording(downloadRecording));
+  $('ask').addEventListener('click', () => $('help').showModal());
+  $('close-help').addEventListener('click', () => $('help').close());
+  $('earlier').addEventListener('click', () => notice());
   $('trail').addEventListener('toggle', showEndOfTrail);
-  for (const one of tools) one.addEventListener('change', forgetTouch);
-  $('touches').addEventListener(
-    'click', ({ target }) => steer((live) => touchNode(live, Number(target.value))));
-  $('command').addEventListener('keydown', ({ key, target }) => {
-    if (key === 'Enter' && target.value.trim()) steer(runTyped);
+  $('command').addEventListener('keydown', (event) => {
+    if (event.key !== 'Enter') return;
+    // Otherwise the same key would press the first button of the help.
+    event.preventDefault();
+    runTyped();
   });
+  window.addEventListener('pagehide', saveSession);
   if (!isArticle()) return;
-  if (data.live.isPlayground) steer();
+  if (touching.sessions.interrupted) resume(touching.sessions.interrupted);
+  else if (data.live.isPlayground) steer();
   wake();
 }

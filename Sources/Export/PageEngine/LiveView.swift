@@ -11,6 +11,7 @@ struct LiveView {
         let l10n = Localizer(of: world, catalog: texts.l10n.catalog)
         let known = (texts.sentences.count, texts.entries.count)
         json.field("time", world.now)
+        json.field("step", history.stepCount)
         let change = state.difference(to: world, &texts)
         json.field("change", raw: change.nodes ?? "{}")
         json.field("facts", raw: change.facts ?? "{}")

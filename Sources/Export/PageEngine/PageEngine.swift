@@ -30,6 +30,10 @@ struct PageEngine {
         case "look":
             view.write(cluster, to: &json)
             json.field("kept", undoStack.count)
+        case "examine":
+            guard let world = cluster.runner.history?.world else { break }
+            LiveDetails(world: world, l10n: Localizer(of: world, catalog: l10n.catalog)).write(
+                to: &json)
         case "digest": json.field("digest", cluster.runner.history?.world.digest.description ?? "")
         case "recording": json.field("text", cluster.recording)
         case "events": writeEvents(of: request[1], to: &json)

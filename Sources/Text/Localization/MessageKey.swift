@@ -100,7 +100,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "page": [
             "nobodyYet", "ownVote", "timers", "leadsTooWhy", "receives", "heartbeats",
             "compactedNote", "votesNeeded", "green", "timer", "noTimerRuns", "rings", "joint",
-            "commit", "upTo", "votes",
+            "commit", "upTo", "votes", "touch", "cut", "write", "touchOther", "touchToRestart",
+            "touchToConnect", "sent", "touchToMend", "toConnect", "toRestart",
         ],
         "request": ["byYou", "held"],
         "request.detail": ["persisted", "proposed", "queued", "waits"],

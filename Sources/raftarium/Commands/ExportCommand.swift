@@ -1,6 +1,4 @@
 import ArgumentParser
-import AttachUI
-import ContentLibrary
 import Exports
 import Platform
 import RaftSim
@@ -10,10 +8,17 @@ import TerminalUI
 struct ExportCommand: ParsableCommand, ValidatedCommand {
     static let configuration = CommandConfiguration(named: "export")
 
+    /// A browser must hold a whole page or ladder in memory, so they have the lowest limit.
+    static let pageStepLimit = 500_000
+
     @OptionGroup var language: LanguageOptions
 
-    @Argument(help: .say("cli.export.file"), completion: ArgumentCompletions.sources)
-    var file: String?
+    @Argument(
+        help: ArgumentHelp(say("cli.export.file"), valueName: "file"),
+        completion: ArgumentCompletions.sources)
+    var files: [String] = []
+
+    private var file: String? { files.first }
 
     @Option(help: .say("cli.export.cast"))
     var cast: String?
@@ -35,6 +40,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     @Option(help: .say("cli.export.live"))
     var live: String?
+
+    @Option(help: ArgumentHelp(say("cli.export.site"), valueName: "folder"), completion: .directory)
+    var site: String?
 
     @Option(help: .say("cli.export.text"))
     var text: String?
@@ -97,6 +105,10 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     // MARK: Validation
 
     func validateOptions() throws {
+        if let site { return try validate(site: site) }
+        if files.count > 1 {
+            throw ValidationError(say("cli.export.oneScript", ["file": files[1]]))
+        }
         try reject(say("cli.export.noText"), if: file == nil && outputs.map(\.kind) != [.live])
         // In `export --live lesson.raft` the file is the input: never overwrite it with a page.
         if file == nil, let live, live != "-", !live.hasSuffix(".html"), !live.hasSuffix(".htm") {
@@ -118,6 +130,13 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         try reject(say("cli.export.compareAlone"), if: compare != nil && html == nil && live == nil)
         try reject(say("cli.export.badFPS"), if: !(1...60).contains(fps ?? 1))
         try reject(say("cli.export.badColor"), if: ColorDepth(name: color) == nil)
+    }
+
+    private func validate(site folder: String) throws {
+        let choosesPart = [from, to, branch, compare].contains { $0 != nil } || rules != nil
+        try reject(say("cli.export.siteAlone"), if: !outputs.isEmpty || choosesPart || ladder)
+        let isFile = folder.isEmpty || folder == "-" || TextFile.isRegular(folder)
+        try reject(say("cli.export.siteNeedsFolder", ["file": folder]), if: isFile)
     }
 
     /// Whether two outputs both go to standard output, or to one file that need not exist yet.
@@ -147,13 +166,12 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     func run() throws {
         for (kind, target) in outputs { try check(target, for: kind) }
         let theme = try chosenTheme()
+        if let site { return try SiteExport(folder: site, names: files, theme: theme).run() }
         let loaded = try file.map { try ScriptSource.load($0, chapter: from) } ?? .playground()
         let source = try loaded.running(under: rules)
         if let file, ScriptSource.path(of: file) != file {
             printError(say("cli.export.takesLast", ["file": source.name]))
         }
-        // The folders of its path are private.
-        let name = String(source.name.split(separator: "/").last ?? "")
         let progress = ExportProgress()
         let walkthrough: Walkthrough
         do {
@@ -169,26 +187,17 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         let page =
             live == nil ? nil : LivePage(engine: try EngineFile.load(), isPlayground: file == nil)
         do {
-            var script = try ExportSource(walkthrough, branch: branch)
+            var script = try source.export(walkthrough, branch: branch)
             if let compare { try script.compare(with: compare) }
-            script.catalog = l10n.catalog.withoutIDs
-            let recorded = RecordedSource(walkthrough.runner.history)
-            script.sourceRows = { [l10n] in recorded.rows(in: $0, l10n) }
-            script.takeaway = Scenario.point(of: String(decoding: source.text, as: UTF8.self))
             script.progress = { progress.report(percent: $0) }
             let span = try script.span(from: from, to: to)
-            for item in span.uncheckedCaptions {
-                printError(
-                    say(
-                        "cli.export.unchecked",
-                        ["file": source.name, "line": item.line, "caption": item.narration]))
-            }
+            source.warnOfUncheckedCaptions(in: span)
             try progress.showing(source.name) {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }
             for (kind, target) in outputs {
                 let product: Product = progress.showing(target == "-" ? source.name : target) {
-                    make(kind, script, span, named: name, page, theme)
+                    make(kind, script, span, named: source.publicName, page, theme)
                 }
                 try save(product, to: target, as: kind)
                 confirm(target, as: kind)
@@ -231,12 +240,12 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         }
     }
 
-    /// A browser must hold a whole page or ladder in memory, so they have the lower limit.
     private func checkSize(_ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span) throws {
         switch kind {
-        case .html, .live: try script.checkSize(of: span, limit: 500_000, skipsIdle: true)
+        case .html, .live:
+            try script.checkSize(of: span, limit: Self.pageStepLimit, skipsIdle: true)
         case .svg where ladder, .markdown where ladder:
-            try script.checkSize(of: span, limit: 500_000, skipsIdle: detail != .phases)
+            try script.checkSize(of: span, limit: Self.pageStepLimit, skipsIdle: detail != .phases)
         case .cast, .vtt, .film: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: true)
         case .text, .ndjson: try script.checkSize(of: span, limit: 4_000_000, skipsIdle: false)
         case .svg, .frame, .markdown: break

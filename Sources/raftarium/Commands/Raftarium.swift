@@ -4,9 +4,9 @@ import Platform
 
 @main
 struct Raftarium: ParsableCommand {
-    static let version = "raftarium 0.8"
+    static let version = "raftarium 0.9"
     /// The release date of this version, shown in the man page.
-    static let releaseDate = "2026-12-29"
+    static let releaseDate = "2026-12-31"
 
     static let configuration = CommandConfiguration(
         abstract: say("cli.raftarium.abstract"),

@@ -1,3 +1,4 @@
+import Exports
 import Platform
 
 /// The engine for live pages, which is compiled separately from the program.
@@ -8,21 +9,26 @@ enum EngineFile {
         ".", "../share/raftarium", "../../.build-static", "../../../.build-static",
     ]
 
-    /// Returns the engine's bytes in Base64.
     /// - Throws: `ExitCode(2)` after explaining how to build the engine.
-    static func load() throws -> String {
+    static func load() throws -> PageEngineFile {
+        guard let engine = try loadIfInstalled() else {
+            throw reportError(say("cli.export.noEngine"))
+        }
+        return engine
+    }
+
+    /// - Throws: `ExitCode(2)` if the file is not an engine.
+    static func loadIfInstalled() throws -> PageEngineFile? {
         let named = ProcessInfo.processInfo.environment["RAFTARIUM_PAGE_ENGINE"] ?? ""
         let programFolder = URL(fileURLWithPath: Raftarium.path).deletingLastPathComponent().path
         let usual = folders.map { "\(programFolder)/\($0)/engine.wasm.gz" }
         guard let path = named.isEmpty ? usual.first(where: { access($0, F_OK) == 0 }) : named
-        else {
-            throw reportError(say("cli.export.noEngine"))
-        }
+        else { return nil }
         guard let bytes = FileManager.default.contents(atPath: path),
             bytes.starts(with: [0x1F, 0x8B])
         else {
             throw reportError(say("cli.export.badEngine", ["file": path]))
         }
-        return bytes.base64EncodedString()
+        return PageEngineFile(module: bytes.base64EncodedString())
     }
 }

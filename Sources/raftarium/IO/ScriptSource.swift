@@ -37,12 +37,13 @@ struct ScriptSource {
         admitsAbsentNodes: Bool = false
     ) throws -> ScriptSource {
         let name = path(of: name)
+        // A folder, such as an exported site, doesn't hide the lesson that it is named after.
+        if !TextFile.isRegular(name), let scenario = ScenarioLibrary.named(name) {
+            return try ScriptSource(scenario.holding(chapter))
+        }
         if !FileManager.default.fileExists(atPath: name), name != "-" {
             if name == newest {
                 throw reportError(say("cli.resume.none", ["folder": StateFolder().recordings.path]))
-            }
-            if let scenario = ScenarioLibrary.named(name) {
-                return try ScriptSource(scenario.holding(chapter))
             }
             let stories = Bug.allCases.map { ScenarioLibrary.story(of: $0.name) }
             if let story = stories.first(where: { $0.path == name }) {

@@ -1,7 +1,7 @@
 import RaftSim
 
 /// Ends a file with a comment by which a later export recognizes it, and knows that nobody has
-/// edited it. The comment is valid in Markdown and in SVG.
+/// edited it. The comment is valid in Markdown, HTML, SVG and a script for a browser.
 enum SignedText {
     /// - Precondition: `text` ends with a newline.
     static func signing(_ text: String) -> String {

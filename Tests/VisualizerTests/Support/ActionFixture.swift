@@ -226,12 +226,12 @@ struct ActionFixture: Sendable {
         case .visitedBack:
             ActionFixture(
                 session: leader, before: [.home], holds: moved(by: 1),
-                disabled: Disabled(reason: "you have not jumped anywhere yet"))
+                disabled: Disabled(reason: "nothing to undo"))
         case .visitedForward:
             ActionFixture(
                 session: leader, before: [.home, .character("u")],
                 holds: { $1.history.moves == 0 },
-                disabled: Disabled(reason: "press u to jump back first")
+                disabled: Disabled(reason: "nothing has been undone")
             )
         case .reveal:
             ActionFixture(holds: { $0.playback.isForecastShown != $1.playback.isForecastShown })

@@ -11,9 +11,10 @@ package enum HTMLPage {
     ///   - dark: the theme for readers who prefer dark mode; the others get `light`.
     ///   - chosen: a theme that everybody sees instead; printouts stay light.
     ///   - live: if given, the reader can take control of the cluster.
+    ///   - navigation: the HTML of its links to the other pages of a site.
     package static func html(
         _ script: ExportSource, span: ExportSource.Span, name: String, dark: Theme, light: Theme,
-        chosen: Theme? = nil, live: LivePage? = nil
+        chosen: Theme? = nil, live: LivePage? = nil, navigation: String = ""
     ) -> String {
         // A catalog's code may be written like a locale, with `_`; HTML needs `-`.
         let language = script.catalog.code.replacing("_", with: "-")
@@ -26,7 +27,7 @@ package enum HTMLPage {
         let parts: [(name: String, content: String)] = [
             ("language", SVGWriter.escaped(language)),
             ("authorLanguage", SVGWriter.escaped(authorLanguage(of: script) ?? language)),
-            ("engineAllowed", live == nil ? "" : " 'wasm-unsafe-eval'"),
+            ("engineAllowed", live.map(scriptSources) ?? ""), ("navigation", navigation),
             ("title", SVGWriter.escaped(script.title ?? name)),
             ("colors", colors(dark: dark, light: light, chosen: chosen)),
             ("articleStyle", file("article.css")),
@@ -38,6 +39,11 @@ package enum HTMLPage {
             ("script", self.script),
         ]
         return fill(file("page.html"), parts, script.catalog)
+    }
+
+    /// What the page's policy must allow for the engine. On disk, no file counts as `self`.
+    private static func scriptSources(for live: LivePage) -> String {
+        " 'wasm-unsafe-eval'" + (live.sharesEngine ? " 'self' file:" : "")
     }
 
     /// The language of the captions, if their script tells it. Browsers choose fonts by it.
@@ -55,17 +61,18 @@ package enum HTMLPage {
     private static var script: String {
         [
             "state.js", "tables.js", "ladder.js", "player.js", "recording.js", "picture.js",
-            "engine.js", "live.js", "minute.js", "touch.js", "article.js",
+            "engine.js", "live.js", "minute.js", "sessions.js", "inspector.js", "touch.js",
+            "article.js",
         ].map(file).joined(separator: "\n")
     }
 
-    private static func file(_ name: String) -> String {
+    static func file(_ name: String) -> String {
         String(cString: embeddedText("Export/Page/\(name)"))
     }
 
     /// Replaces each `{{name}}` in the template with the part of that name, or else with the
     /// catalog's phrase. Inserted parts are never searched for placeholders.
-    private static func fill(
+    static func fill(
         _ template: String, _ parts: [(name: String, content: String)], _ catalog: MessageCatalog
     ) -> String {
         var result = ""
@@ -100,7 +107,7 @@ package enum HTMLPage {
     }
 
     /// The page's colors are those of the screen's themes.
-    private static func colors(dark: Theme, light: Theme, chosen: Theme?) -> String {
+    static func colors(dark: Theme, light: Theme, chosen: Theme?) -> String {
         if let chosen, chosen.kind == .light { return ":root {\(variables(chosen)) }" }
         return ":root {\(variables(light)) }\n"
             + (chosen == nil ? "@media screen and (prefers-color-scheme: dark)" : "@media screen")

@@ -7,20 +7,16 @@ import TerminalUI
 ///
 /// The author's script, with its comments and abandoned branches, is not included.
 package struct LivePage {
-    /// The largest families of messages, which are omitted because the engine never uses them.
-    private static let unusedFamilies: Set<Substring> = [
-        "action", "bug", "cli", "difference", "explain", "firstMinute", "help", "incident",
-        "inspect", "linear", "notice", "page", "rule", "ruleSource", "screen",
-    ]
-
-    /// The WebAssembly module, compressed with gzip and encoded in Base64.
-    private let engine: String
+    private let engine: PageEngineFile
+    /// Whether the engine is in a file beside the page rather than in it.
+    let sharesEngine: Bool
     /// Whether the page guides the reader through the first minute instead of an author's story.
     let isPlayground: Bool
     private var stops: [(place: Place, steps: Int)] = []
     private var digests: [(stop: Int, digest: WorldDigest)] = []
 
-    package init(engine: String, isPlayground: Bool) {
+    package init(engine: PageEngineFile, isPlayground: Bool, sharesEngine: Bool = false) {
+        self.sharesEngine = sharesEngine
         self.engine = engine
         self.isPlayground = isPlayground
     }
@@ -66,13 +62,11 @@ package struct LivePage {
                 json.field(TextMetrics.escaped("\(goal.condition)"), TextMetrics.escaped(task))
             }
         }
-        let used = catalog.keys.filter { phrase in
-            !LivePage.unusedFamilies.contains(phrase.key.prefix { $0 != "." })
+        if sharesEngine {
+            json.field("file", engine.address)
+        } else {
+            engine.write(catalog, to: &json)
         }
-        json.array("language", of: used.flatMap(catalog.rows)) { json, row in
-            json.array { json in row.forEach { json.value($0) } }
-        }
-        json.field("engine", raw: "\"\(engine)\"")
     }
 
     /// A line of script, with the point at which it runs.

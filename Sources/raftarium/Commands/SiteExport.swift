@@ -1,0 +1,82 @@
+import ContentLibrary
+import Exports
+import Platform
+import RaftSim
+import TerminalUI
+
+/// `raftarium export --site FOLDER`. It replaces only what an earlier export wrote and nobody has
+/// changed, and deletes nothing.
+struct SiteExport {
+    let folder: String
+    /// Lessons, groups and scripts; none for the courses, the exercises and the playground.
+    let names: [String]
+    let theme: Theme?
+
+    func run() throws {
+        let engine: PageEngineFile? = try EngineFile.loadIfInstalled()
+        let chosen: [Site.Page] =
+            try names.isEmpty
+            ? defaultPages(isLive: engine != nil) : names.flatMap(pages(named:))
+        let site = Site(
+            chosen, engine: engine, catalog: l10n.catalog.withoutIDs,
+            dark: .builtIn("default-dark"),
+            light: .builtIn("default-light"), theme: theme)
+        let files = ExportProgress().showing(folder) { site.files }
+        try SignedFiles.save(files.map { (path(of: $0.name), $0.text) }, creating: folder)
+        if engine == nil { printError(say("cli.export.siteForReading")) }
+        if isatty(STDERR_FILENO) == 1 {
+            printError(say("cli.export.wroteSite", ["file": path(of: Site.indexName)]))
+        }
+    }
+
+    private func pages(named name: String) throws -> [Site.Page] {
+        let isScript: Bool = TextFile.isRegular(name) || ScenarioLibrary.named(name) != nil
+        guard !isScript, let group = ScenarioLibrary.group(named: name) else {
+            return [try page(.load(name))]
+        }
+        return try pages(of: group)
+    }
+
+    private func pages(of group: ScenarioGroup) throws -> [Site.Page] {
+        let heading: String = group.summary.isEmpty ? group.name : group.summary
+        return try group.scenarios.map { try page(ScriptSource($0), section: heading) }
+    }
+
+    private func defaultPages(isLive: Bool) throws -> [Site.Page] {
+        // An exercise and the playground have little to read.
+        let groups = ScenarioLibrary.groups.filter {
+            $0.style == "course" || isLive && $0.name == "exercises"
+        }
+        let lessons: [Site.Page] = try groups.flatMap(pages(of:))
+        guard isLive else { return lessons }
+        return lessons + [
+            try page(.playground(), section: say("site.playgroundSection"), isPlayground: true)
+        ]
+    }
+
+    private func page(_ source: ScriptSource, section: String? = nil, isPlayground: Bool = false)
+        throws -> Site.Page
+    {
+        do {
+            let script: ExportSource = try source.export(source.run())
+            try script.checkSize(
+                of: script.whole, limit: ExportCommand.pageStepLimit, skipsIdle: true)
+            source.warnOfUncheckedCaptions(in: script.whole)
+            let name = source.publicName.dropLast(
+                source.name.hasSuffix(".raft") ? ".raft".count : 0)
+            let summary: String? =
+                isPlayground
+                ? say("site.playground")
+                : Scenario.summary(of: String(decoding: source.text, as: UTF8.self))
+            return Site.Page(
+                script, name: String(name), summary: summary ?? "", section: section,
+                isPlayground: isPlayground)
+        } catch let error as ExportError {
+            throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
+        }
+    }
+
+    private func path(of name: String) -> String {
+        folder + (folder.hasSuffix("/") ? "" : "/") + name
+    }
+}

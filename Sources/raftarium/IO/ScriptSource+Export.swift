@@ -1,0 +1,29 @@
+import AttachUI
+import ContentLibrary
+import Exports
+import RaftSim
+
+extension ScriptSource {
+    /// Its name without the folders of its path, which are private.
+    var publicName: String { String(name.split(separator: "/").last ?? "") }
+
+    /// What every export of this script starts from.
+    /// - Throws: an `ExportError`.
+    func export(_ walkthrough: Walkthrough, branch: String? = nil) throws -> ExportSource {
+        var script = try ExportSource(walkthrough, branch: branch)
+        script.catalog = l10n.catalog.withoutIDs
+        let recorded = RecordedSource(walkthrough.runner.history)
+        script.sourceRows = { [l10n] in recorded.rows(in: $0, l10n) }
+        script.takeaway = Scenario.point(of: String(decoding: text, as: UTF8.self))
+        return script
+    }
+
+    func warnOfUncheckedCaptions(in span: ExportSource.Span) {
+        for item in span.uncheckedCaptions {
+            printError(
+                say(
+                    "cli.export.unchecked",
+                    ["file": name, "line": item.line, "caption": item.narration]))
+        }
+    }
+}
