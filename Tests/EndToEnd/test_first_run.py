@@ -41,6 +41,16 @@ def test_first_run_opens_the_tour_and_the_second_starts_paused(program, folder):
         assert {"echo", "icanon"} <= set(pane.screen().replace("stty -a; echo", "").split())
 
 
+def test_lesson_explains_a_split_vote_and_says_how_to_return_to_its_page(program, folder):
+    with Pane(80, 24, folder) as pane:
+        pane.run(quoted(program, "split-vote", "--from", "5"))
+        pane.until("page 5 of", seconds=30)
+        pane.press("w")
+        pane.until("w its cause")
+        pane.press("q")
+        pane.until("raftarium split-vote --from 5")
+
+
 def test_without_a_terminal_it_exits_with_2_and_prints_no_escapes(program):
     result = program.run()
     assert result.code == 2

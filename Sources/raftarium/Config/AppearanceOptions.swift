@@ -111,6 +111,9 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         for problem in appearance.problems { printError(problem) }
         if stats { printOut(FrameCostFormatter(l10n).summary(app.stats)) }
         for move in recorder?.renameNotices ?? [] { printError(move) }
+        if let (lesson, page) = app.model.lessonState.bookmark {
+            printOut(say("cli.look.bookmark", ["lesson": lesson, "page": page]))
+        }
         if let warning = recorder?.exitWarning {
             printError(warning)
         } else if let recorder, recorder.hasWritten {

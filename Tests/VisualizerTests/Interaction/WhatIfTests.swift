@@ -21,6 +21,13 @@ struct WhatIfTests {
         run 30ms
         """
 
+    @Test("the list opens on the caption that the author has turned to")
+    func visitedCaption() {
+        var model = recorded("run 50ms\nsay \"Typo\"\nmark \"Next\"\nrun 50ms\nsay \"Two\"")
+        press("⇞=", on: &model)
+        #expect(model.entryToEdit.map(model.text(of:)) == "Typo")
+    }
+
     private func recorded(_ session: String, seed: UInt64 = 1) -> Model {
         var runner = SessionRunner(history: History(setup: ClusterSetup(nodeCount: 5, seed: seed)))
         runner.beginRecord()

@@ -111,7 +111,7 @@ package struct ElectionExplainer: Localizing {
             }.joined(separator: ", ")
             return lost.isEmpty ? text : text + " " + say("why.votesGivenAway", ["votes": votes])
         case .rivals(let rivals, let winners):
-            let names = rivals.map { l10n.name($0.node) }.joined(separator: " ")
+            let names = l10n.series(rivals.map { l10n.name($0.node) })
             guard let winners else { return say("why.areCandidates", ["names": names]) }
             return winners.isEmpty
                 ? say(

@@ -97,6 +97,12 @@ package struct LessonState: Sendable {
 
     // MARK: The end of a lesson
 
+    /// The open lesson and the number of its current page, which a recording doesn't keep.
+    package var bookmark: (lesson: String, page: Int)? {
+        guard let lessonName, let stop = presentation?.stop else { return nil }
+        return (lessonName, stop + 1)
+    }
+
     /// The lesson that is open; nil for other scripts.
     var lesson: Lesson? { lessonName.flatMap(catalog.named) }
 

@@ -3,7 +3,7 @@ import RaftSim
 
 /// Selects, removes, edits and inserts the entries of the past.
 extension Model {
-    /// Makes History list only the entries, and selects the latest.
+    /// Makes History list only the entries, and selects the visited caption or else the latest.
     mutating func listEntries() {
         pause()
         selection.focus = .history
@@ -14,11 +14,15 @@ extension Model {
                 $0.narration.isCaption && $0.place.moves > history.moves
             }
         if hasLater { showNotice(l10n.say("whatIf.moreLater", ["key": l10n.key(.goTip)])) }
-        guard let latest = pastEntries().last else {
+        let entries: [PastEntry] = pastEntries()
+        guard let latest = entries.last else {
             if !hasLater { showError(l10n.say("whatIf.nothingYet")) }
             return
         }
-        select(latest)
+        let visited: PastEntry? = visitedPage?.captions.last.flatMap { caption in
+            entries.last { $0.narrated?.order == caption.order }
+        }
+        select(visited ?? latest)
         open(ActionList())
     }
 

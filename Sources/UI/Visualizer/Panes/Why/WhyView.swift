@@ -20,9 +20,11 @@ struct WhyView: View, ModelLocalizing {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         var paragraphs = paragraphs
-        // A focused page has only the decision, its comparison and its rule.
-        if model.focusedPage != nil {
-            paragraphs.removeAll { $0.rank > 3 }
+        // A focused page has only the decision, its comparison and its rule. An event that is no
+        // decision would be left without any explanation.
+        let essentials: [WhyParagraph] = paragraphs.filter { $0.rank <= 3 }
+        if model.focusedPage != nil, !essentials.allSatisfy(\.isRow) {
+            paragraphs = essentials
             for index in paragraphs.indices { paragraphs[index].number = nil }
         }
         // In a few rows, a short sentence stays whole and leaves room for the comparison.
