@@ -11,6 +11,7 @@ struct DocImageTests {
     struct Picture: CustomTestStringConvertible {
         let name: String
         let arguments: [String]
+        var format = "--svg"
 
         var testDescription: String { name }
     }
@@ -22,7 +23,12 @@ struct DocImageTests {
         ladder,
     ]
 
-    /// The image in the README, which is generated from the script next to it.
+    /// The README's film. Like the next two images, it is generated from the script next to it.
+    static let film = Picture(
+        name: "film",
+        arguments: [Repository.url("\(folder)/film.raft").path, "--size", "80x24"],
+        format: "--film")
+
     static let overview = Picture(
         name: "overview",
         arguments: [
@@ -39,10 +45,11 @@ struct DocImageTests {
         "each image matches its command's current output (UPDATE=1 regenerates it)",
         // The screens take seconds to export.
         arguments: TestTier.isExtended || isUpdatingSnapshots
-            ? all + [overview, snapshot] : [ladder])
+            ? all + [film, overview, snapshot] : [ladder])
     func current(_ picture: Picture) throws {
         let output = try TemporaryFolder()
-        try ExportCommand.parse(picture.arguments + ["--svg", output.path("picture.svg")]).run()
+        try ExportCommand.parse(picture.arguments + [picture.format, output.path("picture.svg")])
+            .run()
         try expectSnapshot(output.text("picture.svg"), at: "\(Self.folder)/\(picture.name).svg")
     }
 
