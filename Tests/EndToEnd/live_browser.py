@@ -2,27 +2,37 @@
 
 import json
 
-from support import Browser
+from support import Browser, wait_for
 
 
 class LiveBrowser(Browser):
+    loads = 0
+
+    def _record(self, event, parameters):
+        super()._record(event, parameters)
+        if event == "Page.loadEventFired":
+            self.loads += 1
+
+    def navigate_by(self, action):
+        before = self.loads
+        action()
+        # A script fails in a page that is being left, so another call collects the events.
+        wait_for(lambda: self.call("Browser.getVersion") and self.loads > before, "no page loaded")
+
     def until_ready(self):
         is_ready = "document.querySelector('#touches button, .sides') && !$('tools').hidden"
-        self.until(f"!window.isLeft && {is_ready}", seconds=120)
+        self.until(is_ready, seconds=120)
 
     def until_text(self, selector, text):
         element = f"document.querySelector({json.dumps(selector)})"
         self.until(f"{element}?.textContent.includes({json.dumps(text)})", seconds=60)
 
     def reload(self):
-        self.run("window.isLeft = true")
-        self.call("Page.reload")
+        self.navigate_by(lambda: self.call("Page.reload"))
         self.until_ready()
 
     def follow(self, link):
-        self.run("window.isLeft = true")
-        self.scroll_and_click(link)
-        self.until("!window.isLeft && document.readyState === 'complete'")
+        self.navigate_by(lambda: self.scroll_and_click(link))
 
     def scroll_and_click(self, selector):
         self.run(f"document.querySelector({json.dumps(selector)}).scrollIntoView({{block: 'end'}})")
