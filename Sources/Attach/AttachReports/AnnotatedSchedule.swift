@@ -102,6 +102,7 @@ struct AnnotatedSchedule: Localizing {
         {
             effects.append(say("attach.effect.logEnds", ["node": node, "index": log.lastIndex]))
         }
+        // A base of 0 means that the store's record is missing, not that it has truncated.
         if greeting.hasStore, let base = new.log?.base, base != old.log?.base, base > 0,
             !step.answer.applied.contains(where: \.isSnapshot)
         {

@@ -6,7 +6,7 @@ package enum Circumstances: Equatable, Sendable {
     case noFault
     /// Its run has only faults that the implementation's own tests inject.
     case usualFaults
-    /// No plain delay or loss can stand in for its paused goroutine.
+    /// It needs a paused goroutine; a plain delay or loss doesn't reproduce it.
     case pause
     /// A node of MIT's lab takes a snapshot at an index at which the lab's tests may take none.
     case ownSnapshot

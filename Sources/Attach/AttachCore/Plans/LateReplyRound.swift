@@ -52,7 +52,7 @@ struct LateReplyRound {
     /// The caller and the third node, which are a majority.
     private var others: NodeSet { round.all.subtracting([callee]) }
 
-    /// Whether later replies may overtake the held one. Otherwise, they wait behind it.
+    /// Whether later replies may overtake the held one. Otherwise, they arrive after it.
     private var reorders: Bool { round.allows(.reordering) }
 
     private var request: Steps {

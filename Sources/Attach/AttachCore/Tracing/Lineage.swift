@@ -5,7 +5,7 @@ struct Lineage {
 
     private let run: TracedRun
 
-    /// How many lines a value is followed through on its way from a field.
+    /// Through how many lines a value is traced back to a field.
     private static let searchLimit = 60
     /// How many of a call's conditions are looked at.
     private static let conditionLimit = 30
@@ -13,7 +13,7 @@ struct Lineage {
     init(_ run: TracedRun) { self.run = run }
 
     /// The last write of each of the node's fields whose value reaches a line, and the lines of any
-    /// node that calculate its operands on the way. The nearest is first.
+    /// node that calculate its operands. The nearest is first.
     func feeders(of place: Place) -> (writes: [Place], calculations: [Place]) {
         let (origin, node) = (Origin(place: place), run.requests[place.request].node)
         var (writes, calculations): ([Place], [Place]) = ([], [])

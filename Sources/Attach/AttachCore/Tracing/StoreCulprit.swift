@@ -21,7 +21,7 @@ struct StoreCulprit {
         let deed: Place? =
             switch violation {
             case .wrongTruncatedTerm, .truncatedWentBack: symptom(.change)
-            // No real entry has term 0, so the store may have saved what the raft package made up.
+            // No real entry has term 0, so the store may have saved what the Raft module made up.
             case .wrongLastTerm(_, saved: 0, _) where symptom(.change) != nil: nil
             case .wrongLastTerm: symptom(.change) ?? exit(of: .append)
             case .termNotSaved, .voteNotSaved: exit(of: .saveReadyState)
