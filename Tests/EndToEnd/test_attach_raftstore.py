@@ -25,7 +25,7 @@ STORE = ["--layer", "raftstore"]
 # The twelve most common bugs, each with the rule that it violates first and the function named.
 # None is named where the harm shows only in a later step, or has several possible causes.
 BUGS = {
-    "answers-in-order": ("answerMatchesTerm", None),
+    "answers-in-order": ("readsAreFresh", None),
     "last-index-only-grows": ("diskHoldsLog", "Append"),
     "snapshot-state-in-wrong-engine": ("startsFromDisk", "ApplySnapshot"),
     "applied-index-not-saved": ("diskHoldsLog", None),

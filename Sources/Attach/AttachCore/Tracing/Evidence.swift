@@ -1,7 +1,7 @@
 /// The few lines that have most to do with a finding. It does not say which of them is wrong.
 ///
 /// They are the failing line, the last writes of each field that feeds it, and the conditions that
-/// led to those. For a stall, one cycle of the exchange takes the place of the failing line.
+/// led to those. For a stall, one cycle of the exchange follows them.
 /// `Ranking` fills the remaining room.
 package struct Evidence {
     package typealias Place = TracedRun.Place

@@ -51,6 +51,7 @@ struct Symptoms {
             let handler = omissions.first ?? run.ownWork(in: own).first
             lines = [handler].compactMap(\.self).map { ($0, .failure) } + lines
         }
+        if case .observed(.matchIndexTooHigh) = finding.kind { addMissingReset(in: own) }
         addPauses(of: node)
         if isStall || suspicion.repeats {
             addExchange(of: node, before: after)
@@ -229,6 +230,25 @@ struct Symptoms {
                 }
             }
         }
+    }
+
+    /// A matchIndex that is left from an earlier term was right when it was written. Its reset is
+    /// missing where the new leader sets nextIndex, or else its role.
+    private mutating func addMissingReset(in request: Int) {
+        guard firstChange(of: .match, for: suspicion.peer, in: request) == nil,
+            let promotion = firstChange(of: .role, in: request)
+        else { return }
+        let reset: Place = firstChange(of: .next, in: request) ?? promotion
+        lines = [(reset, .failure)] + lines.filter { $0.place.request == request }
+    }
+
+    private func firstChange(of variable: RaftVariable, for peer: NodeID? = nil, in request: Int)
+        -> Place?
+    {
+        let fields = run.trace(request)?.fields(holding: variable, for: peer) ?? []
+        return run.lines(before: Place(request, .max), since: request, limit: .max) { line, _ in
+            line.writes.contains { $0.isChange && fields.contains(where: $0.overlaps) }
+        }.min()
     }
 
     /// Whether a line has run for a message that is no part of the exchange which repeats.
