@@ -2,6 +2,7 @@
 
 import functools
 import http.server
+import re
 import shutil
 import threading
 
@@ -126,6 +127,29 @@ def test_group_stands_for_its_lessons_and_a_folder_hides_no_lesson(program, fold
     (folder / "log-gc").mkdir()
     program.output("export", "log-gc", "exercises", "--site", "log-gc")
     assert (folder / "log-gc/index.html").read_text().count("<li>") == 1 + EXERCISES
+
+
+def test_language_file_sets_the_title_and_gives_the_engine_a_new_address(program, site, folder):
+    words = write(folder / "en.toml", '[site]\ntitle = "CS 244"\n')
+    program.output("export", "split-vote", "--site", folder / "site", "--language", words)
+    assert "<title>CS 244</title>" in (folder / "site" / "index.html").read_text()
+    old, new = (
+        re.search(r"engine\.js\?\w+", (place / "split-vote.html").read_text())[0]
+        for place in (site, folder / "site")
+    )
+    assert old != new
+
+
+def test_no_label_is_cut_off_on_a_phone(page, site):
+    page.resize(*PHONE)
+    page.open(f"file://{site}/one-request.html")
+    page.until_ready()
+    page.run("read(4, { isJump: true })")
+    page.until_text("#drawing", "client waits")
+    edges = page.run(
+        "[...$('drawing').querySelectorAll('svg, text')].map((e) => e.getBoundingClientRect().right)"
+    )
+    assert max(edges) <= edges[0] + 1
 
 
 def test_export_replaces_its_own_pages_but_not_an_edited_one(program, folder):

@@ -207,10 +207,12 @@ function drawNode(frame, node, time, place, columns) {
     'font-size': Math.min(13, (room - (isAlone && isSmall ? 34 : 0)) / (node.ballots.length * 0.56)),
     ...(isBelow ? { x: left, y: line.letters - 3 } : { dx: isAlone ? 0 : 8 }),
   }, escaped(node.ballots)) : '';
-  // In a short row, the words are condensed until the indexes fit beside them.
+  // The words are condensed until they fit. In a short row, the indexes are beside them.
   const taken = (isSmall ? 28 : 0) + (ballots && !isBelow ? node.ballots.length * 7.3 : 0)
     + (keepsRole ? (node.role.length + 8) * 8.5 + node.clients.length * 7 : 0);
-  const scale = hasLogs && place.row < TALL_ROW ? (room - 50) / Math.min(room, taken) : 1;
+  const indexesWidth = hasLogs && place.row < TALL_ROW ? 56 : 0;
+  // Ballots that are alone already have a font size that fits.
+  const scale = (room - indexesWidth) / (keepsRole ? taken : Math.min(room, taken));
   const fit = scale < 1 ? { transform: `matrix(${scale} 0 0 1 ${left * (1 - scale)} 0)` } : {};
   return tag('g', { class: `disc ${DISCS[node.tone] ?? node.tone} ${color}` },
     tag('circle', { cx: x, cy: y, r: ring - (isSmall ? 3 : 5) })
@@ -218,8 +220,9 @@ function drawNode(frame, node, time, place, columns) {
     + drawTimer(frame, node, time, place, y)
     + (hasLogs ? drawIndexes(node, place, left, line) : '')
     + word(left, y + (!hasLog && !isBelow ? 5 : isLow ? -4 : -7), isLow ? 13.5 : 15,
-      name + (keepsRole ? escaped(node.role) + term + clients : '') + ballots,
+      name + (keepsRole ? escaped(node.role) + term + clients : '') + (isBelow ? '' : ballots),
       { class: color, ...bold, ...fit })
+    + (isBelow ? tag('text', { class: color }, ballots) : '')
     + (hasLogs ? drawRest(node, columns, left + columns.shift, line)
       + drawLog(node, columns, left + columns.shift, line)
       + drawStore(node, columns, place, left + columns.shift, line) : '');

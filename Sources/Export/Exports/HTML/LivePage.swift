@@ -8,18 +8,20 @@ import TerminalUI
 /// The author's script, with its comments and abandoned branches, is not included.
 package struct LivePage {
     private let engine: PageEngineFile
-    /// Whether the engine is in a file beside the page rather than in it.
-    let sharesEngine: Bool
+    /// The engine's file beside the page; nil if the page contains the engine.
+    private let engineAddress: String?
     /// Whether the page guides the reader through the first minute instead of an author's story.
     let isPlayground: Bool
     private var stops: [(place: Place, steps: Int)] = []
     private var digests: [(stop: Int, digest: WorldDigest)] = []
 
-    package init(engine: PageEngineFile, isPlayground: Bool, sharesEngine: Bool = false) {
-        self.sharesEngine = sharesEngine
+    package init(engine: PageEngineFile, isPlayground: Bool, engineAddress: String? = nil) {
+        self.engineAddress = engineAddress
         self.engine = engine
         self.isPlayground = isPlayground
     }
+
+    var sharesEngine: Bool { engineAddress != nil }
 
     /// - Parameter isChecked: whether the engine must show that it reaches the same world.
     mutating func addStop(at place: Place, _ world: Simulation, isChecked: Bool) {
@@ -62,8 +64,8 @@ package struct LivePage {
                 json.field(TextMetrics.escaped("\(goal.condition)"), TextMetrics.escaped(task))
             }
         }
-        if sharesEngine {
-            json.field("file", engine.address)
+        if let engineAddress {
+            json.field("file", engineAddress)
         } else {
             engine.write(catalog, to: &json)
         }

@@ -16,10 +16,11 @@ package struct PageEngineFile {
     /// - Parameter module: the WebAssembly module, compressed with gzip and encoded in Base64.
     package init(module: String) { self.module = module }
 
-    /// Its query keeps a browser from using the cached engine of an earlier export. A gzip file
-    /// ends with its checksum and its length.
-    var address: String {
-        "\(Self.name)?" + module.suffix(12).filter { $0.isLetter || $0.isNumber }
+    /// Its query keeps a browser from using the cached engine or messages of an earlier export.
+    func address(_ catalog: MessageCatalog) -> String {
+        var digest = Digest()
+        digest.add(Array(script(catalog).utf8))
+        return "\(Self.name)?\(String(digest.bits, radix: 16))"
     }
 
     /// A page on disk may not fetch a file, but it may load a script.

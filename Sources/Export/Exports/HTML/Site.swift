@@ -27,6 +27,7 @@ package struct Site {
     private let pages: [Page]
     private let fileNames: [String]
     private let engine: PageEngineFile?
+    private let engineAddress: String?
     private let catalog: MessageCatalog
     private let theme: Theme?
     private let dark, light: Theme
@@ -40,6 +41,7 @@ package struct Site {
     ) {
         (self.dark, self.light) = (dark, light)
         (self.pages, self.engine, self.catalog, self.theme) = (pages, engine, catalog, theme)
+        engineAddress = engine?.address(catalog)
         fileNames = pages.reduce(into: []) {
             $0.append(Site.fileName(for: $1.isPlayground ? "playground" : $1.name, besides: $0))
         }
@@ -68,7 +70,9 @@ package struct Site {
         // A cluster from a log or from attached code can only be watched.
         let live: LivePage? = engine.flatMap {
             page.script.history.world.isObserved
-                ? nil : LivePage(engine: $0, isPlayground: page.isPlayground, sharesEngine: true)
+                ? nil
+                : LivePage(
+                    engine: $0, isPlayground: page.isPlayground, engineAddress: engineAddress)
         }
         return HTMLPage.html(
             page.script, span: page.script.whole, name: page.name, dark: dark, light: light,
