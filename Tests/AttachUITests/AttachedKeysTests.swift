@@ -15,6 +15,19 @@ struct AttachedKeysTests {
         #expect(screen[3].role == .follower && screen[3].knows(.log))
     }
 
+    @Test(
+        "the prompt says what it cannot do",
+        arguments: [
+            ("elect; propose leader", "one command"), ("cluster nodes=5; elect", "one command"),
+            ("cluster layer=raftstore", "--layer raftstore"),
+        ])
+    func refusedLine(line: String, reason: String) throws {
+        let screen = try AttachedScreen()
+        screen.press(":\(line)\n")
+        #expect(screen.notice.contains(reason))
+        #expect(screen.model.world.nodes.count == 3)
+    }
+
     @Test("space closes the notes and plays")
     func firstSpace() throws {
         let screen = try AttachedScreen(notes: ["Snapshots are not tested yet."])

@@ -110,6 +110,25 @@ def record(program, state, lines):
     return file.read_text(), program.output("verify", file)
 
 
+def test_end_of_input_does_not_answer_an_open_question(program, folder):
+    assert "mark" not in record(program, folder, ["crash n1", "m"])[0]
+
+
+def test_start_rewinds_the_time_before_the_first_step(program):
+    output = program.output("--linear", input="run 1s\n:t 0.1s\nstart\nstart\n")
+    _, first, second = output.split("> start")
+    assert "already" not in first and "already" in second
+
+
+def test_page_on_standard_output_is_not_followed_by_the_verdict(program, folder):
+    log = write(folder / "a.log", program.output("run", "--trace", "split-vote"))
+    assert program.output("explain", "--html", "-", log).rstrip().endswith("</html>")
+
+
+def test_json_does_not_call_a_log_without_events_clean(program):
+    assert '"understood":false' in program.output("explain", "--json", "-", input="hello\n")
+
+
 @pytest.mark.long
 def test_recording_with_1100_branches_loads(program, folder):
     lines = [":run until leader", ":mark start", ":run 300ms"]

@@ -42,6 +42,12 @@ def test_svg_is_well_formed(program, script, options):
     xml.dom.minidom.parseString(program.output("export", script, "--svg", "-", *options.split()))
 
 
+@pytest.mark.parametrize(("name", "warns"), [("a.PNG", True), ("a.svg", False)])
+def test_svg_under_another_formats_name_gets_a_warning(program, script, folder, name, warns):
+    result = program.run("export", script, "--svg", folder / name)
+    assert result.code == 0 and ("is an SVG file" in result.stderr) == warns
+
+
 def test_ndjson_is_well_formed(exports):
     assert [json.loads(line) for line in exports["ndjson"].splitlines()]
 

@@ -59,6 +59,18 @@ def test_it_has_figures_ladders_headings_and_folded_answers(program, folder):
     assert re.search(r"<details>.*nobody.*</details>.*<h2>silent</h2>", page, re.S)
 
 
+def test_a_figure_is_described_in_words_with_its_partition(program, folder):
+    text = script() + 'isolate n3\ncampaign n1\nsay "Now."\n'
+    program.output("export", "-", "--markdown", folder / "a.md", input=text)
+    description = re.search(r'alt="([^"]+)"', rendered(folder / "a.md"))[1]
+    assert "n3: isolated from all other nodes" in description and description.isascii()
+
+
+def test_a_missing_folder_is_reported_with_the_name_that_was_given(program, folder):
+    result = program.run("export", "split-vote", "--markdown", folder / "missing" / "a.md")
+    assert result.code == 2 and "missing/a.md" in result.stderr
+
+
 def test_exporting_again_replaces_only_what_it_wrote(program, folder):
     file, figures = folder / "a.md", folder / "a-figures"
     program.output("export", "-", "--markdown", file, input=script("old", "older"))

@@ -30,13 +30,14 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
 
     func run(_ text: String, in session: inout SessionRunner, _ l10n: Localizer) -> CommandOutcome?
     {
-        let words = text.split(separator: " ").map(String.init)
+        let words = text.split { $0 == " " || $0 == ";" }.map(String.init)
         let line: AttachedLine
         do {
             line = try AttachedLine(
                 text[...], nodeCount: driver.setup.nodeCount, prefersScript: true)
         } catch {
             guard Self.takes(words.first ?? ""), !text.hasPrefix("run until") else { return nil }
+            if text.contains(";") { return .refused(reason: l10n.say("live.oneAtATime")) }
             return .refused(reason: AttachNarrator(l10n).message(error))
         }
         if case .script(let script) = line { return run(script, in: &session, l10n) }
@@ -144,9 +145,9 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
                 return .failed(message: ErrorFormatter(l10n).message(refusal))
             }
             let patience = Duration(microseconds: tick * AttachedCluster.patience)
-            let (span, sent) = (
-                limit < Command.patience ? limit : patience, world.network.sentByKind
-            )
+            // Attached code is slower than the simulator, so the default limit is shorter.
+            let span: Duration = limit == Command.patience ? patience : min(limit, Command.patience)
+            let sent = world.network.sentByKind
             end = world.now + span
             while !session.holds(condition, since: sent), session.history?.world.now ?? end < end,
                 move(&session, until: isTickByTick ? end : nil), !session.hasStoppingFinding

@@ -34,7 +34,13 @@ extension AttachedSession {
         let text = (["\(driver.setup)"] + words.dropFirst()).joined(separator: " ")
         do {
             let schedule = try ScheduleParser.schedule(text, defaultSetup: driver.setup)
-            restart(with: schedule.setup, in: &model)
+            if !schedule.commands.isEmpty {
+                model.showError(model.l10n.say("live.oneAtATime"))
+            } else if schedule.setup.hasStore, !driver.greeting.hasStore {
+                model.showError(model.l10n.say("live.noStore"))
+            } else {
+                restart(with: schedule.setup, in: &model)
+            }
         } catch {
             model.showNotice(AttachNarrator(model.l10n).message(error), of: line, isError: true)
         }

@@ -147,6 +147,15 @@ package struct Localizer: Sendable {
         }
     }
 
+    /// Replaces the paper's name for a message with the name that its wire shows.
+    func renaming(_ kind: MessageKind, in sentence: String) -> String {
+        guard wording != .paper else { return sentence }
+        let inPaper: String = say(.member(kindNames[Int(kind.rawValue)], of: "message.name"))
+        return sentence.split(separator: " ", omittingEmptySubsequences: false).map { word in
+            word.hasPrefix(inPaper) ? name(kind) + word.dropFirst(inPaper.count) : String(word)
+        }.joined(separator: " ")
+    }
+
     /// The name on an arrow. A reply is just "reply", since its request is next to it.
     package func shortName(_ kind: MessageKind) -> String {
         wording == .paper

@@ -201,6 +201,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                 }
                 try save(product, to: target, as: kind)
                 confirm(target, as: kind)
+                if kind == .film || kind == .svg { warnIfMisnamed(svg: target) }
             }
         } catch let error as ExportError {
             throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
@@ -216,6 +217,13 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private func check(_ target: String, for kind: Kind) throws {
         guard kind == .markdown else { return try OutputFile.check(target, for: format(of: kind)) }
         try MarkdownFiles(path: target).checkArticle()
+    }
+
+    private func warnIfMisnamed(svg target: String) {
+        let otherFormats: [String] = ["gif", "png", "jpg", "jpeg", "webp", "pdf", "mp4", "webm"]
+        if otherFormats.contains(URL(fileURLWithPath: target).pathExtension.lowercased()) {
+            printError(say("cli.export.onlySVG", ["file": target]))
+        }
     }
 
     /// Tells a person, but not a script, what was written.

@@ -29,7 +29,7 @@ struct LinearLoop {
         while !app.isOver {
             if app.isPlaying { play() }
             guard let bytes = input.next() else {
-                emit(app.answer("quit"))
+                emit(app.endInput())
                 break
             }
             let line = String(decoding: bytes, as: UTF8.self)

@@ -12,14 +12,19 @@ struct MarkdownFiles {
         return name.dropLast(name.hasSuffix(".md") ? ".md".count : 0) + "-figures"
     }
 
-    private var folder: String {
-        (path.lastIndex(of: "/").map { String(path[...$0]) } ?? "") + folderName
-    }
+    /// With its closing slash; empty for the current folder.
+    private var parent: String { path.lastIndex(of: "/").map { String(path[...$0]) } ?? "" }
+
+    private var folder: String { parent + folderName }
 
     /// - Returns: the user's own text before and after the article.
     /// - Throws: `ExitCode(2)` after printing why the file must stay as it is.
     @discardableResult
     func checkArticle() throws -> (before: String, after: String) {
+        guard SignedFiles.exists(parent + ".") else {
+            let reason = SystemError(code: errno)
+            throw reportError(say("cli.file.unwritable", ["file": path, "reason": reason]))
+        }
         guard SignedFiles.exists(path), SignedFiles.contents(of: path) != "" else {
             return ("", "")
         }

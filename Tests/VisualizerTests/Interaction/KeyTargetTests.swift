@@ -88,7 +88,7 @@ struct KeyTargetTests {
         model.handle(.resize(Size(width: 120, height: 40)))
         let before = model.world.digest
         press(String(key), on: &model)
-        #expect(bottom(model).contains("no leader; which node (1 to 5)?"))
+        #expect(bottom(model).contains("which node (1 to 5)?"))
         press("xq 90\n", on: &model)
         #expect(model.world.digest == before && model.input.prompt != nil)
         press("⎋", on: &model)

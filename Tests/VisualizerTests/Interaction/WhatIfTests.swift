@@ -168,6 +168,7 @@ struct WhatIfTests {
             ("campaign n2", "campaign n1", "campaign n1 has no effect"),
             ("disk n2 full", "disk n2 ok", "disk n2 ok has no effect"),
             ("crash n1", "expect leaders == 0", "dropped expect leaders == 0"),
+            ("crash n1", "expect leaders == 0\nexpect no violation", "Dropped 2 checks"),
         ])
     func notes(removed: String, rest: String, note: String) throws {
         var model = recorded("tick n1 30\nrun 40ms\n\(removed)\nrun 40ms\n\(rest)")
@@ -343,6 +344,14 @@ struct WhatIfTests {
         var model = recorded(Self.lostElection)
         press("gg=", on: &model)
         #expect(model.input.notice?.text.hasPrefix("later actions") == true)
+    }
+
+    @Test("a list in the past shows its keys, and points at a selected mark")
+    func listInThePast() {
+        var model = recorded("crash n1\nrun 9ms\nmark \"here\"\nrun 400ms\nrestart n1")
+        press("SS=", on: &model)
+        let text = screen(of: model).text
+        for part in ["up to this step", "; edit", "► ◆ here"] { #expect(text.contains(part)) }
     }
 
     @Test("two cuts in one row are not called proposals")

@@ -77,4 +77,31 @@ struct HeadlineTests {
         #expect(more.isEmpty ? headline.more.isEmpty : headline.more.contains(more))
         #expect(headline.isViolation == text.hasPrefix("INVARIANT"))
     }
+
+    private static let tie = "set latency=5ms disk=1ms\ncampaign n1\ncampaign n2\n"
+
+    @Test("of two cuts at one moment, the headline reports the second")
+    func secondCut() {
+        let model = modelAfter(Self.led + "cut n1 -> n2\ncut n4 -> n5")
+        #expect(text(of: model) == "n4 cannot reach n5")
+    }
+
+    @Test("when several voters refuse at one moment, each step's headline names its own voter")
+    func simultaneousRefusals() {
+        var model = modelAfter(Self.tie)
+        var refusals = 0
+        while model.world.leader == nil {
+            press("s", on: &model)
+            guard let row = model.explainedRow.map(model.headline), row.contains("refuses") else {
+                continue
+            }
+            #expect(row.hasPrefix(text(of: model)))
+            refusals += 1
+        }
+        #expect(refusals > 2)
+    }
+
+    private func text(of model: Model) -> String {
+        HeadlineFormatter(model.l10n).headline(of: model.world, model.history.events).text
+    }
 }

@@ -179,7 +179,9 @@ package struct RunReportFormatter: Localizing {
                 json.field("file", file)
             }
             if let guess = cause?.guess { json.field("guess", interpretation(of: guess)) }
-            if report.isMisread { json.field("understood", false) }
+            if report.isMisread || report.eventCount == 0 && summary == nil {
+                json.field("understood", false)
+            }
             more(&json)
         }
     }

@@ -11,6 +11,10 @@ package struct FactNarrator: Localizing {
 
     /// A decision in one sentence, with both values that were compared.
     package func sentence(_ fact: Fact) -> String {
+        l10n.renaming(.append, in: sentenceWithPaperNames(fact))
+    }
+
+    private func sentenceWithPaperNames(_ fact: Fact) -> String {
         switch fact {
         case .election(let election):
             return electionSentence(election)

@@ -14,6 +14,15 @@ package struct HeadlineEvent: Sendable {
         return event.node
     }
 
+    fileprivate var isAboutOneVoter: Bool {
+        switch event.kind {
+        case .fact(.election(.voteGranted)), .fact(.election(.voteRefused)),
+            .fact(.election(.voteIgnored)):
+            true
+        default: topic == .givesUp
+        }
+    }
+
     /// Whether the topic's texts describe the present. Nodes are read field by field here, because
     /// this runs for every frame and a copy of a node is large.
     fileprivate func holds(in world: Simulation, _ access: SimulatorAccess) -> Bool {
@@ -178,8 +187,11 @@ extension HeadlineTopic {
             if !isReplaced, !topic.endsWithNews { later = news }
             // A later stage makes an earlier one old news.
             if topic == .stage, best?.topic == .stage { continue }
+            // Stepping stops at each voter, even if several decide at the same moment.
+            if let best, best.isAboutOneVoter, news.isAboutOneVoter, best.event.step != event.step {
+                continue
+            }
             // On a tie the earliest event wins, and the later ones are merged into it.
-
             if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true,
                 news.holds(in: world, access)
             {
@@ -226,7 +238,7 @@ extension Event {
     fileprivate var isAction: Bool {
         switch kind {
         case .order, .network(.partitioned), .network(.isolated), .network(.healed),
-            .network(.rejoined):
+            .network(.rejoined), .network(.linkChanged), .network(.held):
             cause == 0
         default: false
         }

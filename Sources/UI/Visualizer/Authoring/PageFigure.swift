@@ -74,12 +74,15 @@ extension Model {
         return world.nodes.map { node in
             let facts = NodeFacts(node.id, in: cluster, l10n, glyphs)
             func text(_ field: NodeField) -> String { facts.value(of: field).text(l10n) }
-            return l10n.say(
+            let state: String = l10n.say(
                 "export.figureNode",
                 [
-                    "node": node.id, "role": text(.role), "term": text(.term),
+                    "node": node.id, "role": facts.role.spoken, "term": text(.term),
                     "commit": text(.commit), "applied": text(.applied),
                 ])
+            let links: String = text(.links)
+            guard !links.isEmpty else { return state }
+            return state + " " + l10n.say("export.figureLinks", ["node": node.id, "links": links])
         }
     }
 }

@@ -50,6 +50,8 @@ private struct Availability: ModelLocalizing {
         let world = model.world
         switch action {
         case .tickBack: return world.now == .start ? say("disabled.thisIsTheStart") : nil
+        // Time can pass before the first step.
+        case .goStart where model.history.moves == 0 && world.now > .start: return nil
         case .stepBack, .storyBack, .nodeBack, .goStart:
             return model.player.isAtStart ? say("disabled.thisIsTheStart") : nil
         case .goTip: return model.history.isAtTip ? say("disabled.thisIsTheEnd") : nil

@@ -93,6 +93,12 @@ package struct LinearApp: Sendable {
         return speakable(lines)
     }
 
+    /// Quits, and leaves an open question unanswered.
+    package mutating func endInput() -> [String] {
+        if model.input.prompt != nil { model.close(.prompt) }
+        return answer("quit")
+    }
+
     /// Lets real time pass while playing.
     /// - Parameter microseconds: since the last call.
     package mutating func elapse(microseconds: Int) -> [String] {

@@ -116,7 +116,7 @@ extension Model {
                 showNotice(player.nextTimeoutNotice(l10n))
             }
         case .tickBack: step { $0.player.tickBack($0.l10n) }
-        case .goStart: jump(toMove: 0)
+        case .goStart: jump(toMove: 0, clock: .start)
         case .goTip: jump(toMove: history.tipMoves)
         case .detail:
             player.cycleDetail()

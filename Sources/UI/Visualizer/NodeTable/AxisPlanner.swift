@@ -50,6 +50,7 @@ struct AxisPlanner {
             // A page keeps the cells that its lesson has reserved.
             if isPage {
                 widenForCard(&columns, in: maxWidth)
+                if needs.prefersCommands, !isTall { widenForCommands(&columns, in: maxWidth) }
             } else {
                 widen(&columns, to: maxWidth)
             }
@@ -242,6 +243,19 @@ struct AxisPlanner {
             stretch(
                 &columns, over: indices.lowerBound - 1..<indices.upperBound, to: width, in: room)
         }
+    }
+
+    /// Gives a page's cells room for a command in brackets, at the expense of the empty columns.
+    private func widenForCommands(_ columns: inout [Column], in room: Int) {
+        let lastUsed: LogIndex = (needs.logs.map(\.last) + needs.snapshots).max() ?? 0
+        let pitch: Int = columns.last?.width ?? 0
+        for position in columns.indices where columns[position].indices.lowerBound > lastUsed {
+            columns[position].width = min(pitch, Width.cell)
+        }
+        let digits: Int = termDigits
+        grow(&columns, in: room) { commandWidth(of: $0, digits) }
+        grow(&columns, in: room) { commandWidth(of: $0, digits) + "()".count }
+        grow(&columns, in: room) { $0.indices.lowerBound > lastUsed ? pitch : 0 }
     }
 
     private func widenForCard(_ columns: inout [Column], in room: Int) {

@@ -163,7 +163,9 @@ struct PanesView: ModelLocalizing {
 
     /// Level of detail, filter, and whether the newest row is followed.
     private var historyNote: String {
-        if model.input.isActionListOpen { return say("whatIf.listNote") }
+        if model.input.isActionListOpen {
+            return model.hasLaterEntries ? say("whatIf.listSoFar") : say("whatIf.listNote")
+        }
         // Only mention settings that differ from the default.
         var parts = model.playback.detail == .story ? [] : [model.playback.detail.name(l10n)]
         if !model.filter.isEmpty {

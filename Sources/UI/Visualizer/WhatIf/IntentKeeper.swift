@@ -11,6 +11,8 @@ struct IntentKeeper: Localizing, Sendable {
     private var repairs: [Command: Command] = [:]
     /// The lines of the last note, if they were skipped and nothing has followed them.
     private var skipped: (first: String, count: Int, problem: String?)?
+    /// The place of the note on dropped `expect` and `goal` lines, and their number.
+    private var dropped: (note: Int, count: Int)?
     /// Whether the edit changed nothing, so that all narration still holds.
     private var isUnchanged = false
 
@@ -39,11 +41,20 @@ struct IntentKeeper: Localizing, Sendable {
             _ = session.run(line)
         // The recorder writes `expect violation` itself.
         case .expect(.violation) where session.history?.world.verdict.isStopped == true: break
-        case .expect, .goal:
-            edit.notes.append(
-                say("whatIf.dropped", ["time": l10n.time(time), "line": item.narration]))
+        case .expect, .goal: noteDropped(item.narration, at: time)
         case .title, .teaches, .unsay, .forbid, .check: break
         }
+    }
+
+    /// A lesson has an `expect` on every page, so they all share one note.
+    private mutating func noteDropped(_ line: Narration, at time: VirtualTime) {
+        guard let (note, count) = dropped else {
+            dropped = (edit.notes.count, 1)
+            return edit.notes.append(
+                say("whatIf.dropped", ["time": l10n.time(time), "line": line]))
+        }
+        dropped = (note, count + 1)
+        edit.notes[note] = say("whatIf.droppedSeveral", ["count": count + 1])
     }
 
     /// - Parameter old: the original cluster after `move`, right before the action.

@@ -8,22 +8,24 @@ extension Model {
         pause()
         selection.focus = .history
         selection.isZoomed = selection.isZoomed || inside(of: .history)?.height ?? 0 < 8
-        let hasLater =
-            history.actionMoves.contains { $0 > history.moves }
-            || runner.narrationHere.contains {
-                $0.narration.isCaption && $0.place.moves > history.moves
-            }
-        if hasLater { showNotice(l10n.say("whatIf.moreLater", ["key": l10n.key(.goTip)])) }
         let entries: [PastEntry] = pastEntries()
         guard let latest = entries.last else {
-            if !hasLater { showError(l10n.say("whatIf.nothingYet")) }
-            return
+            guard hasLaterEntries else { return showError(l10n.say("whatIf.nothingYet")) }
+            return showNotice(l10n.say("whatIf.moreLater", ["key": l10n.key(.goTip)]))
         }
         let visited: PastEntry? = visitedPage?.captions.last.flatMap { caption in
             entries.last { $0.narrated?.order == caption.order }
         }
         select(visited ?? latest)
         open(ActionList())
+    }
+
+    /// Whether actions or captions follow the cursor, where the list ends.
+    var hasLaterEntries: Bool {
+        history.actionMoves.contains { $0 > history.moves }
+            || runner.narrationHere.contains {
+                $0.narration.isCaption && $0.place.moves > history.moves
+            }
     }
 
     mutating func select(_ entry: PastEntry) {

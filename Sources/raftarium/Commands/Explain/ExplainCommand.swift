@@ -114,6 +114,7 @@ struct ExplainCommand: ParsableCommand, ValidatedCommand {
         var (reader, logs) = (reader, logs)
         let reports = reader.reports
         if let html { try ObservedScreen(reader.window, appearance).write(to: html) }
+        if html == "-" { return }
         if open { return try ObservedScreen(reader.window, appearance).show() }
         if summary, !reports.isEmpty {
             return printSummary(of: try reports.indices.map { try located(reports, $0, in: logs) })

@@ -65,7 +65,9 @@ struct HistoryView: View {
                     "screen.nothingPassesTheFilter",
                     ["filter": model.filter.text(model.l10n), "back": model.l10n.key(.back)])
             let mark = model.marksHere.first { $0.place.moves == model.history.moves }
-            if let mark { render(chapter: mark.name, in: body.row(0), on: &buffer) }
+            if let mark {
+                render(chapter: mark.name, isSelected: false, in: body.row(0), on: &buffer)
+            }
             buffer.write("  \(text)", .textDim, in: body.row(mark == nil ? 0 : 1))
             return
         }
@@ -84,7 +86,7 @@ struct HistoryView: View {
     /// An action is shown as its command, and a caption with the bar that it has above the table.
     private func render(_ entry: PastEntry, in rect: Rect, on buffer: inout ScreenBuffer) {
         if case .mark(let name)? = entry.narrated?.narration {
-            render(chapter: name, in: rect, on: &buffer)
+            render(chapter: name, isSelected: entry == model.selection.entry, in: rect, on: &buffer)
         } else {
             let isAction = entry.narrated == nil
             let time = isAction ? model.history.action(atMove: entry.move)?.time : nil
@@ -100,9 +102,13 @@ struct HistoryView: View {
     }
 
     /// A chapter's name gets its own row, so that it is not read as part of an event.
-    private func render(chapter name: String, in rect: Rect, on buffer: inout ScreenBuffer) {
+    private func render(
+        chapter name: String, isSelected: Bool, in rect: Rect, on buffer: inout ScreenBuffer
+    ) {
+        let pointer: String = isSelected ? "\(buffer.glyphs.now) " : ""
         buffer.put(
-            "\(buffer.glyphs.mark) \(name)", at: rect.origin, style: .eventMark, modifiers: .bold,
+            "\(pointer)\(buffer.glyphs.mark) \(name)", at: rect.origin, style: .eventMark,
+            modifiers: .bold,
             maxWidth: rect.width)
     }
 
