@@ -18,6 +18,7 @@ struct EntryCell {
     private static let minShortened = 7
 
     private var style: StyleRole { .term(term) }
+    private var isFold: Bool { captions.count > 1 }
     private var number: String { term > 0 ? "\(term)" : "?" }
 
     private var attributes: Modifiers {
@@ -66,14 +67,15 @@ struct EntryCell {
         }
         .map { TextMetrics.truncated($0, columns: right - left, glyphs: canvas.glyphs) }
         let top = canvas.fitting(inline + shortened + [name], right - left)
-        let start =
-            left + (right - left - canvas.width(top) + (end - x == 3 && !isNarrow ? 1 : 0)) / 2
+        // No blank follows a narrow fold, so its term would run into the next cell's.
+        let leansRight: Bool = end - x == 3 && !isNarrow && !isFold
+        let start = left + (right - left - canvas.width(top) + (leansRight ? 1 : 0)) / 2
         canvas.put(top, start, y, style, attributes)
         canvas.put(name, start, y, style, attributes.union(.bold))
         guard height > 1, end - x > 2, let shortest = captions.last else { return }
         let caption = canvas.fitting(captions, end - x)
         let cut =
-            captions.count > 1 || end - x < 4
+            isFold || end - x < 4
             ? "" : TextMetrics.truncated(shortest, columns: end - x, glyphs: canvas.glyphs)
         canvas.center(caption.isEmpty ? cut : caption, x, end, y + 1, style, attributes)
     }
