@@ -142,7 +142,7 @@ extension GroundTruth {
             known + open == Array(raft(id).log.committed + 1...log(id).lastIndex),
             known.allSatisfy({ isCommitted(entry($0, at: id)) }),
             !open.contains(where: { isCommitted(entry($0, at: id)) }),
-            backlog.isStale == committed.values.contains(where: { $0.by > backlog.term })
+            backlog.isStale == isDeposed(id)
         else { return false }
         guard let (_, first, wait) = backlog.open else { return true }
         switch wait {

@@ -152,6 +152,9 @@ struct ViewAudit {
             transfer.position.index > truth.raft(id).log.committed,
             inGrid?.attempt.hasReplacedLog != true
         else { return }
+        // While it has no chunk in flight, a former leader's transfer that moves may replace it.
+        let isSending: Bool = truth.isInFlight(.snapshot, from: leader, to: id) { _ in true }
+        if !isSending, inGrid?.isOnItsWay == true, inGrid?.attempt.sender != leader { return }
         expect(inGrid?.attempt.position, transfer.position, "\(id)'s snapshot in the grid")
         let note: String = inGrid.map { SnapshotFormatter($0, model.l10n).status } ?? ""
         expect(model.facts(of: id).details(of: .known).contains(note), true, note)

@@ -162,7 +162,7 @@ struct ComparisonClaimTests {
     ) {
         let (run, outcome) = (sides.runs[side], side == 0 ? sides.claims.one : sides.claims.other)
         let world = witness.history.world
-        #expect(run.end.digest == world.digest && outcome.leader == world.leader)
+        #expect(run.end.digest == world.digest && outcome.leader == world.currentLeader)
         #expect(Set(outcome.wins) == witness.wins.subtracting(start.wins))
         let receivers = witness.installs.filter { $0.value > start.installs[$0.key] ?? 0 }.keys
         #expect(Set(run.summary.snapshotReceivers) == Set(receivers))

@@ -125,7 +125,7 @@ struct ProductionLectureTests {
             lecture.type("\(other)\(fault)P")
             lecture.wait(seconds: 10)
             lecture.type("aS")
-            for count in 1...9 { lecture.wait(for: "and has \(count) of ") }
+            for count in 1...9 { lecture.wait(for: "(\(count) of ") }
             let term = lecture.model.world.nodes[other - 1].peer.raft.term
             lecture.wait { $0.world.nodes[other - 1].peer.raft.log.entries.base.index > 0 }
             #expect(lecture.model.world.nodes[other - 1].peer.raft.term == term, "no timeout")
