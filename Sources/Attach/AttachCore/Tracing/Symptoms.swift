@@ -232,8 +232,8 @@ struct Symptoms {
         }
     }
 
-    /// A matchIndex that is left from an earlier term was right when it was written. Its reset is
-    /// missing where the new leader sets nextIndex, or else its role.
+    /// A matchIndex left over from an earlier term was correct when it was written. The missing
+    /// reset belongs where the new leader sets nextIndex or, failing that, its role.
     private mutating func addMissingReset(in request: Int) {
         guard firstChange(of: .match, for: suspicion.peer, in: request) == nil,
             let promotion = firstChange(of: .role, in: request)

@@ -11,7 +11,7 @@ struct IntentKeeper: Localizing, Sendable {
     private var repairs: [Command: Command] = [:]
     /// The lines of the last note, if they were skipped and nothing has followed them.
     private var skipped: (first: String, count: Int, problem: String?)?
-    /// The place of the note on dropped `expect` and `goal` lines, and their number.
+    /// The index of the note about dropped `expect` and `goal` lines, and how many there are.
     private var dropped: (note: Int, count: Int)?
     /// Whether the edit changed nothing, so that all narration still holds.
     private var isUnchanged = false
