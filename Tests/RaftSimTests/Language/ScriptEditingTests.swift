@@ -79,6 +79,16 @@ struct ScriptEditingTests {
         #expect(item.place.moves == moves)
     }
 
+    @Test("a caption at a mark has the time of the last such mark that was not retracted")
+    func captionAtMark() throws {
+        let (runner, _) = try Self.record([
+            "cluster nodes=3", "run 10ms", #"mark "a""#, "run 10ms", #"mark "a""#, "run 10ms",
+            #"@mark "a" say "Second.""#, #"unsay "a""#, #"@mark "a" say "First.""#,
+        ])
+        let captions: [Narrated] = runner.narration.filter { $0.narration.name == "say" }
+        #expect(captions.map(\.later.microseconds) == [20_000, 10_000])
+    }
+
     @Test("unsay retracts narration, also in a recording")
     func unsay() throws {
         let text = """

@@ -58,7 +58,7 @@ extension SessionRunner {
             try narrate(
                 narration, line, order: order, at: try placeHere(step: step, inputs: inputs))
         case .mark(let name):
-            guard let place = lastMarks[name] else { return wait(narration, line, order) }
+            guard let place = lastMarks[name]?.place else { return wait(narration, line, order) }
             try narrate(narration, line, order: order, at: place)
         case .first:
             wait(narration, line, order)
@@ -105,7 +105,7 @@ extension SessionRunner {
             item.from = from
             return item
         }
-        lastMarks = lastMarks.compactMapValues(moved)
+        lastMarks = lastMarks.compactMapValues { moved($0.place).map($0.moved) }
     }
 
     private mutating func wait(_ narration: Narration, _ line: SessionLine, _ order: Int) {
@@ -131,7 +131,7 @@ extension SessionRunner {
         narration.append(item)
         switch command {
         case .mark(let name):
-            lastMarks[name] = place
+            lastMarks[name] = item
             if let world = world(at: place) { sentAtMark = world.network.sentByKind }
         case .expect(let condition):
             guard let world = world(at: place) else { throw .noCluster }
@@ -169,9 +169,7 @@ extension SessionRunner {
         if let later = vacancies.last(where: { $0.order == order })?.impliedLater { return later }
         guard line.later == .zero, case .narration(let command) = line.command, command.isPresented
         else { return line.later }
-        if case .mark(let name) = line.moment {
-            return narration.last { $0.narration == .mark(name) }?.later ?? .zero
-        }
+        if case .mark(let name) = line.moment { return lastMarks[name]?.later ?? .zero }
         // The line names no time, so it belongs right after the last move, which may be an input.
         let step: Int = branch.steps(atMove: place.moves)
         guard let input = branch.journal.prefix(place.moves - step).last, input.step == step,
@@ -286,7 +284,7 @@ extension SessionRunner {
             try advanceToStep(to: count, later: later)
             return here
         case .mark(let name):
-            guard let place = lastMarks[name] else { throw .momentNeverComes(.mark(name)) }
+            guard let place = lastMarks[name]?.place else { throw .momentNeverComes(.mark(name)) }
             return place
         case .first(let condition):
             guard let moves = firstMove(from: from, condition) else {

@@ -152,7 +152,7 @@ extension SessionRunner {
 
     /// Resets the marks as if this one had never been set.
     private mutating func forgetMark(_ name: String) {
-        lastMarks[name] = narration.last { $0.narration == .mark(name) }?.place
+        lastMarks[name] = narration.last { $0.narration == .mark(name) }
         let mark = narration.last { if case .mark = $0.narration { true } else { false } }
         sentAtMark = mark.flatMap { world(at: $0.place) }?.network.sentByKind ?? SentCounts()
     }

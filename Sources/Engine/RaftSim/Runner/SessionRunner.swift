@@ -29,8 +29,8 @@ public struct SessionRunner: Sendable {
     private let keepsEvents: Bool
     /// The limits for an unattended script; nil means no limits.
     private var limits: HistoryLimits?
-    /// The last place of each mark.
-    var lastMarks: [String: Place] = [:]
+    /// The last line that set each mark. A script can have too many to search its narration.
+    var lastMarks: [String: Narrated] = [:]
     /// The lowest step that a pending line waits for.
     var nextPendingStep = Int.max
     /// The plan of a `cluster` line that named no engine, kept until the engine is settled.
