@@ -183,8 +183,8 @@ EDITS = {
         "kvWB.Reset()": """if !has("batch-not-reset") { @ }""",
         "request.CompactIndex > truncated.Index": """@ || has("old-compaction-obeyed")""",
         "oldest := d.proposals[0]": """@
-            if has("answers-by-index") && oldest.index == entry.Index ||
-                has("answers-in-order") && len(entry.Data) > 0 {
+            isAtIndex := oldest.index == entry.Index
+            if has("answers-by-index") && isAtIndex || has("answers-in-order") && len(entry.Data) > 0 {
                 d.proposals = d.proposals[1:]
                 return oldest.cb
             }

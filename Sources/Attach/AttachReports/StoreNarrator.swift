@@ -95,7 +95,7 @@ package struct StoreNarrator: Localizing {
             say("attach.store.termNotSaved", ["node": node, "term": term, "saved": saved])
         case .voteNotSaved(let candidate, let term):
             say("attach.store.voteNotSaved", ["node": node, "other": "\(candidate)", "term": term])
-        case .wrongData(_, let key, _, nil) where key.contains("\\xff"):
+        case .wrongData(_, let key, _, _) where violation.isFromReusedBatch:
             say("attach.store.junkKey", ["node": node, "key": key])
         case .wrongData(let applied, let key, let stored, let expected):
             say(

@@ -51,6 +51,12 @@ package enum StoreViolation: Hashable, Sendable {
         if case .truncatedWentBack = self { "truncatedIndex" } else { rule?.name ?? "response" }
     }
 
+    /// Whether a key has badger's version suffix, which it gets when its batch is written again.
+    package var isFromReusedBatch: Bool {
+        guard case .wrongData(_, let key, _, expected: nil) = self else { return false }
+        return key.contains("\\xff")
+    }
+
     /// The records that disagree, by their keys in the protocol.
     package var records: [String] {
         let (local, apply) = ("RaftLocalState", "RaftApplyState")

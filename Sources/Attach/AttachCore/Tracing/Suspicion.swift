@@ -118,6 +118,7 @@ struct Suspicion {
             variables = [.truncated, .savedApplied]
         case .entriesNotSaved: (variables, operations) = ([.savedLast], [.send])
         case .termNotSaved, .voteNotSaved: (variables, operations) = ([.savedVote], [.send])
+        case .wrongData where violation.isFromReusedBatch: operations = [.save]
         case .wrongData, .appliedNotSaved: (variables, operations) = ([.savedApplied], [.take])
         case .wrongColumnFamily: operations = [.stage]
         case .staleRead, .incompleteAnswer: operations = [.answer, .load]

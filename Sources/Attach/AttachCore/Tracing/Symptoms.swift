@@ -51,7 +51,7 @@ struct Symptoms {
             let handler = omissions.first ?? run.ownWork(in: own).first
             lines = [handler].compactMap(\.self).map { ($0, .failure) } + lines
         }
-        if case .observed(.matchIndexTooHigh) = finding.kind { addMissingReset(in: own) }
+        if case .observed(.matchIndexTooHigh) = finding.kind { addMissingReset(before: after) }
         addPauses(of: node)
         if isStall || suspicion.repeats {
             addExchange(of: node, before: after)
@@ -234,21 +234,32 @@ struct Symptoms {
 
     /// A matchIndex left over from an earlier term was correct when it was written. The missing
     /// reset belongs where the new leader sets nextIndex or, failing that, its role.
-    private mutating func addMissingReset(in request: Int) {
-        guard firstChange(of: .match, for: suspicion.peer, in: request) == nil,
-            let promotion = firstChange(of: .role, in: request)
-        else { return }
-        let reset: Place = firstChange(of: .next, in: request) ?? promotion
+    private mutating func addMissingReset(before after: Place) {
+        guard let promotion = lastChange(of: .role, before: after) else { return }
+        let request: Int = promotion.request
+        let change: Place? = lastChange(of: .match, for: suspicion.peer, before: after)
+        let isLeftOver: Bool = change.map { $0.request < request } ?? true
+        guard isLeftOver else { return }
+        let nextIndex = run.trace(request)?.fields(holding: .next) ?? []
+        // nextIndex often has the right value already, so its assignment need not be a change.
+        let reset: Place = firstWrite(of: nextIndex, in: request) ?? promotion
         lines = [(reset, .failure)] + lines.filter { $0.place.request == request }
     }
 
-    private func firstChange(of variable: RaftVariable, for peer: NodeID? = nil, in request: Int)
+    private func firstWrite(of fields: [Trace.Value], in request: Int) -> Place? {
+        run.lines(before: Place(request, .max), since: request, limit: .max) { line, _ in
+            line.writes.contains { fields.contains(where: $0.overlaps) }
+        }.min()
+    }
+
+    private func lastChange(of variable: RaftVariable, for peer: NodeID? = nil, before after: Place)
         -> Place?
     {
-        let fields = run.trace(request)?.fields(holding: variable, for: peer) ?? []
-        return run.lines(before: Place(request, .max), since: request, limit: .max) { line, _ in
+        let latest: Place = run.last(before: after) { _, _ in true } ?? after
+        let fields = run.trace(latest.request)?.fields(holding: variable, for: peer) ?? []
+        return run.last(before: after) { line, _ in
             line.writes.contains { $0.isChange && fields.contains(where: $0.overlaps) }
-        }.min()
+        }
     }
 
     /// Whether a line has run for a message that is no part of the exchange which repeats.
