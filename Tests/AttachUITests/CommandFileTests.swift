@@ -63,6 +63,8 @@ struct CommandFileTests {
             ("isolate n1; isolate n1", "changes nothing"), ("compact n1", "not ready"),
             ("elect n1", "no new leader"), ("run until value x == 1", "only for a simulated"),
             ("run until n1.term == 9 within 50ms", "50ms"),
+            ("crash n1; crash n2; crash n3; run until leader # within reason", "happen within 4s"),
+            ("crash n1; crash n2; crash n3; run until leader within 60s", "happen within 60s"),
         ])
     func idle(line: String, reason: String) throws {
         let notes = try resolve("tick\n" + line).notes

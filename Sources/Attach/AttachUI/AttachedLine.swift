@@ -52,6 +52,12 @@ enum AttachedLine {
         LookalikeCharacters.plain(text.utf8).map { String(decoding: $0, as: UTF8.self)[...] }
     }
 
+    /// Whether a `run until` has `within`. Once parsed, the default looks like `within 60s`.
+    static func namesTimeLimit(_ text: Substring) -> Bool {
+        let beforeComment: Substring = text.prefix { $0 != "#" }
+        return beforeComment.lowercased().split { !$0.isLetter }.contains("within")
+    }
+
     /// Whether another branch may resolve it differently, as with `crash leader` or `drop m7`.
     func isAimed(nodeCount: Int) -> Bool {
         switch self {

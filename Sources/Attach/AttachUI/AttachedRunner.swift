@@ -40,7 +40,7 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
             if text.contains(";") { return .refused(reason: l10n.say("live.oneAtATime")) }
             return .refused(reason: AttachNarrator(l10n).message(error))
         }
-        if case .script(let script) = line { return run(script, in: &session, l10n) }
+        if case .script(let script) = line { return run(script, typedAs: text, in: &session, l10n) }
         // The script parser says what is wrong with a client command, as in a simulation.
         let isScan = driver.setup.hasStore && words.dropFirst(2) == ["scan"]
         let operations = ["put", "get", "delete", "scan", "batch", "raw"]
@@ -48,9 +48,10 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
         return isClients && !isScan ? nil : act(line, typedAs: text, in: &session, l10n)
     }
 
-    private func run(_ line: SessionLine, in session: inout SessionRunner, _ l10n: Localizer)
-        -> CommandOutcome?
-    {
+    private func run(
+        _ line: SessionLine, typedAs text: String, in session: inout SessionRunner,
+        _ l10n: Localizer
+    ) -> CommandOutcome? {
         switch line.command {
         case .format, .narration, .branch, .stopWhen, .stopOff: return nil
         case .set(let settings)
@@ -64,7 +65,8 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
                 return .failed(message: error.message(l10n))
             }
             return .done(line)
-        case .step, .run, .runUntil: return advance(line.command, in: &session, l10n)
+        case .step, .run, .runUntil:
+            return advance(line.command, typedAs: text[...], in: &session, l10n)
         // An attached node has no unsynced writes that `keep=` could apply to.
         case .crash(let node, _, _):
             return act(.script(line), typedAs: "crash \(node)", in: &session, l10n)
@@ -116,11 +118,20 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
     /// Runs `step` or `run`: through the steps that the branch has, and then through new ones.
     /// - Parameter isTickByTick: whether `run until` adds a command for each tick of a silence.
     func advance(
-        _ command: Command, isTickByTick: Bool = false, in session: inout SessionRunner,
-        _ l10n: Localizer
+        _ command: Command, typedAs text: Substring, isTickByTick: Bool = false,
+        in session: inout SessionRunner, _ l10n: Localizer
     ) -> CommandOutcome {
+        var command: Command = command
+        if case .runUntil(let condition, _) = command, !AttachedLine.namesTimeLimit(text) {
+            command = .runUntil(condition, within: defaultTimeLimit)
+        }
         let outcome = pass(command, isTickByTick: isTickByTick, in: &session, l10n)
         return failure.map { .failed(message: $0.message(l10n)) } ?? outcome
+    }
+
+    /// Attached code is slower than the simulator, so `run until` gives up sooner by default.
+    private var defaultTimeLimit: Duration {
+        .milliseconds(driver.greeting.tick * AttachedCluster.patience)
     }
 
     private func pass(
@@ -144,9 +155,7 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
             if let refusal = world.refusal(toAwait: condition) {
                 return .failed(message: ErrorFormatter(l10n).message(refusal))
             }
-            let patience = Duration(microseconds: tick * AttachedCluster.patience)
-            // Attached code is slower than the simulator, so the default limit is shorter.
-            let span: Duration = limit == Command.patience ? patience : min(limit, Command.patience)
+            let span: Duration = min(limit, Command.patience)
             let sent = world.network.sentByKind
             end = world.now + span
             while !session.holds(condition, since: sent), session.history?.world.now ?? end < end,

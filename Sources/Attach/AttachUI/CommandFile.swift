@@ -86,7 +86,8 @@ package struct CommandFile {
                 if let command = try? parser.command() { result.schedule.commands.append(command) }
                 continue
             }
-            let (commands, outcome) = runner.resolve(line.command, in: &session, l10n)
+            let (commands, outcome) = runner.resolve(
+                line.command, typedAs: line.text, in: &session, l10n)
             result.schedule.commands += commands
             guard var reason = outcome.problem else { continue }
             if reason.hasSuffix(".") { reason.removeLast() }
@@ -103,16 +104,15 @@ package struct CommandFile {
 extension AttachedRunner {
     /// Runs a line of a file, and returns the commands that repeat it.
     fileprivate func resolve(
-        _ line: AttachedLine, in session: inout SessionRunner, _ l10n: Localizer
-    )
-        -> (commands: [ClusterCommand], outcome: CommandOutcome)
-    {
+        _ line: AttachedLine, typedAs text: Substring, in session: inout SessionRunner,
+        _ l10n: Localizer
+    ) -> (commands: [ClusterCommand], outcome: CommandOutcome) {
         guard case .script(let script) = line, case .runUntil = script.command else {
             return act(line, isForced: true, in: &session, l10n)
         }
         var trial = session
         let start = session.history?.stepCount ?? 0
-        let outcome = advance(script.command, isTickByTick: true, in: &trial, l10n)
+        let outcome = advance(script.command, typedAs: text, isTickByTick: true, in: &trial, l10n)
         guard failure.take() == nil else { return ([], outcome) }
         let entries = trial.history.map { RecordedBranch($0.branch, in: $0).entries } ?? []
         let commands = joiningTicks(
