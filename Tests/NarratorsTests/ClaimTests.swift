@@ -71,7 +71,9 @@ extension ClaimTests {
         "steps go to the row that they point at, and the frame shows that row's event",
         arguments: [RuleSet.default, .paper, .tinykv])
     func frames(under rules: RuleSet) {
-        for seed in ClaimSeeds.requested ?? sample(1, of: Array(1...3)) {
+        // With this seed, a node adopts a configuration long after the others have.
+        let lateAdoption = 7
+        for seed in ClaimSeeds.requested ?? sample(1, of: Array(1...3)) + [lateAdoption] {
             var audit = Audit(seed: UInt64(seed), rules: rules)
             audit.run(checksClaims: false)
             var frames = FrameAudit(audit.commands)

@@ -40,6 +40,8 @@ package struct EventNarrator: Localizing {
             return say(
                 "event.restartedWithVote",
                 ["node": node, "term": term, "vote": l10n.name(node, by: node)])
+        case .timer(.resendDue):
+            return l10n.renaming(.vote, in: sentence(kind.descriptor, at: node))
         case .termLost(let term, let tally): return splitVote(tally, in: term)
         case .loop(.persisted(let entries, let last, let term, let vote)):
             return persisted(node, entries, last, term, vote)

@@ -290,6 +290,13 @@ extension Window<Event> {
         }
     }
 
+    /// The configuration changes that decide whether a future one is reported in the story.
+    package var recentAdoptions: [Event] {
+        recent(before: endIndex).filter {
+            if case .fact(.membership(.configurationAdopted)) = $0.kind { true } else { false }
+        }
+    }
+
     /// Whether any node adopted this configuration version before the event at `end`.
     private func wasAdopted(version: Int, before end: Int) -> Bool {
         recent(before: end).contains {

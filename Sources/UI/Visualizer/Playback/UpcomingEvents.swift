@@ -30,11 +30,12 @@ package struct UpcomingEvents: Sendable {
         self.detail = detail
         self.count = count
         // Whether a row is shown depends on the story before it, so begin with its last rows.
-        let past = latest.rows.indices.suffix(512).filter { latest.rows[$0].level == .story }
+        let lastRows = latest.rows.indices.suffix(512).filter { latest.rows[$0].level == .story }
             .suffix(16).flatMap { latest.rows[$0].events }
+        let past: [Event] = history.events.recentAdoptions + lastRows.map { history.events[$0] }
         var events = Window<Event>()
         events.restart(at: -past.count)
-        for index in past { events.append(history.events[index]) }
+        for event in past { events.append(event) }
         var story = EventList()
         story.follow(events, version: 1)
         let first = story.rows.endIndex
