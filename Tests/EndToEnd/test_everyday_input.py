@@ -125,6 +125,15 @@ def test_page_on_standard_output_is_not_followed_by_the_verdict(program, folder)
     assert program.output("explain", "--html", "-", log).rstrip().endswith("</html>")
 
 
+def test_an_acknowledgment_of_another_entry_says_how_far_the_disk_matched(program):
+    # S3's disk does have an entry 2, but not the new leader's.
+    trace = program.output("run", "--trace", "stories/any-log-wins")
+    report = " ".join(program.run("explain", "-", input=trace).stdout.split())
+    assert "S3's ends with entry 2 of term 1" in report
+    assert "S2 committed entry 2 of term 2" in report
+    assert "up to index 2, but its disk matched the leader's log at most up to index 1" in report
+
+
 def test_json_does_not_call_a_log_without_events_clean(program):
     assert '"understood":false' in program.output("explain", "--json", "-", input="hello\n")
 

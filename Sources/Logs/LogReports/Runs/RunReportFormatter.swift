@@ -179,9 +179,9 @@ package struct RunReportFormatter: Localizing {
                 json.field("file", file)
             }
             if let guess = cause?.guess { json.field("guess", interpretation(of: guess)) }
-            if report.isMisread || report.eventCount == 0 && summary == nil {
-                json.field("understood", false)
-            }
+            // A summary describes a system's own log, which need not have any Raft events.
+            let hasReadNothing: Bool = report.eventCount == 0 && summary == nil
+            if report.isMisread || hasReadNothing { json.field("understood", false) }
             more(&json)
         }
     }

@@ -50,8 +50,7 @@ private struct Availability: ModelLocalizing {
         let world = model.world
         switch action {
         case .tickBack: return world.now == .start ? say("disabled.thisIsTheStart") : nil
-        // Time can pass before the first step.
-        case .goStart where model.history.moves == 0 && world.now > .start: return nil
+        case .goStart where hasTimePassedWithoutSteps: return nil
         case .stepBack, .storyBack, .nodeBack, .goStart:
             return model.player.isAtStart ? say("disabled.thisIsTheStart") : nil
         case .goTip: return model.history.isAtTip ? say("disabled.thisIsTheEnd") : nil
@@ -145,6 +144,11 @@ private struct Availability: ModelLocalizing {
             guard let node = action.selectedNode, model.world.node(node) == nil else { return nil }
             return say("disabled.thereIsNo", ["node": node])
         }
+    }
+
+    /// The clock runs before the first timeout, so there can be time to rewind but no step.
+    private var hasTimePassedWithoutSteps: Bool {
+        model.history.moves == 0 && model.world.now > .start
     }
 
     private var reasonToTravel: String? {
