@@ -91,13 +91,35 @@ struct AttachedKeysTests {
         #expect(screen.model.input.hasError && !screen.text.contains("put_x"))
     }
 
+    @Test("s follows a repair to its end, and S finds its stops again after a jump")
+    func repair() throws {
+        let screen = try AttachedScreen(after: "elect; settle")
+        screen.press(":crash n3\n:propose n1 a\n:run 200ms\n:timeout n2\n:run 200ms\n:restart n3\n")
+        var stops: [Int] = []
+        var headlines = ""
+        for _ in 0..<12 {
+            screen.press("s")
+            guard screen.model.history.moves != stops.last else { break }
+            stops.append(screen.model.history.moves)
+            headlines += screen.text.prefix { $0 != "\n" }
+        }
+        #expect(headlines.contains(/asks n3.*has no entry 1.*n2 (lowers|retries).*n3 appends/))
+        #expect(screen[3].applied == 1 && screen.model.history.isAtTip)
+        screen.press("ggG")
+        for stop in stops.dropLast().reversed() {
+            screen.press("S")
+            #expect(screen.model.history.moves == stop)
+        }
+    }
+
     @Test("an idle cluster is not stepped through")
     func idle() throws {
         let screen = try AttachedScreen(after: "elect; settle")
         let steps = screen.model.history.tipStepCount
         screen.press("c")
         #expect(
-            screen.notice.contains("only heartbeats") && screen.model.history.tipStepCount == steps)
+            screen.notice.contains("no node changes in the next")
+                && screen.model.history.tipStepCount == steps)
     }
 
     @Test("nodes time out, crash and restart")

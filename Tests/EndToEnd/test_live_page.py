@@ -1,5 +1,7 @@
 """The page from `export --live`, in Chromium: a reader takes control of the cluster."""
 
+import re
+
 import pytest
 from live_browser import LiveBrowser
 from support import write
@@ -107,6 +109,22 @@ def test_reader_crashes_the_leader_and_returns_to_the_story(story, program):
     story.until_text("#said", N3_LEADS)
     story.run("$('later').click()")
     story.until_text("#drawing", CLIENT_WAITS)
+
+
+def test_next_stops_where_the_terminal_does(page, program, folder):
+    script = "raftarium 1\ncluster nodes=5 seed=7\nstep 1\n"
+    page.export("-", script=script)
+    page.visit()
+    stops, rest = page.run("""(() => {
+        touching.engine.follow(data, data.stops.length - 1);
+        const live = new Live(touching.engine);
+        const steps = Array.from({ length: 8 }, () => (live.next(), live.view.step));
+        return [steps, live.rest];
+    })()""")
+    file = write(folder / "election.raft", script)
+    said = program.output("--linear", "--end", file, input="s\nsay\n" * 8)
+    assert stops == [int(step) for step in re.findall(r"> say\nNow: Step (\d+)", said)]
+    assert "idle" in rest
 
 
 def test_taking_over_at_any_step_keeps_the_picture(page):

@@ -300,7 +300,7 @@ private struct Audit {
         }
         switch claim {
         case .commandLost(_, let request): doomed.insert(request.position ?? .zero)
-        case .deletion(_, let lost): doomed.formUnion(lost.compactMap(\.position))
+        case .deletion(_, let lost, _): doomed.formUnion(lost.compactMap(\.position))
         default: break
         }
         let news = HeadlineTopic.newest(in: truth.events, of: truth.world, access)

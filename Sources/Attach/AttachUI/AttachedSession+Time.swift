@@ -13,37 +13,50 @@ extension AttachedSession {
         l10n.say("live.future")
     }
 
-    package func step(
-        to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model
-    ) {
-        // Heartbeats alone are not worth recording, so try it on a copy.
+    package func step(to target: StepTarget, in model: inout Model) {
+        // Heartbeats alone are not worth recording, so look for the stop on a copy.
         var trial = model.runner
         let stepCount = driver.stepCount
-        var first = model.history.events.endIndex
-        let end =
-            max(model.world.now, model.history.branch.tip.time) + patience
-            * (model.world.leader == nil ? 2 : 1)
-        while runner.move(&trial), let history = trial.history {
-            let events = history.events[max(first, history.events.startIndex)...]
-            first = history.events.endIndex
-            let leader = history.world.leader
-            if events.contains(where: { $0.endsStep(at: level, of: node, leader: leader) }) {
-                model.drive { $0 = trial }
-                announce(in: &model)
-                return
+        do throws(NoStop) {
+            let (stop, isOvershot) = try findStop(target, from: model.history, in: &trial)
+            if isOvershot {
+                driver.discardSteps(after: stepCount)
+                trial = model.runner
+                while trial.history?.moves ?? .max < stop.moves, runner.move(&trial) {}
             }
-            if history.world.now > end { break }
+            model.drive { $0 = trial }
+            model.showLastChange(at: stop)
+            announce(in: &model)
+        } catch {
+            driver.discardSteps(after: stepCount)
+            if !announce(in: &model) { model.showNotice(error) }
         }
-        driver.discardSteps(after: stepCount)
-        guard !announce(in: &model) else { return }
-        let l10n = model.l10n
-        let keys = (l10n.key(.propose), l10n.key(.fault), l10n.key(.playOrPause))
-        model.showNotice(
-            model.world.leader == nil
-                ? l10n.say(
-                    "live.nothingHappens", ["ticks": AttachedCluster.patience, "play": keys.2])
-                : l10n.say(
-                    "notice.onlyHeartbeats", ["propose": keys.0, "crash": keys.1, "play": keys.2]))
+    }
+
+    /// Runs the code until the next stop is certain.
+    /// - Returns: the stop, and whether that took more commands than reaching it does.
+    private func findStop(_ target: StepTarget, from start: History, in trial: inout SessionRunner)
+        throws(NoStop) -> (stop: StepStop, isOvershot: Bool)
+    {
+        var finder = StopFinder(target, in: start.world, after: start.moves)
+        let span = patience * (start.world.leader == nil ? 2 : 1)
+        let end = max(start.world.now, start.branch.tip.time) + span
+        var hasChange = false
+        while runner.move(&trial), let history = trial.history {
+            let before = finder.moves
+            for events in history.eventsByMove(after: before) {
+                finder.read(events)
+                hasChange = hasChange || events.contains(where: \.changesNode)
+            }
+            if let stop = finder.stops.first { return (stop, stop.moves <= before) }
+            if history.world.now > end {
+                if let stop = finder.undecided { return (stop, true) }
+                // Nothing is known about the code's timers, so it is never called idle.
+                throw hasChange ? .onlyDetails : .unchanged(for: span)
+            }
+        }
+        if let stop = finder.undecided, !runner.hasFailed { return (stop, true) }
+        throw .nothingLeft
     }
 
     /// How long a cluster with a leader is watched for something to happen.
@@ -52,13 +65,14 @@ extension AttachedSession {
     }
 }
 
-extension Event {
-    /// Whether a step at this level of detail ends here. As in a simulation, the story includes the
-    /// leader's commits.
-    fileprivate func endsStep(at level: Detail, of wanted: NodeID?, leader: NodeID?) -> Bool {
-        if kind.finding != nil { return true }
-        guard wanted == nil || node == wanted else { return false }
-        if case .observed(.committed) = kind, node == leader { return true }
-        return milestone?.isStory == true || kind.level ?? .phases <= level
+extension History {
+    /// The events of each move between `start` and the cursor, as far as they are in memory.
+    fileprivate func eventsByMove(after start: Int) -> [[Event]] {
+        var byMove = [[Event]](repeating: [], count: moves - start)
+        let first = events.indices.partitioningIndex { move(ofEvent: $0) > start }
+        for index in first..<events.endIndex {
+            byMove[move(ofEvent: index) - start - 1].append(events[index])
+        }
+        return byMove
     }
 }

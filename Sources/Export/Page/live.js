@@ -98,6 +98,9 @@ class Live {
     this.newsAt = this.view.time;
     this.standing = READING;
     this.isAtNews = true;
+    this.headlineRead = this.view.headline;
+    // Why nothing more happens, once the engine has said so.
+    this.rest = null;
   }
 
   addToTrail() {
@@ -114,27 +117,45 @@ class Live {
 
   get isSolved() { return this.goalsReached > 0 && this.goalsReached === this.view.goals.length; }
 
-  // Advances by at most `span` milliseconds. Returns whether there is a new headline.
-  pass(span) {
+  // Asks the engine to move on. Returns whether that ends a page of the tour, or the run.
+  advance(...request) {
     if (this.isAtNews) this.keep();
     this.isAtNews = false;
-    const { view: before, goalsReached } = this;
-    this.engine.ask('pass', Math.round((before.time + span) * 1000));
+    const { goalsReached } = this;
+    this.engine.ask(...request);
     this.look();
     const isEnd = followMinute(this) || this.view.isBroken || this.goalsReached > goalsReached;
     if (isEnd) this.isRunning = false;
-    if (isEnd || (this.view.news > before.news && this.view.headline !== before.headline)) {
+    return isEnd;
+  }
+
+  // Advances by at most `span` milliseconds. Returns whether there is a new headline to rest at.
+  pass(span) {
+    const { time, news } = this.view;
+    const isEnd = this.advance('pass', Math.round((time + span) * 1000));
+    const isNew = this.view.news > news && this.view.headline !== this.headlineRead;
+    if (isEnd || (isNew && !this.view.isPassing)) {
       this.noteNews();
       this.addToTrail();
     }
     return this.isAtNews;
   }
 
-  // The cluster counts as idle after two election timeouts without a new headline.
-  get timeToRest() { return this.newsAt + 2 * this.longestTimer - this.view.time; }
+  // After two election timeouts without a new headline, playback asks whether any is to come.
+  get isQuiet() { return this.view.time >= this.newsAt + 2 * this.longestTimer; }
+
+  // Stops the clock if there is nothing to step to. Returns whether it did.
+  restIfIdle() {
+    this.newsAt = this.view.time;
+    const { isAtRest, span } = this.engine.ask('rest');
+    if (!isAtRest) return false;
+    this.rest = span ? filled(say('unchanged'), { span }) : say('atRest');
+    this.isRunning = false;
+    return true;
+  }
 
   passToNews() {
-    while (this.timeToRest > 0 && !this.pass(this.longestTimer / 20));
+    while (!this.isQuiet && !this.pass(this.longestTimer / 20));
   }
 
   play(passed) {
@@ -142,7 +163,7 @@ class Live {
     if (this.standing > 0) return;
     if (stillness.matches) this.passToNews();
     else this.pass(passed * this.pace());
-    if (this.timeToRest <= 0) this.isRunning = false;
+    if (this.isQuiet) this.restIfIdle();
   }
 
   playOrPause() {
@@ -155,7 +176,10 @@ class Live {
   next() {
     this.isRunning = false;
     this.noteNews();
-    this.passToNews();
+    if (this.view.isBroken || this.restIfIdle()) return;
+    this.advance('step');
+    this.noteNews();
+    this.addToTrail();
   }
 
   back() {

@@ -122,12 +122,10 @@ function showCluster(live) {
   $('goal').hidden = !goal;
   $('goal').textContent = goal;
   $('goal').classList.toggle('reached', live.isSolved);
-  const isAtRest = live.timeToRest <= 0;
-  $('rest').textContent = live.isSolved ? say('handIn') : isAtRest ? say('atRest') : say('paused');
+  $('rest').textContent = live.isSolved ? say('handIn') : live.rest ?? say('paused');
   $('rest').classList.toggle('shown', !live.isRunning);
-  const spoken = isAtRest ? say('atRest')
-    : `${view.headline} ${view.more} ${live.isRunning ? '' : goal}`;
-  if ((live.isAtNews || isAtRest) && $('news').textContent !== spoken) $('news').textContent = spoken;
+  const spoken = live.rest ?? `${view.headline} ${view.more} ${live.isRunning ? '' : goal}`;
+  if ((live.isAtNews || live.rest) && $('news').textContent !== spoken) $('news').textContent = spoken;
   if (data.live.isPlayground) showMinute(live);
 }
 

@@ -69,17 +69,38 @@ struct LiveCluster {
     /// Advances the clock, but stops at the first instant with an event that deserves a headline.
     mutating func pass(to time: VirtualTime) {
         guard var history = runner.history.take() else { return }
+        defer {
+            runner.history = history
+            checkGoals()
+        }
         var end = max(time, history.world.now)
         droppedMessages = []
         while let due = history.nextStepTime(), due <= end, history.stepForward() {
             droppedMessages += history.world.network.droppedAtCut
-            if history.lastMove.contains(where: { HeadlineTopic(history.events[$0]) != nil }) {
-                end = history.world.now
-            }
+            let topics = history.lastMove.compactMap { HeadlineTopic(history.events[$0]) }
+            // The winner's first message may leave at the same instant, and replace this headline.
+            if topics.contains(.leads) { return }
+            if !topics.isEmpty { end = history.world.now }
         }
         history.advance(to: end)
+    }
+
+    /// Goes to the next stop, as `s` does in the terminal.
+    mutating func step() {
+        guard let stop = try? runner.history?.nextStop(.stages), var history = runner.history.take()
+        else { return }
+        droppedMessages = []
+        while history.moves < stop.moves, history.stepForward() {
+            droppedMessages += history.world.network.droppedAtCut
+        }
         runner.history = history
         checkGoals()
+    }
+
+    /// Why there is nothing to step to; nil if a stop lies ahead.
+    var rest: NoStop? {
+        do throws(NoStop) { _ = try runner.history?.nextStop(.stages) } catch { return error }
+        return nil
     }
 
     private mutating func checkGoals() {

@@ -27,6 +27,7 @@ struct LiveView {
             HeadlineTopic.newest(in: history.events, of: world, $0)
         }
         json.field("news", news?.event.number ?? 0)
+        json.field("isPassing", news?.isPassing ?? false)
         json.array("forbidden", of: cluster.runner.forbidden) { $0.value($1) }
         json.array("goals", of: cluster.goals) { json, goal in
             json.object { json in

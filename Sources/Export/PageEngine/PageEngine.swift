@@ -25,6 +25,11 @@ struct PageEngine {
             }
         case "reach": cluster.reach(step: Int(number(1)), at: VirtualTime(microseconds: number(2)))
         case "pass": cluster.pass(to: VirtualTime(microseconds: number(1)))
+        case "step": cluster.step()
+        case "rest":
+            let rest = cluster.rest
+            json.field("isAtRest", rest != nil)
+            if case .unchanged(let span) = rest { json.field("span", span.roundedDown.description) }
         case "keep": undoStack = undoStack.suffix(PageEngine.undoLimit - 1) + [cluster]
         case "back": (cluster, view) = (undoStack.popLast() ?? cluster, LiveView(l10n: l10n))
         case "look":

@@ -79,6 +79,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "size", "snapshotOf", "station", "takenOver", "to4", "toBeTakenOver", "try", "unsynced",
             "waits", "waitsInSilence", "wanted", "wantedFailed",
         ],
+        "live": ["nothingHappens"],
         "log": [
             "commitApplied", "conflict", "fromASnapshot", "matchNext", "missing", "notOnDisk",
             "scroll", "truncatedStillOnDisk",
@@ -96,7 +97,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "probe", "takesOver", "votes",
         ],
         "nodePage": ["conflicts", "getsSnapshot", "known", "knownWaiting"],
-        "notice": ["faster", "slower"],
+        "notice": ["faster", "onlyDetails", "slower"],
         "page": [
             "nobodyYet", "ownVote", "timers", "leadsTooWhy", "receives", "heartbeats",
             "compactedNote", "votesNeeded", "green", "timer", "noTimerRuns", "rings", "joint",

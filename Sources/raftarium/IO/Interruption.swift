@@ -33,8 +33,9 @@ enum Interruption {
     static var isRequested: Bool { received.load(ordering: .relaxed) != 0 }
 
     /// Catches the signals while `body` runs.
-    static func catching<Result>(_ body: () throws -> Result) rethrows -> Result {
-        let signals = [SIGINT, SIGTERM]
+    static func catching<Result>(
+        _ signals: [Int32] = [SIGINT, SIGTERM], _ body: () throws -> Result
+    ) rethrows -> Result {
         let before = signals.map { number in
             signal(number) { Interruption.received.store($0, ordering: .relaxed) }
         }

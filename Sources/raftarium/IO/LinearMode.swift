@@ -17,11 +17,23 @@ struct LinearLoop {
 
     /// Milliseconds between updates while playing.
     private static let interval: Int32 = 50
+    /// Microseconds between reports of progress, so that a screen reader can finish each one.
+    private static let progressInterval = 5_000_000
 
     init(model: Model, recorder: Recorder?) {
         isLive = isatty(STDIN_FILENO) == 1
         app = LinearApp(model: model, isLive: isLive)
         self.recorder = recorder
+        guard isLive else { return }
+        var nextReport = 0
+        app.allowInterruption(clock: realMicroseconds) { progress in
+            if realMicroseconds() >= nextReport, !progress.isEmpty {
+                nextReport = realMicroseconds() + LinearLoop.progressInterval
+                printOut(progress)
+                flushOutput()
+            }
+            return Interruption.isRequested
+        }
     }
 
     mutating func run() {
@@ -34,7 +46,8 @@ struct LinearLoop {
             }
             let line = String(decoding: bytes, as: UTF8.self)
             if !isLive { printOut("> \(line)") }
-            emit(app.answer(line))
+            // On a terminal, ctrl-c stops the line that is running, and not the program.
+            emit(Interruption.catching(isLive ? [SIGINT] : []) { app.answer(line) })
             if app.takeSuspension(), isLive { CursesTerminal.stopJob() }
         }
     }

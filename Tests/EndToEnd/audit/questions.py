@@ -63,7 +63,7 @@ def _plan_closeup(session: Session) -> Iterator[Question]:
         for view in ("loop", "disk"):
             yield Question(session.moments[number], f"{view} n{id}")
         replayed = number
-    yield Question(session.moments[replayed], "snapshots")
+    yield Question(session.moments[replayed], session.last_question)
 
 
 def _plan_glances(session: Session) -> Iterator[Question]:

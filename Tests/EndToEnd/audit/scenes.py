@@ -91,7 +91,109 @@ def compact_one_entry(player: Player) -> None:
     _watch(player, 1, 4)
 
 
+def elect_after_a_pre_vote(player: Player) -> None:
+    player.do("cluster nodes=5 seed=7 ordered=on prevote=on")
+    _watch(player, 1, 100)
+
+
+def repair_a_conflict(player: Player) -> None:
+    """n1 has entry 1 from term 1, and the new leader n3 has three entries from term 2."""
+    _elect(player, "paper")
+    player.isolate(1)
+    player.propose(1)
+    _do(player, "campaign n2", "run 40ms")
+    player.propose(2, 3)
+    _do(player, "run 40ms", "crash n2")
+    player.heal()
+    player.do("campaign n3")
+    _watch(player, 1, 60)
+
+
+def catch_up(player: Player) -> None:
+    _elect(player, "tinykv")
+    _do(player, "crash n3", "propose n1 put k1 1")
+    _watch(player, 1, 30)
+    player.do("restart n3")
+    _watch(player, 3, 40)
+
+
+def _try_to_step(player: Player, *commands: str, key: str = "s") -> None:
+    _elect(player)
+    _do(player, *commands)
+    player.glance(1)
+    player.session.last_question = key
+
+
+def step_when_idle(player: Player) -> None:
+    _try_to_step(player)
+
+
+def step_on_lossy_links(player: Player) -> None:
+    _try_to_step(player, "set loss=1%")
+
+
+def step_without_nodes(player: Player) -> None:
+    _try_to_step(player, "crash n1", "crash n2", "crash n3")
+
+
+def skip_the_last_changes(player: Player) -> None:
+    _try_to_step(player, "propose n1 put k1 1", "run until answered == 1", key="c")
+
+
+def remove_the_leader(player: Player) -> None:
+    _do(player, "cluster nodes=3 seed=1 stepdown=on", "campaign n1", "run 40ms", "change n1 r1")
+    _watch(player, 1, 30)
+
+
+def isolate_the_leader(player: Player) -> None:
+    _do(player, "cluster nodes=2 seed=1 checkquorum=on", "campaign n1", "run 40ms", "crash n2")
+    player.do("run until no leader")
+    player.glance(1)
+
+
 SCENES = {
+    elect_after_a_pre_vote: {
+        "headline.grantsPreVote",
+        "headline.countsPreVote",
+        "headline.grantsVote",
+        "headline.countsVote",
+        "headline.notCountedYet",
+        "headline.announces",
+        "headline.isFollowed",
+        "event.announces",
+    },
+    repair_a_conflict: {
+        "headline.news.stepsDown",
+        "headline.news.rejects",
+        "headline.more.rejects",
+        "headline.news.rejectsTerm",
+        "headline.more.rejectsTerm",
+        "headline.caughtUp",
+        "fact.appendRejectedPlain",
+        "fact.appendRejectedForTerm",
+        "repair.asks",
+        "repair.asksWhether",
+        "repair.carriesNothing",
+        "repair.lowers",
+        "repair.retries",
+        "repair.afterRejections",
+        "repair.sendsAndAsks",
+        "repair.sendsFrom",
+        "repair.nothingToCheck",
+    },
+    catch_up: {
+        "ending.learnsOfCommit",
+        "ending.carriedCommit",
+        "repair.carries",
+        "repair.appends",
+        "repair.matchesThrough",
+    },
+    step_when_idle: {"notice.onlyHeartbeats", "headline.haveApplied"},
+    step_on_lossy_links: {"notice.unchanged"},
+    step_without_nodes: {"notice.nothingHappens"},
+    skip_the_last_changes: {"notice.stillChanging"},
+    remove_the_leader: {"headline.news.lostVote"},
+    isolate_the_leader: {"headline.news.unheard"},
     compact_one_entry: {"store.entryDeleted"},
     align_the_timers: {"why.nobodyLeadsTimersTie"},
     overwrite_a_key: {"disk.inMemory", "grid.keys", "disk.differs"},

@@ -26,6 +26,8 @@ class Session:
     frames: list[tuple[int, str, str | None, int]] = field(default_factory=list)
     # The templates that a scene is for. Other sessions have all of theirs judged.
     only_keys: set[str] | None = None
+    # What a closeup or a scene types after its last glance.
+    last_question: str = "snapshots"
 
     def covers(self, key: str) -> bool:
         return self.only_keys is None or key in self.only_keys

@@ -23,14 +23,17 @@ struct FrameAudit {
         model.update(.goStart)
         for _ in 0..<60 where !model.history.isAtTip {
             let (forecast, first) = (model.playback.forecast, model.story.rows.endIndex)
-            model.update(.storyForward)
-            let rows = model.story.rows[first...].filter { $0.level == .story }
+            model.update(.stepForward)
+            let rows = model.story.rows[first...].filter {
+                $0.level == .story && $0.time == model.history.events.last?.time
+            }
             let events = rows.map { model.story.events[$0.headline] }
             if let forecast, let next = forecast.rows.first,
-                events.first != forecast.events[next.headline]
+                case let promised = forecast.events[next.headline],
+                model.history.events.event(numbered: promised.number) != promised
+                    || promised.milestone != nil && promised.time != model.history.events.last?.time
             {
-                let end = "\(events.first.map { "\($0)" } ?? "no row") at step \(model.world.steps)"
-                wrong.append("\(forecast.events[next.headline]) is next, but it shows \(end)")
+                wrong.append("\(promised) is next, but it ends at step \(model.world.steps)")
             }
             if let event = events.last { check(event) }
         }

@@ -32,6 +32,17 @@ extension GroundTruth {
                     hardState($0).term != term || hardState($0).vote == news.event.node
                 }
         case .campaign(let campaign): return confirms(campaign)
+        case .vote(let vote):
+            let (id, term) = (vote.campaign.node, vote.campaign.term)
+            let hasGranted = events.reversed().contains {
+                guard case .fact(.election(.voteGranted(_, _, term, id, let isPreVote))) = $0.kind
+                else { return false }
+                return $0.node == vote.voter && isPreVote == vote.campaign.isPreVote
+            }
+            return confirms(vote.campaign) && hasGranted
+                && raft(id).grants.contains(vote.voter) == vote.isCounted
+        case .applied(let index, let nodes):
+            return nodes.allSatisfy { isUp($0) && node($0).peer.machine.position.index >= index }
         case .contest(let rivals):
             return rivals.allSatisfy(confirms)
                 && NodeSet(rivals.map(\.node))
@@ -47,8 +58,10 @@ extension GroundTruth {
                 } ?? false
             }
         case .backlog(let backlog): return confirms(backlog)
-        case .deletion(let news, let lost):
+        case .deletion(let news, let lost, let hasCaughtUp):
+            let id = news.event.node
             return confirms(news) && !lost.contains { isCommitted($0.position ?? .zero) }
+                && (!hasCaughtUp || all.contains { leads($0) && has(id, log($0).last) })
         case .stage(let stage): return confirms(stage)
         case .interruption(let fault, let snapshot):
             return confirms(fault) && confirms(snapshot) && snapshot.isInterrupted
@@ -250,7 +263,7 @@ extension GroundTruth {
             return confirms(kind, at: id)
         case .leads, .unheard, .lostVote, .stepsDown, .cannotWin, .couldNotWin, .followsAnother,
             .givesUp, .logBehind, .votedAlready, .knowsLeader, .oldTerm, .ignores,
-            .startsNoElection, .deletes, .rejects, .heldBack, .twoMajorities,
+            .startsNoElection, .deletes, .rejects, .rejectsTerm, .heldBack, .twoMajorities,
             .newMembers, .refusesChange, .keepsLeading, .readTooEarly, .refusesCommand:
             guard case .fact(let fact) = kind, isUp(id) else { return false }
             return confirms(fact, at: id)

@@ -12,6 +12,24 @@ extension GroundTruth {
             guard let entry = world.latestUserRequest?.position else { return false }
             return isCommitted(entry)
                 && nodes.allSatisfy { node($0).peer.machine.position.index >= entry.index }
+        case .commitLearned(_, let id, _, _):
+            guard let entry = world.latestUserRequest?.position else { return false }
+            return isCommitted(entry) && raft(id).log.committed >= entry.index
+        case .announcement(let news):
+            return leads(news.leader, news.term)
+                && news.followers.allSatisfy { raft($0).leader == news.leader }
+        case .repair(.appended(let id, let entries, let leader)):
+            return entries.allSatisfy { index in
+                log(id).term(at: index).map { has(leader, Position(index: index, term: $0)) }
+                    ?? (index < log(id).base.index)
+            }
+        case .repair(.probe(let probe, let startsAtNextIndex)):
+            let next = raft(probe.leader).progress(of: probe.follower)?.next
+            return (!startsAtNextIndex || next == probe.previous.index + 1)
+                && world.network.flights.map(\.message).contains {
+                    $0.kind == .append && $0.from == probe.leader && $0.to == probe.follower
+                        && $0.position == probe.previous && $0.entries.count == probe.entryCount
+                }
         case .compactionProposed(let compaction):
             guard let entry = compaction.entry, has(compaction.node, entry) else { return false }
             return KeyValueCommand(payload: log(compaction.node)[entry.index].payload)?.operations

@@ -125,7 +125,7 @@ struct KeyConsistencyTests {
     @Test("c does not run ahead to an event that the history omits as a repetition")
     func repetition() {
         var model = led("add n6\nchange leader l6")
-        press("cccccc", on: &model)
+        press("cccccccccc", on: &model)
         #expect(model.world.now < VirtualTime(microseconds: 500_000))
         #expect(model.world.configuration.learners == [NodeID(6)] && model.input.notice != nil)
     }

@@ -191,12 +191,11 @@ struct TimeTravelTests {
         for _ in 0..<6 {
             let forecast = try #require(model.playback.forecast)
             let next = try #require(forecast.rows.first)
-            let event = forecast.events[next.headline]
-            let sentence = EventNarrator(model.l10n).sentence(event.kind, at: event.node)
+            let sentence = EventNarrator(model.l10n).sentence(of: next, in: forecast.events)
             let forms = (0..<4).map { brevity in
                 var l10n = model.l10n
                 l10n.brevity = brevity
-                return EventNarrator(l10n).sentence(event.kind, at: event.node)
+                return EventNarrator(l10n).sentence(of: next, in: forecast.events)
             }
             let shown = screen(of: model).text
             #expect(forms.contains { shown.contains($0) })

@@ -406,7 +406,7 @@ final class EchoingCluster: ClusterBackend, AttachedNodes {
     func takes(_ word: String) -> Bool { false }
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String? { nil }
     func refusal(of action: Action, _ l10n: Localizer) -> String? { nil }
-    func step(to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model) {}
+    func step(to target: StepTarget, in model: inout Model) {}
     func extend(_ runner: inout SessionRunner, until end: VirtualTime?) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
     func cancelBuild(in model: inout Model) { model.backend = EchoingCluster() }

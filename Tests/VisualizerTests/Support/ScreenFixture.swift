@@ -128,7 +128,7 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
         ScreenFixture(
             name: "help-80x24", size: Size(width: 80, height: 24), keys: "?", session: ""),
         ScreenFixture(
-            name: "overwritten-120x40", size: Size(width: 120, height: 40), keys: "ss",
+            name: "overwritten-120x40", size: Size(width: 120, height: 40), keys: "sss",
             session: overwritten),
         ScreenFixture(
             name: "branches-120x40", size: Size(width: 120, height: 40),

@@ -88,7 +88,7 @@ struct HealthyClusterTests {
         let place = model.history.place
         press("c", on: &model)
         #expect(model.history.place == place && model.history.tipMoves == place.moves)
-        #expect(model.input.notice?.text.contains("only heartbeats follow") == true)
+        #expect(model.input.notice?.text.contains("the cluster is idle") == true)
         // It still advances to an event that takes longer than usual.
         model.perform("crash leader")
         model.perform("set election=500")

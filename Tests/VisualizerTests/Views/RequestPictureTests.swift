@@ -17,7 +17,8 @@ struct RequestPictureTests {
     private let stages: [String] = [
         "n3 has written x=1 to its disk", "n3 has sent x=1 for replication",
         "The write x=1 is not committed yet", "n3 commits entry 2",
-        "n3 replies \"OK\" to the client that sent x=1", "n1, n2, n4 and n5 have applied x=1 too",
+        "n3 replies \"OK\" to the client that sent x=1", "n2 learns that x=1 is committed",
+        "n1, n2, n4 and n5 have applied x=1 too",
     ]
 
     @Test("each stage of a write is a step with its own headline")
@@ -30,7 +31,7 @@ struct RequestPictureTests {
         }
     }
 
-    @Test("playback rests at each stage")
+    @Test("playback rests at each stage but the first follower's commit")
     func playback() {
         var model: Model = model("propose n3 put x 1")
         model.player.play()
@@ -39,7 +40,7 @@ struct RequestPictureTests {
             model.elapse(microseconds: StageHold.duration / 10)
             frames[model.headline.text, default: 0] += 1
         }
-        #expect(stages.filter { frames[$0, default: 0] < 9 } == [])
+        #expect(stages.filter { frames[$0, default: 0] < 9 } == ["n2 learns that x=1 is committed"])
     }
 
     @Test("a burst has the stages of one write, and a workload has none")
@@ -48,7 +49,8 @@ struct RequestPictureTests {
         #expect(model(burst + "run 50ms").history.events.count { $0.milestone == .replied } == 1)
         let workload: Model = model("workload clients=2; run 100ms")
         #expect(workload.world.requests.successCount > 0)
-        #expect(workload.history.events.allSatisfy { $0.milestone == nil })
+        let election: [Milestone] = [.voteGranted, .voteCounted, .leaderAnnounced]
+        #expect(workload.history.events.compactMap(\.milestone) == election)
     }
 
     @Test(

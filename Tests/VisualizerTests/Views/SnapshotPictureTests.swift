@@ -35,13 +35,14 @@ struct SnapshotPictureTests {
         var model: Model = Self.restarted()
         let axis = try model.table.axis?.columns
         var headlines: [String] = []
-        for _ in 0..<9 {
+        for _ in 0..<10 {
             press("s", on: &model)
             headlines.append(model.headline.text)
             #expect(try model.table.axis?.columns == axis)
         }
         #expect(
             headlines.dropFirst() == [
+                "n5 rejects AppendEntries: it has no entry 44",
                 "n3 is generating a snapshot for n5", "n3 has generated a snapshot for n5",
                 "n3 decides to send n5 its snapshot", "n3 is sending n5 a snapshot",
                 "n5 is receiving n3's snapshot (6 of 12 chunks received)",

@@ -18,6 +18,7 @@ package struct Campaign: Hashable, Sendable {
     /// How many identical campaigns in a row this one stands for.
     package internal(set) var rounds = 1
     var ballots: [Ballot]
+    var passed: [Milestone] = []
 
     /// The terms of all its rounds. A pre-candidate asks for the same term each time.
     package var terms: ClosedRange<Term> { (isPreVote ? term : term - rounds + 1)...term }

@@ -17,9 +17,15 @@ public struct Event: Hashable, Sendable {
     /// The node that it happened at; none for the network and the world as a whole.
     public var node: NodeID
     package internal(set) var milestone: Milestone?
+    /// Whether an earlier event stands for this one in the story.
+    package internal(set) var isRepeat = false
+    /// Whether it ends a move in which a simulated node's `NodeOutline` has changed.
+    package internal(set) var endsChange = false
     /// Whether its message is the reply to an InstallSnapshot. Only observed code has those, and
     /// `MessageKind` has no case for them.
     package internal(set) var isAboutSnapshotReply = false
+    /// prevLogIndex and prevLogTerm, if it sends an AppendEntries that is a stage of a repair.
+    package internal(set) var probed = Position.zero
     public var kind: Kind
 
     public enum Kind: Hashable, Sendable {

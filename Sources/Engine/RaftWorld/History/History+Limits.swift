@@ -73,6 +73,7 @@ extension History {
 
     /// Whether one more move is allowed; if the move limit is reached, sets `excess`.
     mutating func mayMove() -> Bool {
+        if let mayProceed, !mayProceed(world.now) { return false }
         guard let limits else { return true }
         if movesMade >= limits.moves { exceededLimit = .moves(limit: limits.moves) }
         return exceededLimit == nil

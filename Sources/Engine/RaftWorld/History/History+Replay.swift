@@ -48,6 +48,7 @@ extension History {
             var held = holds(replay.world, before)
             if held, replay.moves == 0 { found = 0 }
             while replay.moves + 1 < end {
+                if mayProceed?(replay.world.now) == false { return nil }
                 before = replay.world.network.sentByKind
                 replay.next()
                 let holdsNow = holds(replay.world, before)
@@ -107,6 +108,20 @@ extension History {
         for _ in 0..<limit {
             guard replay.next(), goesOn(replay.events) else { return }
         }
+    }
+
+    /// Reports the events of each move after `start`, also beyond the tip of the current branch.
+    /// - Parameter goesOn: returns false to stop.
+    /// - Returns: whether it stopped because nothing is left to happen.
+    package func scan(after start: Int, while goesOn: ([Event]) -> Bool) -> Bool {
+        var replay = start == moves ? replayFromCursor : replay(to: start)
+        replay.fastForward(to: start)
+        while replay.next() {
+            guard goesOn(replay.events), mayProceed?(replay.world.now) != false else {
+                return false
+            }
+        }
+        return true
     }
 
     /// A replay that starts at the cursor and does not move it.

@@ -40,6 +40,9 @@ public struct History: Sendable {
     public var limits: HistoryLimits?
     /// The limit that was reached; no further move is made.
     package var exceededLimit: ExceededLimit?
+    /// Is asked before each move of a run or a search, with the time that it has reached. Once the
+    /// answer is no, it must stay no until this is cleared.
+    package var mayProceed: (@Sendable (VirtualTime) -> Bool)?
     /// Moves made so far on all branches, for the first time or again.
     public internal(set) var movesMade = 0
     /// How many new moves the recording has room for; nil if nothing is being recorded.

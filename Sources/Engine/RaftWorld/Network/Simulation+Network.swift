@@ -66,6 +66,9 @@ extension Simulation {
             because: message.cause, into: &trace)
         let event = eventCount
         if keepsRecords, message.kind.isAboutVotes { noteBallot(message, number: number) }
+        if keepsRecords, stages.repair.isWatchingMessages {
+            noteLeadersMessage(message, number: number, in: &trace)
+        }
         if message.kind == .snapshot {
             noteSnapshotSent(message, message.snapshot?.position, as: .message(number), in: &trace)
         }

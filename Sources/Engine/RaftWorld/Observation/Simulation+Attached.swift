@@ -108,6 +108,7 @@ extension Simulation {
             for fact in facts.facts { record(.fact(fact), at: id, into: &trace) }
         }
         for old in before { noteRole(after: old, timesOut: old.id == timedOut) }
+        reviewRepair()
         let request = received.flatMap { sent.onlyReply(to: $0.message) == nil ? nil : $0 }
         for part in parts[end...] { take(part, answering: request, into: &trace) }
         for case .store(let node, .tasks(let tasks)) in parts { noteReportedTasks(tasks, at: node) }
@@ -150,6 +151,7 @@ extension Simulation {
                 answering: isReply ? request?.fields : nil)
             let number = send(message, LoggedMessage(sent.line, fields, sent.outline), into: &trace)
             if message.kind.isAboutVotes { noteBallot(message, fields, number: number) }
+            noteLeadersMessage(message, fields, number: number, in: &trace)
         case .entry(let position, let text): observation?.commands[position] = Array(text.utf8)
         case .indexes(let node, let all): observation?.indexes[node.arrayIndex] = all
         case .printed(let node, let text): record(.observed(.noted(text)), at: node, into: &trace)

@@ -53,6 +53,11 @@ struct EventQueue: Sendable {
     var count: Int { heap.count }
     var first: ScheduledEvent? { heap.first }
 
+    /// When the last event is due, apart from the collection of old files, which no node notices.
+    var lastTime: VirtualTime? {
+        heap.filter { if case .files = $0.kind { false } else { true } }.max()?.time
+    }
+
     mutating func insert(_ new: ScheduledEvent) {
         heap.append(new)
         heap.withUnsafeMutableBufferPointer { EventQueue.siftUp(new, from: $0.count - 1, in: $0) }

@@ -13,6 +13,7 @@ extension Simulation {
         cause = 0
         if !network.droppedAtCut.isEmpty { network.droppedAtCut = [] }
         let refusal = execute(input, into: &trace)
+        if keepsRecords { reviewRepair() }
         if setup.pace == .manual { numberOutbox(into: &trace) }
         settleReports(into: &trace)
         if !openElections.isEmpty { reportSplitVotes(into: &trace) }

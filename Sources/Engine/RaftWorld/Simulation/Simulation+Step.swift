@@ -203,6 +203,7 @@ extension Simulation {
     }
 
     private mutating func finishStep(_ server: Int, into trace: inout [Event]) {
+        if keepsRecords { noteOutline(of: server, in: &trace) }
         // The checker must learn what is committed before it sees the answers.
         check(server, into: &trace)
         nodes[server].peer.noteRole()

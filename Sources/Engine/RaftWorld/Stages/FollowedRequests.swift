@@ -58,9 +58,8 @@ extension Simulation {
         }
         guard let request = stages.requests.current,
             let milestone = milestone(of: request, in: kind, at: node),
-            !stages.requests.passed.contains(milestone)
+            stages.requests.passed.pass(milestone) != nil
         else { return nil }
-        stages.requests.passed.append(milestone)
         if milestone == .appliedByFollowers { stages.requests.current = nil }
         return milestone
     }
@@ -85,9 +84,15 @@ extension Simulation {
             guard nodes[node.arrayIndex].peer.raft.log.entries.matches(entry) else { return nil }
             return isOwnNode ? .persisted : .copied
         case .network(.sent(_, .append, _)) where isOwnNode:
-            return stages.requests.passed.last == .persisted ? .entrySent : nil
+            // With asynchronous writes, the entry has left before it is on the disk.
+            guard stages.requests.passed.last == .persisted else { return nil }
+            return requests.record(request.number)?.entrySentAt == nil ? .entrySent : nil
         case .fact(.leader(.commitAdvanced(_, let commit, entry.term, _))):
             return commit.index >= entry.index ? .committed : nil
+        case .fact(.follower(.commitLearned(let from, let to, _, _, _, _)))
+        where from < entry.index && entry.index <= to:
+            return nodes[node.arrayIndex].peer.raft.log.entries.matches(entry)
+                ? .commitLearned : nil
         case .loop(.applied(_, let index)) where index >= entry.index && !isOwnNode:
             let followers = reachable(from: request.node).intersection(clusterConfiguration.members)
             return followers.subtracting(appliers(of: entry)).isEmpty ? .appliedByFollowers : nil

@@ -1,9 +1,12 @@
-import RaftCore
-
-/// A stage of the user's request, of a compaction or of a snapshot that an event begins or ends.
-/// Stepping stops at such an event, and playback rests there.
+/// A stage of an election, a log repair, the user's request, a compaction or a snapshot that an
+/// event begins or ends. Stepping stops at such an event.
 package enum Milestone: UInt8, Hashable, Sendable {
-    case proposed, persisted, entrySent, copied, committed, replied, appliedByFollowers
+    case voteGranted, voteCounted, leaderAnnounced
+    case probeSent, rejectedAsMissing, rejectedForTerm, retrySent, matchSent, repaired
+    case proposed, persisted, entrySent, copied, committed, replied, commitLearned
+    case appliedByFollowers
+    /// An attached leader's commitIndex has grown, whether or not its reports show why.
+    case commitReported
     case compactionProposed, compactionCommitted, truncated, deleted, deletedEverywhere
     case generating, generated, snapshotSent, halfReceived, received, installed, loaded
     case snapshotFailed
@@ -12,9 +15,29 @@ package enum Milestone: UInt8, Hashable, Sendable {
     /// the rest of the story.
     package var isStory: Bool {
         switch self {
-        case .proposed, .persisted, .entrySent, .copied, .appliedByFollowers, .deletedEverywhere:
+        case .proposed, .persisted, .entrySent, .copied, .commitLearned, .appliedByFollowers,
+            .deletedEverywhere:
             false
         default: true
+        }
+    }
+
+    /// Whether playback rests there. The other stages are a message's flight apart, which takes
+    /// long enough to watch.
+    package var holdsPlayback: Bool {
+        switch self {
+        case .voteGranted, .voteCounted, .leaderAnnounced, .probeSent, .rejectedAsMissing,
+            .rejectedForTerm, .retrySent, .matchSent, .repaired, .commitLearned, .commitReported:
+            false
+        default: true
+        }
+    }
+
+    /// Whether it marks a message that a leader sends after its election or during a repair.
+    package var isLeadersMessage: Bool {
+        switch self {
+        case .leaderAnnounced, .probeSent, .retrySent, .matchSent: true
+        default: false
         }
     }
 
@@ -27,65 +50,12 @@ package enum Milestone: UInt8, Hashable, Sendable {
     }
 }
 
-/// What is remembered about requests, compactions and snapshots after the nodes have forgotten it.
-/// It is part of the simulation's value, so stepping back restores it, but not of any digest.
-struct StageRecords: Sendable {
-    var requests = FollowedRequests()
-    var compaction: Compaction?
-    var transfers = TransferRecord()
-}
-
-extension Simulation {
-    /// Updates the records with the event that has just been numbered, and marks it if it is a
-    /// milestone. It is not inlined, so that `record` stays small.
-    @inline(never)
-    mutating func noteLastEvent(_ kind: Event.Kind, at node: NodeID, in trace: inout [Event]) {
-        guard kind.mayBeStage, let milestone = noteStage(kind, at: node, number: eventCount) else {
-            return
-        }
-        if recordsEvents { trace[trace.endIndex - 1].milestone = milestone }
-    }
-
-    private mutating func noteStage(_ kind: Event.Kind, at node: NodeID, number: Int) -> Milestone?
-    {
-        let transfer: Milestone? = noteTransfer(kind, at: node, number: number)
-        // Attached code reports an installed snapshot as if it had compacted its log.
-        let compaction: Milestone? = transfer == nil ? noteCompaction(kind, at: node) : nil
-        let request: Milestone? = noteRequest(kind, at: node)
-        return transfer ?? compaction ?? request
-    }
-
-    /// Updates the records with the last events of a trace, and marks the milestones among them.
-    mutating func noteStages(in trace: inout [Event], from first: Int) {
-        for index in first..<trace.endIndex where trace[index].kind.mayBeStage {
-            let event: Event = trace[index]
-            trace[index].milestone = noteStage(event.kind, at: event.node, number: event.number)
-        }
-    }
-}
-
-extension Event.Kind {
-    /// A quick test that spares the records most events, such as heartbeats.
-    @inline(__always)
-    var mayBeStage: Bool {
-        switch self {
-        case .network(.sent(_, let kind, _)): kind == .append
-        case .network(.delivered(_, let kind, _)), .network(.lost(_, let kind, _, _, _)):
-            kind == .snapshot
-        case .loop(.sending), .loop(.advanced), .store(.queued), .store(.stepped): false
-        case .loop, .store, .transfer, .client, .cluster, .order, .observed: true
-        case .fact(let fact): fact.mayBeStage
-        case .network, .timer, .termLost, .violated: false
-        }
-    }
-}
-
-extension Fact {
-    @inline(__always)
-    var mayBeStage: Bool {
-        switch self {
-        case .snapshot, .messageIgnored, .leader(.commitAdvanced): true
-        default: false
-        }
+extension [Milestone] {
+    /// Adds a stage to those that have been passed.
+    /// - Returns: the stage, unless it had been passed before.
+    mutating func pass(_ stage: Milestone) -> Milestone? {
+        guard !contains(stage) else { return nil }
+        append(stage)
+        return stage
     }
 }

@@ -148,6 +148,7 @@ package struct EventNarrator: Localizing {
 
     private func plainSentence(of row: EventRow, in events: some EventCollection) -> String {
         let headline = events[row.headline]
+        if let stage = RepairFormatter(l10n).row(of: headline) { return stage }
         if row.commandCount > 1, case .order(.proposed) = headline.kind {
             return say(
                 "event.commandsProposed", ["count": row.commandCount, "node": headline.node])

@@ -20,10 +20,7 @@ package struct FactNarrator: Localizing {
             return electionSentence(election)
                 ?? EventNarrator(l10n).sentence(fact.descriptor, at: node)
         case .follower(.appendRejected(let previous, let ours, _, let leader)):
-            let own = mismatch(ours, at: previous.index)
-            return say(
-                "fact.appendRejectedPlain",
-                ["node": node, "leader": leader, "previous": l10n.entry(previous), "own": own])
+            return rejection(of: previous, from: leader, ours: ours)
         case .follower(.appendAccepted(.zero, _, 0, let leader, true)):
             return say("fact.emptyFromStart", ["node": node, "leader": leader])
         case .follower(.conflictTruncated(let leader, let from, let through, let newTerm)):
@@ -67,6 +64,31 @@ package struct FactNarrator: Localizing {
                 ["node": node, "from": from, "kind": l10n.name(kind), "why": why])
         default: return EventNarrator(l10n).sentence(fact.descriptor, at: node)
         }
+    }
+
+    /// - Parameter ours: the follower's last index, and its term at prevLogIndex or else 0.
+    private func rejection(of previous: Position, from leader: NodeID, ours: Position) -> String {
+        let isMissing = ours.index < previous.index
+        let differs = ours.term > 0 && ours.term != previous.term
+        // Only a bug makes a node reject an entry that it has.
+        guard isMissing || differs else {
+            return say("fact.appendRejectedAnyway", ["node": node, "leader": leader])
+        }
+        let (entry, own) = (l10n.entry(previous), mismatch(ours, at: previous.index))
+        if isMissing {
+            return say(
+                "fact.appendRejectedPlain",
+                [
+                    "node": node, "leader": leader, "previous": entry, "own": own,
+                    "index": previous.index,
+                ])
+        }
+        return say(
+            "fact.appendRejectedForTerm",
+            [
+                "node": node, "leader": leader, "previous": entry, "own": own,
+                "index": previous.index, "term": ours.term,
+            ])
     }
 
     /// What a follower has instead of the entry at prevLogIndex.

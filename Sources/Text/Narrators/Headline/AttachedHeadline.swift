@@ -65,8 +65,9 @@ struct AttachedHeadline: Localizing {
             else { return nil }
             return .commit(node, from + 1...to.index, holders: by)
         case .isolated, .linkCut, .stepsDown, .followsAnother, .givesUp, .logBehind, .votedAlready,
-            .oldTerm, .deletes, .rejects:
+            .oldTerm, .deletes, .rejects, .rejectsTerm:
             return .event(news)
+        case .campaigns, .asksFirst: return VoteClaim(news, in: world).map { .vote($0) }
         case .stage: return StageClaim(news.event, in: world).map { .stage($0) }
         default: return nil
         }

@@ -17,13 +17,17 @@ package enum HeadlineClaim: Sendable {
     case held(from: NodeID, to: NodeID)
     case victory(HeadlineEvent, voters: NodeSet)
     case campaign(CampaignProgress)
+    case vote(VoteClaim)
     /// Several candidates in one term.
     case contest([CampaignProgress])
     /// The leader is the first to commit these entries.
     case commit(NodeID, ClosedRange<LogIndex>, holders: NodeSet)
+    /// The leader, and every member that it reaches, have applied the entry that it committed.
+    case applied(LogIndex, by: NodeSet)
     case backlog(UncommittedEntries)
     /// A follower deletes entries; the entries of the `lost` requests can never be committed.
-    case deletion(HeadlineEvent, lost: [RequestRecord])
+    /// - Parameter hasCaughtUp: whether it has since acknowledged the leader's whole log.
+    case deletion(HeadlineEvent, lost: [RequestRecord], hasCaughtUp: Bool)
     case stage(StageClaim)
     /// The fault that the first claim reports has interrupted a snapshot.
     indirect case interruption(HeadlineClaim, SnapshotProgress)
@@ -105,6 +109,7 @@ package enum HeadlineClaim: Sendable {
         if news.topic == .stage, let stage = StageClaim(news.event, in: world) {
             return .stage(stage)
         }
+        if let vote = VoteClaim(news, in: world) { return .vote(vote) }
         switch news.event.kind {
         case .network(.held(let number)):
             let message = world.network.flight(number)?.message
@@ -166,6 +171,12 @@ package enum HeadlineClaim: Sendable {
     {
         switch news.event.kind {
         case .fact(.leader(.commitAdvanced(let from, let to, let term, let holders))):
+            let members = world.clusterConfiguration.members
+            let appliers = world.appliers(of: to)
+            let awaited = world.reachable(from: node.id).intersection(members).subtracting(appliers)
+            if awaited.isEmpty, appliers.count > 1, world.now > news.event.time {
+                return .applied(to.index, by: appliers)
+            }
             // A new leader's commitIndex also passes entries that were committed before.
             let log = node.peer(access).raft.log.entries
             let first = (from + 1...to.index).first { index in
@@ -176,11 +187,13 @@ package enum HeadlineClaim: Sendable {
         case .fact(.leader(.commitHeldBack(let entry, _, _)))
         where world.fate(of: entry) != .undecided:
             return .backlog(UncommittedEntries(of: node.peer(access).raft, in: world))
-        case .fact(.follower(.conflictTruncated(_, let from, let through, _))):
+        case .fact(.follower(.conflictTruncated(let leader, let from, let through, _))):
             let lost = world.lostRequests(access) {
                 (from.index...through).contains($0.index) && $0.term >= from.term
             }
-            return .deletion(news, lost: lost)
+            let match = world.indexes(of: node.id, at: leader)?.match
+            return .deletion(
+                news, lost: lost, hasCaughtUp: match == world.state(of: leader).lastIndex)
         case .fact(.membership(.configurationAdopted(let voters, let old, _, _, _))):
             let outsider = world.currentLeader.flatMap { voters.union(old).contains($0) ? nil : $0 }
             return .configuration(news, voters: voters, nonvotingLeader: outsider)

@@ -14,6 +14,21 @@ package struct HeadlineEvent: Sendable {
         return event.node
     }
 
+    /// Whether playback goes on without a rest to read it.
+    package var isPassing: Bool {
+        switch event.kind {
+        case .fact(.election(.voteGranted)), .fact(.election(.voteCounted)): true
+        case .fact(.follower(.conflictTruncated)): false
+        default: event.isRepeat || event.milestone?.holdsPlayback == false
+        }
+    }
+
+    /// A stage of an election or a repair is a stop of its own, so it replaces even more important
+    /// news from an earlier step at its instant.
+    fileprivate func isStage(after earlier: Event) -> Bool {
+        event.milestone?.holdsPlayback == false && event.step > earlier.step
+    }
+
     fileprivate var isAboutOneVoter: Bool {
         switch event.kind {
         case .fact(.election(.voteGranted)), .fact(.election(.voteRefused)),
@@ -99,12 +114,12 @@ package struct HeadlineEvent: Sendable {
         case .fact(.election(let fact)): holds(fact, at: raft, in: world)
         case .fact(.follower(.conflictTruncated(let leader, let from, _, _))):
             world.leads(leader, in: raft.term) && world.lacks(from, at: raft.id)
-        case .fact(.follower(.appendRejected(let previous, _, _, let leader))):
-            // A node rejects each empty AppendEntries until its snapshot has arrived.
+        case .fact(.follower(.appendRejected(let previous, let ours, _, let leader))):
             world.leads(leader, in: raft.term) && world.lacks(previous, at: raft.id)
-                && !world.snapshotAttempts.contains {
-                    $0.attempt.receiver == raft.id && !$0.attempt.isOver
-                }
+                && raft.log.entries.lastIndex == ours.index
+                && raft.log.entries.term(at: previous.index) ?? 0 == ours.term
+                // A node rejects each empty AppendEntries until its snapshot has arrived.
+                && (event.milestone != nil || !world.awaitsSnapshot(raft.id))
         case .fact(.leader(.commitAdvanced(_, let to, let term, _))):
             world.fate(of: to) == .committed(in: term)
         case .fact(.leader(.commitHeldBack(let entry, let term, let holders))):
@@ -176,12 +191,15 @@ extension HeadlineTopic {
             {
                 return best
             }
+            if let best, best.isStage(after: event) { return best }
             guard let topic = HeadlineTopic(event) else { continue }
             let isReplaced =
-                later.map { $0.event.time != event.time || $0.topic.rawValue < topic.rawValue }
-                ?? false
+                later.map {
+                    $0.event.time != event.time || $0.topic.rawValue < topic.rawValue
+                        || $0.isStage(after: event)
+                } ?? false
             guard topic.isLasting || !isReplaced && world.now - event.time <= span,
-                topic != .rejects || !events.isReordering(at: index, in: world)
+                !events.isReordering(at: index, in: world)
             else { continue }
             let news = HeadlineEvent(topic: topic, event: event)
             if !isReplaced, !topic.endsWithNews { later = news }
@@ -204,10 +222,11 @@ extension HeadlineTopic {
 }
 
 extension Window<Event> {
-    /// Whether a rejected AppendEntries had merely overtaken an earlier one.
+    /// Whether an event rejects an AppendEntries that had merely overtaken an earlier one.
     fileprivate func isReordering(at index: Int, in world: Simulation) -> Bool {
         let node = self[index].node
-        guard
+        guard case .fact(.follower(.appendRejected)) = self[index].kind,
+            self[index].milestone == nil,
             case .network(.delivered(let rejected, _, let leader)) =
                 event(numbered: self[index].cause)?.kind
         else { return false }
@@ -258,6 +277,10 @@ extension Event {
 }
 
 extension Simulation {
+    fileprivate func awaitsSnapshot(_ id: NodeID) -> Bool {
+        snapshotAttempts.contains { $0.attempt.receiver == id && !$0.attempt.isOver }
+    }
+
     fileprivate func leads(_ id: NodeID, in term: Term) -> Bool {
         leaders.contains { $0.id == id && $0.term == term }
     }

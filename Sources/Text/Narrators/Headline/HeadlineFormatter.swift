@@ -79,6 +79,7 @@ package struct HeadlineFormatter: Localizing {
         case .victory(let news, let voters):
             return headline(news, count: voters.count, [("grants", l10n.names(voters))])
         case .campaign(let campaign): return headline(campaign)
+        case .vote(let vote): return headline(vote)
         case .contest(let rivals): return headline(among: rivals)
         case .commit(let leader, let range, let holders):
             return headline(
@@ -88,10 +89,12 @@ package struct HeadlineFormatter: Localizing {
                     ("holders", l10n.names(holders)),
                 ])
         case .backlog(let backlog): return headline(backlog)
-        case .deletion(let news, let lost):
-            guard let command = lost.last.map(write) else { return headline(news) }
-            let why = say("headline.lostInConflict", count: lost.count, ["command": command])
-            return headline(news, [("why", why)])
+        case .applied(let index, let nodes):
+            return Headline(
+                text: say("headline.haveApplied", ["nodes": l10n.names(nodes), "index": index]),
+                more: say("ending.followersApply"))
+        case .deletion(let news, let lost, let hasCaughtUp):
+            return headline(ofDeletion: news, losing: lost, hasCaughtUp: hasCaughtUp)
         case .stage(let stage): return StageFormatter(l10n).headline(stage)
         case .interruption(let fault, let snapshot):
             return Headline(
@@ -208,7 +211,11 @@ package struct HeadlineFormatter: Localizing {
                 from.index == through ? "headline.replaced" : "headline.replacedSeveral",
                 ["term": from.term, "leader": leader, "newTerm": newTerm])
             return [("entries", l10n.entries(from.index, through)), ("why", why)]
-        case .fact(.follower(.appendRejected)): return [("kind", l10n.name(MessageKind.append))]
+        case .fact(.follower(.appendRejected(let previous, let ours, _, _))):
+            return [
+                ("kind", l10n.name(MessageKind.append)), ("index", previous.index),
+                ("term", ours.term), ("leaderTerm", previous.term),
+            ]
         case .fact(.follower(.commitBeyondLog(_, _, let last))):
             return [("rest", say("headline.logEnds", ["last": last]))]
         case .fact(.election(.campaignRefused(let reason))):
@@ -264,6 +271,23 @@ package struct HeadlineFormatter: Localizing {
             [("node", campaign.node), ("term", campaign.term), ("votes", joint ?? votes)])
     }
 
+    private func headline(_ vote: VoteClaim) -> Headline {
+        let campaign = vote.campaign
+        let (voter, node, term) = (vote.voter, campaign.node, campaign.term)
+        guard vote.isCounted else {
+            return Headline(
+                text: say(
+                    campaign.isPreVote ? "headline.grantsPreVote" : "headline.grantsVote",
+                    ["voter": voter, "node": node, "term": term]),
+                more: say("headline.notCountedYet", ["node": node]))
+        }
+        return Headline(
+            text: say(
+                campaign.isPreVote ? "headline.countsPreVote" : "headline.countsVote",
+                ["voter": voter, "node": node, "term": term]),
+            more: headline(campaign).more)
+    }
+
     private func headline(among rivals: [CampaignProgress]) -> Headline {
         let votes = rivals.prefix(5).map {
             say(
@@ -277,6 +301,22 @@ package struct HeadlineFormatter: Localizing {
     }
 
     // MARK: Entries
+
+    private func headline(
+        ofDeletion news: HeadlineEvent, losing lost: [RequestRecord], hasCaughtUp: Bool
+    ) -> Headline {
+        let why = lost.last.map {
+            say("headline.lostInConflict", count: lost.count, ["command": write($0)])
+        }
+        var headline = headline(news, why.map { [("why", $0)] } ?? [])
+        if hasCaughtUp,
+            case .fact(.follower(.conflictTruncated(_, let from, let through, _))) = news.event.kind
+        {
+            let entries = l10n.entries(from.index, through)
+            headline.text = say("headline.caughtUp", ["node": news.subject, "entries": entries])
+        }
+        return headline
+    }
 
     private func headline(_ backlog: UncommittedEntries) -> Headline {
         let (leader, term) = (backlog.leader, backlog.term)

@@ -11,7 +11,7 @@ package enum HeadlineTopic: Int, CaseIterable {
     case asksFirst, campaigns, startsNoElection
     /// See `StageClaim`.
     case stage
-    case hasSnapshot, deletes, rejects, commits, heldBack
+    case hasSnapshot, deletes, rejects, rejectsTerm, commits, heldBack
     case twoMajorities, newMembers, refusesChange, destroyed, added
     case handsOver, keepsLeading
     case readWaits, readTooEarly, readAnswered, readConfirmed, refusesCommand, pending
@@ -62,7 +62,8 @@ package enum HeadlineTopic: Int, CaseIterable {
         case .election(let fact): of(fact)
         case .follower(.commitBeyondLog): .lacksCommitted
         case .follower(.conflictTruncated): .deletes
-        case .follower(.appendRejected): .rejects
+        case .follower(.appendRejected(_, let ours, _, _)):
+            ours.term == 0 ? .rejects : .rejectsTerm
         case .leader(.commitAdvanced): .commits
         case .leader(.commitHeldBack): .heldBack
         case .leader(.proposalAppended): .pending

@@ -22,8 +22,7 @@ package protocol EventCollection: Collection where Element == Event, Index == In
 extension Window<Event>: EventCollection {}
 
 /// The events of a history grouped into rows; it follows the history forward and back. Rows cover
-/// consecutive ranges of events in order, and an update costs O(new events), apart from searches of
-/// bounded length.
+/// consecutive ranges of events in order, and an update costs O(new events).
 package struct EventList: Sendable {
     package private(set) var rows = Window<EventRow>()
     private var seen = 0
@@ -70,9 +69,10 @@ package struct EventList: Sendable {
 
     private mutating func add(_ index: Int, of events: Window<Event>, _ journal: [JournalEntry]) {
         let event = events[index]
-        let level = events.level(of: index)
+        let level = event.level
         if rows.isEmpty || index == events.startIndex
             || event.beginsRow(after: events[index - 1]) && !isOneOfSeveral(event, in: events)
+            || isStageWithoutRow(event, in: events)
         {
             rows.append(
                 EventRow(
@@ -101,8 +101,15 @@ package struct EventList: Sendable {
         if level <= rows[row].level, event.kind.isFact || level < rows[row].level {
             rows[row].level = level
             rows[row].headline = index
-            if level == .story, rows.lastIsRedundant(in: events) { rows[row].level = .messages }
         }
+    }
+
+    /// A sent message joins the last row. If it is a stage, it must not hide another message's loss
+    /// or an earlier step there.
+    private func isStageWithoutRow(_ event: Event, in events: Window<Event>) -> Bool {
+        guard event.milestone?.isLeadersMessage == true, let row = rows.last else { return false }
+        if case .network(.lost) = events[row.headline].kind { return true }
+        return row.step != event.step
     }
 
     /// Whether the event is one of several commands proposed at once, which share a row.
@@ -202,41 +209,8 @@ extension Event.Kind {
         }
     }
 
-    /// Whether this is a harmless refusal: an AppendEntries rejected only because the log is too
-    /// short, or a RequestVote that arrives after the election. A healthy cluster has both.
     package var isHarmlessRefusal: Bool {
-        switch self {
-        case .fact(.follower(.appendRejected(_, let ours, _, _))): ours.term == 0
-        case .fact(.election(.voteRefused(_, _, _, _, _, let reason, _))):
-            reason == .knowsLeader || reason == .staleTerm
-        default: false
-        }
-    }
-
-    /// Whether one row can stand for this event and for those like it.
-    fileprivate var isRepetitive: Bool {
-        switch self {
-        case .fact(.leader(.commitHeldBack)): true
-        case .fact(.election(.roleChanged(let change))): change.reason == .voteLost
-        default: isHarmlessRefusal
-        }
-    }
-
-    /// Whether both events are about the same kind of message, the same entry or the same term.
-    fileprivate func isLike(_ other: Event.Kind) -> Bool {
-        switch (self, other) {
-        case (
-            .fact(.leader(.commitHeldBack(let one, let first, _))),
-            .fact(.leader(.commitHeldBack(let two, let second, _)))
-        ):
-            one == two && first == second
-        case (.fact(.election(.roleChanged(let one))), .fact(.election(.roleChanged(let two)))):
-            one.term == two.term
-        case (.fact(.follower(.appendRejected)), .fact(.follower(.appendRejected))),
-            (.fact(.election(.voteRefused)), .fact(.election(.voteRefused))):
-            true
-        default: false
-        }
+        if case .fact(let fact) = self { fact.isHarmlessRefusal } else { false }
     }
 
     package var isViolation: Bool {
@@ -264,71 +238,24 @@ extension Event.Kind {
     }
 }
 
-/// At the story level, a split vote shows the candidates, the granted votes and the result, but not
-/// the individual denials.
-extension Window<Event> {
-    /// The coarsest level of detail that shows an event; nil if the event only explains another.
-    package func level(of index: Int) -> Detail? {
-        let event = self[index]
-        if event.milestone?.isStory == true { return .story }
-        switch event.kind {
+extension Event {
+    /// The coarsest level of detail that shows it; nil if it only explains another event.
+    package var level: Detail? {
+        if milestone?.isStory == true { return .story }
+        if isRepeat { return .messages }
+        switch kind {
         case .observed(.noted): return nil
         // Settings that precede the first step are setup, not history.
-        case .network(.linkFaultsChanged) where event.step == 0,
-            .order(.diskFaultsChanged) where event.step == 0,
-            .order(.optionsChanged) where event.step == 0:
+        case .network(.linkFaultsChanged) where step == 0,
+            .order(.diskFaultsChanged) where step == 0,
+            .order(.optionsChanged) where step == 0:
             return .phases
+        // The story of a split vote has the candidates, the granted votes and the result, but not
+        // the candidates' denials.
         case .fact(.election(.voteRefused(_, _, _, _, let votedFor, .alreadyVoted, _)))
-        where votedFor == event.node:
+        where votedFor == node:
             return .messages
-        case .fact(.election(.roleChanged(let change))) where change.reason == .voteLost:
-            return .story
-        // Every node applies the same change; the story reports only the first.
-        case .fact(.membership(.configurationAdopted(_, _, _, _, let version))):
-            return wasAdopted(version: version, before: index) ? .messages : event.kind.level
-        default: return event.kind.level
+        default: return kind.level
         }
-    }
-
-    /// The configuration changes that decide whether a future one is reported in the story.
-    package var recentAdoptions: [Event] {
-        recent(before: endIndex).filter {
-            if case .fact(.membership(.configurationAdopted)) = $0.kind { true } else { false }
-        }
-    }
-
-    /// Whether any node adopted this configuration version before the event at `end`.
-    private func wasAdopted(version: Int, before end: Int) -> Bool {
-        recent(before: end).contains {
-            if case .fact(.membership(.configurationAdopted(_, _, _, _, version))) = $0.kind {
-                true
-            } else {
-                false
-            }
-        }
-    }
-
-    /// The events that a backward search looks at.
-    private func recent(before end: Int) -> SubSequence {
-        self[Swift.max(startIndex, end - 2_048)..<end]
-    }
-}
-
-extension Window<EventRow> {
-    /// How long, in virtual time, one row stands for all harmless rejections of its kind.
-    private static var mergeInterval: Duration { .milliseconds(200) }
-
-    /// Whether the last row repeats one that came shortly before.
-    package func lastIsRedundant(in events: Window<Event>) -> Bool {
-        guard let last else { return false }
-        guard events[last.headline].kind.isRepetitive else { return false }
-        // A large cluster has thousands of rows in that time, so look up only the story's events.
-        for index in (startIndex..<endIndex - 1).reversed() {
-            guard self[index].time + Self.mergeInterval >= last.time else { return false }
-            guard self[index].level == .story else { continue }
-            let kind = events[self[index].headline].kind
-            if kind.isRepetitive, kind.isLike(events[last.headline].kind) { return true }
-        }
-        return false
     }
 }

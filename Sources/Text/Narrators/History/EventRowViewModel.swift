@@ -49,7 +49,8 @@ package struct EventRowViewModel: Sendable {
         let headline = events[row.headline]
         let first = events[row.events.lowerBound]
         sentence = EventNarrator(l10n).sentence(of: row, in: events)
-        style = headline.kind.style
+        // In a repair, a missing entry is the point of the story.
+        style = headline.milestone == .rejectedAsMissing ? .messageReplyNo : headline.kind.style
         node = first.node
         let refuses = row.events.contains { events[$0].kind.isDeniedVote }
         let isCounted = row.events.contains { events[$0].kind.isCountedVote }

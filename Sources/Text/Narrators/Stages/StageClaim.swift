@@ -1,10 +1,13 @@
 import RaftSim
 
-/// What a headline asserts about a stage of the user's request, a compaction or a snapshot.
+/// What a headline asserts about a `Milestone`.
 package enum StageClaim: Sendable {
     /// - Parameter appliedBy: the nodes that have applied the request's entry.
     case ending(UserRequest, appliedBy: NodeSet)
+    case commitLearned(UserRequest, by: NodeID, from: NodeID, in: MessageKind)
     case appliedByFollowers(UserRequest, NodeSet)
+    case announcement(Announcement)
+    case repair(RepairClaim)
     case compactionProposed(Compaction)
     case compactionCommitted(NodeID, entry: LogIndex)
     /// - Parameter cause: nil if the node has applied a compaction command.
@@ -18,13 +21,15 @@ package enum StageClaim: Sendable {
         case .order(.compacted), .store(.truncated), .store(.generationFailed),
             .fact(.snapshot(.snapshotChosen)):
             return true
-        // A dropped proposal and a read have headlines of their own.
-        case .client(.answered(_, .dropped)), .cluster(.readAnswered): return false
+        // These have headlines of their own.
+        case .client(.answered(_, .dropped)), .cluster(.readAnswered), .fact(.election),
+            .fact(.follower(.appendRejected)), .fact(.follower(.conflictTruncated)):
+            return false
         default: break
         }
         return switch event.milestone {
         // Until its commit, a write is the leader's backlog.
-        case nil, .proposed, .persisted, .entrySent, .copied, .committed: false
+        case nil, .proposed, .persisted, .entrySent, .copied, .committed, .commitReported: false
         default: true
         }
     }
@@ -32,8 +37,15 @@ package enum StageClaim: Sendable {
     /// - Returns: nil if the event's stage is over.
     init?(_ event: Event, in world: Simulation) {
         let claim: StageClaim? =
-            Self.snapshot(after: event, world) ?? Self.request(after: event, world)
-            ?? Self.compaction(after: event, world)
+            switch event.milestone {
+            case .leaderAnnounced: Announcement(event, in: world).map { .announcement($0) }
+            case .commitLearned: Self.commit(learnedIn: event, world)
+            case .probeSent, .retrySent, .matchSent, .repaired:
+                RepairClaim(event, in: world).map { .repair($0) }
+            default:
+                Self.snapshot(after: event, world) ?? Self.request(after: event, world)
+                    ?? Self.compaction(after: event, world)
+            }
         guard let claim else { return nil }
         self = claim
     }
@@ -50,6 +62,14 @@ package enum StageClaim: Sendable {
         }
         guard let newest else { return nil }
         self = .snapshot(newest, tellingKeys: [])
+    }
+
+    private static func commit(learnedIn event: Event, _ world: Simulation) -> StageClaim? {
+        guard case .fact(.follower(.commitLearned(_, let to, _, _, let from, let by))) = event.kind,
+            let record = world.latestUserRequest, let entry = record.position, entry.index <= to,
+            world.state(of: event.node).isUp, world.has(entry, at: event.node)
+        else { return nil }
+        return .commitLearned(UserRequest(record), by: event.node, from: from, in: by)
     }
 
     private static func snapshot(after event: Event, _ world: Simulation) -> StageClaim? {

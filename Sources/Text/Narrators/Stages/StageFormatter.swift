@@ -22,6 +22,13 @@ package struct StageFormatter: Localizing {
                     "ending.followersApplied", count: nodes.count,
                     ["nodes": l10n.names(nodes), "command": command]),
                 more: say("ending.followersApply"))
+        case .commitLearned(let request, let node, let leader, let kind):
+            let command = UserRequestFormatter(request, l10n).command
+            return Headline(
+                text: say("ending.learnsOfCommit", ["node": node, "command": command]),
+                more: say("ending.carriedCommit", ["leader": leader, "kind": l10n.name(kind)]))
+        case .announcement(let announcement): return headline(announcement)
+        case .repair(let repair): return RepairFormatter(l10n).headline(repair)
         case .compactionProposed(let compaction):
             return Headline(
                 text: say(
@@ -45,6 +52,24 @@ package struct StageFormatter: Localizing {
         case .snapshot(let progress, let keys):
             return SnapshotFormatter(progress, l10n).headline(DataFormatter(l10n, naming: keys))
         }
+    }
+
+    private func headline(_ announcement: Announcement) -> Headline {
+        let (node, term) = (announcement.leader, announcement.term)
+        let (voters, followers) = (announcement.voters, announcement.followers)
+        let text =
+            followers.isEmpty
+            ? say(
+                "headline.announces",
+                ["node": node, "term": term, "kind": l10n.name(announcement.message)])
+            : say(
+                "headline.isFollowed", count: followers.count,
+                ["node": node, "term": term, "nodes": l10n.names(followers)])
+        guard !voters.isEmpty else { return Headline(text: text) }
+        // Playback passes the victory too quickly to read this there.
+        return Headline(
+            text: text,
+            more: say("headline.more.leads", count: voters.count, ["grants": l10n.names(voters)]))
     }
 
     /// Why a node compacts by itself; nil if it doesn't, or if that is unknown.

@@ -39,6 +39,19 @@ package struct LinearApp: Sendable {
         changes = LinearChangeTracker(self.model)
     }
 
+    /// Lets the user stop a line that takes long.
+    /// - Parameters:
+    ///   - clock: real microseconds.
+    ///   - isInterrupted: is called now and then with a report of the progress.
+    package mutating func allowInterruption(
+        clock: @escaping () -> Int, isInterrupted: @escaping (String) -> Bool
+    ) {
+        let task = model.source?.longTask ?? LongTask()
+        task.screen = (clock, { isInterrupted($0) ? .control("c") : nil })
+        task.cancelKey = "ctrl-c"
+        model.searches.longTask = task
+    }
+
     package var isOver: Bool { model.hasQuit }
     package var isPlaying: Bool { model.playback.isPlaying }
     var l10n: Localizer { model.l10n }
@@ -78,8 +91,9 @@ package struct LinearApp: Sendable {
         model.clearNotice()
         didReportSelection = false
         let recording = model.recording.number
+        model.searches.longTask?.reset(afterKey: true)
         var lines = execute(text)
-        while model.isSearching { model.advanceSearch() }
+        finishSearch()
         _ = model.backend.catchUp(&model)
         // A different recording means a different cluster, about which nothing was reported yet.
         if model.recording.number != recording { changes = LinearChangeTracker(model) }
@@ -93,6 +107,16 @@ package struct LinearApp: Sendable {
         return speakable(lines)
     }
 
+    private mutating func finishSearch() {
+        while model.isSearching {
+            let progress = model.input.notice?.text ?? ""
+            guard model.searches.longTask?.proceeds(progress) != false else {
+                return model.handle(.escape)
+            }
+            model.advanceSearch()
+        }
+    }
+
     /// Quits, and leaves an open question unanswered.
     package mutating func endInput() -> [String] {
         if model.input.prompt != nil { model.close(.prompt) }
@@ -104,6 +128,7 @@ package struct LinearApp: Sendable {
     package mutating func elapse(microseconds: Int) -> [String] {
         guard model.playback.isPlaying else { return [] }
         let before = LinearViewSnapshot(model)
+        model.searches.longTask?.reset(afterKey: false)
         model.elapse(microseconds: microseconds)
         _ = model.backend.catchUp(&model)
         return speakable(report(since: before, isUnderWay: true))
@@ -190,9 +215,20 @@ package struct LinearApp: Sendable {
         }
         if action == .editor { return [format.line(.note, l10n.say("linear.noEditor"))] }
         let wasPlaying = model.playback.isPlaying
+        let (moves, row) = (model.history.moves, model.story.lastRow(at: model.playback.detail))
         // The Source pane has the breakpoints, at which continuing stops.
         if model.source?.perform(action, in: &model) != true { model.update(action) }
+        let isStepWithoutRow =
+            action == .stepForward && model.history.moves > moves
+            && model.story.lastRow(at: model.playback.detail) == row
+        if isStepWithoutRow { return stage() }
         return action == .playOrPause ? [] : settle(wasPlaying: wasPlaying)
+    }
+
+    /// Describes a stop that History doesn't list, such as the inner stages of a write.
+    private func stage() -> [String] {
+        let headline = HeadlineFormatter(l10n).headline(of: model.world, model.history.events)
+        return [LinearPresenter(model).statusLine(), headline.text].map { format.line(.now, $0) }
     }
 
     /// Explains an event. If that event was the last one explained, moves on to its cause.

@@ -80,8 +80,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
         if case .violated = model.world.verdict {
             return [format.line(.next, say("linear.nothingAnInvariantIs"))]
         }
-        let forecast = UpcomingEvents(
-            model.history, model.latest, detail: model.playback.detail, count: 6)
+        let forecast = UpcomingEvents(model.history, detail: model.playback.detail, count: 6)
         guard !forecast.rows.isEmpty else {
             return [
                 format.line(

@@ -171,7 +171,11 @@ package struct App<Screen: Terminal> {
         view.render(in: buffer.bounds, on: &buffer, keeping: &panes)
         if model.preferences.showsStats { showCost(on: &buffer) }
         terminal.draw(buffer, cursor: view.cursor(in: buffer.bounds) ?? buffer.textCursor)
-        (panes.shown, shared.lastFrame) = (buffer, buffer)
+        panes.shown = buffer
+        // A prompt has closed by the time that its line shows progress.
+        if model.input.prompt == nil || shared.lastFrame?.size != buffer.size {
+            shared.lastFrame = buffer
+        }
         guard model.preferences.showsStats else { return }
         let cost = FrameCost(bytes: terminal.lastFrameBytes, microseconds: clock() - start)
         stats.add(cost)

@@ -1,6 +1,5 @@
 import Narrators
 import RaftSim
-import TerminalUI
 
 /// The backend of a session that runs none of the user's code: a simulation, a log or a recording.
 struct BuiltInBackend: ClusterBackend {
@@ -8,21 +7,20 @@ struct BuiltInBackend: ClusterBackend {
         action == .rebuild ? l10n.say("live.notAttached") : nil
     }
 
-    func step(to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model) {
-        let failure = model.player.stepForward(
-            to: .init(level: level, node: node), awaiting: model.why.request,
-            stopsAtStages: stopsAtStages, model.l10n)
-        switch failure {
-        case .blocked(let notice): model.showNotice(notice)
-        case .idle(let advice):
-            model.showNotice(
-                TextMetrics.fitting(advice, columns: model.size.width - 2, glyphs: model.glyphs))
-        case nil: break
+    func step(to target: StepTarget, in model: inout Model) {
+        guard !model.player.isFull else {
+            return model.showNotice(model.player.stopFull(model.l10n))
+        }
+        do {
+            guard let stop = try model.player.stepForward(to: target, model.l10n) else { return }
+            model.showLastChange(at: stop)
+        } catch {
+            model.showNotice(error)
         }
     }
 
     func run(until condition: Condition, in model: inout Model) {
-        model.showNotice(model.player.run(until: condition, model.l10n))
+        model.allowingInterruption { $0.showNotice($0.player.run(until: condition, $0.l10n)) }
     }
 
     func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? {

@@ -13,9 +13,8 @@ package protocol ClusterBackend: Sendable {
     /// Runs `rebuild` and `cluster`, which replace the session.
     /// - Returns: false for any other line.
     func perform(_ line: String, in model: inout Model) -> Bool
-    /// Steps forward to the next row of a level of detail and, if one is given, of a node.
-    /// - Parameter stopsAtStages: whether to stop at each known stage of the followed request too.
-    func step(to level: Detail, at node: NodeID?, stopsAtStages: Bool, in model: inout Model)
+    /// Steps forward to the next stop, or says why there is none.
+    func step(to target: StepTarget, in model: inout Model)
     /// Runs forward until the stop condition holds.
     func run(until condition: Condition, in model: inout Model)
     /// What a forecast says after the last known step; nil for a simulation, which has no end.

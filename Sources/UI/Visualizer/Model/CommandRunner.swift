@@ -54,6 +54,12 @@ package struct CommandRunner: Sendable {
     /// False once the user has canceled. Replays that keep the screen waiting must ask often.
     var proceeds: Bool { task?.proceeds(l10n.say("comparison.running")) ?? true }
 
+    /// The value for `History.mayProceed`. Attached code asks for itself, between its own steps.
+    var progressCheck: (@Sendable (VirtualTime) -> Bool)? {
+        guard let task, attached == nil else { return nil }
+        return { [l10n] in task.proceeds(at: $0, l10n) }
+    }
+
     /// Whether commands can change this cluster. A log, or a recording without its code, is fixed.
     func canRun(in world: Simulation) -> Bool {
         attached.map { !$0.hasFailed } ?? (world.commandRefusal == nil)
@@ -68,7 +74,13 @@ package struct CommandRunner: Sendable {
         }
         guard let line else { return nil }
         if case .cluster(let plan) = line.command { return .newCluster(plan) }
+        let wasCanceled = task?.isCanceled
+        session.history?.mayProceed = progressCheck
         let (outcome, errors) = (session.run(line), ErrorFormatter(l10n))
+        session.history?.mayProceed = nil
+        if task?.isCanceled != wasCanceled, let time = session.history?.world.now {
+            return .failed(message: l10n.say("notice.interrupted", ["time": l10n.time(time)]))
+        }
         if case .invariantBroken(let violation)? = outcome.failure {
             return .failed(message: ViolationNarrator(l10n, violation: violation).summary())
         }

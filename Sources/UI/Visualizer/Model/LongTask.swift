@@ -1,3 +1,5 @@
+import Narrators
+import RaftSim
 import TerminalUI
 
 /// Lets work that blocks the main loop show its progress, and the user cancel it. Only the main
@@ -9,6 +11,8 @@ package final class LongTask: @unchecked Sendable {
     private var typedKeys: [Key] = []
     /// Real microseconds, and a function that shows a message and returns a waiting key.
     var screen: (clock: () -> Int, show: (String) -> Key?)?
+    /// The name of the key to recommend. A terminal that is read line by line holds `esc` back.
+    var cancelKey = "esc"
     private var nextUpdate: Int?
 
     /// The microseconds before progress first appears, and between its updates.
@@ -38,6 +42,11 @@ package final class LongTask: @unchecked Sendable {
             isCanceled = cancels || key == .endOfInput
         }
         return !isCanceled
+    }
+
+    /// The same for work that advances virtual time.
+    func proceeds(at time: VirtualTime, _ l10n: Localizer) -> Bool {
+        proceeds(l10n.say("notice.advancing", ["time": l10n.time(time), "key": cancelKey]))
     }
 }
 

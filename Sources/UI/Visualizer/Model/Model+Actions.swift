@@ -96,20 +96,19 @@ extension Model {
         case .slower, .faster:
             let change = action == .slower ? -1 : 1
             showNotice(playback.changeSpeed(by: change, from: divisor, l10n))
-        case .stepForward:
-            step { $0.stepForward(to: .init(level: detail), stopsAtStages: detail == .story) }
-        case .stepBack: step { $0.stepBack(to: .init(level: detail)) }
+        case .stepForward: step { $0.stepForward(to: StepTarget(detail)) }
+        case .stepBack: step { $0.stepBack(to: StepTarget(detail)) }
         case .storyForward:
             if let condition = runner.stopCondition {
                 return backend.run(until: condition, in: &self)
             }
-            step { $0.stepForward(to: .init(level: .story)) }
+            step { $0.stepForward(to: .rows(.story)) }
         case .storyBack:
             if let condition = runner.stopCondition { return goBack(to: condition) }
-            step { $0.stepBack(to: .init(level: .story)) }
+            step { $0.stepBack(to: .rows(.story)) }
         case .overrule: perform(Command.goOn)
-        case .nodeForward: step { $0.stepForward(to: .init(level: detail, node: $0.target)) }
-        case .nodeBack: step { $0.stepBack(to: .init(level: detail, node: $0.target)) }
+        case .nodeForward: step { $0.stepForward(to: .rows(detail, of: $0.target)) }
+        case .nodeBack: step { $0.stepBack(to: .rows(detail, of: $0.target)) }
         case .tick:
             step { $0.perform(Command.step(count: 1, .tick)) }
             if !input.hasError, lessonState.tour == nil {

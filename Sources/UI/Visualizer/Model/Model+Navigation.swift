@@ -36,8 +36,13 @@ extension Model {
         return didMove && playback.isPlaying && !stopsHere()
     }
 
-    /// Whether playback ends here: the stop condition has come true, or an invariant is violated.
+    /// Whether playback ends here: the stop condition has come true, an invariant is violated, or
+    /// the user has interrupted a frame that takes long.
     private mutating func stopsHere() -> Bool {
+        if searches.longTask?.proceeds(at: world.now, l10n) == false {
+            pause()
+            return true
+        }
         if source?.stopsPlayback(in: &self) == true { return true }
         guard let condition = runner.stopCondition, player.holds(condition) else {
             return world.verdict.isStopped
@@ -64,7 +69,7 @@ extension Model {
         selectedRow = nil
         let (start, moves, notice) = (world.now, history.moves, input.notice)
         let changes = StepChanges(before: world)
-        body(&self)
+        allowingInterruption(body)
         if history.moves >= moves { playback.changes = changes }
         guard let span = player.longSpan(since: start, l10n), input.notice == notice else {
             return
@@ -75,11 +80,47 @@ extension Model {
                 : l10n.say("notice.skippedBack", ["span": span]))
     }
 
-    mutating func stepForward(to target: Player.StepTarget, stopsAtStages: Bool = false) {
-        backend.step(to: target.level, at: target.node, stopsAtStages: stopsAtStages, in: &self)
+    mutating func stepForward(to target: StepTarget) { backend.step(to: target, in: &self) }
+
+    mutating func stepBack(to target: StepTarget) { player.stepBack(to: target, l10n) }
+
+    /// Says what a step has changed, if neither History nor the headline has to.
+    package mutating func showLastChange(at stop: StepStop) {
+        guard stop.isLastChange, let index = stop.subject(in: history.events) else { return }
+        var brief = l10n
+        brief.brevity = 1
+        showNotice(EventNarrator(brief).sentence(history.events[index]))
     }
 
-    mutating func stepBack(to target: Player.StepTarget) { player.stepBack(to: target, l10n) }
+    /// Says why no step was taken.
+    package mutating func showNotice(_ reason: NoStop) {
+        let play = l10n.key(.playOrPause)
+        let forms =
+            switch reason {
+            case .nothingLeft: l10n.forms("notice.nothingHappens")
+            case .idle:
+                l10n.forms(
+                    "notice.onlyHeartbeats",
+                    ["propose": l10n.key(.propose), "crash": l10n.key(.fault), "play": play])
+            case .unchanged(let span):
+                l10n.forms("notice.unchanged", ["span": span.roundedDown, "play": play])
+            case .onlyDetails: l10n.forms("notice.stillChanging", ["play": play])
+            }
+        showNotice(TextMetrics.fitting(forms, columns: size.width - 2, glyphs: glyphs))
+    }
+
+    /// Runs work that simulates or replays many moves. If that takes long, the user sees its
+    /// progress, and can stop it between two moves.
+    mutating func allowingInterruption(_ body: (inout Model) -> Void) {
+        let check = commands.progressCheck
+        runner.history?.mayProceed = check
+        body(&self)
+        if !player.mayProceed {
+            pause()
+            showError(l10n.say("notice.interrupted", ["time": l10n.time(world.now)]))
+        }
+        runner.history?.mayProceed = nil
+    }
 
     // MARK: Jumping
 
@@ -149,12 +190,14 @@ extension Model {
         if let reason = player.refusal(toReach: time, l10n) {
             return showError(reason)
         }
-        if time >= world.now {
-            player.run(until: time, l10n)
-        } else {
-            jump(toMove: history.move(at: time), clock: time)
+        allowingInterruption { model in
+            if time >= model.world.now {
+                model.player.run(until: time, model.l10n)
+            } else {
+                model.jump(toMove: model.history.move(at: time), clock: time)
+            }
+            model.showPosition()
         }
-        showPosition()
     }
 
     /// Goes back to where a condition last became true.
@@ -162,6 +205,10 @@ extension Model {
         if let refusal = world.refusal(toAwait: condition) {
             return showError(ErrorFormatter(l10n).message(refusal))
         }
+        allowingInterruption { $0.jumpBack(to: condition) }
+    }
+
+    private mutating func jumpBack(to condition: Condition) {
         let found = history.lastMove(of: history.current, before: history.moves, where: condition)
         guard let found else {
             return showError(l10n.say("notice.neverBefore", ["condition": condition]))
@@ -254,7 +301,11 @@ extension Model {
         playback.jumps.leave(history.exactPlace)
         playback.isPlaying = false
         if unit == "tick" {
-            for _ in 0..<min(count, 10_000) { player.tickBack(self.l10n) }
+            allowingInterruption { model in
+                for _ in 0..<min(count, 10_000) where model.player.mayProceed {
+                    model.player.tickBack(model.l10n)
+                }
+            }
         } else {
             travel(to: Place(branch: history.current, moves: max(0, history.moves - count)))
         }

@@ -24,9 +24,6 @@ struct Player: Sendable {
     /// Where the steps of the paths found by `:can` end.
     private var searchStops: [Place] = []
 
-    /// How far ahead a step looks for a matching row, in virtual time and in moves.
-    private static let lookAheadTime = Duration.seconds(20)
-    private static let lookAheadMoves = 100_000
     /// A row that began more moves ago than this no longer counts as the latest change.
     private static let maxChangeAge = 256
     /// The maximum number of steps that are run before the timers are aligned.
@@ -97,8 +94,7 @@ struct Player: Sendable {
         let detail = playback.detail
         if playback.forecast?.isValid(for: history, detail: detail, count: count) == true { return }
         let old = playback.forecast.take()?.outlook
-        playback.forecast = UpcomingEvents(
-            history, latest, detail: detail, count: count, after: old)
+        playback.forecast = UpcomingEvents(history, detail: detail, count: count, after: old)
     }
 
     // MARK: Playing
@@ -296,33 +292,6 @@ struct Player: Sendable {
 
     // MARK: Stepping
 
-    /// The rows at which a step ends: those up to a level of detail, and optionally of one node.
-    struct StepTarget {
-        let level: Detail
-        var node: NodeID?
-
-        fileprivate func matches(_ row: EventRow, headline: Event) -> Bool {
-            row.level <= level && (node == nil || headline.node == node)
-        }
-
-        /// Whether a row from `first` on matches. One move may add several rows.
-        fileprivate func isAmong(_ list: EventList, from first: Int, _ events: Window<Event>)
-            -> Bool
-        {
-            (max(first, list.rows.startIndex)..<max(first, list.rows.endIndex)).contains {
-                list.rows[$0].level <= level
-                    && matches(list.rows[$0], headline: events[list.rows[$0].headline])
-            }
-        }
-    }
-
-    /// Why no step was taken.
-    enum StepFailure {
-        case blocked(Notice)
-        /// Only heartbeats or hidden details follow. The advice is ordered longest form first.
-        case idle(advice: [String])
-    }
-
     /// Switches to the next level of detail.
     mutating func cycleDetail() {
         stepOrigins = []
@@ -330,93 +299,19 @@ struct Player: Sendable {
             playback.detail == .story ? .messages : playback.detail == .messages ? .phases : .story
     }
 
-    /// Steps forward to the next matching row.
-    /// - Parameters:
-    ///   - request: the user's last request. Its answer ends a step.
-    ///   - stopsAtStages: whether every `Milestone` ends a step too.
-    mutating func stepForward(
-        to target: StepTarget, awaiting request: Int?, stopsAtStages: Bool, _ l10n: Localizer
-    ) -> StepFailure? {
-        if target.node == nil, stepAlongSearchPath(l10n) { return nil }
-        guard !isFull else { return .blocked(stopFull(l10n)) }
-        updateRows(l10n)
-        let deadline = world.now + Player.lookAheadTime
-        let isAwaited = { (event: Event) -> Bool in
-            if case .client(.answered(let number, _)) = event.kind, number == request {
-                return true
-            }
-            return stopsAtStages && event.milestone != nil
-        }
-        // If only heartbeats follow, do not step: they are not worth recording.
-        guard reaches(target, or: isAwaited, by: deadline) else { return idleFailure(l10n) }
-        var unseen = latest.rows.endIndex
+    /// Steps forward to the next stop. Without one it stays: heartbeats are not worth recording.
+    /// - Returns: nil for a step along a path that a search found.
+    mutating func stepForward(to target: StepTarget, _ l10n: Localizer) throws(NoStop) -> StepStop?
+    {
+        if !target.isAboutOneNode, stepAlongSearchPath(l10n) { return nil }
+        let stop = try history.nextStop(target)
+        step(toMove: stop.moves, l10n)
+        return stop
+    }
+
+    private mutating func step(toMove end: Int, _ l10n: Localizer) {
         stepOrigins.append(history.moves)
-        // A recorded input may follow even if nothing is due, as when all nodes are down.
-        while !history.isAtTip || runner.history?.nextStepTime().map({ $0 <= deadline }) == true {
-            guard runner.history?.stepForward() == true else { break }
-            updateRows(l10n)
-            if target.isAmong(latest, from: unseen, history.events) {
-                takeSimultaneousTimeouts(l10n)
-                break
-            }
-            unseen = max(unseen, latest.rows.endIndex - 1)
-            if history.events[history.lastMove].contains(where: isAwaited) { break }
-            if world.verdict.isStopped { break }
-        }
-        return nil
-    }
-
-    /// Looks ahead, without changing anything, for a matching row, an awaited event or a violation.
-    private func reaches(
-        _ target: StepTarget, or isAwaited: (Event) -> Bool, by deadline: VirtualTime
-    ) -> Bool {
-        // Continue the real event list: whether a row is shown depends on the rows before it.
-        var (events, story) = (history.events, latest)
-        let version = history.eventsVersion
-        var unseen = latest.rows.endIndex
-        var isFound = false
-        // Moves that are already recorded are searched even past the deadline.
-        var recorded = history.tipMoves - history.moves
-        var outlook = Outlook(history, after: playback.forecast?.outlook)
-        outlook.look(limit: Player.lookAheadMoves) { move in
-            for event in move { events.append(event) }
-            story.follow(events, version: version)
-            recorded -= 1
-            isFound =
-                target.isAmong(story, from: unseen, events)
-                || move.contains { $0.kind.isViolation || isAwaited($0) }
-            unseen = max(unseen, story.rows.endIndex - 1)
-            return !isFound && (recorded > 0 || (move.last?.time ?? .start) <= deadline)
-        }
-        return isFound
-    }
-
-    /// Includes all election timeouts of the same moment in this step: the user sees them as one.
-    private mutating func takeSimultaneousTimeouts(_ l10n: Localizer) {
-        while let last = story.rows.last,
-            case .timer(.electionTimedOut) = history.events[last.events.lowerBound].kind,
-            world.hasElectionTimeout
-        {
-            guard runner.history?.stepForward() == true else { return }
-            updateRows(l10n)
-        }
-    }
-
-    private mutating func idleFailure(_ l10n: Localizer) -> StepFailure {
-        guard runner.history?.nextStepTime() != nil || !history.isAtTip else {
-            return .blocked(Notice(l10n.say("notice.nothingHappens")))
-        }
-        let (propose, crash) = (l10n.key(.propose), l10n.key(.fault))
-        let hasTraffic = world.network.flights.contains { !$0.message.isHeartbeat }
-        let advice =
-            hasTraffic && playback.detail < .messages
-            ? l10n.forms(
-                "notice.onlyDetails",
-                ["detail": l10n.key(.detail), "propose": propose, "crash": crash])
-            : l10n.forms(
-                "notice.onlyHeartbeats",
-                ["propose": propose, "crash": crash, "play": l10n.key(.playOrPause)])
-        return .idle(advice: advice)
+        while history.moves < end, runner.history?.stepForward() == true { updateRows(l10n) }
     }
 
     /// Makes forward steps end at these places along a path that a search found.
@@ -434,32 +329,36 @@ struct Player: Sendable {
                 $0.branch == here.branch && $0.moves > here.moves
             })
         else { return false }
-        stepOrigins.append(here.moves)
-        while history.moves < stop.moves, runner.history?.stepForward() == true {
-            updateRows(l10n)
-        }
+        step(toMove: stop.moves, l10n)
         return true
     }
 
-    /// Steps back to the moment just after the previous matching row.
+    /// Steps back to the previous stop.
     mutating func stepBack(to target: StepTarget, _ l10n: Localizer) {
         // Return to where the last step forward began, if that is before the cursor.
         while let origin = stepOrigins.popLast() {
             if origin < history.moves { return goBack(toMove: origin, l10n) }
         }
-        updateRows(l10n)
-        // This needs the older rows too, so finish scanning the branch first.
-        while timeline.isBehind { scanBranch(l10n) }
-        goBack(toMove: endOfPreviousRow(matching: target), l10n)
+        let stop =
+            target == .stages
+            ? history.previousStop()?.moves ?? 0 : endOfPreviousRow(matching: target, l10n)
+        if mayProceed { goBack(toMove: stop, l10n) }
     }
 
+    /// False once the user has canceled.
+    var mayProceed: Bool { history.mayProceed?(world.now) ?? true }
+
     /// The move that ends the matching row before the current one. One move may hold several rows.
-    private func endOfPreviousRow(matching target: StepTarget) -> Int {
+    private mutating func endOfPreviousRow(matching target: StepTarget, _ l10n: Localizer) -> Int {
+        updateRows(l10n)
+        // This needs the older rows too, so finish scanning the branch first.
+        while timeline.isBehind, mayProceed { scanBranch(l10n) }
         let (rows, events) = (story.rows, story.events)
         var current: Int?
         for number in rows.indices.reversed() {
-            let row = rows[number]
-            guard target.matches(row, headline: events[row.headline]) else { continue }
+            guard target.news(in: rows[number].events.lazy.map { events[$0] }) != nil else {
+                continue
+            }
             let moves = moves(ofRow: number)
             if let current, moves.upperBound < current { return moves.upperBound }
             current = current ?? moves.lowerBound

@@ -1,6 +1,6 @@
 import RaftSim
 
-/// Lets playback rest at each `Milestone`, since many of them are less than a frame apart.
+/// Lets playback rest at the milestones that are often less than a frame apart.
 struct StageHold: Sendable {
     /// Real microseconds: long enough to read a headline.
     static let duration = 1_000_000
@@ -20,7 +20,8 @@ struct StageHold: Sendable {
     /// Begins a rest if a new event is a milestone. Nodes that pass a stage in a row share one.
     mutating func note(since first: Int, in history: History) {
         let new: Range<Int> = history.events.indices.suffix(max(0, history.events.endIndex - first))
-        guard let milestone = new.compactMap({ history.events[$0].milestone }).last else { return }
+        let milestones = new.compactMap { history.events[$0].milestone }
+        guard let milestone = milestones.last(where: \.holdsPlayback) else { return }
         // A workload fills the log again and again.
         if milestone.isAboutCompaction, history.world.workload != nil { return }
         guard milestone != last || milestone == .replied else { return }

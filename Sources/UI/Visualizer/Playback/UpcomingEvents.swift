@@ -1,72 +1,74 @@
-import RaftSim
 import Narrators
+import RaftSim
 
 /// What will happen next if nothing is changed, as rows of the history.
 package struct UpcomingEvents: Sendable {
     let events: Window<Event>
-    /// The rows at the requested level of detail, as many as there is room for.
+    /// A row for each of the next steps, as many as there is room for.
     let rows: [EventRow]
     /// The rows at every level of detail.
     let allRows: Window<EventRow>
-    /// The time of the last event that was looked at.
+    /// The time up to which no step ends, if there are no rows.
     let horizon: VirtualTime
     /// The simulated future, which the next forecast can reuse.
     let outlook: Outlook
+    /// Whether nothing at all follows `events`.
+    private let hasEnded: Bool
     private let detail: Detail
     /// How many rows there was room for.
     private let count: Int
 
-    /// The maximum number of moves that a forecast looks ahead.
-    private static let moveLimit = 200
+    /// How many moves a forecast looks ahead. It is made for every key, so this must be few.
+    private static let usualMoves = 200
+    /// The same while the nodes are busy, and the end of the next step is not in sight.
+    private static let mostMoves = 4_000
 
     /// - Parameters:
-    ///   - latest: the rows up to the cursor.
     ///   - count: how many rows there is room for.
     ///   - old: the outlook of the previous forecast, most of which may be reusable.
-    init(
-        _ history: History, _ latest: EventList, detail: Detail, count: Int,
-        after old: consuming Outlook? = nil
-    ) {
+    init(_ history: History, detail: Detail, count: Int, after old: consuming Outlook? = nil) {
         self.detail = detail
         self.count = count
-        // Whether a row is shown depends on the story before it, so begin with its last rows.
-        let lastRows = latest.rows.indices.suffix(512).filter { latest.rows[$0].level == .story }
-            .suffix(16).flatMap { latest.rows[$0].events }
-        let past: [Event] = history.events.recentAdoptions + lastRows.map { history.events[$0] }
+        let (start, rules) = (history.moves, history.world.options.rules)
+        var finder = StopFinder(StepTarget(detail), in: history.world, after: start)
         var events = Window<Event>()
-        events.restart(at: -past.count)
-        for event in past { events.append(event) }
-        var story = EventList()
-        story.follow(events, version: 1)
-        let first = story.rows.endIndex
-        // Rows that get no more events, and how many of them are shown.
-        var finished = first
-        var shown = 0
         var outlook = Outlook(history, after: old)
-        let journal = history.journal
-        outlook.look(limit: UpcomingEvents.moveLimit) { move in
+        var end = start + Self.usualMoves
+        var wantsMore = true
+        var shownMoves = 0
+        outlook.look(limit: Self.mostMoves) { move in
             for event in move { events.append(event) }
-            story.follow(events, journal: journal, version: 1)
-            // A fact of a later move may still raise the last row to this level.
-            while finished < story.rows.endIndex - 1 {
-                if story.rows[finished].level <= detail { shown += 1 }
-                finished += 1
+            finder.read(move)
+            if finder.stops.isEmpty,
+                finder.undecided != nil || move.contains(where: { $0.isActivity(under: rules) })
+            {
+                end = min(finder.moves + Self.usualMoves, start + Self.mostMoves)
             }
-            let isLastShown = finished < story.rows.endIndex && story.rows[finished].level <= detail
-            return shown + (isLastShown ? 1 : 0) <= count
+            // Why looks for consequences among the rows that History would show.
+            if StepTarget.rows(detail).news(in: move) != nil { shownMoves += 1 }
+            wantsMore = (finder.stops.count < count || shownMoves <= count) && finder.moves < end
+            return wantsMore
         }
+        hasEnded = wantsMore
+        if hasEnded { finder.finish() }
+        var list = EventList()
+        list.follow(events, journal: history.journal)
         self.outlook = outlook
-        var future = story.rows
-        future.forget(before: first)
-        events.forget(before: 0)
-        (self.events, allRows) = (events, future)
-        horizon = events.last?.time ?? history.world.now
-        rows = future.indices.filter { future[$0].level <= detail }.prefix(count).map { future[$0] }
+        self.events = events
+        allRows = list.rows
+        horizon = (finder.undecided?.event ?? events.last)?.time ?? history.world.now
+        rows =
+            detail == .story
+            ? finder.stops.prefix(count).compactMap { list.row(for: $0, in: events) }
+            : Array(
+                list.rows.lazy.filter { StepTarget(detail).news(in: events[$0.events]) != nil }
+                    .prefix(count))
     }
 
     /// What to say in place of the rows, if there are none at this level of detail.
     func summary(under rules: RuleSet, _ l10n: Localizer) -> String {
-        let isIdle: Bool = events.allSatisfy { $0.kind.isIdle(under: rules) }
+        if hasEnded, events.isEmpty { return l10n.say("notice.nothingHappens") }
+        let isIdle = !hasEnded && events.allSatisfy { $0.kind.isIdle(under: rules) }
         return l10n.say(
             isIdle ? "linear.nothingButTimersAnd" : "linear.onlyDetailsUpTo",
             ["time": l10n.time(horizon)])
@@ -75,5 +77,15 @@ package struct UpcomingEvents: Sendable {
     /// Whether the forecast is still valid for this moment, level of detail and row count.
     func isValid(for history: History, detail: Detail, count: Int) -> Bool {
         outlook.holds(for: history) && self.detail == detail && self.count == count
+    }
+}
+
+extension EventList {
+    /// The row that says what a step leads to, even if the story has no row there.
+    fileprivate func row(for stop: StepStop, in events: Window<Event>) -> EventRow? {
+        guard let index = stop.subject(in: events) else { return nil }
+        guard var row = rows.first(where: { $0.events.contains(index) }) else { return nil }
+        if row.level != .story { row.headline = index }
+        return row
     }
 }

@@ -25,11 +25,13 @@ from . import (  # noqa: F401
     reads,
     ready,
     records,
+    repairs,
     replication,
     setbacks,
     snapshots,
     storage,
     timers,
+    voting,
 )
 from .registry import PREDICATES, judge
 

@@ -119,3 +119,28 @@ def is_applied_by_others_too(s: Sentence, truth: Truth) -> bool:
     others = s.ids("nodes")
     requests = (request for request in _meant(s, truth) if request.node not in others)
     return any(_have_applied(others, request, truth) for request in requests)
+
+
+# At the followers
+
+
+@claim("ending.learnsOfCommit")
+def knows_of_the_commit(s: Sentence, truth: Truth) -> bool:
+    return any(
+        request.command == s.values["command"]
+        and truth.is_committed(request.entry)
+        and truth.nodes[s["node"]].commit >= request.entry.index
+        for request in user_requests(truth)
+    )
+
+
+@claim("ending.carriedCommit")
+def message_carried_the_commit(s: Sentence, truth: Truth) -> bool:
+    follower = s.context("ending.learnsOfCommit")["node"]
+    kind = "MsgHeartbeat" if "heartbeat" in s.values["kind"].lower() else "MsgApp"
+    return bool(truth.past("commitLearned", node=follower, leader=s["leader"], by=kind))
+
+
+@claim("headline.haveApplied")
+def all_have_applied(s: Sentence, truth: Truth) -> bool:
+    return all(truth.nodes[id].applied >= s["index"] for id in s.ids("nodes"))

@@ -7,6 +7,7 @@ from .registry import claim
 
 # Every level of detail lists these events.
 STORY = {"roleChanged", "commitAdvanced", "conflictTruncated", "snapshotRestored"}
+CHANGES = {*STORY, "applied", "commitLearned", "persisted", "truncated"}
 
 # Roles
 narrates(
@@ -47,7 +48,6 @@ qualifies("fact.refused.staleTerm", reason="staleTerm")
 # Replication
 narrates("fact.appendAccepted", "appendAccepted", "node leader previous last")
 narrates("fact.appendAcceptedEmpty", "appendAccepted", "node leader previous", appended=0)
-narrates("fact.appendRejectedPlain", "appendRejected", "node leader previous")
 narrates("fact.conflictDeleted", "conflictTruncated", "node leader newTerm")
 narrates("fact.rejectionTaken", "rejectionTaken", "node peer rejected next")
 narrates("fact.steppedBack", "rejectionTaken", "node peer rejected next")
@@ -88,9 +88,33 @@ def _kinds_up_to(s: Sentence, truth: Truth) -> set[str]:
 
 @claim("linear.nothingButTimersAnd")
 def nothing_is_coming(s: Sentence, truth: Truth) -> bool:
-    return not _kinds_up_to(s, truth) & {*STORY, "applied"}
+    return bool(truth.now.running) and not _kinds_up_to(s, truth) & {*STORY, "applied"}
 
 
 @claim("linear.onlyDetailsUpTo")
 def only_details_are_coming(s: Sentence, truth: Truth) -> bool:
     return not _kinds_up_to(s, truth) & STORY
+
+
+def _changes_within(span: str, truth: Truth) -> bool:
+    return any(event["kind"] in CHANGES for event in truth.replay(f"run {span}"))
+
+
+@claim("notice.onlyHeartbeats")
+def is_idle(s: Sentence, truth: Truth) -> bool:
+    return not _changes_within("20s", truth)
+
+
+@claim("notice.unchanged")
+def nothing_changes(s: Sentence, truth: Truth) -> bool:
+    return not _changes_within(s.values["span"].replace(" ", ""), truth)
+
+
+@claim("notice.stillChanging")
+def something_changes(s: Sentence, truth: Truth) -> bool:
+    return _changes_within("1s", truth)
+
+
+@claim("notice.nothingHappens")
+def nothing_happens(s: Sentence, truth: Truth) -> bool:
+    return not truth.replay("run 20s")

@@ -183,7 +183,7 @@ extension EventRow {
         var row = self
         // Take the most important event, and the last one in a tie.
         let others = self.events.reversed().filter { !events[$0].kind.isViolation }
-        let ranked = others.compactMap { index in events.level(of: index).map { (index, $0) } }
+        let ranked = others.compactMap { index in events[index].level.map { (index, $0) } }
         row.headline = ranked.min { $0.1 < $1.1 }?.0 ?? self.events.lowerBound
         return row
     }

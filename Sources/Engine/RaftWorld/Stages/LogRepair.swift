@@ -1,0 +1,201 @@
+import RaftCore
+
+/// An AppendEntries with which a leader looks for the point where a follower's log matches its own.
+package struct RepairProbe: Sendable {
+    /// The numbers of the message, and of the event and the step that sent it.
+    package let message: Int
+    package let event: Int
+    let step: Int
+    package let leader: NodeID
+    package let follower: NodeID
+    /// prevLogIndex and prevLogTerm.
+    package let previous: Position
+    package let entryCount: Int
+    /// Whether it asks about an earlier entry than one that the follower has rejected.
+    package let isRetry: Bool
+    /// How many requests the follower has rejected since it came within the leader's reach.
+    package let rejections: Int
+
+    package var entries: ClosedRange<LogIndex>? {
+        entryCount > 0 ? previous.index + 1...previous.index + entryCount : nil
+    }
+}
+
+/// The followers whose logs the newest leader has to repair.
+///
+/// A repair begins when a follower that lacks entries comes within the leader's reach, as after an
+/// election, a restart or a heal, or when it has missed a message. It ends when none lags. The
+/// followers share its stages.
+struct LogRepair: Sendable {
+    struct Follower: Sendable {
+        let id: NodeID
+        /// It lags until it has the leader's entry at this index.
+        let goal: LogIndex
+        /// Once it has accepted entries, the leader sends the rest without searching.
+        var hasMatched = false
+        var rejections = 0
+        /// The highest prevLogIndex that it has rejected.
+        var highestRejected: LogIndex = 0
+    }
+
+    var leader = NodeID.none
+    var term: Term = 0
+    /// Whether the leader has yet to send its first message.
+    var isUnannounced = false
+    /// The members that the leader could reach at the last review.
+    var reached: NodeSet = []
+    var lagging: [Follower] = []
+    var passed: [Milestone] = []
+    /// The last message that was a stage.
+    var probe: RepairProbe?
+
+    /// Whether a message from the leader can be a stage. Most of the time, none can.
+    var isWatchingMessages: Bool { isUnannounced || !lagging.isEmpty }
+
+    fileprivate func offset(of follower: NodeID, behind sender: NodeID) -> Int? {
+        sender == leader ? lagging.firstIndex { $0.id == follower } : nil
+    }
+
+    fileprivate mutating func note(_ fact: FollowerFact, at node: NodeID) -> StoryMark? {
+        switch fact {
+        case .appendRejected(let previous, let ours, _, let sender):
+            guard let offset = offset(of: node, behind: sender) else { return nil }
+            lagging[offset].rejections += 1
+            lagging[offset].highestRejected = max(lagging[offset].highestRejected, previous.index)
+            let stage = passed.pass(ours.term == 0 ? .rejectedAsMissing : .rejectedForTerm)
+            return stage.map { .stage($0) } ?? .repetition
+        case .conflictTruncated(let sender, _, _, _) where offset(of: node, behind: sender) != nil:
+            return passed.pass(.repaired).map { .stage($0) }
+        case .appendAccepted(_, let last, let count, let sender, _) where count > 0:
+            guard let offset = offset(of: node, behind: sender) else { return nil }
+            lagging[offset].hasMatched = true
+            note(node, hasEntriesThrough: last.index)
+            return passed.pass(.repaired).map { .stage($0) }
+        default: return nil
+        }
+    }
+
+    fileprivate mutating func note(_ node: NodeID, hasEntriesThrough index: LogIndex) {
+        lagging.removeAll { $0.id == node && $0.goal <= index }
+    }
+}
+
+extension Simulation {
+    /// The last message that was a stage of the newest leader's repairs.
+    package var latestProbe: RepairProbe? { stages.repair.probe }
+
+    /// Finds the lagging followers that have come within the leader's reach, or have left it.
+    @inline(never)
+    mutating func reviewRepair() {
+        guard let leader, case let own = state(of: leader), let term = own.term else { return }
+        var repair = stages.repair
+        let isNewLeader = repair.leader != leader || repair.term != term
+        if isNewLeader {
+            // A stale leader that outlives its successor has announced itself long ago.
+            guard !isDeposed(leader) else { return }
+            repair = LogRepair(leader: leader, term: term, isUnannounced: true)
+        }
+        let reached = reachable(from: leader).intersection(own.configuration.members)
+        guard isNewLeader || reached != repair.reached else { return }
+        repair.lagging.removeAll { !reached.contains($0.id) }
+        // Every follower lacks a new leader's no-op, so that entry needs no repair.
+        if let goal = isNewLeader ? own.log?.lastEntry(before: term) : own.last, goal.index > 0 {
+            for id in reached.subtracting(repair.reached) where lacks(goal, at: id) {
+                repair.lagging.append(LogRepair.Follower(id: id, goal: goal.index))
+                repair.passed = []
+            }
+        }
+        repair.reached = reached
+        stages.repair = repair
+    }
+
+    mutating func noteRepair(_ fact: Fact, at node: NodeID) -> StoryMark? {
+        switch fact {
+        case .election(.roleChanged(let change)) where change.to == .leader: reviewRepair()
+        case .membership(.configurationAdopted): reviewRepair()
+        case .snapshot(.snapshotRestored(_, let snapshot, _)):
+            stages.repair.note(node, hasEntriesThrough: snapshot.index)
+        case .follower(let fact):
+            if case .appendRejected(let previous, _, _, let sender) = fact {
+                beginRepairAfterLoss(of: previous.index, at: node, from: sender)
+            }
+            return stages.repair.lagging.isEmpty ? nil : stages.repair.note(fact, at: node)
+        default: break
+        }
+        return nil
+    }
+
+    /// A follower that rejects a request has missed an earlier one, unless that is only late.
+    @inline(never)
+    private mutating func beginRepairAfterLoss(
+        of index: LogIndex, at node: NodeID, from sender: NodeID
+    ) {
+        let repair = stages.repair
+        // Under a workload, one such repair would follow another.
+        guard workload == nil, sender == repair.leader, repair.reached.contains(node),
+            repair.offset(of: node, behind: sender) == nil
+        else { return }
+        let isOvertaken = network.flights.contains {
+            $0.message.kind == .append && $0.message.to == node && $0.message.index < index
+        }
+        guard !isOvertaken, state(of: node).lastIndex ?? .max < index else { return }
+        if repair.lagging.isEmpty { stages.repair.passed = [.probeSent] }
+        stages.repair.lagging.append(LogRepair.Follower(id: node, goal: index))
+    }
+
+    /// Marks the event that has just sent a message, if it is a new leader's first message or a
+    /// stage of a repair.
+    /// - Parameter fields: what is reported of an attached node's message; nil for a simulated one.
+    @inline(never)
+    mutating func noteLeadersMessage(
+        _ message: Message, _ fields: MessageFields? = nil, number: Int, in trace: inout [Event]
+    ) {
+        let repair = stages.repair
+        guard message.kind == .append || message.kind == .heartbeat, fields?.name == nil,
+            message.from == repair.leader, message.term == repair.term
+        else { return }
+        stages.repair.isUnannounced = false
+        // If a follower lags, the probe that is sent with this message is the better story.
+        if repair.isUnannounced, repair.lagging.isEmpty, recordsEvents {
+            trace[trace.endIndex - 1].milestone = .leaderAnnounced
+        }
+        // One step shows one stage, so a broadcast leaves the others to later messages.
+        guard repair.probe?.step != steps, let probe = probe(message, fields, number: number),
+            let stage = stage(of: probe), stages.repair.passed.pass(stage) != nil
+        else { return }
+        stages.repair.probe = probe
+        guard recordsEvents else { return }
+        trace[trace.endIndex - 1].milestone = stage
+        trace[trace.endIndex - 1].probed = probe.previous
+    }
+
+    private func probe(_ message: Message, _ fields: MessageFields?, number: Int) -> RepairProbe? {
+        let areFieldsKnown = fields.map { $0.position != nil && $0.count != nil } ?? true
+        guard message.kind == .append, areFieldsKnown,
+            let offset = stages.repair.offset(of: message.to, behind: message.from)
+        else { return nil }
+        let follower = stages.repair.lagging[offset]
+        guard !follower.hasMatched else { return nil }
+        return RepairProbe(
+            message: number, event: eventCount, step: steps, leader: message.from,
+            follower: message.to, previous: message.position,
+            entryCount: fields?.count ?? message.entries.count,
+            isRetry: message.index < follower.highestRejected, rejections: follower.rejections)
+    }
+
+    private func stage(of probe: RepairProbe) -> Milestone? {
+        if probe.previous.index > 0, lacks(probe.previous, at: probe.follower) {
+            return probe.isRetry ? .retrySent : .probeSent
+        }
+        // An empty request that matches is only a heartbeat.
+        return probe.entryCount > 0 ? .matchSent : nil
+    }
+}
+
+extension EntryLog {
+    fileprivate func lastEntry(before term: Term) -> Position? {
+        var index = lastIndex
+        while index > base.index, self.term(at: index) == term { index -= 1 }
+        return knownTerm(at: index).map { Position(index: index, term: $0) }
+    }
+}

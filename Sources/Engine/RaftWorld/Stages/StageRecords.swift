@@ -1,0 +1,105 @@
+import RaftCore
+
+/// What is remembered about the stages of a run after the nodes have forgotten it. It is part of
+/// the simulation's value, so stepping back restores it, but not of any digest.
+struct StageRecords: Sendable {
+    var requests = FollowedRequests()
+    var compaction: Compaction?
+    var transfers = TransferRecord()
+    var repair = LogRepair()
+    var repeats = RepeatRecord()
+    /// Each simulated node after its last move.
+    var outlines: [NodeOutline?] = []
+}
+
+/// What an event means for the story.
+enum StoryMark {
+    case stage(Milestone)
+    case repetition
+}
+
+extension Simulation {
+    /// Updates the records with the event that has just been numbered, and marks it. It is not
+    /// inlined, so that `record` stays small.
+    @inline(never)
+    mutating func noteLastEvent(_ kind: Event.Kind, at node: NodeID, in trace: inout [Event]) {
+        guard kind.mayBeStage, let mark = noteEvent(kind, at: node, number: eventCount) else {
+            return
+        }
+        if recordsEvents { trace[trace.endIndex - 1].take(mark) }
+    }
+
+    /// Updates the records with the last events of a trace, and marks them.
+    mutating func noteStages(in trace: inout [Event], from first: Int) {
+        for index in first..<trace.endIndex where trace[index].kind.mayBeStage {
+            let event = trace[index]
+            guard let mark = noteEvent(event.kind, at: event.node, number: event.number) else {
+                continue
+            }
+            trace[index].take(mark)
+        }
+    }
+
+    private mutating func noteEvent(_ kind: Event.Kind, at node: NodeID, number: Int) -> StoryMark?
+    {
+        switch kind {
+        case .fact(let fact):
+            if let milestone = noteVote(fact, at: node) { return .stage(milestone) }
+            if let mark = noteRepair(fact, at: node) { return mark }
+            let time = now
+            if stages.repeats.note(fact, of: node, at: time) { return .repetition }
+        case .observed(.committed):
+            if isAttachedLeader(node) { return .stage(.commitReported) }
+        default: break
+        }
+        let transfer = noteTransfer(kind, at: node, number: number)
+        // Attached code reports an installed snapshot as if it had compacted its log.
+        let compaction = transfer == nil ? noteCompaction(kind, at: node) : nil
+        let request = noteRequest(kind, at: node)
+        return (transfer ?? compaction ?? request).map { .stage($0) }
+    }
+
+    @inline(never)
+    private mutating func isAttachedLeader(_ node: NodeID) -> Bool {
+        source.isAttached && node == leader
+    }
+}
+
+extension Event {
+    fileprivate mutating func take(_ mark: StoryMark) {
+        switch mark {
+        case .stage(let stage): milestone = stage
+        case .repetition: isRepeat = true
+        }
+    }
+}
+
+extension Event.Kind {
+    /// A quick test that spares the records most events, such as heartbeats.
+    @inline(__always)
+    var mayBeStage: Bool {
+        switch self {
+        case .network(.sent(_, let kind, _)): kind == .append
+        case .network(.delivered(_, let kind, _)), .network(.lost(_, let kind, _, _, _)):
+            kind == .snapshot
+        case .loop(.sending), .loop(.advanced), .store(.queued), .store(.stepped): false
+        case .loop, .store, .transfer, .client, .cluster, .order, .observed: true
+        case .fact(let fact): fact.mayBeStage
+        case .network, .timer, .termLost, .violated: false
+        }
+    }
+}
+
+extension Fact {
+    @inline(__always)
+    var mayBeStage: Bool {
+        switch self {
+        case .election(.timerReset): false
+        case .follower(.appendAccepted(_, _, let appended, _, _)): appended > 0
+        case .snapshot, .messageIgnored, .election, .follower, .membership,
+            .leader(.commitAdvanced), .leader(.commitHeldBack):
+            true
+        default: false
+        }
+    }
+}

@@ -1,0 +1,147 @@
+import RaftSim
+
+/// The rule for where steps end. It reads consecutive moves, and lists the stops among them.
+///
+/// - A move with news for the `StepTarget` is a stop. Election timeouts at one instant share a
+///   stop, and so do commands that are proposed together.
+/// - With `StepTarget.stages`, the stop comes after the node has sent its messages, or has told
+///   Raft what it applied, if it does that at the same instant and no other news intervenes.
+/// - With that target, the last change of a node before a lull or an action is a stop too.
+///
+/// The stops depend only on the events, so they are the same in both directions, and on a replay.
+package struct StopFinder: Sendable {
+    package private(set) var stops: [StepStop] = []
+    /// How many moves have been made after the last one that was read.
+    package private(set) var moves: Int
+
+    private let target: StepTarget
+    private let lull: Duration
+    /// Observed nodes have no phases to wait for.
+    private let isObserved: Bool
+    /// A stop that later moves at its instant may still postpone.
+    private var open: OpenStop?
+    /// The last change since the previous stop.
+    private var lastChange: StepStop?
+
+    /// A commit can take a heartbeat to reach the followers, and its reply part of another.
+    private static let heartbeatsPerLull = 3
+    /// An observed cluster's heartbeat interval is unknown. The labs' are half of this at most.
+    private static let observedTicksPerLull = 30
+
+    private struct OpenStop: Sendable {
+        var stop: StepStop
+        /// The event that triggered its move.
+        let trigger: Event
+        /// The phase of that node's ready loop that belongs to the stop.
+        let lastPhase: LoopEvent?
+    }
+
+    package init(_ target: StepTarget, in world: Simulation, after moves: Int) {
+        self.target = target
+        self.moves = moves
+        isObserved = world.isObserved
+        let options = world.setup.options
+        lull =
+            options.tick
+            * (isObserved ? Self.observedTicksPerLull : Self.heartbeatsPerLull * options.heartbeat)
+    }
+
+    /// The first move read so far that later ones may yet make a stop.
+    package var undecided: StepStop? { open?.stop ?? lastChange }
+
+    package mutating func read(_ events: [Event]) {
+        moves += 1
+        guard let trigger = events.first, !postponeOpenStop(to: events, trigger) else { return }
+        if let change = lastChange, trigger.isUsersAction || trigger.time > change.event.time + lull
+        {
+            finish()
+        }
+        if let news = target.news(in: events) {
+            lastChange = nil
+            let stop = StepStop(moves: moves, event: news)
+            open = OpenStop(stop: stop, trigger: trigger, lastPhase: phase(after: trigger))
+            if isObserved { finish() }
+        } else if target == .stages, let change = events.last(where: \.changesNode) {
+            lastChange = StepStop(moves: moves, event: change, isLastChange: true)
+        }
+    }
+
+    /// Decides the remaining stops. Call this if no move follows.
+    package mutating func finish() {
+        closeOpenStop()
+        if let change = lastChange.take() { stops.append(change) }
+    }
+
+    /// - Returns: whether this move has become part of the open stop.
+    private mutating func postponeOpenStop(to events: [Event], _ trigger: Event) -> Bool {
+        guard let current = open else { return false }
+        guard trigger.time == current.trigger.time else {
+            closeOpenStop()
+            return false
+        }
+        if trigger.sharesStop(with: current.trigger) {
+            open?.stop.moves = moves
+            lastChange = nil
+            return true
+        }
+        let hasNews = target.news(in: events) != nil || events.contains { $0.level == .story }
+        guard !hasNews, !trigger.isUsersAction else {
+            closeOpenStop()
+            return false
+        }
+        guard let phase = current.lastPhase, trigger.node == current.trigger.node,
+            trigger.kind == .loop(phase)
+        else { return false }
+        open?.stop.moves = moves
+        lastChange = nil
+        closeOpenStop()
+        return true
+    }
+
+    private mutating func closeOpenStop() {
+        if let stop = open.take()?.stop { stops.append(stop) }
+    }
+
+    /// The phase that shows the effect of a move with news.
+    private func phase(after trigger: Event) -> LoopEvent? {
+        guard target == .stages, !trigger.isUsersAction else { return nil }
+        switch trigger.kind {
+        case .loop(.sending): return nil
+        case .loop(.applied): return .advanced
+        default: return .sending
+        }
+    }
+}
+
+extension Event {
+    /// Whether it changes a role, a term, a known leader, a log, or a commit, applied or match
+    /// index.
+    package var changesNode: Bool {
+        switch kind {
+        case _ where endsChange: true
+        case .fact(.leader(.acknowledged(_, let from, let to))): to > from
+        case .observed(.noted), .observed(.lostSight): false
+        case .observed, .loop(.applied): true
+        default: false
+        }
+    }
+
+    /// For the first event of a move, whether a user or a script has acted on the cluster.
+    fileprivate var isUsersAction: Bool {
+        switch kind {
+        case .network(.sent), .network(.delivered), .network(.lost): false
+        case .order, .cluster, .network, .client(.clientSent): cause == 0
+        case .observed(.killed), .observed(.started), .observed(.tookCommand): true
+        default: false
+        }
+    }
+
+    /// Whether the user sees this event and an earlier one at the same instant as one.
+    fileprivate func sharesStop(with earlier: Event) -> Bool {
+        switch (kind, earlier.kind) {
+        case (.timer(.electionTimedOut), .timer(.electionTimedOut)): true
+        case (.order(.proposed), .order(.proposed)): node == earlier.node
+        default: false
+        }
+    }
+}
