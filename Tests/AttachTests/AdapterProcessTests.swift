@@ -27,22 +27,27 @@ struct AdapterProcessTests {
 
     @Test(
         "a new run gets a new process only if the last one has grown large",
-        arguments: [1, 200], [false, true])
-    func growth(megabytes: Int, reusesAnswers: Bool) throws {
+        arguments: [Growth.slight, .resident, .mapped], [false, true])
+    func growth(_ growth: Growth, reusesAnswers: Bool) throws {
+        // It keeps another copy of a string for each request.
         let script = """
-            import mmap, sys
-            input(); print('{"protocol":1}')
-            nodes = []
-            for line in sys.stdin:
-                nodes.append(mmap.mmap(-1, \(megabytes) << 20))
-                print('{"state":{"role":"follower","term":0}}')
+            node=x
+            while [ ${#node} -lt \(growth == .slight ? 1 : 4 << 20) ]; do node=$node$node; done
+            read -r _; echo '{"protocol":1}'
+            while read -r _; do kept=$kept$node; echo '{"state":{"role":"follower","term":0}}'; done
             """
+        // Settings in the environment can make malloc map its memory in advance.
         let adapter = try AdapterProcess(
-            command: ["python3", "-uc", script], sourceFolder: "/", isBuiltIn: true)
+            command: ["env", "-i", "/bin/sh", "-c", script], sourceFolder: "/", isBuiltIn: true)
+        if growth != .mapped { adapter.growthLimit.resident = 4 << 20 }
+        if growth != .resident { adapter.growthLimit.mapped = 4 << 20 }
         for _ in 0..<3 {
             let tree = AnswerTree(adapter, reusesAnswers: reusesAnswers)
             #expect(AttachedCluster(AttachSetup(), on: tree).failure == nil)
         }
-        #expect(adapter.generation == (megabytes == 1 ? 0 : 2))
+        #expect(adapter.generation == (growth == .slight ? 0 : 2))
     }
+
+    /// Which size of the process exceeds its limit.
+    enum Growth { case slight, resident, mapped }
 }

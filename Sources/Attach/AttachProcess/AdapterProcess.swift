@@ -53,7 +53,7 @@ package final class AdapterProcess: Adapter {
 
     /// By how many bytes a process may have grown when it replaces a node. A large buffer is mapped
     /// long before it is resident.
-    private static let growthLimit = (resident: 128 << 20, mapped: 512 << 20)
+    package var growthLimit = (resident: 128 << 20, mapped: 512 << 20)
 
     /// Starts the program and greets it.
     /// - Parameters:
@@ -88,9 +88,8 @@ package final class AdapterProcess: Adapter {
 
     package func makeRoom(for node: NodeID) {
         guard startedNodes.contains(node), let size = child?.usage.size else { return }
-        let limit = AdapterProcess.growthLimit
-        if size.resident - initialSize.resident > limit.resident
-            || size.mapped - initialSize.mapped > limit.mapped
+        if size.resident - initialSize.resident > growthLimit.resident
+            || size.mapped - initialSize.mapped > growthLimit.mapped
         {
             stop()
         }
