@@ -320,6 +320,22 @@ def test_trap_restores_the_terminal_and_reports_the_crash(app):
         assert_exit_report(process.output[offset:], is_crash=True)
 
 
+@pytest.mark.parametrize("mode", [[], ["--linear"]], ids=["screen", "linear"])
+@pytest.mark.parametrize("backtrace", ["enable=no", "enable=yes,interactive=no,symbolicate=off"])
+def test_last_lines_after_a_crash_say_how_to_resume(
+    app: App, mode: list[str], backtrace: str
+) -> None:
+    recording = app.new_state() / "my session.raft"
+    with app.watch("--record", recording, *mode, SWIFT_BACKTRACE=backtrace) as process:
+        process.until(b"Now:" if mode else b"n1")
+        process.send(":crash n1\r")
+        process.read(limit=1)
+        wait_for(recording.exists, lambda: "nothing was recorded")
+        os.kill(process.pid, signal.SIGILL)
+        assert process.wait(30) == -signal.SIGILL
+        assert process.output.splitlines()[-2].endswith(f"resume '{recording}'".encode())
+
+
 @pytest.mark.parametrize("ignored", [[], [signal.SIGHUP]], ids=["SIGHUP", "SIGHUP ignored"])
 def test_exits_when_the_terminal_is_gone(app, ignored):
     with app.watch(ignored=ignored) as process:

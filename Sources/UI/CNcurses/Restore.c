@@ -1,7 +1,7 @@
 // Restores the terminal however the program ends: normally, on a signal, or on a Swift trap.
 //
 // The handlers call only async-signal-safe functions: open, write, poll, tcflush, tcsetattr, dup2,
-// pread, sigaction, raise. ncurses itself restores only after SIGINT and SIGTERM.
+// pread, sigaction, sigprocmask, raise. ncurses itself restores only after SIGINT and SIGTERM.
 
 #include "Shared.h"
 
@@ -38,7 +38,8 @@ enum { CRASH_COUNT = 7, FATAL_COUNT = sizeof fatal_signals / sizeof fatal_signal
 // The message to print after a crash.
 static char crash_text[2048];
 static struct sigaction old_actions[FATAL_COUNT];
-static int has_handlers;
+// How many of the fatal signals, from the first, are handled here.
+static int handled_count;
 // The signal that requested a graceful exit; 0 if none has.
 static volatile sig_atomic_t exit_signal;
 // The time that the program gets to save its state.
@@ -110,7 +111,7 @@ static void write_with_timeout(int file, const char *bytes, size_t length) {
     // Reopen the terminal: other processes share the original and may not expect O_NONBLOCK.
     char name[] = "/proc/self/fd/1";
     name[sizeof name - 2] = (char)('0' + file);
-    int own = open(name, O_WRONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    int own = open(name, O_WRONLY | O_APPEND | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
     int output = own < 0 ? file : own;
     for (int flushes = 0; length > 0 && flushes < 3;) {
         ssize_t count = write(output, bytes, length);
@@ -166,13 +167,25 @@ void cc_restore_disarm(int leaves_screen) {
     flush_errors();
 }
 
+// Prints the crash message. Swift's handler, if there is one, follows with a backtrace that fills
+// the screen, so the message is then repeated.
+static void report_crash(const struct sigaction *previous, siginfo_t *info, ucontext_t *context) {
+    write_with_timeout(STDERR_FILENO, crash_text, strlen(crash_text));
+    int has_handler = (previous->sa_flags & SA_SIGINFO) && previous->sa_handler != SIG_DFL;
+    if (!has_handler) return;
+    // That handler needs signals of its own, and ctrl-c must be able to end it.
+    cc_restore_finish();
+    sigprocmask(SIG_SETMASK, &context->uc_sigmask, NULL);
+    previous->sa_sigaction(info->si_signo, info, context);
+    write_with_timeout(STDERR_FILENO, crash_text, strlen(crash_text));
+    signal(info->si_signo, SIG_DFL);
+}
+
 static void on_fatal(int number, siginfo_t *info, void *context) {
-    (void)context;
     int saved_errno = errno;
-    int was_armed = is_armed;
     // Exit gracefully, as on the quit key, by ending the wait for input. If that takes too long,
     // the alarm ends the program.
-    if ((number == SIGHUP || number == SIGTERM) && was_armed && !exit_signal) {
+    if ((number == SIGHUP || number == SIGTERM) && is_armed && !exit_signal) {
         exit_signal = number;
         cc_wake();
         alarm(GRACE_SECONDS);
@@ -184,19 +197,14 @@ static void on_fatal(int number, siginfo_t *info, void *context) {
     for (int i = 0; i < FATAL_COUNT; i++) {
         if (fatal_signals[i] != number) continue;
         sigaction(number, &old_actions[i], NULL);
-        if (i < CRASH_COUNT && was_armed) {
-            write_with_timeout(STDERR_FILENO, crash_text, strlen(crash_text));
-        }
+        if (i < CRASH_COUNT) report_crash(&old_actions[i], info, context);
     }
     errno = saved_errno;
-    // A CPU fault recurs on return, with its original details, and reaches the previous handler
-    // (Swift's, which prints a backtrace). A sent signal is raised again. It is delivered on
-    // return, so the backtrace shows the program and not this handler.
+    // A CPU fault recurs on return, with its original details. A sent signal is raised again.
 #ifdef __linux__
     if (info->si_code <= 0 || info->si_code == SI_KERNEL) raise(number);
 #else
     // Elsewhere, the sign of si_code doesn't tell the two apart: Darwin's SI_USER is positive.
-    (void)info;
     raise(number);
 #endif
 }
@@ -210,27 +218,28 @@ void cc_go_as_asked(void) {
     raise(exit_signal);
 }
 
-void cc_restore_arm(void) {
-    if (!has_handlers) {
-        static char stack[64 * 1024];
-        stack_t current;
-        if (sigaltstack(NULL, &current) == 0 && (current.ss_flags & SS_DISABLE)) {
-            stack_t own = {.ss_sp = stack, .ss_size = sizeof stack};
-            sigaltstack(&own, NULL);
-        }
-        struct sigaction action;
-        memset(&action, 0, sizeof action);
-        action.sa_sigaction = on_fatal;
-        action.sa_flags = SA_ONSTACK | SA_SIGINFO;
-        sigfillset(&action.sa_mask);
-        for (int i = 0; i < FATAL_COUNT; i++) {
-            sigaction(fatal_signals[i], NULL, &old_actions[i]);
-            // What the caller ignores, as nohup does with SIGHUP, stays ignored.
-            if (old_actions[i].sa_handler == SIG_IGN) continue;
-            sigaction(fatal_signals[i], &action, NULL);
-        }
-        has_handlers = 1;
+static void handle_fatal_signals(int count) {
+    static char stack[64 * 1024];
+    stack_t current;
+    if (sigaltstack(NULL, &current) == 0 && (current.ss_flags & SS_DISABLE)) {
+        stack_t own = {.ss_sp = stack, .ss_size = sizeof stack};
+        sigaltstack(&own, NULL);
     }
+    struct sigaction action;
+    memset(&action, 0, sizeof action);
+    action.sa_sigaction = on_fatal;
+    action.sa_flags = SA_ONSTACK | SA_SIGINFO;
+    sigfillset(&action.sa_mask);
+    for (; handled_count < count; handled_count++) {
+        sigaction(fatal_signals[handled_count], NULL, &old_actions[handled_count]);
+        // What the caller ignores, as nohup does with SIGHUP, stays ignored.
+        if (old_actions[handled_count].sa_handler == SIG_IGN) continue;
+        sigaction(fatal_signals[handled_count], &action, NULL);
+    }
+}
+
+void cc_restore_arm(void) {
+    handle_fatal_signals(FATAL_COUNT);
     buffer_errors();
     is_armed = 1;
 }
@@ -242,10 +251,10 @@ void cc_tell_after_crash(const char *text) {
     memcpy(crash_text + 1, text + 1, length > 0 ? length - 1 : 0);
     crash_text[length] = 0;
     crash_text[0] = text[0];
+    handle_fatal_signals(CRASH_COUNT);
 }
 
 void cc_restore_finish(void) {
-    if (!has_handlers) return;
-    for (int i = 0; i < FATAL_COUNT; i++) sigaction(fatal_signals[i], &old_actions[i], NULL);
-    has_handlers = 0;
+    for (int i = 0; i < handled_count; i++) sigaction(fatal_signals[i], &old_actions[i], NULL);
+    handled_count = 0;
 }

@@ -82,11 +82,11 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         let appearance = try ResolvedAppearance(self)
         appearance.prepare(&model, showsStats: stats)
         model.showFailedStore()
-        if linear.isOn { return linear.show(model, recorder: recorder) }
-        let terminal = try appearance.openTerminal()
         let name = CursesTerminal.name
         CrashMessage.prepare(recording: recorder?.url, terminal: name)
         recorder?.didBegin = { CrashMessage.prepare(recording: $0, terminal: name) }
+        if linear.isOn { return linear.show(model, recorder: recorder) }
+        let terminal = try appearance.openTerminal()
         if isFirstTime { model.beginFirstMinute(on: terminal.size) }
         var app = App(
             model: model, terminal: terminal,
@@ -129,7 +129,7 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
 
 extension String {
     /// The text as one word of a shell command.
-    fileprivate var shellQuoted: String {
+    var shellQuoted: String {
         allSatisfy { $0.isLetter || $0.isNumber || "/._-".contains($0) }
             ? self : "'\(replacing("'", with: "'\\''"))'"
     }

@@ -66,7 +66,7 @@ enum CrashMessage {
         let name = terminal.isEmpty ? say("cli.info.notSet") : terminal
         var facts = [say("cli.crash.lines"), Raftarium.version, "TERM=\(name)"]
         if let path = recording?.path {
-            lines.append(say("cli.crash.kept", ["file": path]))
+            lines.append(say("cli.crash.kept", ["file": path.shellQuoted]))
             facts.insert(say("cli.crash.file"), at: 0)
         }
         lines.append(say("cli.crash.report", ["facts": facts.joined(separator: ", ")]))

@@ -58,7 +58,7 @@ void cc_stop(void);
 // If a signal requested a graceful exit, raises it again, so that the exit status shows it.
 void cc_go_as_asked(void);
 // Sets the message to print to standard error after a crash, once the terminal is restored. At most
-// 2047 bytes.
+// 2047 bytes. It needs no open screen.
 void cc_tell_after_crash(const char *text);
 // Restores the terminal, for the shell or for another program, and takes it over again.
 void cc_leave(void);
