@@ -102,6 +102,7 @@ public struct RequestLog: Sendable {
 
     @inline(__always)
     private func offset(of number: Int) -> Int? {
+        guard number > 0, number <= count else { return nil }
         // Fast path: the newer records have no gaps in their numbers.
         let offset = records.count - 1 - (count - number)
         if records.indices.contains(offset), records[offset].number == number { return offset }

@@ -92,7 +92,7 @@ extension Simulation {
             return false
         }
         let ticks: Int = 2 * (request.isSuccess ? options.heartbeat : options.election)
-        return now - end <= options.tick * ticks
+        return now.elapsed(since: end) <= options.tick * ticks
     }
 
     private var simulatedUserRequests: [UserRequest] {

@@ -27,6 +27,9 @@ public struct VirtualTime: Hashable, Comparable, Sendable {
     public static func - (later: VirtualTime, earlier: VirtualTime) -> Duration {
         Duration(microseconds: later.microseconds - earlier.microseconds)
     }
+
+    /// The time that has passed since `start`; zero if that is still ahead.
+    package func elapsed(since start: VirtualTime) -> Duration { max(self, start) - start }
 }
 
 extension VirtualTime: CustomStringConvertible {

@@ -49,7 +49,7 @@ struct LinearNetworkPresenter: ModelLocalizing {
         if flight.isBehind { return say("linear.waitsForEarlier") }
         if flight.fields != nil { return "" }
         if world.setup.pace == .manual { return say("linear.arrivesWhenItIs") }
-        let left = flight.arrivesAt > world.now ? flight.arrivesAt - world.now : .zero
+        let left = flight.arrivesAt.elapsed(since: world.now)
         return say(
             flight.isDamaged ? "linear.arrivesDamagedIn" : "linear.arrivesIn",
             ["left": format.duration(left)])

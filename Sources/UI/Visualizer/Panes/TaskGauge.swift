@@ -8,8 +8,8 @@ struct TaskProgress {
     let total: Int
 
     init(from start: VirtualTime, to end: VirtualTime, now: VirtualTime) {
-        total = max(1, (end - start).microseconds)
-        elapsed = min(total, max(0, (now - start).microseconds))
+        total = max(1, end.elapsed(since: start).microseconds)
+        elapsed = min(total, now.elapsed(since: start).microseconds)
     }
 
     var left: Duration { Duration(microseconds: total - elapsed) }

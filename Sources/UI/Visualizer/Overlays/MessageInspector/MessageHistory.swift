@@ -31,6 +31,7 @@ struct MessageHistory {
     /// Nil while the message is in flight.
     let end: End?
     /// The world just before the message was delivered or lost; the current one if it is in flight.
+    /// If the message was lost as soon as it was sent, this world's clock can be before `sentAt`.
     @Shared var world: Simulation
 
     init(of number: Int, in history: History) throws(Missing) {
@@ -56,7 +57,7 @@ struct MessageHistory {
         flight =
             past.world.network.flight(number)
             ?? past.world.endedFlights.first { $0.number == number }
-            ?? MessageHistory.lostAtOnce(number, sentWith: sent, in: past)
+            ?? past.world.network.droppedAtCut.first { $0.number == number }
         let last =
             history.firstMove(of: history.current, from: sent, limit: history.moves - sent) {
                 world, _ in world.network.flight(number) == nil
@@ -64,31 +65,6 @@ struct MessageHistory {
         past.go(toMove: last - 1)
         world = past.world
         end = MessageHistory.end(of: number, withMove: last, upTo: history.moves, in: past)
-    }
-
-    /// Recovers a message that was lost on a cut link as soon as it was sent, by replaying the move
-    /// with the link restored: the same message is sent either way.
-    private static func lostAtOnce(
-        _ number: Int, sentWith move: Int, in history: History
-    ) -> Flight? {
-        var past = history
-        past.go(toMove: move)
-        let loss = past.events[past.lastMove].first { $0.kind.endsFlight(of: number) }
-        guard case .network(.lost(_, _, let from, let to, .linkCut))? = loss?.kind else {
-            return nil
-        }
-        let branch = past.branch
-        let journal = past.journal
-        let step = branch.steps(atMove: move)
-        let isInput = step == branch.steps(atMove: move - 1)
-        past.go(toMove: move - 1)
-        past.perform(.links(.heal(LinkChoice(from: from, to: to, isOneWay: true))))
-        if isInput {
-            past.perform(journal[move - step - 1].input)
-        } else {
-            past.stepForward()
-        }
-        return past.world.network.flight(number)
     }
 
     /// - Parameter past: a history one move before the end.

@@ -179,7 +179,6 @@ private struct InspectionBuilder: Localizing {
     private func transit(_ flight: Flight) -> [Row] {
         let message = flight.message
         let link = history.world.network[message.from, message.to]
-        let progress = FlightProgress(flight, at: history.world.now)
         var rows = [
             Row.heading(say("inspect.onTheWay")),
             .field(
@@ -187,6 +186,7 @@ private struct InspectionBuilder: Localizing {
                 say("inspect.atStep", ["number": history.sentStep])),
         ]
         if history.end == nil, history.world.setup.pace == .auto {
+            let progress = FlightProgress(flight, at: history.world.now)
             let due = flight.sentAt + Duration(microseconds: progress.total)
             rows.append(.field(say("inspect.due"), l10n.time(due), timeLeft(progress, of: flight)))
         }

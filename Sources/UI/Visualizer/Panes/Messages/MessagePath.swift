@@ -12,7 +12,7 @@ struct FlightProgress: Hashable {
     init(_ flight: borrowing Flight, at now: VirtualTime) {
         let span = (flight.arrivesAt - flight.sentAt).microseconds
         total = max(1, flight.willBeLost ? 2 * span : span)
-        elapsed = min(max(0, (now - flight.sentAt).microseconds), total)
+        elapsed = min(now.elapsed(since: flight.sentAt).microseconds, total)
     }
 
     private init(elapsed: Int, total: Int) { (self.elapsed, self.total) = (elapsed, total) }

@@ -110,7 +110,7 @@ struct ClientViewModel {
                     ["node": node, "span": span, "request": request, "command": command])
             style = client.attempts > 1 ? .messageDelayed : .text
         case .backingOff(let until):
-            let span = l10n.milliseconds(until > world.now ? until - world.now : .zero)
+            let span = l10n.milliseconds(until.elapsed(since: world.now))
             let reason = client.lastRefusal.map { ": \(CommandFormatter(l10n).answer($0))" } ?? ""
             forms = l10n.forms(
                 "clients.asksAgain", ["node": client.target, "span": span, "reason": reason])
