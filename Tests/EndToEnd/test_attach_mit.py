@@ -625,7 +625,7 @@ def test_an_old_go_is_named_before_anything_is_built(program, folder):
             "crash n3; timeout n1; settle; run until n2.role == candidate; why",
             "your code had not made it leader",
         ),
-        ("", "isolate n3; run 200ms; nodes", "n3 cannot reach a majority"),
+        ("", "isolate n3; run 200ms; nodes", "n3 cannot hear back from a majority"),
         (
             "",
             "propose n3 put x 1; settle" + "; why" * 3,

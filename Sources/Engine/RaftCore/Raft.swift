@@ -181,6 +181,7 @@ public struct Raft: Sendable {
 
     /// How many messages wait for the next Ready.
     package var unsentCount: Int { messages.count + answers.count }
+    package var unsentMessages: [Message] { messages + answers }
 
     /// The leader's progress for a member; nil for a node outside the configuration.
     public func progress(of node: NodeID) -> Progress? {

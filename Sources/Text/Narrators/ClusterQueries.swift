@@ -4,6 +4,11 @@ import RaftSim
 // entries, quorums and snapshots are in `RaftWorld/Facts`.
 
 extension Simulation {
+    /// How many messages wait in the network because a node is frozen.
+    package func messageCount(waitingFor id: NodeID) -> Int {
+        network.flights.count { $0.isWaiting && $0.message.to == id }
+    }
+
     /// The nodes whose positive replies to `node` in `term` are in flight.
     /// - Parameter index: the lowest index that an acknowledgment must reach to count.
     func senders(
@@ -115,14 +120,5 @@ extension Node {
         (simulatedPeer?.queue ?? []).contains { inbound in
             if case .message(let message) = inbound { message.carries(entry) } else { false }
         }
-    }
-}
-
-extension Message {
-    /// Whether this is an AppendEntries that carries the entry.
-    func carries(_ entry: Position) -> Bool {
-        let offset = entry.index - index - 1
-        return kind == .append && entries.indices.contains(offset)
-            && entries[offset].term == entry.term
     }
 }

@@ -93,9 +93,8 @@ class Attempt:
 
     @property
     def is_installed(self) -> bool:
-        """An installation may also reach the disk in a crash, without an event."""
-        ends = self.outcomes("installed") + self.outcomes("takeoverStarted")
-        return self.has_replaced_log and (bool(ends) or not self.receiver.is_up)
+        """The old log has left the disk, too."""
+        return self.has_replaced_log and self.receiver.first_on_disk > self.snapshot.index
 
     @property
     def is_loaded(self) -> bool:

@@ -60,6 +60,8 @@ def _plan_closeup(session: Session) -> Iterator[Question]:
             yield Question(reached, f":{command}")
         if session.only_keys:
             yield Question(session.moments[number], "nodes")
+            if "chart.request" in session.only_keys:
+                yield Question(session.moments[number], "request r1")
         for view in ("loop", "disk"):
             yield Question(session.moments[number], f"{view} n{id}")
         replayed = number

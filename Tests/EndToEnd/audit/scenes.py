@@ -151,6 +151,25 @@ def isolate_the_leader(player: Player) -> None:
     player.glance(1)
 
 
+def forward_to_a_leader_that_crashes(player: Player) -> None:
+    _elect(player)
+    player.propose(3)
+    _watch(player, 1, 7)
+    _do(player, "crash n1", "campaign n2")
+    _watch(player, 2, 50)
+
+
+def stop_the_followers(player: Player) -> None:
+    _elect(player, "paper")
+    _do(player, "propose n1 put k1 1", "run 100ms", "snapshot n2")
+    player.fill_disk(2)
+    player.do("crash n2")
+    player.glance(2)
+    player.freeze(3)
+    player.do("run 100ms")
+    player.glance(3)
+
+
 SCENES = {
     elect_after_a_pre_vote: {
         "headline.grantsPreVote",
@@ -194,6 +213,11 @@ SCENES = {
     skip_the_last_changes: {"notice.stillChanging"},
     remove_the_leader: {"headline.news.lostVote"},
     isolate_the_leader: {"headline.news.unheard"},
+    forward_to_a_leader_that_crashes: {
+        *("chart.request", "chart.spokenDone", "chart.spokenOpen", "chart.spokenBlocked"),
+        *("request.notAppended", "request.isUncommitted", "request.isCommitted"),
+    },
+    stop_the_followers: {"disk.isFull", "disk.impliedCommit", "rows.waiting"},
     compact_one_entry: {"store.entryDeleted"},
     align_the_timers: {"why.nobodyLeadsTimersTie"},
     overwrite_a_key: {"disk.inMemory", "grid.keys", "disk.differs"},

@@ -189,7 +189,7 @@ class Truth:
 
     def may_have_sent(self, id: int, entry: Entry) -> bool:
         """A report has the entries only of the messages that are in flight at its moment."""
-        proposal = self.latest("requestProposed", at=list(entry))
+        proposal = self.latest("proposalAppended", at=list(entry))
         for sending in self.since(proposal, "sent", node=id, type="MsgApp"):
             seen = self.after(sending).now.in_flight(m=sending["m"])
             if not seen or any(Entry(*each[:2]) == entry for each in seen[0]["entries"]):

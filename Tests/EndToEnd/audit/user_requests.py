@@ -94,6 +94,22 @@ class UserRequest:
         return any(text == (f"value {value}" if value else "no such key") for value in values)
 
 
+def proposal_of(number: int, truth: Truth) -> Record | None:
+    """The event in which a leader gave a request its entry, also if the request was forwarded."""
+    forwarding = truth.latest("answered", request=number, answer="forwarded")
+    if forwarding is None:
+        return truth.latest("requestProposed", request=number)
+    hops = truth.past("sent", type="MsgProp") + truth.past("delivered", type="MsgProp")
+    hops += truth.past("duplicated") + truth.past("proposalForwarded")
+    chain = {forwarding["because"]}
+    for hop in sorted(hops, key=lambda event: event["event"]):
+        if hop.get("because") in chain:
+            chain.add(hop["event"])
+    appends = [each for each in truth.past("proposalAppended") if each.get("because") in chain]
+    # Of the duplicates of a proposal, the first that survives counts.
+    return min(appends, key=lambda append: truth.is_lost(Entry(*append["at"])), default=None)
+
+
 def user_requests(truth: Truth) -> list[UserRequest]:
     """All requests so far, oldest first. They are numbered in that order."""
     sendings = truth.past("proposed") + truth.past("clientSent")

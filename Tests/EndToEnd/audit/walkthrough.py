@@ -20,6 +20,7 @@ DRAWN_STAGES = {
     "snapshotGenerated",
     "transferStarted",
     "installed",
+    "takeoverStarted",
     "snapshotApplied",
 }
 STAGES = DRAWN_STAGES | {

@@ -63,6 +63,10 @@ extension GroundTruth {
         case .sending:
             return attempt.chunkCount == nil || sender.outgoing.contains { $0.position == position }
         case .received: return receiver.disk.file(at: position) != nil
+        case .halfInstalled:
+            let disk: Disk = node(attempt.receiver).peer.disk
+            return disk.keyValue.durable.apply.applied == position
+                && disk.raft.durable.entries.base != position
         case .installing, .installed: return log(attempt.receiver).base == position
         case .loaded: return receiver.machine.position.index >= position.index
         }

@@ -86,8 +86,8 @@ struct RequestPictureTests {
             .chart
         #expect(
             chart.stages.map(\.progress) == [
-                .passed, .passed, .passed, .skipped, .skipped, .skipped,
+                .passed, .passed, .passed, .blocked, .ahead, .skipped,
             ])
-        #expect(chart.needsStatus && chart.status?.hasSuffix("The outcome is unknown.") == true)
+        #expect(chart.needsStatus && chart.status?.contains("doesn't know the outcome") == true)
     }
 }

@@ -47,6 +47,7 @@ struct SnapshotPictureTests {
                 "n3 decides to send n5 its snapshot", "n3 is sending n5 a snapshot",
                 "n5 is receiving n3's snapshot (6 of 12 chunks received)",
                 "n5 has received n3's snapshot, and is installing it",
+                "n5 has recorded n3's snapshot in its key-value store",
                 "n5 has installed n3's snapshot in place of its log",
                 "n5 has loaded n3's snapshot into its data",
             ])
@@ -78,7 +79,7 @@ struct SnapshotPictureTests {
             ("crash n5; run 2s", "n3 gave up"), ("disk n5 full; run 5ms", "disk full"),
             ("campaign n5; run 25ms", "ignored"),
             ("run until n5.last == 44; crash n5 keep=0", "not installed"),
-            ("run until n5.last == 44; crash n5 keep=1", "1–44 installed"),
+            ("run until n5.last == 44; crash n5 keep=1", "half installed"),
         ])
     func interruption(fault: String, reason: String) throws {
         var model: Model = Self.restarted(Self.midway + fault)

@@ -83,6 +83,14 @@ extension Peer {
     /// How many messages and requests wait for the ready loop. Only a stalled peer has many.
     package var backlog: Int { queue.count + raft.unsentCount }
 
+    /// The messages that this peer has yet to step or to send.
+    package var waitingMessages: [Message] {
+        let queued: [Message] = queue.compactMap {
+            if case .message(let message) = $0 { message } else { nil }
+        }
+        return queued + raft.unsentMessages + ready.messages
+    }
+
     /// Steps a message or request at once if the ready loop is idle, or else after this round.
     /// - Returns: why the Raft module rejected it, if it was stepped at once.
     @discardableResult

@@ -173,6 +173,7 @@ extension Simulation {
             because: answer.cause, into: &trace)
         let event = eventCount
         let isFirst = requests.recordResponse(answer, at: now)
+        if keepsRecords, request.position == nil { noteEarlyAnswer(answer, at: request.node) }
         if violation == nil, isChecked,
             let found = checker.answered(request, answer.kind, isFirst: isFirst)
                 ?? checkStaleResponse(request, answer.kind)

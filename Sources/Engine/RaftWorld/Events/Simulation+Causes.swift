@@ -60,6 +60,9 @@ extension Simulation {
             }
             if concernsVotes { for event in trace[first...] { noteCampaign(event) } }
             if concernsStages { noteStages(in: &trace, from: first) }
+            if !stages.unawaited.requestOfEvent.isEmpty {
+                noteProposalDecisions(among: trace[first...])
+            }
             if !recordsEvents { trace.removeLast(trace.endIndex - first) }
         }
         // Facts use up event numbers even if events are not recorded.

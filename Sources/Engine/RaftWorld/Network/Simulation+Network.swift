@@ -69,6 +69,7 @@ extension Simulation {
         if keepsRecords, stages.repair.isWatchingMessages {
             noteLeadersMessage(message, number: number, in: &trace)
         }
+        if keepsRecords, !stages.unawaited.pending.isEmpty { noteUnawaitedEntries(sentIn: message) }
         if message.kind == .snapshot {
             noteSnapshotSent(message, message.snapshot?.position, as: .message(number), in: &trace)
         }
@@ -215,6 +216,7 @@ extension Simulation {
             return nil
         }
         if !campaigns.isEmpty { noteFollower(message) }
+        if message.kind == .proposal { noteDelivery(ofProposal: message) }
         checker.delivered(message, sentAt: flight.sentAt, now: now)
         let before = PreVoteGuardedState(nodes[server].peer.raft)
         let refusal: Refusal?

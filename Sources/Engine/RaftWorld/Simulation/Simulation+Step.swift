@@ -212,6 +212,7 @@ extension Simulation {
             recordElection(server)
         }
         settleAnswers(of: server, into: &trace)
+        if keepsRecords, !stages.unawaited.pending.isEmpty { noteUnawaitedEntries(at: server) }
         if nodes[server].peer.raft.failure != nil { return end(server, into: &trace) }
         scheduleTimer(of: server)
         scheduleGCTick(of: server)

@@ -17,7 +17,8 @@ extension Simulation {
             }
         case .store(let event): return noteWorker(event, at: node)
         case .loop(.installed(let position)):
-            return advanceAttempt(at: node, position.index, to: .installed) ? .installed : nil
+            _ = advanceAttempt(at: node, position.index, to: .halfInstalled)
+        case .loop(.persisted): return noteReplacedLog(at: node) ? .installed : nil
         case .network(.delivered(let message, .snapshot, _)):
             return noteArrival(ofMessage: message, at: node)
         case .network(.lost(let message, .snapshot, _, _, _)):
@@ -245,11 +246,21 @@ extension Simulation {
         return failure ?? .received
     }
 
-    /// The write that installs a snapshot may survive a crash without an event of its own.
+    /// The writes that install a snapshot may survive a crash without events of their own.
     private mutating func noteSurvivingInstallation(at node: NodeID) {
         let records = nodes[node.arrayIndex].peer.disk.keyValue.durable
         guard records.region.status == .applying else { return }
-        _ = advanceAttempt(at: node, records.apply.applied.index, to: .installed)
+        _ = advanceAttempt(at: node, records.apply.applied.index, to: .halfInstalled)
+        _ = noteReplacedLog(at: node)
+    }
+
+    /// - Returns: whether a write to the Raft store has just completed an installation.
+    private mutating func noteReplacedLog(at node: NodeID) -> Bool {
+        let base: LogIndex = nodes[node.arrayIndex].peer.disk.raft.durable.entries.base.index
+        let isReplaced: Bool = stages.transfers.attempts.contains {
+            $0.receiver == node && $0.stage == .halfInstalled && $0.position?.index == base
+        }
+        return isReplaced && advanceAttempt(at: node, base, to: .installed)
     }
 
     mutating func advanceAttempt(

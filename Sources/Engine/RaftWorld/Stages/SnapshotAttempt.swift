@@ -12,6 +12,8 @@ package struct SnapshotAttempt: Sendable {
         case sending, received
         /// It has replaced the log in the receiver's memory.
         case installing
+        /// The key-value store has recorded it, so it survives a crash. The old log is on disk.
+        case halfInstalled
         /// It is installed on the receiver's disk, but the data is still the old one.
         case installed
         case loaded

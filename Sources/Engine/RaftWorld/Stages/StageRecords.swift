@@ -6,6 +6,7 @@ struct StageRecords: Sendable {
     var requests = FollowedRequests()
     var compaction: Compaction?
     var transfers = TransferRecord()
+    var unawaited = UnawaitedRequests()
     var repair = LogRepair()
     var repeats = RepeatRecord()
     /// Each simulated node after its last move.

@@ -21,7 +21,7 @@ struct PageStoreNotes {
             let rest: [String] =
                 switch snapshot.attempt.stage {
                 case .installed: l10n.forms("data.notLoaded").suffix(1)
-                case .installing, .loaded: []
+                case .installing, .halfInstalled, .loaded: []
                 default: format.chunkCounts.suffix(1)
                 }
             label = ([short] + rest).joined(separator: ", ")

@@ -17,6 +17,9 @@ package struct EventNarrator: Localizing {
     }
 
     private func plainSentence(_ event: Event) -> String {
+        if event.milestone == .installed, case .loop(.persisted) = event.kind {
+            return say("event.logReplaced", ["node": event.node])
+        }
         guard event.isAboutSnapshotReply else { return plainSentence(event.kind, at: event.node) }
         return sentence(
             event.kind.descriptor, at: event.node, [("kind", say("message.snapshotReply"))])
@@ -47,6 +50,14 @@ package struct EventNarrator: Localizing {
             return persisted(node, entries, last, term, vote)
         case .client(.answered(let request, .connectionLost)):
             return say("client.connectionLost", ["node": node, "request": request])
+        // The event doesn't have the value that a read returns, so a result can't be quoted.
+        case .client(.answered(let request, .result(let entry))):
+            return say(
+                "client.resultSent", ["node": node, "request": request, "index": entry.index])
+        case .client(.clientAnswered(let client, let request, .result(let entry))):
+            return say(
+                "client.resultReceived",
+                ["client": client, "request": request, "index": entry.index])
         case .client(.answered(let request, let answer)):
             let answer = CommandFormatter(l10n).answer(answer)
             return say("client.answeredBy", ["node": node, "request": request, "answer": answer])

@@ -182,6 +182,8 @@ package struct BallotFormatter: Localizing {
             return forms("ballot.damaged")
         case (_, .request(.lost)), (.yes, .reply(.lost)): return forms("ballot.dropped")
         case (_, .reply(.lost)): return forms("ballot.replyLost")
+        // A store that ignores a removed peer's request may still tell it of its removal.
+        case (.ignored(nil), _): return []
         case (.ignored, _), (.interrupted, _): return forms("ballot.noReply")
         case (_, .decided) where campaign.isComplete:
             let isWriting = knowsDisks && !campaign.isPreVote && ballot.answer == .yes

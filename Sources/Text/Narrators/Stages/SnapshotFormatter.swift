@@ -30,6 +30,7 @@ package struct SnapshotFormatter: Localizing {
         return switch attempt.stage {
         case .received: forms("snapshot.label.received", ["name": name])
         case .installing: forms("snapshot.label.installing", ["name": name])
+        case .halfInstalled: forms("snapshot.label.halfInstalled", ["name": name])
         case .installed: forms("snapshot.label.installed", ["name": name])
         case .loaded: forms("snapshot.label.loaded", ["name": name])
         default: forms("snapshot.label.from", ["name": name, "sender": sender])
@@ -99,6 +100,8 @@ package struct SnapshotFormatter: Localizing {
             say("snapshot.receiving", ["sender": sender, "receiver": receiver, "at": tally])
         case .received: say("snapshot.received", ["sender": sender, "receiver": receiver])
         case .installing: say("snapshot.installing", ["sender": sender, "receiver": receiver])
+        case .halfInstalled:
+            say("snapshot.halfInstalled", ["sender": sender, "receiver": receiver])
         case .installed: say("snapshot.installed", ["sender": sender, "receiver": receiver])
         case .loaded: say("snapshot.loaded", ["sender": sender, "receiver": receiver])
         }
@@ -131,6 +134,7 @@ package struct SnapshotFormatter: Localizing {
             restart ?? attempt.position.map { say("snapshot.unusable", ["index": $0.index]) }
         case .received: nil
         case .installing: attempt.position.map { say("snapshot.replacesLog", ["index": $0.index]) }
+        case .halfInstalled: say("snapshot.logIsOld")
         case .installed: attempt.formerData.map { _ in say("snapshot.dataIsOld") }
         case .loaded: attempt.data.map { say("snapshot.brought", ["data": data.phrase($0)]) }
         }

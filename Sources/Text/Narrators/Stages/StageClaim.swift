@@ -19,7 +19,7 @@ package enum StageClaim: Sendable {
     static func concerns(_ event: Event) -> Bool {
         switch event.kind {
         case .order(.compacted), .store(.truncated), .store(.generationFailed),
-            .fact(.snapshot(.snapshotChosen)):
+            .fact(.snapshot(.snapshotChosen)), .loop(.installed):
             return true
         // These have headlines of their own.
         case .client(.answered(_, .dropped)), .cluster(.readAnswered), .fact(.election),

@@ -47,7 +47,7 @@ struct NodeDetailFormatter: Localizing {
         // After a crash during an installation, the disk may still have the log that was replaced.
         let snapshot: SnapshotAttempt? =
             status.isUp ? nil : world.incomingSnapshots[status.id]?.attempt
-        if snapshot?.stage == .installed { return [] }
+        if [.halfInstalled, .installed].contains(snapshot?.stage) { return [] }
         var lines: [String] = []
         if let unwritten = standing.unwritten {
             let entries = l10n.entries(unwritten)

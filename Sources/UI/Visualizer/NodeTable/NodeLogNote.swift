@@ -49,9 +49,7 @@ struct NodeLogNote {
         } else if !node.isUp {
             return nil
         } else if node.isFrozen {
-            let count = cluster.world.network.flights.count {
-                $0.isWaiting && $0.message.to == node.id
-            }
+            let count = cluster.world.messageCount(waitingFor: node.id)
             forms =
                 count == 0 ? l10n.forms("rows.idle") : l10n.forms("rows.waiting", count: count)
         } else {

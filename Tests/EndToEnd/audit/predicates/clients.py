@@ -6,7 +6,7 @@ from itertools import combinations
 from ..cluster import Entry, Record, matching
 from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
-from ..user_requests import user_requests
+from ..user_requests import proposal_of, user_requests
 from .charts import STAGE_LINES, reports_stage, title_of
 from .narration import is_hypothetical, narrated, narrates, qualifies
 from .registry import claim
@@ -15,6 +15,8 @@ narrates("event.putProposed", "proposed")
 narrates("client.arrived", "requestArrived", "node request client")
 narrates("client.answeredBy", "answered", "node request")
 narrates("client.answered", "clientAnswered", "client request")
+narrates("client.resultSent", "answered", "node request index=at", answer="result")
+narrates("client.resultReceived", "clientAnswered", "client request index=at", answer="result")
 narrates("client.connectionLost", "answered", "node request", answer="connectionLost")
 narrates("client.timedOut", "clientTimedOut", "client request")
 narrates("fact.requestRepeated", "requestSkipped", "node index client serial answered")
@@ -35,7 +37,7 @@ class Request:
         self.number = int(name[1])
         self.sending = truth.latest("clientSent", request=self.number)
         self.arrival = truth.latest("requestArrived", request=self.number)
-        self.proposal = truth.latest("requestProposed", request=self.number)
+        self.proposal = proposal_of(self.number, truth)
         self.reply = truth.latest("answered", request=self.number)
         self.entry = Entry(*self.proposal["at"]) if self.proposal else None
         self.node = truth.nodes[self.proposal["node"]] if self.proposal else None
@@ -116,7 +118,8 @@ def is_refused_by_a_non_leader(s: Sentence, truth: Truth) -> bool:
 @claim("request.wayWithEntry")
 def became_this_entry(s: Sentence, truth: Truth) -> bool:
     request = Request(s, truth)
-    return request.entry == s.entry("entry") and request.node.id == s["to"]
+    asked = (request.reply or request.proposal)["node"]
+    return request.entry == s.entry("entry") and asked == s["to"]
 
 
 @claim("chart.request")
@@ -126,40 +129,45 @@ def has_this_command(s: Sentence, truth: Truth) -> bool:
 
 
 def _has_applied(id: int, entry: Entry, truth: Truth) -> bool:
-    batches = truth.past("applied", node=id)
-    is_covered = any(batch["from"] <= entry.index <= batch["to"] for batch in batches)
-    return is_covered and truth.is_committed(entry)
-
-
-def _has_learned_of_commit(id: int, entry: Entry, truth: Truth) -> bool:
-    """A later leader can commit an entry without its first leader knowing."""
-    moments = truth.history.session.moments[: truth.now.number + 1]
-    states = (moment.nodes[id] for moment in moments if id in moment.nodes)
-    was_covered = any(node.compacted <= entry.index <= node.commit for node in states)
-    return (was_covered and truth.is_committed(entry)) or _has_applied(id, entry, truth)
+    """By itself, or as part of a snapshot, or in a write that survived a crash."""
+    indexes = [batch["to"] for batch in truth.past("applied", node=id)]
+    indexes += [load["snapshot"][0] for load in truth.past("snapshotApplied", node=id)]
+    if not truth.nodes[id].is_loading:
+        indexes.append(truth.nodes[id].disk["kv"]["applied"][0])
+    return truth.is_committed(entry) and max(indexes, default=0) >= entry.index
 
 
 @claim(*STAGE_LINES)
 def request_is_at_this_stage(s: Sentence, truth: Truth) -> bool:
-    number = title_of(s, "chart.request")["title"]
-    [request] = [each for each in user_requests(truth) if each.number == number]
-    id, entry = request.node, request.entry
-    match s.values["stage"]:
+    """The stages follow the entry. Only the reply belongs to the node that was asked."""
+    request = Request(title_of(s, "chart.request"), truth)
+    [asked] = [each for each in user_requests(truth) if each.number == request.number]
+    stage, entry, is_done = s.values["stage"], request.entry, s.key == "chart.spokenDone"
+    if stage == "reply":
+        has_reply = asked.answer.get("answer") not in (None, "connectionLost")
+        return reports_stage(s, asked.node, has_reply)
+    if entry is None:
+        is_its_node = s["node"] == asked.node or asked.answer.get("answer") == "forwarded"
+        return stage == "propose" and not is_done and is_its_node
+    leader = request.node.id
+    match stage:
         case "propose":
-            is_done = entry is not None
+            return reports_stage(s, leader, True)
         case "persist":
-            is_done = was_persisted(s, truth)
-        case "send" if s.key == "chart.spokenDone":
-            is_done = truth.may_have_sent(id, entry)
+            return reports_stage(s, leader, was_persisted(s, truth))
         case "send":
-            is_done = truth.has_sent(id, entry)
+            was_sent = truth.may_have_sent if is_done else truth.has_sent
+            return reports_stage(s, leader, was_sent(leader, entry))
+        case "commit" if truth.is_committed(entry):
+            return reports_stage(s, truth.history.commits(entry)[0]["node"], True)
         case "commit":
-            is_done = _has_learned_of_commit(id, entry, truth)
-        case "apply":
-            is_done = _has_applied(id, entry, truth)
+            can_commit = truth.nodes[s["node"]].is_leader and truth.has(s["node"], entry)
+            return s.key == "chart.spokenBlocked" or (can_commit and not is_done)
+        case "apply" if is_done:
+            return _has_applied(s["node"], entry, truth)
         case _:
-            is_done = request.answer.get("answer") not in (None, "connectionLost")
-    return reports_stage(s, id, is_done)
+            machine = truth.nodes[s["node"]].machine
+            return truth.is_committed(entry) and (machine is None or machine.index < entry.index)
 
 
 @claim("chart.appended")
@@ -175,6 +183,8 @@ def was_persisted(s: Sentence, truth: Truth) -> bool:
     is_written = any(0 <= write["last"] - entry.index < write["entries"] for write in writes)
     # An unsynced write may survive a crash.
     crashes = truth.since(request.proposal, "crashed", node=id)
+    # A former leader may also get its entry back in a snapshot.
+    is_written = is_written or truth.has_on_disk(id, entry)
     return is_written or any(truth.after(crash).has_on_disk(id, entry) for crash in crashes)
 
 
@@ -243,9 +253,19 @@ def waits_for_acknowledgments(s: Sentence, truth: Truth) -> bool:
     return leader.is_leader and is_persisted and leader.configuration.is_quorum(held)
 
 
-@claim("request.applies", "request.appliesInMemory")
+@claim("request.applies", "request.appliesInMemory", "request.isCommitted")
 def is_committed(s: Sentence, truth: Truth) -> bool:
     return truth.is_committed(Request(s, truth).entry)
+
+
+@claim("request.isUncommitted")
+def is_uncommitted(s: Sentence, truth: Truth) -> bool:
+    return Request(s, truth).entry is not None and not is_committed(s, truth)
+
+
+@claim("request.notAppended")
+def has_no_entry(s: Sentence, truth: Truth) -> bool:
+    return Request(s, truth).entry is None
 
 
 @claim("request.termIsOver")

@@ -43,8 +43,3 @@ def heartbeat_is_due_then(s: Sentence, truth: Truth) -> bool:
             ticks = math.floor(event["time_ms"] / TICK_MS) - math.floor(truth.now.time_ms / TICK_MS)
             return s.count == ticks
     return False
-
-
-@claim("chart.noSnapshot")
-def no_log_is_compacted(s: Sentence, truth: Truth) -> bool:
-    return not truth.past("truncated") and not truth.past("compacted")

@@ -7,7 +7,7 @@ from ..sentence import Sentence
 from ..truth import Truth
 from .charts import STAGE_LINES, reports_stage, title_of
 from .data import describes
-from .narration import narrates
+from .narration import narrates, recorded
 from .nodes import described_node
 from .registry import claim
 
@@ -22,6 +22,7 @@ narrates("transfer.done", "transferDone", "node to")
 narrates("transfer.failed", "transferFailed", "node to", fileGone=False)
 narrates("fact.snapshotRestored", "snapshotRestored", "node leader snapshot")
 narrates("event.installed", "installed", "node snapshot")
+narrates("event.logReplaced", "persisted")
 narrates("store.snapshotApplied", "snapshotApplied", "node place=snapshot count=keys")
 
 # These sentences name both ends of the attempt that the text after them is about.
@@ -96,7 +97,7 @@ def next_entry_was_compacted(s: Sentence, attempt: Attempt) -> bool:
     return any(s["index"] <= need["truncated"] for need in needs)
 
 
-@claim("linear.noSnapshotIsUnder")
+@claim("linear.noSnapshotIsUnder", "chart.noSnapshot")
 def no_transfer_is_in_progress(s: Sentence, truth: Truth) -> bool:
     attempts = (attempt for id in truth.nodes for attempt in current_attempts(id, truth))
     return not any(attempt.is_under_way for attempt in attempts)
@@ -205,9 +206,24 @@ def has_replaced_the_log(s: Sentence, attempt: Attempt) -> bool:
     return attempt.has_replaced_log and ("index" not in s or attempt.ends_at(s["index"]))
 
 
+@attempt_claim("snapshot.halfInstalled", "snapshot.label.halfInstalled", "snapshot.logIsOld")
+def is_half_installed(s: Sentence, attempt: Attempt) -> bool:
+    return is_being_installed(s, attempt) and attempt.receiver.is_loading
+
+
 @attempt_claim("snapshot.installed", "snapshot.label.installed")
 def is_installed(s: Sentence, attempt: Attempt) -> bool:
     return attempt.is_installed
+
+
+@claim("event.logReplaced")
+def write_has_replaced_the_log(s: Sentence, truth: Truth) -> bool:
+    for write in recorded(s, truth):
+        records = truth.history.through(write["step"], "installed", node=s["node"])
+        first_on_disk = truth.after(write).nodes[s["node"]].first_on_disk
+        if records and first_on_disk > records[-1]["snapshot"][0]:
+            return True
+    return False
 
 
 @attempt_claim("snapshot.dataIsOld", "data.notLoaded")

@@ -71,6 +71,13 @@ def queue_has_items(s: Sentence, truth: Truth) -> bool:
     return shown_node(s, truth).memory["queue"] == s.count
 
 
+@claim("rows.waiting")
+def messages_wait_for_a_frozen_node(s: Sentence, truth: Truth) -> bool:
+    """A report doesn't say which of the messages in flight are already due."""
+    id = shown_node(s, truth).id
+    return id in truth.now.frozen and s.count <= len(truth.now.in_flight(to=id))
+
+
 @claim("loop.noProposals")
 def has_no_proposals(s: Sentence, truth: Truth) -> bool:
     return not shown_node(s, truth).memory["proposals"]
@@ -164,6 +171,8 @@ def is_on_disk(s: Sentence, truth: Truth) -> bool:
     if row_name(s) == "data":
         return describes(shown, node.data_on_disk)
     raft, kv = node.disk["raft"], node.disk["kv"]
+    if row_name(s) == "commit" and shown == "none":
+        return raft["commit"] == 0
     true = {
         "entries": bounds(raft["firstOnDisk"], raft["last"][0]),
         "commit": [raft["commit"]],
@@ -182,7 +191,7 @@ def memory_rows(node: Node) -> dict[str, list[int]]:
         "commit": [memory["commit"]],
         "term, vote": [memory["term"], memory["vote"]],
         "last index": memory["last"][:1],
-        "applied": memory["machine"][:1],
+        "applied": [max(memory["applied"], memory["machine"][0])],
         "compacted": memory["dummy"][:1],
     }
 
@@ -210,6 +219,18 @@ def entries_are_not_deleted_yet(s: Sentence, truth: Truth) -> bool:
     if s.parent.values["fate"] == "survived":
         raise CannotJudge
     return s.indexes("entries").start >= shown_node(s, truth).disk["raft"]["firstOnDisk"]
+
+
+@claim("disk.isFull")
+def disk_is_full(s: Sentence, truth: Truth) -> bool:
+    return shown_node(s, truth).id in truth.now.full_disks
+
+
+@claim("disk.impliedCommit")
+def applied_index_is_ahead_of_the_stored_commit(s: Sentence, truth: Truth) -> bool:
+    disk = shown_node(s, truth).disk
+    is_applied = s["index"] == disk["kv"]["applied"][0]
+    return is_applied and disk["raft"]["commit"] < s["index"] <= truth.last_committed.index
 
 
 @claim("disk.allSynced")

@@ -16,7 +16,7 @@ extension WhyAnswerTests {
         AskedQuestion(
             "an isolated leader misses something, although its log is committed",
             text("cluster nodes=3; run 400ms; isolate leader"), ask: "why not",
-            says: ["cannot reach a majority"], neverSays: ["nothing is missing"]),
+            says: ["cannot hear back from a majority"], neverSays: ["nothing is missing"]),
         AskedQuestion(
             "a split vote goes back to what settled it, not to the last vote that was given",
             lines(

@@ -40,6 +40,7 @@ struct DiskViewModel: Localizing {
     /// Whether to leave out the empty snapshot that a cluster starts from, which TinyKV lacks.
     var omitsEmptyFiles = false
     private let isUp: Bool
+    private let isFull: Bool
     private let undeletedEntries: ClosedRange<LogIndex>?
     private let dataFormat: DataFormatter
     @Shared private var peer: Peer
@@ -48,6 +49,7 @@ struct DiskViewModel: Localizing {
         guard let node = world.node(id), let peer = node.simulatedPeer else { return nil }
         self.l10n = l10n
         isUp = node.isUp
+        isFull = node.isDiskFull
         undeletedEntries = world.undeletedEntries(at: id)
         dataFormat = DataFormatter(l10n, naming: world.tellingKeys)
         batches = WriteBatch.all(on: peer.disk, beforeCrash: world.diskBeforeCrash(of: id))
@@ -69,7 +71,7 @@ struct DiskViewModel: Localizing {
             let (local, record) = (stored.local, "RaftLocalState")
             return [
                 row(format.entries, stored.entries.range, log.entries.range),
-                row(format.commit, local.hardState.commit, log.committed, in: record),
+                commitRow(in: record),
                 row(format.termAndVote, local.hardState, peer.raft.hardState, in: record),
                 row(format.last, local.last.index, log.entries.lastIndex, in: record),
             ]
@@ -77,9 +79,11 @@ struct DiskViewModel: Localizing {
             let stored = peer.disk.keyValue.durable
             let (apply, record) = (stored.apply, "RaftApplyState")
             let status = format.status(stored.region.status)
+            // Raft is ahead until a snapshot is loaded, and the state machine until Advance.
+            let applied: LogIndex = max(log.applied, peer.machine.position.index)
             return [
                 dataRow,
-                row(format.applied, apply.applied.index, peer.machine.position.index, in: record),
+                row(format.applied, apply.applied.index, applied, in: record),
                 row(format.truncated, apply.truncated.index, log.entries.base.index, in: record),
                 Row(name: status.name, disk: [status.value]),
             ]
@@ -94,6 +98,16 @@ struct DiskViewModel: Localizing {
         return Row(
             record: l10n.wording == .tinykv ? record : nil, name: disk.name, disk: [disk.value],
             memory: [isUp ? memory.value : say("disk.gone")], differs: isUp && disk != memory)
+    }
+
+    private var isCommitVolatile: Bool { peer.raft.options.switches.contains(.volatileCommit) }
+    private var storedCommit: LogIndex { peer.disk.raft.durable.local.hardState.commit }
+
+    private func commitRow(in record: String) -> Row {
+        let format = StateFormatter(l10n: l10n)
+        var row: Row = row(format.commit, storedCommit, peer.raft.log.committed, in: record)
+        if isCommitVolatile, storedCommit == 0 { row.disk = [say("disk.none")] }
+        return row
     }
 
     private var dataRow: Row {
@@ -118,11 +132,16 @@ struct DiskViewModel: Localizing {
 
     // MARK: Notes
 
-    /// What else is on the disk: entries that are no longer part of the log, and snapshot files.
+    /// What the rows leave out, such as entries that are no longer part of the log, and files.
     var notes: [String] {
         let raft = peer.disk.raft.durable
         let indexes = LoopFormatter(l10n).indexes
-        var notes: [String] = []
+        var notes: [String] = isFull ? [say("disk.isFull")] : []
+        // The row of a crashed node has the commit index that a restart would find.
+        let applied: LogIndex = peer.disk.keyValue.durable.apply.applied.index
+        if !isUp, applied > storedCommit {
+            notes.append(say("disk.impliedCommit", ["index": applied]))
+        }
         if let range = undeletedEntries {
             notes.append(
                 say(
@@ -155,9 +174,7 @@ struct DiskViewModel: Localizing {
         guard batches.isEmpty else { return [] }
         var remarks = [say("disk.allSynced")]
         if !peer.isDurable { remarks.append(say("disk.volatileData")) }
-        if peer.raft.options.switches.contains(.volatileCommit) {
-            remarks.append(say("disk.volatileCommit"))
-        }
+        if isCommitVolatile { remarks.append(say("disk.volatileCommit")) }
         return remarks
     }
 

@@ -28,7 +28,8 @@ struct LoopLines: Localizing {
     private var format: LoopFormatter { loop.format }
 
     var all: [Line] {
-        [queue, log, proposals] + [writes, regionWorker, deletionWorker, remark].compactMap(\.self)
+        [unread, queue, log, proposals, writes, regionWorker, deletionWorker, remark]
+            .compactMap(\.self)
     }
 
     /// At most `count` lines, in their usual order.
@@ -42,7 +43,14 @@ struct LoopLines: Localizing {
         return lines
     }
 
-    private var queue: Line {
+    private var unread: Line? {
+        guard loop.unreadCount > 0 else { return nil }
+        return Line(
+            label: say("loop.unread"), forms: forms("rows.waiting", count: loop.unreadCount),
+            style: .messageDelayed, importance: .pending)
+    }
+
+    private var queue: Line? {
         let label = format.name(LoopPhase.queue)
         let queue = loop.peer.queue
         guard queue.isEmpty else {
@@ -52,6 +60,7 @@ struct LoopLines: Localizing {
             }
             return Line(label: label, forms: listed, style: .messageDelayed, importance: .pending)
         }
+        guard loop.unreadCount == 0 else { return nil }
         let text =
             takenCount.map { forms("loop.queue.emptied", count: $0) } ?? forms("loop.queue.empty")
         return Line(label: label, forms: text, style: .textDim, importance: .context)

@@ -18,12 +18,15 @@ struct LoopViewModel: Localizing {
     let now: VirtualTime
     /// Whether no phase takes any time.
     let isInstant: Bool
+    /// How many messages have not entered the queue, because the node is frozen.
+    let unreadCount: Int
 
     init?(_ node: Node, in world: Simulation, _ l10n: Localizer) {
         guard let access = world.access else { return nil }
         (self.node, self.access) = (node, access)
         self.l10n = l10n
         now = world.now
+        unreadCount = node.isFrozen ? world.messageCount(waitingFor: node.id) : 0
         let latency = node.diskFaults.latency ?? world.options.disk
         isInstant = world.setup.pace == .manual || latency.high == .zero
     }

@@ -1,7 +1,7 @@
 import Narrators
 import RaftSim
 
-/// Builds the chart of a request at the node that it was sent to.
+/// Builds the chart of a request: its stages with their durations and details.
 struct RequestChart: Localizing {
     let l10n: Localizer
     private let request: RequestViewModel
@@ -16,69 +16,69 @@ struct RequestChart: Localizing {
     private var record: RequestRecord { request.record }
 
     var chart: StageChart {
+        let stages: [StageChart.Stage] = stages
+        let isStopped: Bool = stages.contains { $0.progress == .blocked }
         let isUnusual: Bool =
-            record.isOpen ? request.obstacle != nil || record.proposedAt == nil : !hasReply
+            record.isOpen
+            ? request.obstacle != nil || record.proposedAt == nil : record.answer == .connectionLost
         return StageChart(
             title: say("chart.request", ["title": request.title]), subtitle: request.route,
-            stages: stages,
-            status: request.statusSentence, needsStatus: isUnusual)
+            stages: stages, status: request.statusSentence, needsStatus: isStopped || isUnusual)
     }
 
-    private var hasReply: Bool { record.answer != nil && record.answer != .connectionLost }
-
     private var stages: [StageChart.Stage] {
-        let ends: [(kind: StageKind, time: VirtualTime?)] = [
-            (.propose, record.proposedAt), (.persist, record.persistedAt),
-            (.replicate, record.entrySentAt),
-            (.commit, record.committedAt), (.apply, record.appliedAt),
-            (.reply, hasReply ? record.answeredAt : nil),
-        ]
-        // A leader that is the only voter commits without sending the entry.
-        let passedOver: [StageKind] = record.committedAt == nil ? [] : [.persist, .replicate]
-        let next: StageKind? = ends.first { $0.time == nil && !passedOver.contains($0.kind) }?.kind
-        var start: VirtualTime = record.sentAt
-        return ends.map { kind, end in
-            if let end {
-                defer { start = max(start, end) }
+        // After a stage whose end is unknown, so is the start of the next one.
+        var start: VirtualTime? = record.sentAt
+        var isAhead = false
+        return RequestStages(of: record, in: world).all.map { stage in
+            let (kind, node) = (stage.kind, stage.node)
+            switch stage.state {
+            case .done(let end):
+                defer { start = end.map { max($0, start ?? $0) } }
                 return StageChart.Stage(
-                    kind: kind, node: record.node, progress: .passed,
-                    span: StageChart.span(start, end), details: result(of: kind))
+                    kind: kind, node: node, progress: .passed, span: StageChart.span(start, end),
+                    details: result(of: kind, at: node))
+            case .skipped: return StageChart.Stage(kind: kind, node: node, progress: .skipped)
+            case .failed:
+                isAhead = true
+                return StageChart.Stage(kind: kind, node: node, progress: .blocked)
+            case .open where isAhead:
+                return StageChart.Stage(kind: kind, node: node, progress: .ahead)
+            case .open(let isBlocked):
+                isAhead = true
+                return StageChart.Stage(
+                    kind: kind, node: node, progress: isBlocked ? .blocked : .here,
+                    span: StageChart.span(start, world.now),
+                    details: kind == .commit && !isBlocked ? count(at: node) : [])
             }
-            guard record.isOpen, !passedOver.contains(kind) else {
-                return StageChart.Stage(kind: kind, node: record.node, progress: .skipped)
-            }
-            guard kind == next else {
-                return StageChart.Stage(kind: kind, node: record.node, progress: .ahead)
-            }
-            return StageChart.Stage(
-                kind: kind, node: record.node, progress: request.obstacle == nil ? .here : .blocked,
-                span: StageChart.span(start, world.now), details: kind == .commit ? count : [])
         }
     }
 
-    /// Whose copies the leader has counted so far.
-    private var count: [String] {
-        guard request.obstacle == nil, let entry = record.position,
-            let nodes = world.acknowledgers(of: entry.index, at: record.node),
-            case let missing = request.quorum.missing(from: nodes), missing > 0
+    /// Whose copies a leader has counted so far. It counts only for entries of its own term.
+    private func count(at leader: NodeID) -> [String] {
+        guard let entry = request.entry?.position, world.leadership(of: leader)?.term == entry.term,
+            let nodes = world.acknowledgers(of: entry.index, at: leader),
+            case let missing = world.quorum(of: leader).missing(from: nodes), missing > 0
         else { return [] }
         return forms("chart.counted", ["nodes": l10n.list(nodes), "missing": missing])
     }
 
-    private func result(of kind: StageKind) -> [String] {
+    private func result(of kind: StageKind, at node: NodeID) -> [String] {
         switch kind {
         case .propose:
-            return record.position.map { forms("chart.appended", ["index": $0.index]) } ?? []
+            return request.entry.map { forms("chart.appended", ["index": $0.position.index]) } ?? []
         case .persist: return forms("chart.persisted")
         case .replicate:
-            let others: NodeSet = request.holders.subtracting([record.node])
-            return others.isEmpty || !record.isOpen
+            let others: NodeSet = request.holders.subtracting([node])
+            return others.isEmpty || request.hasResult
                 ? forms("request.detail.sent")
                 : forms("request.detail.copied", ["others": l10n.list(others)])
         case .apply:
             if let earlier = request.earlier {
                 return forms("request.detail.repeated", ["place": earlier])
             }
+            // Another node may have skipped it as a duplicate, or have it from a snapshot.
+            guard request.entry?.appliedAt != nil else { return [] }
             return forms(request.isDurable ? "request.detail.applied" : "request.detail.inMemory")
         case .reply: return [request.outcome]
         default: return []

@@ -5,11 +5,13 @@ import Narrators
 struct RequestViewModel: Localizing {
 
     let record: RequestRecord
+    let entry: RequestEntry?
     @Shared private var world: Simulation
     let l10n: Localizer
 
     init(_ record: RequestRecord, in world: Simulation, _ l10n: Localizer) {
         self.record = record
+        entry = world.entry(of: record)
         self.world = world
         self.l10n = l10n
     }
@@ -23,7 +25,7 @@ struct RequestViewModel: Localizing {
         if let client = record.client, let serial = stamp?.serial {
             sender = say("request.detail.numbered", ["client": client, "serial": serial])
         }
-        guard let position = record.position else {
+        guard let position = entry?.position else {
             return say("request.way", ["from": sender, "to": record.node])
         }
         return say("request.wayWithEntry", ["from": sender, "to": record.node, "entry": position])
@@ -31,11 +33,11 @@ struct RequestViewModel: Localizing {
 
     /// The nodes whose disks hold the request's entry now, in the log or in a snapshot.
     var holders: NodeSet {
-        record.position.map { world.copies(of: $0).stored } ?? record.holders
+        entry.map { world.copies(of: $0.position).stored } ?? []
     }
 
     /// The quorum of the request's node while that node leads, and the cluster's after that.
-    var quorum: Quorum {
+    private var quorum: Quorum {
         world.leadership(of: record.node) == nil
             ? world.clusterQuorum : world.quorum(of: record.node)
     }
@@ -66,20 +68,41 @@ struct RequestViewModel: Localizing {
 
     var isSuccess: Bool { record.answer?.isSuccess ?? true }
 
-    /// A sentence that says where the request is and what it is waiting for.
+    /// Whether its answer is the result of its command.
+    var hasResult: Bool { if case .result = record.answer { true } else { false } }
+
+    /// Where the request is and what it is waiting for, or how it has ended.
     var statusSentence: String {
+        guard let end = record.answeredAt else {
+            return obstacle ?? world.node(record.node)?.simulatedPeer.map(nextStep) ?? l10n.unknown
+        }
+        return [ending(at: end), unreportedFate].compactMap(\.self).joined(separator: " ")
+    }
+
+    private func ending(at end: VirtualTime) -> String {
         let node = record.node
         if record.answer == .connectionLost { return say("request.outcomeUnknown", ["node": node]) }
-        if let end = record.answeredAt {
-            let span = l10n.milliseconds(end - record.sentAt)
-            guard let earlier else {
-                return say("request.isAnswered", ["span": span, "answer": outcome])
-            }
-            return say(
-                "request.isRepeated",
-                ["span": span, "answer": outcome, "place": l10n.entry(earlier), "node": node])
+        let span = l10n.milliseconds(end - record.sentAt)
+        guard let earlier else {
+            return say("request.isAnswered", ["span": span, "answer": outcome])
         }
-        return obstacle ?? world.node(node)?.simulatedPeer.map(nextStep) ?? l10n.unknown
+        return say(
+            "request.isRepeated",
+            ["span": span, "answer": outcome, "place": l10n.entry(earlier), "node": node])
+    }
+
+    /// What has become of the entry; nil if the answer says that already.
+    private var unreportedFate: String? {
+        guard let position = entry?.position else {
+            guard case .forwarded = record.answer else { return nil }
+            return say("request.notAppended")
+        }
+        return switch world.fate(of: position) {
+        case .committed: hasResult ? nil : say("request.isCommitted")
+        case .superseded(let other): CommitExplainer(l10n).line(.superseded(position, by: other))
+        case .undecided: say("request.isUncommitted")
+        case .unknown: nil
+        }
     }
 
     /// Why an open request is not simply on its way.
