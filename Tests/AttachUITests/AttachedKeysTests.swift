@@ -93,8 +93,9 @@ struct AttachedKeysTests {
 
     @Test("s follows a repair to its end, and S finds its stops again after a jump")
     func repair() throws {
-        let screen = try AttachedScreen(after: "elect; settle")
+        let screen = try AttachedScreen([.startsAtLogEnd], after: "elect; settle")
         screen.press(":crash n3\n:propose n1 a\n:run 200ms\n:timeout n2\n:run 200ms\n:restart n3\n")
+        screen.model.playback.detail = .story
         var stops: [Int] = []
         var headlines = ""
         for _ in 0..<12 {

@@ -101,7 +101,8 @@ struct SteppingTests {
     func endlessRejection() throws {
         var user = try Stepper(
             Self.led("rules=paper")
-                + "crash n3\npropose n2 put x 1\nrun 50ms\ncampaign n1\nrun 50ms\ncut n3 -> n1\nrestart n3"
+                + "crash n3\npropose n2 put x 1\nrun 50ms\ncampaign n1\nrun 50ms\n"
+                + "cut n3 -> n1\nrestart n3"
         )
         #expect(user.stops(limit: 9, reading: \.headline).count { $0.contains("rejects") } == 1)
     }

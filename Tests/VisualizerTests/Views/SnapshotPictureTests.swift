@@ -35,7 +35,7 @@ struct SnapshotPictureTests {
         var model: Model = Self.restarted()
         let axis = try model.table.axis?.columns
         var headlines: [String] = []
-        for _ in 0..<10 {
+        for _ in 0..<11 {
             press("s", on: &model)
             headlines.append(model.headline.text)
             #expect(try model.table.axis?.columns == axis)

@@ -253,6 +253,7 @@ extension Simulation {
             case .receiverDown where !nodes[to.arrayIndex].isUp: nodes[to.arrayIndex].stoppedBy
             case .chance, .receiverDown, .dropped, .damaged: flight.event
             }
+        if !flight.message.entries.isEmpty { stages.repair.missedEntries.insert(to) }
         record(
             .lost(
                 message: flight.number, kind: flight.message.kind, from: from, to: to,

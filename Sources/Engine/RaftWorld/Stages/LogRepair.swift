@@ -45,6 +45,8 @@ struct LogRepair: Sendable {
     /// The members that the leader could reach at the last review.
     var reached: NodeSet = []
     var lagging: [Follower] = []
+    /// The followers for which entries were lost on the way, and that have not noticed it yet.
+    var missedEntries: NodeSet = []
     var passed: [Milestone] = []
     /// The last message that was a stage.
     var probe: RepairProbe?
@@ -125,7 +127,7 @@ extension Simulation {
         return nil
     }
 
-    /// A follower that rejects a request has missed an earlier one, unless that is only late.
+    /// Without a loss, a rejection only means that one request has overtaken another.
     @inline(never)
     private mutating func beginRepairAfterLoss(
         of index: LogIndex, at node: NodeID, from sender: NodeID
@@ -133,12 +135,12 @@ extension Simulation {
         let repair = stages.repair
         // Under a workload, one such repair would follow another.
         guard workload == nil, sender == repair.leader, repair.reached.contains(node),
-            repair.offset(of: node, behind: sender) == nil
+            repair.missedEntries.contains(node)
         else { return }
-        let isOvertaken = network.flights.contains {
-            $0.message.kind == .append && $0.message.to == node && $0.message.index < index
-        }
-        guard !isOvertaken, state(of: node).lastIndex ?? .max < index else { return }
+        stages.repair.missedEntries.remove(node)
+        guard repair.offset(of: node, behind: sender) == nil,
+            state(of: node).lastIndex ?? .max < index
+        else { return }
         if repair.lagging.isEmpty { stages.repair.passed = [.probeSent] }
         stages.repair.lagging.append(LogRepair.Follower(id: node, goal: index))
     }
