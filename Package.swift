@@ -127,11 +127,19 @@ let package = Package(
             linkerSettings: ncursesLibraries),
         module("UI/TerminalUI", uses: ["Localization", "EmbeddedFiles"]),
         module("UI/CursesTerminal", uses: ["TerminalUI", "CNcurses", "Platform"]),
+        module("UI/Scenes", uses: ["Narrators", "RaftSim", "TerminalUI"]),
+        module("UI/NodeTable", uses: ["Scenes", "Narrators", "RaftSim", "RaftCore", "TerminalUI"]),
+        module(
+            "UI/Debugger",
+            uses: [
+                "Narrators", "RaftSim", "RaftTrials", "AttachCore", "TerminalUI", "Localization",
+            ]),
         module(
             "UI/Visualizer",
             uses: [
                 "Narrators", "RaftSim", "RaftStore", "RaftCore", "LogEvents", "TerminalUI",
-                "Localization", "HelpSearch", "RaftTrials", "AttachCore",
+                "Localization", "HelpSearch", "RaftTrials", "AttachCore", "Scenes", "NodeTable",
+                "Debugger",
             ]),
         module(
             "UI/IncidentUI",
@@ -144,7 +152,7 @@ let package = Package(
             "Export/Exports",
             uses: [
                 "Visualizer", "Narrators", "Localization", "RaftSim", "RaftCore", "LogEvents",
-                "TerminalUI", "EmbeddedFiles",
+                "TerminalUI", "EmbeddedFiles", "Scenes", "Debugger",
             ]),
 
         module(
@@ -171,7 +179,7 @@ let package = Package(
             "Attach/AttachUI",
             uses: [
                 "AttachReports", "AttachCore", "Visualizer", "Narrators", "TerminalUI", "RaftSim",
-                "LogEvents", "RaftCore",
+                "LogEvents", "RaftCore", "Debugger",
             ],
             settings: wholeModule + neverOptimized),
 
@@ -185,7 +193,7 @@ let package = Package(
                 "Exports", "CursesTerminal", "Localization", "ContentLibrary", "HelpSearch",
                 "LogChecker", "Incidents", "Forecasts", "LogReports", "IncidentUI", "Platform",
                 "EmbeddedFiles", "RaftCore", "AttachCore", "AttachProcess", "AttachReports",
-                "AttachGo", "AttachUI",
+                "AttachGo", "AttachUI", "Debugger",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ],
             // Not `wholeModule`: SwiftPM would link it without the Swift runtime.
@@ -205,21 +213,25 @@ let package = Package(
             "RaftTrialsTests",
             uses: [
                 "RaftTrials", "RaftSim", "Narrators", "Visualizer", "TerminalUI", "ContentLibrary",
-                "RaftWorld", "TestSupport",
+                "RaftWorld", "TestSupport", "Debugger",
             ]),
+        testTarget(
+            "ScenesTests", uses: ["Scenes", "Narrators", "RaftSim", "TerminalUI", "TestSupport"]),
         testTarget("TerminalUITests", uses: ["TerminalUI", "Localization", "TestSupport"]),
         testTarget(
             "VisualizerTests",
             uses: [
                 "Visualizer", "Narrators", "RaftSim", "RaftTrials", "LogChecker", "TerminalUI",
-                "RaftWorld", "Localization", "ContentLibrary", "TestSupport",
+                "RaftWorld", "Localization", "ContentLibrary", "TestSupport", "Scenes", "NodeTable",
+                "Debugger",
             ],
             excluding: ["Snapshots"]),
         testTarget(
             "NarratorsTests",
             uses: [
                 "Narrators", "Visualizer", "RaftSim", "RaftWorld", "RaftTrials", "RaftStore",
-                "RaftCore", "Exports", "TerminalUI", "TestSupport",
+                "RaftCore", "Exports", "TerminalUI", "TestSupport", "Scenes", "NodeTable",
+                "Debugger",
             ]),
         testTarget(
             "ExportsTests",
@@ -250,7 +262,7 @@ let package = Package(
             "AttachUITests",
             uses: [
                 "AttachUI", "AttachReports", "AttachCore", "Exports", "Visualizer", "Narrators",
-                "TerminalUI", "RaftSim", "RaftCore", "TestSupport",
+                "TerminalUI", "RaftSim", "RaftCore", "TestSupport", "Debugger",
             ]),
         testTarget("LocalizationTests", uses: ["Localization"]),
         testTarget(
@@ -258,7 +270,8 @@ let package = Package(
             uses: [
                 "raftarium", "RaftSim", "RaftTrials", "ContentLibrary", "TerminalUI", "Visualizer",
                 "Narrators", "HelpSearch", "LogChecker", "Platform", "Exports", "Forecasts",
-                "LogReports", "IncidentUI", "LogEvents", "TestSupport",
+                "LogReports", "IncidentUI", "LogEvents", "TestSupport", "Scenes", "NodeTable",
+                "Debugger",
             ],
             excluding: ["Questions", "Snapshots"]),
         testTarget(

@@ -104,7 +104,7 @@ struct AttachedKeysTests {
             stops.append(screen.model.history.moves)
             headlines += screen.text.prefix { $0 != "\n" }
         }
-        #expect(headlines.contains(/asks n3.*has no entry 1.*n2 (lowers|retries).*n3 appends/))
+        #expect(headlines.contains(/has no entry 1.*n2 lowers.*n3 appends/))
         #expect(screen[3].applied == 1 && screen.model.history.isAtTip)
         screen.press("ggG")
         for stop in stops.dropLast().reversed() {

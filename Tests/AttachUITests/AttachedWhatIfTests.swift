@@ -1,6 +1,7 @@
 import RaftSim
 import Testing
 
+@testable import Debugger
 @testable import AttachUI
 @testable import Visualizer
 

@@ -7,7 +7,7 @@ struct HardCodedTextTests {
     /// The modules that show text through the catalog, and the modules below them.
     static let modules: Set = [
         "RaftCore", "RaftStore", "RaftWorld", "RaftSim", "TerminalUI", "Visualizer", "Narrators",
-        "Exports",
+        "Scenes", "NodeTable", "Debugger", "Exports",
         "CursesTerminal", "raftarium", "RaftTrials", "LogReports", "IncidentUI", "AttachReports",
     ]
 

@@ -5,8 +5,8 @@ import Testing
 struct ImportTests {
     /// The external modules that each module may import.
     static let foreign: [String: Set<String>] = [
-        "RaftTrials": ["Synchronization"], "Visualizer": ["Synchronization"],
-        "Localization": ["Synchronization"],
+        "RaftTrials": ["Synchronization"],
+        "Debugger": ["Synchronization"], "Localization": ["Synchronization"],
         "raftarium": ["ArgumentParser", "Glibc", "Musl", "Darwin", "Dispatch", "Synchronization"],
     ]
 
@@ -63,11 +63,28 @@ struct ImportTests {
         #expect(Set(wrong) == [])
     }
 
+    @Test("the web engine takes no file from the modules that draw in a terminal")
+    func webEngine() throws {
+        let globs = try Repository.text("Sources/Export/PageEngine/sources.txt")
+        #expect(globs.contains("UI/Scenes/"))
+        #expect(!globs.contains("Visualizer") && !globs.contains("NodeTable"))
+    }
+
+    /// It needs RaftSim for IDs and entries, so the compiler can't hide the rest.
+    @Test(
+        "the node table reads only its scene",
+        arguments: ["Simulation", ": History", ".world", "ClusterOverview", "FocusedPage"])
+    func nodeTable(bypass: String) throws {
+        let files = try SourceTree.shared.sources.filter { $0.module == "NodeTable" }
+        #expect(!files.isEmpty)
+        #expect(files.filter { !$0.lines(containing: bypass).isEmpty }.map(\.path) == [])
+    }
+
     @Test("the pure modules use no clock, global randomness or I/O")
     func purity() throws {
         let pure: Set = [
             "RaftCore", "RaftStore", "RaftSim", "TerminalUI", "Localization", "Visualizer",
-            "Exports",
+            "Scenes", "NodeTable", "Debugger", "Exports",
             "ContentLibrary", "HelpSearch", "LogChecker", "LogEvents", "RaftWorld", "RaftTrials",
             "Forecasts", "Narrators", "Incidents", "LogReports", "IncidentUI", "AttachCore",
         ]

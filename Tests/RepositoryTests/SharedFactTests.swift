@@ -16,12 +16,13 @@ struct SharedFactTests {
     }
 
     private static let views = [
-        "Sources/Text/Narrators/", "Sources/UI/Visualizer/", "Sources/Export/",
+        "Sources/Text/Narrators/", "Sources/UI/Scenes/", "Sources/UI/NodeTable/",
+        "Sources/UI/Debugger/", "Sources/UI/Visualizer/", "Sources/Export/",
     ]
 
     /// The code that aims keys and commands, for which `leader` may be a deposed leader.
     private static let aiming = [
-        "/Keys/", "/Model/", "/WhatIf/", "/LinearApp+Queries.", "/CauseCheck.",
+        "/Keys/", "/Model/", "/Commands/", "/WhatIf/", "/LinearApp+Queries.", "/CauseCheck.",
     ]
 
     static let shortcuts: [Shortcut] = [
@@ -48,7 +49,7 @@ struct SharedFactTests {
             exceptions: ["/Stories/", "/ClaimParts.", "/HeadlineClaim."]),
         Shortcut(
             clue: "digest(at:", pattern: #"digest\(at:"#, instead: "standing(of:)",
-            exceptions: ["/NodeLogNote.", "/PageState."]),
+            exceptions: ["/StepChanges.", "/PageState."]),
         Shortcut(
             clue: ".stable", pattern: #"(status|state)\.stable\b"#, instead: "LogStanding.unwritten"
         ),

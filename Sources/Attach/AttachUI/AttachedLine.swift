@@ -1,7 +1,8 @@
+import Debugger
 import AttachCore
 import RaftSim
 
-/// One command for attached nodes, as the prompt and `attach --replay` both read it.
+/// The language in which attached nodes take a `ParsedLine`, at the prompt or in `attach --replay`.
 enum AttachedLine {
     /// A command that `ScheduleParser` reads. It is kept as text, because a word such as `leader`
     /// is resolved when the command runs.
@@ -11,7 +12,7 @@ enum AttachedLine {
 
     /// - Parameter prefersScript: whether `step`, `run` and `propose`, which both languages have,
     ///   are read as in a script, where they can do more. Files have always read them as their own.
-    init(_ text: Substring, nodeCount: Int, line: Int = 1, prefersScript: Bool)
+    init(_ parsed: ParsedLine, nodeCount: Int, line: Int = 1, prefersScript: Bool)
         throws(ScheduleError)
     {
         func check(_ text: Substring) throws(ScheduleError) {
@@ -22,8 +23,8 @@ enum AttachedLine {
             }
             _ = try parser.command()
         }
-        let script = try? SessionParser().parseLine(String(text))
-        if let script, prefersScript, script.command.doesMoreInScripts {
+        let (script, text) = (parsed.scriptLine, (parsed.text ?? "")[...])
+        if let script, parsed.text == nil || prefersScript && script.command.doesMoreInScripts {
             self = .script(script)
             return
         }
@@ -50,12 +51,6 @@ enum AttachedLine {
     /// The text without a shell prompt and lookalike characters; nil if it has none.
     static func corrected(_ text: Substring) -> Substring? {
         LookalikeCharacters.plain(text.utf8).map { String(decoding: $0, as: UTF8.self)[...] }
-    }
-
-    /// Whether a `run until` has `within`. Once parsed, the default looks like `within 60s`.
-    static func namesTimeLimit(_ text: Substring) -> Bool {
-        let beforeComment: Substring = text.prefix { $0 != "#" }
-        return beforeComment.lowercased().split { !$0.isLetter }.contains("within")
     }
 
     /// Whether another branch may resolve it differently, as with `crash leader` or `drop m7`.

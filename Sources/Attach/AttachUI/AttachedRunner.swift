@@ -1,3 +1,4 @@
+import Debugger
 import AttachCore
 import AttachReports
 import Narrators
@@ -28,19 +29,23 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
         (ScheduleParser.commandNames + ["first", "cluster", "rebuild"]).contains(word)
     }
 
-    func run(_ text: String, in session: inout SessionRunner, _ l10n: Localizer) -> CommandOutcome?
+    func run(_ parsed: ParsedLine, in session: inout SessionRunner, _ l10n: Localizer)
+        -> CommandOutcome?
     {
+        let text = parsed.text ?? ""
         let words = text.split { $0 == " " || $0 == ";" }.map(String.init)
         let line: AttachedLine
         do {
             line = try AttachedLine(
-                text[...], nodeCount: driver.setup.nodeCount, prefersScript: true)
+                parsed, nodeCount: driver.setup.nodeCount, prefersScript: true)
         } catch {
             guard Self.takes(words.first ?? ""), !text.hasPrefix("run until") else { return nil }
             if text.contains(";") { return .refused(reason: l10n.say("live.oneAtATime")) }
             return .refused(reason: AttachNarrator(l10n).message(error))
         }
-        if case .script(let script) = line { return run(script, typedAs: text, in: &session, l10n) }
+        if case .script(let script) = line {
+            return run(script, namesTimeLimit: parsed.namesTimeLimit, in: &session, l10n)
+        }
         // The script parser says what is wrong with a client command, as in a simulation.
         let isScan = driver.setup.hasStore && words.dropFirst(2) == ["scan"]
         let operations = ["put", "get", "delete", "scan", "batch", "raw"]
@@ -49,7 +54,7 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
     }
 
     private func run(
-        _ line: SessionLine, typedAs text: String, in session: inout SessionRunner,
+        _ line: SessionLine, namesTimeLimit: Bool, in session: inout SessionRunner,
         _ l10n: Localizer
     ) -> CommandOutcome? {
         switch line.command {
@@ -66,7 +71,7 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
             }
             return .done(line)
         case .step, .run, .runUntil:
-            return advance(line.command, typedAs: text[...], in: &session, l10n)
+            return advance(line.command, namesTimeLimit: namesTimeLimit, in: &session, l10n)
         // An attached node has no unsynced writes that `keep=` could apply to.
         case .crash(let node, _, _):
             return act(.script(line), typedAs: "crash \(node)", in: &session, l10n)
@@ -118,11 +123,11 @@ final class AttachedRunner: AttachedNodes, @unchecked Sendable {
     /// Runs `step` or `run`: through the steps that the branch has, and then through new ones.
     /// - Parameter isTickByTick: whether `run until` adds a command for each tick of a silence.
     func advance(
-        _ command: Command, typedAs text: Substring, isTickByTick: Bool = false,
+        _ command: Command, namesTimeLimit: Bool, isTickByTick: Bool = false,
         in session: inout SessionRunner, _ l10n: Localizer
     ) -> CommandOutcome {
         var command: Command = command
-        if case .runUntil(let condition, _) = command, !AttachedLine.namesTimeLimit(text) {
+        if case .runUntil(let condition, _) = command, !namesTimeLimit {
             command = .runUntil(condition, within: defaultTimeLimit)
         }
         let outcome = pass(command, isTickByTick: isTickByTick, in: &session, l10n)

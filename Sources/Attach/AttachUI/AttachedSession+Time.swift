@@ -6,7 +6,7 @@ import Visualizer
 /// Moving forward: through the steps that a branch already has, and then through new ones.
 extension AttachedSession {
     package func run(until condition: Condition, in model: inout Model) {
-        model.perform("\(Command.runUntil(condition, within: Command.patience))")
+        model.perform(.runUntil(condition, within: Command.patience))
     }
 
     package func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? {

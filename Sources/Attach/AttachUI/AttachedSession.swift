@@ -1,3 +1,4 @@
+import Debugger
 import AttachCore
 import AttachReports
 import Narrators
@@ -132,7 +133,7 @@ package final class AttachedSession: ClusterBackend, @unchecked Sendable {
     package var isBuilding: Bool { runningBuild != nil }
 
     /// Starts a build. Until it ends, the session goes on with the code that it has.
-    func requestBuild(in model: inout Model) {
+    package func requestBuild(in model: inout Model) {
         model.pause()
         runningBuild?.cancel()
         runningBuild = startBuild()

@@ -1,3 +1,4 @@
+import Debugger
 import AttachCore
 import AttachReports
 import Narrators

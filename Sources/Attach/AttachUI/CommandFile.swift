@@ -1,3 +1,4 @@
+import Debugger
 import AttachCore
 import AttachReports
 import Narrators
@@ -13,7 +14,9 @@ package struct CommandFile {
         package var notes: [String] = []
     }
 
-    private typealias Line = (number: Int, text: Substring, command: AttachedLine)
+    private typealias Line = (
+        number: Int, text: Substring, command: AttachedLine, namesTimeLimit: Bool
+    )
 
     package private(set) var setup: AttachSetup
     private var lines: [Line] = []
@@ -40,7 +43,9 @@ package struct CommandFile {
     /// The commands of a recording, numbered from 1.
     package init(_ schedule: Schedule) {
         (setup, isRecorded) = (schedule.setup, true)
-        lines = schedule.commands.enumerated().map { ($0 + 1, "\($1)"[...], .own("\($1)"[...])) }
+        lines = schedule.commands.enumerated().map {
+            ($0 + 1, "\($1)"[...], .own("\($1)"[...]), false)
+        }
     }
 
     private mutating func add(_ line: Substring, number: Int) throws(ScheduleError) {
@@ -52,8 +57,9 @@ package struct CommandFile {
                 setup = new
                 continue
             }
+            let parsed = ParsedLine(parsing: String(part), isAttached: true)
             let command = try AttachedLine(
-                part, nodeCount: setup.nodeCount, line: number, prefersScript: false)
+                parsed, nodeCount: setup.nodeCount, line: number, prefersScript: false)
             if case .script(let script) = command {
                 let names = ScheduleParser.commandNames + CommandFile.scriptNames
                 // Our own parser then says what it expects.
@@ -63,7 +69,7 @@ package struct CommandFile {
                 if script.command.isNarration { continue }
                 try parser.checkNodes()
             }
-            lines.append((number, part, command))
+            lines.append((number, part, command, parsed.namesTimeLimit))
         }
     }
 
@@ -87,7 +93,7 @@ package struct CommandFile {
                 continue
             }
             let (commands, outcome) = runner.resolve(
-                line.command, typedAs: line.text, in: &session, l10n)
+                line.command, namesTimeLimit: line.namesTimeLimit, in: &session, l10n)
             result.schedule.commands += commands
             guard var reason = outcome.problem else { continue }
             if reason.hasSuffix(".") { reason.removeLast() }
@@ -104,7 +110,7 @@ package struct CommandFile {
 extension AttachedRunner {
     /// Runs a line of a file, and returns the commands that repeat it.
     fileprivate func resolve(
-        _ line: AttachedLine, typedAs text: Substring, in session: inout SessionRunner,
+        _ line: AttachedLine, namesTimeLimit: Bool, in session: inout SessionRunner,
         _ l10n: Localizer
     ) -> (commands: [ClusterCommand], outcome: CommandOutcome) {
         guard case .script(let script) = line, case .runUntil = script.command else {
@@ -112,7 +118,8 @@ extension AttachedRunner {
         }
         var trial = session
         let start = session.history?.stepCount ?? 0
-        let outcome = advance(script.command, typedAs: text, isTickByTick: true, in: &trial, l10n)
+        let outcome = advance(
+            script.command, namesTimeLimit: namesTimeLimit, isTickByTick: true, in: &trial, l10n)
         guard failure.take() == nil else { return ([], outcome) }
         let entries = trial.history.map { RecordedBranch($0.branch, in: $0).entries } ?? []
         let commands = joiningTicks(

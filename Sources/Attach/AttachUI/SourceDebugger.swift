@@ -1,3 +1,4 @@
+import Debugger
 import AttachCore
 import AttachReports
 import Narrators
@@ -200,7 +201,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             guard isForward, model.backend is AttachedSession, !longTask.isCanceled else { break }
             model.show(step: stepCount)
             guard model.world.stoppingFinding == nil else { break }
-            model.perform("step")
+            model.perform(.step(count: 1, .event))
             update(model)
         }
         return nil

@@ -59,7 +59,7 @@ struct LiveView {
 
 extension PageState {
     /// The columns that the page draws.
-    static func cells(of node: Node, in table: NodeTableViewModel, _ texts: inout PageStringTable)
+    static func cells(of node: Node, in table: ClusterOverview, _ texts: inout PageStringTable)
         -> [Cell]
     {
         let (status, l10n) = (table.status(of: node.id), texts.l10n)

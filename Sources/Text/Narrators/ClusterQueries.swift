@@ -122,3 +122,11 @@ extension Node {
         }
     }
 }
+
+extension Simulation {
+    package var leaderReachesMajority: Bool { currentLeader.map(reachesMajority) == true }
+}
+
+extension Flight {
+    package var isWholeMessage: Bool { if case .message = cargo { true } else { false } }
+}

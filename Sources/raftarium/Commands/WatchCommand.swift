@@ -1,3 +1,4 @@
+import Debugger
 import ArgumentParser
 import ContentLibrary
 import Narrators

@@ -1,6 +1,7 @@
 import RaftSim
 import TerminalUI
 
+@testable import NodeTable
 @testable import Narrators
 @testable import Visualizer
 

@@ -2,6 +2,7 @@ import Foundation
 import RaftSim
 import TestSupport
 
+@testable import Scenes
 @testable import Exports
 @testable import Narrators
 @testable import Visualizer
@@ -31,7 +32,7 @@ struct ViewAudit {
             try updatePage(changedAt: PageState.nodes(changedBy: events))
         }
         wrong = []
-        let table = NodeTableViewModel(model)
+        let table = model.overview
         for id in truth.all {
             checkRole(of: id, table, model)
             checkLog(of: id, table, model)
@@ -61,7 +62,7 @@ struct ViewAudit {
         if shown != real { wrong.append("\(place): \(shown) instead of \(real)") }
     }
 
-    private mutating func checkRole(of id: NodeID, _ table: NodeTableViewModel, _ model: Model) {
+    private mutating func checkRole(of id: NodeID, _ table: ClusterOverview, _ model: Model) {
         let isStale = truth.isDeposed(id)
         let label = RoleLabel(truth.node(id), in: table, model.l10n, .unicode)
         expect(label.text.contains("stale"), isStale, "\(id) is stale in the grid")
@@ -75,7 +76,7 @@ struct ViewAudit {
             "\(id) leads in linear mode")
     }
 
-    private mutating func checkLog(of id: NodeID, _ table: NodeTableViewModel, _ model: Model) {
+    private mutating func checkLog(of id: NodeID, _ table: ClusterOverview, _ model: Model) {
         let entries = truth.log(id).entries(from: truth.log(id).firstIndex).map(\.position)
         let conflict = entries.first(where: conflicts)?.index
         let unwritten = entries.first { !truth.hasOnDisk(id, $0) }?.index
@@ -136,7 +137,7 @@ struct ViewAudit {
     }
 
     private mutating func checkSnapshot(at id: NodeID, _ model: Model) {
-        let inGrid = TableSnapshots(model.world, revealsNeed: true).incoming[id]
+        let inGrid = Scene(model.history, Viewpoint(), model.l10n, .unicode)[id].incomingSnapshot
         let cell = pageValue("p", of: id)
         expect(
             cell == 0 ? nil : texts.sentences[-2 - cell],

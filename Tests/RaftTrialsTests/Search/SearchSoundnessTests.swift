@@ -2,6 +2,7 @@ import RaftSim
 import RaftTrials
 import Testing
 
+@testable import Debugger
 @testable import Visualizer
 
 @Suite("A search never gives a wrong or unexplained no")

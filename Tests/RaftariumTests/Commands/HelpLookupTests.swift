@@ -6,6 +6,7 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Scenes
 @testable import Visualizer
 @testable import raftarium
 

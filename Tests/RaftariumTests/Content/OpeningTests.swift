@@ -4,6 +4,8 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Scenes
+@testable import Debugger
 @testable import Visualizer
 @testable import raftarium
 

@@ -3,6 +3,7 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 @testable import raftarium
 

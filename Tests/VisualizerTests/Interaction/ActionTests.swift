@@ -37,6 +37,22 @@ struct ActionTests {
         return model
     }
 
+    /// A key's command never passes the parser, but its recording will.
+    @Test("the commands of keys and of the menu read back as they were", arguments: Action.allCases)
+    func readsBack(action: Action) throws {
+        let fixture = ActionFixture.of(action)
+        let model = model(after: fixture.before, on: try fixture.model())
+        var commands = [action.command(in: model)].compactMap { $0 }
+        for item in ActionMenuViewModel(model: model).items where item.disabledReason == nil {
+            if case .command(let command) = item.effect { commands.append(command) }
+            if case .commands(let several) = item.effect { commands += several }
+        }
+        // A partition without sides is only where its prompt starts.
+        for command in commands where command != .partition([]) {
+            #expect(try SessionParser().parseLine(command.description)?.command == command)
+        }
+    }
+
     @Test(
         "every key of every action has the expected effect",
         arguments: Action.allCases)

@@ -2,6 +2,7 @@ import Narrators
 import RaftSim
 import Testing
 
+@testable import Debugger
 @testable import Visualizer
 
 @Suite("A chain of causes without a UI")

@@ -1,6 +1,7 @@
 import RaftSim
 import Testing
 
+@testable import Debugger
 @testable import Visualizer
 
 @Suite("Commands are classified and edited as values")
@@ -21,7 +22,7 @@ struct CommandKindTests {
             "partition n1 | n2", "propose n1 put x 1", "run 5ms", "step",
         ])
     func sharedLines(line: String) throws {
-        #expect(try ActionCommand(parsing: line, isAttached: true).kind == command(line).kind)
+        #expect(try ParsedLine(parsing: line, isAttached: true).kind == command(line).kind)
     }
 
     @Test(
@@ -31,8 +32,8 @@ struct CommandKindTests {
             ("burst leader 3", .proposal), ("first 2 of elect", .time),
         ])
     func attachedLines(line: String, kind: CommandKind) {
-        #expect(ActionCommand(parsing: line, isAttached: true).kind == kind)
-        #expect(ActionCommand(parsing: line, isAttached: false).kind == nil)
+        #expect(ParsedLine(parsing: line, isAttached: true).kind == kind)
+        #expect(ParsedLine(parsing: line, isAttached: false).kind == nil)
     }
 
     @Test(

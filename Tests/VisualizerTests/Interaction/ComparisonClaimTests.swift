@@ -3,6 +3,7 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Debugger
 @testable import Visualizer
 
 @Suite("What a comparison claims")
@@ -125,7 +126,7 @@ struct ComparisonClaimTests {
         var (lines, actions): ([String], [(line: Int, move: Int)]) = ([], [])
         for line in script {
             let count = model.history.journal.count
-            _ = model.commands.run(line, in: &model.runner)
+            _ = model.commands.run(model.parse(line), in: &model.runner)
             let isAction = model.history.journal.count > count
             if isAction { actions.append((lines.count, model.history.moves)) }
             if isAction || line.hasPrefix("run") { lines.append(line) }

@@ -1,8 +1,9 @@
-import Narrators
 import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Narrators
+@testable import NodeTable
 @testable import Visualizer
 
 @Suite("Time travel")

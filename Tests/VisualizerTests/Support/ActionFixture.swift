@@ -3,6 +3,7 @@ import RaftSim
 import Narrators
 import TerminalUI
 
+@testable import Debugger
 @testable import Visualizer
 
 /// A state in which an action is enabled, how to invoke it, and what it must change; and a state in
@@ -401,7 +402,7 @@ final class EchoingCluster: ClusterBackend, AttachedNodes {
     func endOfForecast(in world: Simulation, _ l10n: Localizer) -> String? { nil }
     var nodes: (any AttachedNodes)? { self }
     func copy(shift _: Int) -> any AttachedNodes { self }
-    func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
+    func run(_: ParsedLine, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
     func announce(in model: inout Model) -> Bool { false }
     func takes(_ word: String) -> Bool { false }
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String? { nil }
@@ -409,6 +410,7 @@ final class EchoingCluster: ClusterBackend, AttachedNodes {
     func step(to target: StepTarget, in model: inout Model) {}
     func extend(_ runner: inout SessionRunner, until end: VirtualTime?) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
+    func requestBuild(in model: inout Model) { model.showNotice("rebuild") }
     func cancelBuild(in model: inout Model) { model.backend = EchoingCluster() }
 
     func perform(_ line: String, in model: inout Model) -> Bool {

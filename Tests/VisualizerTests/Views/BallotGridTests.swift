@@ -3,6 +3,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 
 @Suite("The ballot grid")

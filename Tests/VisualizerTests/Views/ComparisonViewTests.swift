@@ -2,6 +2,7 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import Debugger
 @testable import Visualizer
 
 @Suite("Two branches side by side")

@@ -81,12 +81,12 @@ struct Figure2Tests {
         press(" ", on: &model)
         let points = (0..<24).flatMap { y in (40..<80).map { Point(x: $0, y: y) } }
         let hit = points.first {
-            if case .message? = RootView(model).target(at: $0) { true } else { false }
+            if case .cluster(.message)? = RootView(model).target(at: $0) { true } else { false }
         }
         let point = try #require(hit)
         let target = RootView(model).target(at: point)
         model.handle(.mouse(MouseEvent(.click, at: point)))
-        #expect(inspected(model).map(PointerTarget.message) == target)
+        #expect(inspected(model).map { PointerTarget.cluster(.message($0)) } == target)
         #expect(!model.playback.isPlaying)
     }
 

@@ -4,6 +4,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 
 /// Reads the cells of the log grid back from the screen and compares them with the simulation.
@@ -85,8 +86,8 @@ private struct GridReader {
             let (term, seen) = truth[block.indices.lowerBound - 1]
             let found = read(block.columns, y)
             // A snapshot has its own tests.
-            if table.snapshots.incoming[node.id] != nil { continue }
-            if seen == .absent, table.snapshots.needed.contains(node.id) { continue }
+            if table.scene[node.id].incomingSnapshot != nil { continue }
+            if seen == .absent, table.scene[node.id].needsSnapshot { continue }
             expect(
                 found.seen == seen,
                 "\(node.id) \(block.indices) is \(seen), but looks \(found.seen)")
@@ -115,7 +116,7 @@ private struct GridReader {
         }
         // The data, a snapshot, or a mark of the leader or of an election may cover the line.
         let isCovered: Bool = cells.allSatisfy { ![.logApplied, .background].contains($0.style) }
-        guard table.snapshots.incoming[node.id] == nil, lines == 1 || !isCovered else { return }
+        guard table.scene[node.id].incomingSnapshot == nil, lines == 1 || !isCovered else { return }
         let isShown = cells.contains {
             lines == 1
                 ? $0.modifiers.isSuperset(of: [.underlined, .solid]) : $0.style == .logApplied
@@ -175,7 +176,9 @@ private struct GridReader {
         }
         for column in axis.columns where column.isCell {
             let target = RootView(model).target(at: Point(x: column.x, y: row))
-            expect(target == .entry(node, column.indices.lowerBound), "a click misses \(column)")
+            expect(
+                target == .cluster(.entry(node, column.indices.lowerBound)),
+                "a click misses \(column)")
             break
         }
     }
@@ -206,10 +209,10 @@ private struct GridReader {
         let isFolded = axis.columns.contains { $0.kind != .gap && $0.indices.count > 1 }
         let isElided = axis.columns.contains { $0.kind == .elided }
         expect(
-            !isFolded || isElided || !table.snapshots.isEmpty || lines == 1
+            !isFolded || isElided || table.scene.hasSnapshots || lines == 1
                 || 4 * (held + 1) + 10 * gaps > room,
             "\(held) entries are folded in \(room) columns")
-        guard isElided, table.snapshots.isEmpty, lines > 1 else { return }
+        guard isElided, !table.scene.hasSnapshots, lines > 1 else { return }
         var pieces: Set<LogIndex> = []
         for (node, _) in table.layout.nodes {
             let (status, truth) = (logs[node.arrayIndex], truth(of: logs[node.arrayIndex]))
@@ -297,7 +300,7 @@ struct LogGridTests {
         for index in [1, 2, 50, model.world.longestLog] {
             model.selection.logCursor = index
             let point = try #require(RootView(model).cursor(in: Rect(model.size)))
-            #expect(RootView(model).target(at: point) == .entry(model.target, index))
+            #expect(RootView(model).target(at: point) == .cluster(.entry(model.target, index)))
             #expect(screen(of: model)[point.x, point.y].style != .cursor)
         }
     }

@@ -4,6 +4,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Scenes
 @testable import Visualizer
 
 @Suite("The network views")

@@ -3,6 +3,7 @@ import Narrators
 import TerminalUI
 import Testing
 
+@testable import Scenes
 @testable import Visualizer
 
 /// A node's details come from one source and are the same in every view.
@@ -66,7 +67,7 @@ struct NodeDetailsTests {
             let boxes = try #require(lines[4].lastIndex(of: "■"))
             let point = Point(x: lines[4].distance(from: lines[4].startIndex, to: boxes), y: 5)
             #expect(lines[4][boxes...].hasPrefix("■□□"))
-            #expect(RootView(model).target(at: point) == .entry(NodeID(1), 2))
+            #expect(RootView(model).target(at: point) == .cluster(.entry(NodeID(1), 2)))
         }
     }
 

@@ -3,6 +3,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 
 /// The node table is accurate at every size, and its layout is stable.
@@ -192,9 +193,9 @@ struct NodeTableTests {
             let x = lines[y].distance(from: lines[y].startIndex, to: range.lowerBound)
             return RootView(model).target(at: Point(x: x, y: y))
         }
-        #expect(try target("n2 follower") == .node(NodeID(2)))
-        #expect(try target(width < 100 ? "[t1" : "[ t1") == .entry(NodeID(1), 2))
-        guard case .message(let number)? = try target("◄") else {
+        #expect(try target("n2 follower") == .cluster(.node(NodeID(2))))
+        #expect(try target(width < 100 ? "[t1" : "[ t1") == .cluster(.entry(NodeID(1), 2)))
+        guard case .cluster(.message(let number))? = try target("◄") else {
             Issue.record("no message there")
             return
         }

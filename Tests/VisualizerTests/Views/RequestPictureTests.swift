@@ -4,6 +4,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Debugger
 @testable import Visualizer
 
 @Suite("The picture of a request")

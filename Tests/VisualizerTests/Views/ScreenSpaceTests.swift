@@ -140,7 +140,7 @@ struct ScreenSpaceTests {
         for number in 1...4 {
             model.selectedNode = NodeID(number)
             let point = try #require(RootView(model).cursor(in: Rect(model.size)))
-            #expect(RootView(model).target(at: point) == .node(NodeID(number)))
+            #expect(RootView(model).target(at: point) == .cluster(.node(NodeID(number))))
         }
     }
 

@@ -4,6 +4,8 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import NodeTable
+@testable import Scenes
 @testable import Visualizer
 
 @Suite("The picture of a compaction and a snapshot")

@@ -2,6 +2,7 @@ import RaftSim
 import TerminalUI
 import Testing
 
+@testable import NodeTable
 @testable import Visualizer
 
 @Suite("Each mark of the table has one meaning")

@@ -21,7 +21,8 @@ extension Grammar {
                 return .run(span)
             }
             let condition = try reader.condition()
-            let limit = reader.take("within") ? try reader.duration() : Command.patience
+            reader.hasReadTimeLimit = reader.take("within")
+            let limit = reader.hasReadTimeLimit ? try reader.duration() : Command.patience
             return .runUntil(condition, within: limit)
         },
         CommandRow("continue", "", example: "continue") { _ throws(ParseError) in .goOn },

@@ -59,6 +59,12 @@ public struct ClusterPlan: Hashable, Sendable {
         options.rules != .default || namedDefaults.contains(ClusterPlan.rulesName)
     }
 
+    /// Whether the line sets an option, even if to its default.
+    package func names(option name: String) -> Bool {
+        namedDefaults.contains(name)
+            || OptionRow.table.contains { $0.name == name && !$0.isDefault(in: options) }
+    }
+
     /// Changes the rule set. The options that the line sets explicitly keep their values.
     package mutating func adopt(_ rules: RuleSet) throws(OptionConflict) {
         let explicit = OptionRow.table.filter { !$0.isDefault(in: options) }.map { $0.name }

@@ -87,9 +87,18 @@ public struct SessionParser: Sendable {
     /// Use `SessionOrder` to check that the command is allowed at this point.
     /// - Parameter number: The line number, or 0 at a prompt.
     public func parseLine(_ line: [UInt8], number: Int = 0) throws(ParseError) -> SessionLine? {
+        try parseLineAsWritten(line, number: number)?.line
+    }
+
+    /// The same, and whether a `run until` names its time limit rather than taking the default.
+    package func parseLineAsWritten(_ line: [UInt8], number: Int = 0) throws(ParseError)
+        -> (line: SessionLine, namesTimeLimit: Bool)?
+    {
         let end = line.last == UInt8(ascii: "\n") ? line.count - 1 : line.count
         do throws(ParseError) {
-            return try parseLine(line, range: 0..<end, number: number)?.line
+            return try parseLine(line, range: 0..<end, number: number).map {
+                ($0.line, $0.namesTimeLimit)
+            }
         } catch {
             throw placed(error, number)
         }
@@ -108,12 +117,14 @@ public struct SessionParser: Sendable {
         return error
     }
 
-    /// A line, and the highest node that it names by number.
-    private typealias ParsedLine = (line: SessionLine, highestNode: TokenReader.LocatedNode?)
+    /// A line, the highest node that it names by number, and whether it has `within`.
+    private typealias ReadLine = (
+        line: SessionLine, highestNode: TokenReader.LocatedNode?, namesTimeLimit: Bool
+    )
 
     private func parseLine(
         _ text: [UInt8], range: Range<Int>, number: Int
-    ) throws(ParseError) -> ParsedLine? {
+    ) throws(ParseError) -> ReadLine? {
         do throws(ParseError) {
             return try parseExactly(text, range: range, number: number, isRecorded: isRecording)
         } catch {
@@ -130,7 +141,7 @@ public struct SessionParser: Sendable {
     ///   sentences are never recorded that way, so there the quotes mean that someone edited it.
     private func parseExactly(
         _ text: [UInt8], range: Range<Int>, number: Int, isRecorded: Bool
-    ) throws(ParseError) -> ParsedLine? {
+    ) throws(ParseError) -> ReadLine? {
         let hasByteOrderMark = number <= 1 && text[range].starts(with: [0xEF, 0xBB, 0xBF])
         var lexer = Lexer(
             text, range: hasByteOrderMark ? range.lowerBound + 3..<range.upperBound : range)
@@ -166,7 +177,7 @@ public struct SessionParser: Sendable {
             }
         case nil, .step: break
         }
-        return (line, reader.highestNode)
+        return (line, reader.highestNode, reader.hasReadTimeLimit)
     }
 }
 

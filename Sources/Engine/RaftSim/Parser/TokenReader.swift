@@ -41,6 +41,8 @@ struct SourceWord: Hashable, Sendable {
 
 /// A cursor over the tokens of one line. Each command's parse function reads from it.
 struct TokenReader {
+    /// Whether a `run until` has had `within`. Once parsed, the default looks like `within 60s`.
+    var hasReadTimeLimit = false
     let tokens: [Token]
     /// The column just past the end of the line.
     let endColumn: Int

@@ -1,3 +1,4 @@
+import Scenes
 import Narrators
 import RaftSim
 import TerminalUI
@@ -70,7 +71,7 @@ struct PageArticle {
     }
 
     private func table(of world: Simulation, caption: String? = nil) -> String {
-        let cluster = NodeTableViewModel(world)
+        let cluster = ClusterOverview(world)
         let notes = BallotNotes(world, l10n).texts.merging(
             world.incomingSnapshots.mapValues { PageStoreNotes.Card($0, l10n).label }
         ) { $1 }
@@ -110,7 +111,7 @@ struct PageArticle {
     }
 
     private func add(
-        _ id: NodeID, in world: Simulation, _ cluster: NodeTableViewModel, _ hasCommands: Bool,
+        _ id: NodeID, in world: Simulation, _ cluster: ClusterOverview, _ hasCommands: Bool,
         _ ballots: String?, to table: inout SVGWriter
     ) {
         let node = world.nodes[id.arrayIndex]

@@ -1,3 +1,5 @@
+import Scenes
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -387,7 +389,7 @@ extension PageState {
         return events.isEmpty ? nil : nodes
     }
 
-    static func cells(of node: Node, in cluster: NodeTableViewModel, _ texts: inout PageStringTable)
+    static func cells(of node: Node, in cluster: ClusterOverview, _ texts: inout PageStringTable)
         -> [Cell]
     {
         let facts = NodeFacts(node.id, in: cluster, texts.l10n, .unicode)

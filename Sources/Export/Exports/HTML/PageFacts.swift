@@ -1,3 +1,4 @@
+import Scenes
 import Narrators
 import RaftSim
 import Visualizer
@@ -23,7 +24,7 @@ struct PageFacts: Equatable {
         let to: NodeID
     }
 
-    init(_ world: Simulation, _ table: NodeTableViewModel) {
+    init(_ world: Simulation, _ table: ClusterOverview) {
         leader = table.currentLeader
         let leaders = world.leaders
         current = leaders.filter { !$0.isDeposed && $0.term == leaders[0].term }.map(\.id)

@@ -1,3 +1,4 @@
+import Scenes
 import RaftSim
 import Narrators
 import TerminalUI
@@ -54,8 +55,8 @@ struct PageState {
     private var rows: [Row] = []
     private var logs: [EntryLog] = []
     /// The table at the last call. It holds the world of `firstTable`, so update it before use.
-    private var table: NodeTableViewModel?
-    private var firstTable: NodeTableViewModel?
+    private var table: ClusterOverview?
+    private var firstTable: ClusterOverview?
     /// The nodes whose rows change without an event: frozen ones, and those whose timer is on hold.
     private var frozen: NodeSet = []
     private var holding: NodeSet = []
@@ -87,7 +88,7 @@ struct PageState {
             }
         }
         if changed == nil || table?.update(nodes, to: world) != true {
-            (table, nodes) = (NodeTableViewModel(world), NodeSet(first: world.nodes.count))
+            (table, nodes) = (ClusterOverview(world), NodeSet(first: world.nodes.count))
             (frozen, holding) = ([], [])
         }
         guard let cluster = table else { return Change() }
@@ -100,7 +101,7 @@ struct PageState {
     }
 
     private mutating func difference(
-        at nodes: NodeSet, in world: Simulation, _ cluster: NodeTableViewModel,
+        at nodes: NodeSet, in world: Simulation, _ cluster: ClusterOverview,
         _ texts: inout PageStringTable
     ) -> String? {
         var json = JSONText()
@@ -128,7 +129,7 @@ struct PageState {
     }
 
     private mutating func write(
-        _ node: Node, in world: Simulation, _ cluster: NodeTableViewModel,
+        _ node: Node, in world: Simulation, _ cluster: ClusterOverview,
         _ texts: inout PageStringTable,
         to json: inout JSONText
     ) {
@@ -170,7 +171,7 @@ struct PageState {
     }
 
     private func row(
-        _ node: Node, _ status: NodeState, in world: Simulation, _ cluster: NodeTableViewModel,
+        _ node: Node, _ status: NodeState, in world: Simulation, _ cluster: ClusterOverview,
         _ texts: inout PageStringTable
     ) -> Row {
         var row = Row()

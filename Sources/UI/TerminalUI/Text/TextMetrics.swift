@@ -176,3 +176,11 @@ extension ScalarRendering {
 package enum Alignment: Hashable, Sendable {
     case left, right
 }
+
+extension TextMetrics {
+    /// The first of the forms that fits, or else the last one, truncated.
+    package static func fitting(_ forms: [String], columns: Int, glyphs: Glyphs) -> String {
+        for form in forms where width(form, glyphs: glyphs) <= columns { return form }
+        return truncated(forms.last ?? "", columns: columns, glyphs: glyphs)
+    }
+}

@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 
@@ -10,11 +11,13 @@ extension Model {
 
     /// Runs a typed script line. Unlike in a file, a caption needs no quotes and records what is on
     /// the screen, and a bare `unsay` refers only to the narration at the cursor.
-    mutating func performTyped(_ typed: String) {
-        let text: String = Narration(unquoted: typed)?.description ?? typed
-        guard var line = try? SessionParser().parseLine(text),
-            case .narration(let narration) = line.command
-        else { return perform(text) }
+    mutating func performTyped(_ typed: ParsedLine) {
+        // A caption needs no quotes at the prompt. With them, it has to be within a line's limits.
+        let parsed = Narration(unquoted: typed.description).map { parse($0.description) } ?? typed
+        let text = parsed.description
+        guard var line = parsed.scriptLine, case .narration(let narration) = line.command else {
+            return perform(parsed)
+        }
         if let node = narration.focus?.absentNode(among: world.nodes.count) {
             return showNotice(
                 l10n.say("disabled.thereIsNo", ["node": node]), of: text, isError: true)
@@ -27,7 +30,7 @@ extension Model {
             line.view = viewToRecord
         }
         let count: Int = runner.narration.count
-        perform(line.description, echo: text)
+        perform(ParsedLine(line), echo: text)
         guard runner.narration.count > count, narration.removableText != nil else { return }
         lessonState.visitedPage = nil
         playback.jumps.noteChange(from: nil, to: runner.narration[count])

@@ -1,3 +1,4 @@
+import Scenes
 import Narrators
 import RaftSim
 import TerminalUI
@@ -70,7 +71,7 @@ extension Model {
     }
 
     fileprivate var nodesInWords: [String] {
-        let cluster = NodeTableViewModel(world)
+        let cluster = ClusterOverview(world)
         return world.nodes.map { node in
             let facts = NodeFacts(node.id, in: cluster, l10n, glyphs)
             func text(_ field: NodeField) -> String { facts.value(of: field).text(l10n) }

@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 
@@ -7,8 +8,9 @@ enum GuessedCommand {
     case advice(String)
 
     /// - Returns: nil if the line is valid, or if the parser's own error is the best answer.
-    init?(_ line: String, in model: Model) {
-        guard (try? SessionParser().parseLine(line)) == nil else { return nil }
+    init?(_ parsed: ParsedLine, in model: Model) {
+        guard parsed.script == nil else { return nil }
+        let line = parsed.description
         let words: [String] = line.split(separator: " ").map(String.init)
         let (rest, l10n): (Substring, Localizer) = (line.after(words: 1), model.l10n)
         switch words.first {
@@ -53,13 +55,13 @@ enum GuessedCommand {
 
 extension Model {
     /// - Returns: false if there is nothing to guess.
-    mutating func performGuess(_ line: String) -> Bool {
+    mutating func performGuess(_ line: ParsedLine) -> Bool {
         switch GuessedCommand(line, in: self) {
         case nil: return false
         case .advice(let text): showNotice(text)
         case .lines(let lines):
             let start: Player.Checkpoint = player.checkpoint
-            for line in lines where !input.hasError { performTyped(line) }
+            for line in lines where !input.hasError { performTyped(parse(line)) }
             player.joinSteps(since: start)
             if lines.count > 1, !input.hasError {
                 showNotice(l10n.withDisplayNames(lines.joined(separator: ", ")))

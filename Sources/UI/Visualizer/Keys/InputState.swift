@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -43,19 +44,4 @@ package struct InputState: Sendable {
     mutating func remember(_ line: String) {
         if commandHistory.last != line { commandHistory.append(line) }
     }
-}
-
-/// A message in the last row of the screen. An operation that fails throws one.
-package struct Notice: Hashable, Error {
-    package var text: String
-    package var isError: Bool
-    /// A serial number, which tells apart two notices with the same text.
-    fileprivate var number = 0
-
-    init(_ text: String, isError: Bool = false) {
-        self.text = text
-        self.isError = isError
-    }
-
-    static func error(_ text: String) -> Notice { Notice(text, isError: true) }
 }

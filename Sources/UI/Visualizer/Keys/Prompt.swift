@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -75,7 +76,7 @@ package struct Prompt: Mode, Hashable, Sendable {
     /// A click on a node answers a prompt that asks for a node. Other prompts ignore the mouse.
     func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? {
         guard case .node(let action) = kind, event.kind == .click,
-            case .node(let node)? = RootView(model).target(at: event.point)
+            case .cluster(.node(let node))? = RootView(model).target(at: event.point)
         else { return [] }
         return [.close, .triggerAt(node, action)]
     }

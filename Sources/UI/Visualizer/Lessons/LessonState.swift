@@ -1,3 +1,5 @@
+import Scenes
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -143,23 +145,5 @@ package struct LessonState: Sendable {
                     ["key": l10n.key(.nextStop), "name": next.title, "list": list])
             } ?? l10n.say("lessonEnd.last", ["group": group?.name ?? "", "list": list])
         return [CaptionView.Piece(.narration, end), CaptionView.Piece(.aside, hint)]
-    }
-}
-
-/// How far the opened script got on each branch, even if it failed partway. Any move after that was
-/// made by the user.
-package struct ScriptExtent: Sendable {
-    private let moves: [BranchID: Int]
-
-    package init(of history: History) {
-        moves = Dictionary(
-            history.branches.map { ($0.id, $0.tip.moves) }, uniquingKeysWith: max)
-    }
-
-    /// Whether the script made this move of the current branch.
-    func contains(move: Int, in history: History) -> Bool {
-        moves.contains { id, moves in
-            move <= moves && history.isPast(Place(branch: id, moves: move), of: history.branch)
-        }
     }
 }

@@ -19,7 +19,7 @@ extension Model {
         }
         playback.readingTimeLeft = max(0, left - microseconds)
         guard left <= microseconds else { return true }
-        performPresentationAction(.nextStop)
+        goToNextStop()
         synchronize()
         return true
     }

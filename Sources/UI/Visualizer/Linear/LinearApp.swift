@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -334,12 +335,6 @@ extension String {
         guard !isEmpty, !begun.isEmpty else { return isEmpty ? begun : self }
         let isWhole = split(separator: " ").first == begun.split(separator: " ").first
         return isWhole ? self : "\(begun) \(self)"
-    }
-
-    /// The string without leading and trailing whitespace.
-    var trimmed: String {
-        let start = drop { $0.isWhitespace }
-        return String(start.reversed().drop { $0.isWhitespace }.reversed())
     }
 }
 

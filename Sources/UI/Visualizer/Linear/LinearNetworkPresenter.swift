@@ -1,3 +1,4 @@
+import Scenes
 import Narrators
 import RaftSim
 

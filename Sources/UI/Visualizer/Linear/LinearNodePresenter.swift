@@ -1,3 +1,4 @@
+import Scenes
 import Narrators
 import RaftSim
 
@@ -12,7 +13,7 @@ struct LinearNodePresenter: ModelLocalizing {
     /// The headline for this moment, then the nodes and campaigns in the order of the screen.
     func nodes() -> [String] {
         let headline = HeadlineFormatter(l10n).headline(of: model.world, model.history.events)
-        let viewModel = NodeTableViewModel(model)
+        let viewModel = model.overview
         let nodes = viewModel.groups.flatMap(Array.init)
         let more = headline.more.isEmpty ? "" : " " + headline.more.capitalizedFirst
         return [format.line(.now, format.punctuated(headline.text) + more)]

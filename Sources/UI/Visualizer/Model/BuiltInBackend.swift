@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 
@@ -34,5 +35,6 @@ struct BuiltInBackend: ClusterBackend {
     func perform(_ line: String, in model: inout Model) -> Bool { false }
     func announce(in model: inout Model) -> Bool { false }
     func catchUp(_ model: inout Model) -> Bool { false }
+    func requestBuild(in model: inout Model) {}
     func cancelBuild(in model: inout Model) {}
 }

@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 
@@ -10,7 +11,7 @@ package protocol ClusterBackend: Sendable {
     /// Why the nodes cannot do what this script command or action asks for; nil if they can.
     func refusal(ofCommand name: String, _ l10n: Localizer) -> String?
     func refusal(of action: Action, _ l10n: Localizer) -> String?
-    /// Runs `rebuild` and `cluster`, which replace the session.
+    /// Runs a typed `rebuild` or `cluster`, which replaces the session.
     /// - Returns: false for any other line.
     func perform(_ line: String, in model: inout Model) -> Bool
     /// Steps forward to the next stop, or says why there is none.
@@ -27,15 +28,11 @@ package protocol ClusterBackend: Sendable {
     func catchUp(_ model: inout Model) -> Bool
     /// Whether the user's code is being built in the background.
     var isBuilding: Bool { get }
+    func requestBuild(in model: inout Model)
     func cancelBuild(in model: inout Model)
 }
 
 extension Model {
-    package var backend: any ClusterBackend {
-        get { player.backend }
-        set { player.backend = newValue }
-    }
-
     /// Runs `body` on the session. One step back undoes it.
     package mutating func drive(_ body: (inout SessionRunner) -> Void) {
         let (start, changes) = (player.checkpoint, StepChanges(before: world))
@@ -57,5 +54,14 @@ extension Model {
         player.halt(l10n)
         synchronize()
         updateForecast()
+    }
+}
+
+extension Model {
+    /// False for a log, and for a recording of attached code.
+    var takesCommands: Bool { commands.canRun(in: world) }
+
+    package var commands: CommandRunner {
+        CommandRunner(attached: backend.nodes, task: searches.longTask, l10n: l10n)
     }
 }

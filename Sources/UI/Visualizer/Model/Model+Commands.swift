@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import RaftTrials
@@ -16,11 +17,9 @@ extension Model {
         case .propose(let node):
             guard !text.isEmpty else { return }
             let text: String = withPut(text)
-            propose(text, at: node)
+            let line = propose(text, at: node)
             // Keep a mistyped command for correction.
-            if (try? SessionParser().parseLine("propose \(node) \(text)")) == nil {
-                open(prompt)
-            }
+            if line.script == nil { open(prompt) }
         case .edit(let entry): change(entry, to: text)
         case .node: break
         case .mark: setMark(text)
@@ -107,26 +106,32 @@ extension Model {
         default:
             playback.isPlaying =
                 playback.isPlaying && !word.hasPrefix("run") && !word.hasPrefix("step")
-            if !performGuess(text) { performTyped(text) }
+            let line = parse(text)
+            if !performGuess(line) { performTyped(line) }
         }
     }
 
     // MARK: Script commands
 
-    /// Runs one script line, and reports the result.
-    /// - Parameter echo: what the notice calls the line.
-    package mutating func perform(_ text: String, echo: String? = nil) {
-        perform(text, meaning: (try? SessionParser().parseLine(text))?.command, echo: echo)
+    func parse(_ text: String) -> ParsedLine {
+        ParsedLine(parsing: text, isAttached: world.source.isAttached)
     }
 
-    /// - Parameter command: nil if the line is not in the script language.
-    private mutating func perform(_ text: String, meaning command: Command?, echo: String?) {
-        if backend.perform(text, in: &self) { return }
+    /// Runs one script line that comes from no key or prompt, and reports the result.
+    package mutating func perform(_ text: String) {
+        perform(parse(text))
+        updateForecast()
+    }
+
+    /// Runs a line, and reports the result.
+    /// - Parameter echo: what the notice calls the line.
+    mutating func perform(_ line: ParsedLine, echo: String? = nil) {
+        if let text = line.text, backend.perform(text, in: &self) { return }
         let (branch, parent) = (history.current, history.branch.name)
         let (options, requestCount) = (world.options, world.requests.count)
-        let echo = l10n.withDisplayNames(echo ?? text)
-        guard let outcome = player.run(text, with: commands) else { return }
-        if world.requests.count > requestCount, case .propose = command {
+        let echo = l10n.withDisplayNames(echo ?? line.description)
+        guard let outcome = player.run(line, with: commands) else { return }
+        if world.requests.count > requestCount, case .propose = line.script {
             why.request = world.requests.count
         }
         applyOptions(changedFrom: options)
@@ -136,23 +141,22 @@ extension Model {
         case .advanced(let condition):
             pause()
             if let condition { showNotice(l10n.say("notice.stopped", ["condition": condition])) }
-        case .newCluster(let plan): restart(plan, typedAs: text)
+        case .newCluster(let plan): restart(typed: plan)
         case .refused(let reason): showNotice(reason, of: echo, isError: true)
         case .failed(let message): showError(message)
         }
         backend.announce(in: &self)
         synchronize()
-        updateForecast()
     }
 
     /// Runs a command, and reports the result.
-    mutating func perform(_ command: Command) {
+    package mutating func perform(_ command: Command) {
         var echo: String?
         // A key's crash always loses the unsynced writes, so its echo need not say so.
         if case .crash(let node, keep: 0, _) = command {
             echo = l10n.say("status.crash", ["target": node])
         }
-        perform(command.description, meaning: command, echo: echo)
+        perform(ParsedLine(command), echo: echo)
     }
 
     /// Runs the command of a key or a menu item. If the user meant the leader rather than a
@@ -163,20 +167,22 @@ extension Model {
         if let leader = world.leader, isChosenByRole || command.isMeantForLeader {
             aimed = command.aimed(atLeader: leader)
         }
-        perform(aimed.description, meaning: aimed, echo: command.withoutDefaults.description)
+        perform(ParsedLine(aimed), echo: command.withoutDefaults.description)
     }
 
     /// Proposes what the user typed. It stays text, because attached code takes any words.
-    mutating func propose(_ typed: String, at node: NodeID) {
+    @discardableResult
+    mutating func propose(_ typed: String, at node: NodeID) -> ParsedLine {
         let target: NodeReference = node == world.leader ? .leader : .node(node)
-        perform("propose \(target) \(typed)", echo: "propose \(node) \(typed)")
+        let line = parse("propose \(target) \(typed)")
+        perform(line, echo: "propose \(node) \(typed)")
+        return line
     }
 
-    private mutating func restart(_ plan: ClusterPlan, typedAs text: String) {
+    private mutating func restart(typed plan: ClusterPlan) {
         var plan = plan
         // Use the `ordered` default of a new session, unless the line sets it.
-        let isNamed = text.split(separator: " ").contains { $0.hasPrefix("ordered=") }
-        if !isNamed { plan.options.ordered = Options.ofNewSession.ordered }
+        if !plan.names(option: "ordered") { plan.options.ordered = Options.ofNewSession.ordered }
         do {
             if !plan.namesRules, let rules = preferences.rules { try plan.adopt(rules) }
         } catch {

@@ -1,3 +1,4 @@
+import Scenes
 import Narrators
 import RaftSim
 import TerminalUI
@@ -30,18 +31,22 @@ extension Model {
 
     // MARK: Presenting
 
-    mutating func performPresentationAction(_ action: Action) {
-        switch action {
-        case .present: if isPresenting { endPresentation() } else { startPresentation() }
-        case .nextStop where lessonState.tour != nil: turnTourPage(forward: true)
-        case .previousStop where lessonState.tour != nil: turnTourPage(forward: false)
-        case .nextStop where isPastLastPage: goBeyondLastPage()
-        case .nextStop: updatePresentation { $0.next(in: $1) }
-        case .previousStop: updatePresentation { $0.previous(from: $1.place) }
-        case .resetScene: updatePresentation { $0.resetScene(from: $1.place) }
-        default: break
-        }
+    mutating func togglePresentation() {
+        if isPresenting { endPresentation() } else { startPresentation() }
     }
+
+    mutating func goToNextStop() {
+        if lessonState.tour != nil { return turnTourPage(forward: true) }
+        if isPastLastPage { return goBeyondLastPage() }
+        updatePresentation { $0.next(in: $1) }
+    }
+
+    mutating func goToPreviousStop() {
+        if lessonState.tour != nil { return turnTourPage(forward: false) }
+        updatePresentation { $0.previous(from: $1.place) }
+    }
+
+    mutating func returnToStop() { updatePresentation { $0.resetScene(from: $1.place) } }
 
     /// `:present`, `:present off`.
     mutating func present(_ words: [String]) -> Bool {

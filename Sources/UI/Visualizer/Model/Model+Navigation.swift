@@ -6,6 +6,16 @@ import TerminalUI
 extension Model {
     // MARK: Playing
 
+    mutating func playOrPause() {
+        guard playback.isPlaying else { return play() }
+        pause()
+        player.halt(l10n)
+    }
+
+    mutating func changeSpeed(by change: Int) {
+        showNotice(playback.changeSpeed(by: change, from: divisor, l10n))
+    }
+
     /// Lets real time pass while playing.
     /// - Parameter microseconds: since the last call.
     package mutating func elapse(microseconds: Int) {
@@ -15,7 +25,10 @@ extension Model {
         // The speed may change with every move, so play them one at a time.
         for _ in 0..<10_000 {
             let limit: Int? = isPresenting ? lessonState.presentation?.skipLimit : .max
-            guard player.playMove(budget: &budget, gap: lessonState.captionGap, skipLimit: limit)
+            guard
+                player.playMove(
+                    budget: &budget, gap: lessonState.captionGap, skipLimit: limit,
+                    attached: backend.nodes)
             else { break }
             synchronize()
             if !playback.isPlaying || stopsHere() || playback.readingTimeLeft ?? 0 > 0 { break }
@@ -31,7 +44,7 @@ extension Model {
     mutating func playMove(until end: VirtualTime) -> Bool {
         if case .violated = world.verdict { return false }
         guard playback.isPlaying else { return false }
-        let didMove = player.playMove(until: end) != nil
+        let didMove = player.playMove(until: end, attached: backend.nodes) != nil
         synchronize()
         return didMove && playback.isPlaying && !stopsHere()
     }
@@ -60,54 +73,6 @@ extension Model {
 
     /// Highlights what the last row before the cursor changed.
     package mutating func highlightChanges() { player.findChanges(l10n) }
-
-    // MARK: Stepping
-
-    /// Pauses, takes a step and highlights what it changed. If it went far, a notice says how far.
-    mutating func step(_ body: (inout Model) -> Void) {
-        pause()
-        selectedRow = nil
-        let (start, moves, notice) = (world.now, history.moves, input.notice)
-        let changes = StepChanges(before: world)
-        allowingInterruption(body)
-        if history.moves >= moves { playback.changes = changes }
-        guard let span = player.longSpan(since: start, l10n), input.notice == notice else {
-            return
-        }
-        showNotice(
-            world.now > start
-                ? l10n.say("notice.skippedAhead", ["span": span, "key": l10n.key(.stepBack)])
-                : l10n.say("notice.skippedBack", ["span": span]))
-    }
-
-    mutating func stepForward(to target: StepTarget) { backend.step(to: target, in: &self) }
-
-    mutating func stepBack(to target: StepTarget) { player.stepBack(to: target, l10n) }
-
-    /// Says what a step has changed, if neither History nor the headline has to.
-    package mutating func showLastChange(at stop: StepStop) {
-        guard stop.isLastChange, let index = stop.subject(in: history.events) else { return }
-        var brief = l10n
-        brief.brevity = 1
-        showNotice(EventNarrator(brief).sentence(history.events[index]))
-    }
-
-    /// Says why no step was taken.
-    package mutating func showNotice(_ reason: NoStop) {
-        let play = l10n.key(.playOrPause)
-        let forms =
-            switch reason {
-            case .nothingLeft: l10n.forms("notice.nothingHappens")
-            case .idle:
-                l10n.forms(
-                    "notice.onlyHeartbeats",
-                    ["propose": l10n.key(.propose), "crash": l10n.key(.fault), "play": play])
-            case .unchanged(let span):
-                l10n.forms("notice.unchanged", ["span": span.roundedDown, "play": play])
-            case .onlyDetails: l10n.forms("notice.stillChanging", ["play": play])
-            }
-        showNotice(TextMetrics.fitting(forms, columns: size.width - 2, glyphs: glyphs))
-    }
 
     /// Runs work that simulates or replays many moves. If that takes long, the user sees its
     /// progress, and can stop it between two moves.
@@ -192,7 +157,7 @@ extension Model {
         }
         allowingInterruption { model in
             if time >= model.world.now {
-                model.player.run(until: time, model.l10n)
+                model.player.run(until: time, attached: model.backend.nodes, model.l10n)
             } else {
                 model.jump(toMove: model.history.move(at: time), clock: time)
             }

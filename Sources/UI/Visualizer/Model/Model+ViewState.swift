@@ -11,10 +11,12 @@ extension Model {
 
     /// The positions of everything on the screen; nil if the screen is too small.
     package var layout: ScreenLayout? {
-        ScreenLayout(
+        let pictured = pictured
+        return ScreenLayout(
             Rect(size).dropLast(columns: SourceView.columns(in: self)), wish: preferences.layout,
             needs: ScreenLayout.Needs(
-                nodes: world.nodes.count, groups: pictured.rowGroups.count,
+                nodes: world.nodes.count,
+                groups: pictured.lessonViewpoint.rowGroups(in: pictured.world).count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
@@ -109,7 +111,7 @@ extension Model {
 
     /// All the facts about a node.
     func facts(of node: NodeID) -> NodeFacts {
-        NodeFacts(node, in: NodeTableViewModel(self), l10n, glyphs)
+        NodeFacts(node, in: overview, l10n, glyphs)
     }
 
     var followedRequest: RequestRecord? { selection.followedRequest(in: world) }

@@ -1,3 +1,4 @@
+import Debugger
 import Localization
 import Narrators
 import RaftSim
@@ -12,6 +13,7 @@ import TerminalUI
 /// Every pane has a copy, so copying is cheap: copies share the storage of each part.
 package struct Model: Sendable {
     var player: Player
+    package var backend: any ClusterBackend = BuiltInBackend()
     @Versioned package internal(set) var l10n: Localizer
     @Versioned package internal(set) var selection = Selection() {
         didSet { if selection.focus != .history, input.isActionListOpen { close(.actionList) } }

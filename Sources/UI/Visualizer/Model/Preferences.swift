@@ -1,3 +1,4 @@
+import Debugger
 import HelpSearch
 import Localization
 import Narrators

@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 

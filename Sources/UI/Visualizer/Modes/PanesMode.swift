@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -47,12 +48,12 @@ struct PanesMode: Mode {
         let pane = model.layout?.slot(at: event.point)?.pane
         guard let rows = event.scrolledRows else {
             // A click on a wire also opens the message; in the Messages pane, it only selects.
-            guard pane == .nodes, case .message(let number) = target else {
+            guard pane == .nodes, case .cluster(.message(let number)) = target else {
                 return [.click(target)]
             }
             return [.click(target), .pause] + Inspector(model: model).open(message: number)
         }
-        if case .entry = target {
+        if case .cluster(.entry) = target {
             var selection = model.selection
             selection.scrollLog(by: rows, in: model.world)
             return [.setSelection(selection)]

@@ -26,7 +26,8 @@ extension Overlay {
     }
 }
 
-/// An overlay that a key opens. List it in `Action.overlays`.
+/// An overlay that a key opens. List it in `Action.overlays`, and open it in
+/// `Model+Actions.swift`.
 protocol KeyedOverlay: Overlay {
     /// The action that opens it.
     static var action: Action { get }

@@ -1,3 +1,5 @@
+import Scenes
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI

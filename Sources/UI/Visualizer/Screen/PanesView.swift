@@ -1,3 +1,5 @@
+import Scenes
+import NodeTable
 import RaftSim
 import Narrators
 import TerminalUI
@@ -9,7 +11,7 @@ struct PanesView: ModelLocalizing {
     @Shared private var present: Model
     let layout: ScreenLayout
     /// The table of nodes. It is built once and shared within a frame.
-    private let table: NodeTableView?
+    let table: NodeTableView?
     /// The card for what is selected in the table, which replaces the History pane.
     private let card: CardView?
 
@@ -20,7 +22,7 @@ struct PanesView: ModelLocalizing {
         self.layout = layout
         table = NodeTableView(model, layout)
         let keepsHistory: Bool = model.hasNodeCard && !model.selection.isNodeLookedAt
-        card = keepsHistory ? nil : table.flatMap { CardView(in: model, $0.cluster) }
+        card = keepsHistory || table == nil ? nil : CardView(in: model)
     }
 
     /// Draws the panes that changed since the last frame, and copies the others from `cache`.
@@ -50,14 +52,11 @@ struct PanesView: ModelLocalizing {
         if new.contains(.history) { renderNodeCard(on: &buffer) }
         if let table, new.contains(.nodes) || new.contains(.time) {
             buffer.fill(layout.legend)
-            Legend(
-                symbols: isMoving
-                    ? LegendSymbol.ofPlayback(hasCommitted: table.cluster.committed > 0)
-                    : Set(panes.flatMap(\.symbols)),
-                term: table.cluster.exampleTerm,
-                hasTints: model.hasTints, hasBareTerms: table.hasBareTerms,
-                isWatched: !model.world.source.appearance.hasDetailedLegend, l10n: l10n
-            ).render(in: layout.legend, on: &buffer)
+            let symbols =
+                isMoving
+                ? LegendSymbol.ofPlayback(hasCommitted: table.scene.committed > 0)
+                : Set(panes.flatMap(\.symbols))
+            table.legend(of: symbols).render(in: layout.legend, on: &buffer)
         }
         cache.store(panes, new: new, on: buffer)
         table?.renderCursor(on: &buffer)
@@ -71,7 +70,7 @@ struct PanesView: ModelLocalizing {
 
     private func renderNodeCard(on buffer: inout ScreenBuffer) {
         guard let area = layout.nodeCard,
-            let card = table.flatMap({ CardView(in: model, $0.cluster) })
+            table != nil, let card = CardView(in: model)
         else { return }
         buffer.fill(area)
         _ = title(of: card).render(in: area, on: &buffer)
@@ -184,20 +183,5 @@ struct PanesView: ModelLocalizing {
             return say("screen.explainsRow", ["key": l10n.key(.why), "mark": model.glyphs.now])
         }
         return parts.joined(separator: "  ")
-    }
-}
-
-extension NodeTableViewModel {
-    /// The term of a symbol's sample. It is one that has such an entry, or else a solid `t2` beside
-    /// the word "committed" could be a false claim.
-    func exampleTerm(of symbol: LegendSymbol) -> Term {
-        let terms = logs.flatMap { log in
-            (log.stateEnds + [log.last]).filter { index in
-                log.knownRange?.contains(index) == true
-                    && LegendSymbol(log.state(at: index))
-                        == (symbol == .underlinedApplied ? .committed : symbol)
-            }.map(log.term)
-        }
-        return max(1, terms.max() ?? statuses.compactMap { $0.last?.term }.max() ?? 1)
     }
 }

@@ -1,3 +1,5 @@
+import Debugger
+import NodeTable
 import RaftSim
 import Narrators
 import TerminalUI
@@ -6,10 +8,8 @@ import TerminalUI
 /// the selection so that screen readers and magnifiers follow it.
 enum PointerTarget: Hashable {
     case pane(PaneName)
-    case node(NodeID)
-    case entry(NodeID, LogIndex)
-    case ballot(NodeID, campaign: Int)
-    case message(Int)
+    /// A node, an entry, a ballot or a message.
+    case cluster(NodeTableView.Target)
     case row(Int)
     case pastEntry(PastEntry)
     case action(Action)
@@ -42,11 +42,12 @@ extension RootView {
 
     private func target(at point: Point, of pane: PaneName, in inside: Rect) -> PointerTarget? {
         switch pane {
-        case .nodes: return table?.target(at: point)
+        case .nodes: return table?.target(at: point).map(PointerTarget.cluster)
         case .time: return TimelineView(model, in: inside).target(at: point)
         case .messages where model.selection.side == .messages:
-            return MessagesView(model: model).message(at: point, in: inside).map(
-                PointerTarget.message)
+            return MessagesView(model: model).message(at: point, in: inside).map {
+                .cluster(.message($0))
+            }
         case .history:
             let (lines, past) = history.shownLines(in: inside)
             guard past.contains(point), point.y - past.y < lines.count else { return nil }

@@ -20,14 +20,15 @@ package struct RootView: View {
     ) {
         guard let layout = model.layout else { return renderTooSmall(in: rect, on: &buffer) }
         panes.validate(at: ScreenCacheKey(model, layout, on: buffer))
-        PanesView(model: model, layout: layout).render(on: &buffer, keeping: &panes)
+        let view = PanesView(model: model, layout: layout)
+        view.render(on: &buffer, keeping: &panes)
         HeadlineView(model: model.pictured).render(in: layout.captions, on: &buffer)
         PauseBadge(model: model).render(in: layout.badge, on: &buffer)
         if layout.arrangement == .hall {
             LargeHeadline(model: model.pictured).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)
         }
-        if model.focusedPage != nil { NodeTableView(model.pictured, layout)?.recede(on: &buffer) }
+        if model.focusedPage != nil { view.table?.recede(on: &buffer) }
         SourceView(model: model).render(layout, on: &buffer)
         for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
         BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)

@@ -1,3 +1,5 @@
+import Debugger
+import NodeTable
 import RaftSim
 import Narrators
 import TerminalUI
@@ -148,7 +150,6 @@ struct StatusLine: View, ModelLocalizing {
         }
         return parts
     }
-
 }
 
 /// The badge that says that the clock is paused, or which page of a lesson or the tour this is.
@@ -177,22 +178,6 @@ struct PauseBadge: View, ModelLocalizing {
             return say("caption.stop", ["stop": tour.stepIndex + 1, "stops": tour.steps.count])
         }
         return model.playback.isPlaying || model.preferences.isExport ? "" : say("status.paused")
-    }
-}
-
-/// Formats the playback speed.
-struct SpeedFormatter: Localizing {
-    let l10n: Localizer
-
-    init(_ l10n: Localizer) { self.l10n = l10n }
-
-    func ratio(_ divisor: Int) -> String {
-        divisor >= 1000 ? "1 s = 1 ms" : "1 s = \(1000 / max(1, divisor)) ms"
-    }
-
-    /// How much slower than real time the cluster is shown, the longest form first.
-    func slowdowns(_ divisor: Int) -> [String] {
-        divisor == 1 ? forms("rows.realTime") : forms("rows.slower", ["factor": divisor])
     }
 }
 

@@ -41,14 +41,6 @@ struct TableRowWriter {
     }
 }
 
-extension TextMetrics {
-    /// The first of the forms that fits, or else the last one, truncated.
-    static func fitting(_ forms: [String], columns: Int, glyphs: Glyphs) -> String {
-        for form in forms where width(form, glyphs: glyphs) <= columns { return form }
-        return truncated(forms.last ?? "", columns: columns, glyphs: glyphs)
-    }
-}
-
 extension ScreenBuffer {
     mutating func write(fitting forms: [String], _ style: StyleRole, in rect: Rect) {
         write(TextMetrics.fitting(forms, columns: rect.width, glyphs: glyphs), style, in: rect)

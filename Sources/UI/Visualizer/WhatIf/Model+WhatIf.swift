@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 
@@ -50,6 +51,12 @@ extension Model {
             ?? history.moves
     }
 
+    /// Opens the prompt that edits an entry or, for nil, inserts an action.
+    mutating func askForChange(of entry: PastEntry?) {
+        pause()
+        open(Prompt(.edit(entry), text: entry.map(text) ?? ""))
+    }
+
     /// Replaces an entry with what was typed.
     /// - Parameters:
     ///   - entry: nil inserts an action.
@@ -67,9 +74,9 @@ extension Model {
 
     /// Reads the line that the user typed as a new action, or in place of an old one.
     private func command(typed line: String, replacing old: PastAction?) throws(Notice)
-        -> ActionCommand
+        -> ParsedLine
     {
-        let command = ActionCommand(parsing: line, isAttached: world.source.isAttached)
+        let command = parse(line)
         let hasOwnMoment = line.hasPrefix("@")
         let isCaption = Narration(unquoted: line) != nil
         guard !line.isEmpty, !hasOwnMoment, !isCaption, command.isInsertable else {
@@ -79,14 +86,14 @@ extension Model {
         if case .crash(_, keep: 0, _) = old?.resolved.script,
             case .crash(let node, keep: nil, let isTorn) = command.script
         {
-            return ActionCommand(.crash(node, keep: 0, isTorn: isTorn))
+            return ParsedLine(.crash(node, keep: 0, isTorn: isTorn))
         }
         return command
     }
 
     private mutating func startWhatIf(_ entry: PastEntry?, _ line: String?) throws(Notice) {
         let old = entry.flatMap { history.action(atMove: $0.move) }
-        var new: ActionCommand?
+        var new: ParsedLine?
         if let line { new = try command(typed: line, replacing: old) }
         let isAtCursor = entry == nil && selectedRow == nil && selection.entry == nil
         let first = entry?.move ?? insertionMove + 1

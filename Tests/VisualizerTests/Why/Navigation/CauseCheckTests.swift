@@ -3,6 +3,7 @@ import RaftSim
 import TestSupport
 import Testing
 
+@testable import Debugger
 @testable import RaftWorld
 @testable import Visualizer
 
@@ -53,7 +54,7 @@ struct CauseCheckTests {
     private final class FailingNodes: AttachedNodes, @unchecked Sendable {
         var hasFailed = false
 
-        func run(_: String, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
+        func run(_: ParsedLine, in _: inout SessionRunner, _: Localizer) -> CommandOutcome? { nil }
         func copy(shift _: Int) -> any AttachedNodes { FailingNodes() }
         func extend(_: inout SessionRunner, until _: VirtualTime?) -> Bool {
             hasFailed = true

@@ -3,6 +3,7 @@ import TerminalUI
 import TestSupport
 import Testing
 
+@testable import Debugger
 @testable import Narrators
 @testable import Visualizer
 

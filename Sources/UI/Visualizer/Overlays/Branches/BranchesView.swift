@@ -128,11 +128,4 @@ extension History {
         }
         return ancestor?.id
     }
-
-    /// The first name of the form `prefix-N` that no branch has.
-    func unusedBranchName(_ prefix: String, from first: Int) -> String {
-        var number = first
-        while branch(named: "\(prefix)-\(number)") != nil { number += 1 }
-        return "\(prefix)-\(number)"
-    }
 }

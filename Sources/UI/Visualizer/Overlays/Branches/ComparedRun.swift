@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 
@@ -117,7 +118,6 @@ package struct ComparedRun: Sendable {
 }
 
 extension Simulation {
-
     /// The term and last index on which the leader and all nodes that it reaches agree; nil while
     /// they have work to do. A workload never ends, so with one only the term counts.
     fileprivate var agreement: Position? {
@@ -140,15 +140,5 @@ extension Simulation {
             return nil
         }
         return Position(index: leader.lastIndex ?? 0, term: term)
-    }
-}
-
-extension History {
-    /// A copy without limits, at the tip of a branch.
-    func unlimited(on id: BranchID) -> History {
-        var copy = self
-        (copy.limits, copy.exceededLimit, copy.remainingMoves) = (nil, nil, nil)
-        copy.switchBranch(to: id)
-        return copy
     }
 }

@@ -1,3 +1,4 @@
+import NodeTable
 import Narrators
 import RaftSim
 import TerminalUI

@@ -1,3 +1,4 @@
+import Debugger
 import Localization
 import Narrators
 import RaftSim
@@ -48,7 +49,7 @@ package struct ComparisonViewModel: Sendable {
 
     /// What makes an action of one run the same as an action of the other.
     private struct Occurrence: Hashable {
-        let command: ActionCommand
+        let command: ParsedLine
         let time: VirtualTime
 
         init(_ timed: (action: PastAction, time: VirtualTime)) {
@@ -157,46 +158,6 @@ package struct ComparisonViewModel: Sendable {
     package mutating func go(to wanted: VirtualTime) {
         time = min(max(wanted, span.lowerBound), span.upperBound)
         for side in runs.indices { runs[side].go(to: time) }
-    }
-}
-
-/// How what-if made a branch from its parent.
-package struct BranchEdit: Sendable {
-    /// The action that was removed, and the one that was inserted.
-    var old: ActionCommand?
-    var new: ActionCommand?
-    /// How many actions were removed. A burst of proposals is removed as a whole.
-    var count = 1
-    /// A sentence for each line that did not happen again as it was.
-    var notes: [String] = []
-
-}
-
-extension BranchEdit {
-    /// Finds the edit of a recorded branch again, as the one whose replay has the same actions.
-    package init?(of id: BranchID, in session: SessionRunner, _ commands: CommandRunner) {
-        guard let child = session.history?.unlimited(on: id), commands.canRun(in: child.world),
-            let parent = child.branch.parent.map(child.unlimited)
-        else { return nil }
-        var session = session
-        session.history = parent
-        let move = child.branch.forkMoves + 1
-        let (old, new) = (
-            parent.actionRows(splitAfter: []).first { $0.move == move }, child.action(atMove: move)
-        )
-        var edits: [(count: Int, line: ActionCommand?)] = old.map { [($0.moves.count, nil)] } ?? []
-        if let new { edits += (old == nil ? [0] : [0, 1]).map { ($0, new.given) } }
-        func actions(_ run: History) -> [PastAction?] { run.actionMoves.map(run.action) }
-        for (count, line) in edits {
-            var replay = try? EditedReplay(
-                replacing: move..<move + count, with: line, at: new?.time, in: session,
-                commands.forTrial())
-            replay?.finish()
-            guard let replay, actions(replay.history) == actions(child) else { continue }
-            self = replay.intent.edit
-            return
-        }
-        return nil
     }
 }
 

@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 
@@ -98,7 +99,7 @@ package struct OutcomeFormatter: Localizing {
         return (changed.capitalizedFirst, say("comparison.original"))
     }
 
-    private func noun(_ command: ActionCommand) -> String {
+    private func noun(_ command: ParsedLine) -> String {
         switch command.script {
         case .isolate(.node(let node)): say("comparison.isolation", ["node": node])
         case .crash(.node(let node), nil, false), .crash(.node(let node), 0, false):

@@ -1,3 +1,4 @@
+import Scenes
 import HelpSearch
 import Narrators
 import RaftSim

@@ -1,3 +1,4 @@
+import Scenes
 import Localization
 import Narrators
 import RaftSim
@@ -122,14 +123,6 @@ package struct HelpTopicFormatter: Localizing {
             say("help.signs.changed"),
             say("help.signs.places"),
         ]
-    }
-
-}
-
-extension LegendSymbol {
-    /// How it looks without color.
-    func plainSample(_ l10n: Localizer, _ glyphs: Glyphs) -> String {
-        sample(term: 1, l10n, glyphs, hasTints: false).map(\.text).joined().filter { $0 != " " }
     }
 }
 

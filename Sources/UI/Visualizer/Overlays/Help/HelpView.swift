@@ -1,3 +1,4 @@
+import Scenes
 import RaftSim
 import Narrators
 import TerminalUI
@@ -86,7 +87,7 @@ struct HelpView: ScrollingPage, ModelLocalizing {
     private func legend(columns: Int) -> [StyledLine] {
         guard filter.isEmpty, let layout = model.layout else { return [] }
         let shown = PanesView(model: model, layout: layout).symbols
-        let (term, glyphs) = (NodeTableViewModel(model).exampleTerm, model.glyphs)
+        let (term, glyphs) = (model.overview.exampleTerm, model.glyphs)
         let indent = 8
         let lines = LegendSymbol.allCases.filter(shown.contains).flatMap { symbol in
             let meaning = symbol.meanings(l10n)[0]

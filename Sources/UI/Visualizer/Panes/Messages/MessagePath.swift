@@ -1,33 +1,6 @@
+import Scenes
 import RaftSim
 import TerminalUI
-
-/// How far a message has traveled, as shown to the user. A message that random loss will drop
-/// halfway looks like any other.
-struct FlightProgress: Hashable {
-    /// Virtual microseconds since it was sent, at most `total`.
-    let elapsed: Int
-    /// Virtual microseconds from sender to receiver; at least 1.
-    let total: Int
-
-    init(_ flight: borrowing Flight, at now: VirtualTime) {
-        let span = (flight.arrivesAt - flight.sentAt).microseconds
-        total = max(1, flight.willBeLost ? 2 * span : span)
-        elapsed = min(now.elapsed(since: flight.sentAt).microseconds, total)
-    }
-
-    private init(elapsed: Int, total: Int) { (self.elapsed, self.total) = (elapsed, total) }
-
-    static let halfWay = FlightProgress(elapsed: 1, total: 2)
-
-    var left: Duration { Duration(microseconds: total - elapsed) }
-
-    /// Which of `width` cells holds the arrowhead.
-    func head(in width: Int) -> Int {
-        guard width > 1 else { return 0 }
-        return min(
-            width - 1, total.dividingFullWidth(elapsed.multipliedFullWidth(by: width)).quotient)
-    }
-}
 
 /// A message's path, drawn as an arrow whose head moves with virtual time towards the receiver's
 /// lane.

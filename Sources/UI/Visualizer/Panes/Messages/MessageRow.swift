@@ -1,3 +1,4 @@
+import Scenes
 import RaftSim
 import Narrators
 import TerminalUI
@@ -28,11 +29,6 @@ struct MessageList {
         if let index = numbers.firstIndex(of: number) { return index }
         return losses.firstIndex { $0.number == number }.map { numbers.count + $0 }
     }
-}
-
-extension Network {
-    /// The messages in flight, by number.
-    var flightsInOrder: [Flight] { numbersInFlight.compactMap(flight) }
 }
 
 /// A row of the Messages pane, in words and symbols.

@@ -1,3 +1,4 @@
+import Debugger
 import RaftSim
 import Narrators
 import TerminalUI
@@ -217,5 +218,22 @@ extension MessagesView: SidePane {
     static func spoken(_ model: Model) -> [String] { LinearNetworkPresenter(model).messages() }
     static func move(_ model: inout Model, by change: Int) {
         model.selection.moveMessage(by: change, in: model.history)
+    }
+}
+
+extension Playback {
+    /// The messages that the forecast says will be lost, with the reason; empty while the forecast
+    /// is hidden.
+    var predictedLosses: [Int: LossReason] {
+        guard isForecastShown, !isPlaying, let forecast else {
+            return [:]
+        }
+        var found: [Int: LossReason] = [:]
+        for event in forecast.events {
+            if case .network(.lost(let message, _, _, _, let reason)) = event.kind {
+                found[message] = reason
+            }
+        }
+        return found
     }
 }

@@ -1,3 +1,4 @@
+import NodeTable
 import RaftSim
 import Narrators
 import TerminalUI

@@ -1,3 +1,5 @@
+import Scenes
+import NodeTable
 import RaftSim
 import Narrators
 import TerminalUI

@@ -1,3 +1,4 @@
+import Debugger
 import RaftSim
 import Narrators
 import TerminalUI

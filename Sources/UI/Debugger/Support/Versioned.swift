@@ -1,0 +1,32 @@
+import RaftSim
+import Synchronization
+
+/// A part of the player or of the model: its copies share their storage, and it gets a new
+/// revision whenever it may have changed.
+///
+/// A cache compares the revision, such as `$runner`, to see whether it is still valid. Any mutating
+/// access counts as a change, so code that runs on every key first checks whether it has anything
+/// to do.
+@propertyWrapper
+package struct Versioned<Value: Sendable>: Sendable {
+    @Shared private var value: Value
+    /// Parts with the same revision hold the same value.
+    package private(set) var projectedValue = Revision()
+
+    package init(wrappedValue: Value) { value = wrappedValue }
+
+    package var wrappedValue: Value {
+        _read { yield value }
+        _modify {
+            projectedValue = Revision()
+            yield &value
+        }
+    }
+}
+
+/// Identifies one change; no two changes have the same revision.
+package struct Revision: Equatable, Sendable {
+    private static let count = Atomic(0)
+
+    private let number: Int = count.wrappingAdd(1, ordering: .relaxed).newValue
+}

@@ -1,0 +1,207 @@
+import Scenes
+import RaftSim
+import Narrators
+import TerminalUI
+
+/// The logs of the table, aligned by index: cells, the compacted range, and the rail below them.
+struct LogGrid {
+    let axis: LogAxis
+    private let scene: Scene
+    private let l10n: Localizer
+    /// The number of lines in a node's band. With two or more, the last is the rail.
+    private let lines: Int
+    /// The last index of the longest log. The axis may also have those of a replaced one.
+    private let longest: LogIndex
+
+    init(_ scene: Scene, _ axis: LogAxis, lines: Int) {
+        (self.scene, self.axis, self.lines, l10n) = (scene, axis, lines, scene.l10n)
+        longest = scene.lastIndex
+    }
+
+    /// The height of a cell.
+    private var height: Int { lines > 2 ? 2 : 1 }
+
+    /// Draws one node's log.
+    /// - Parameter commands: a cache of formatted commands, shared by all logs of a frame.
+    /// - Returns: what found no room in the grid and needs a note, the longest form first.
+    func draw(
+        _ node: SceneNode, _ y: Int, commands: inout [Position: String], on canvas: inout Canvas
+    ) -> [String] {
+        let log = node.log
+        guard log.status.lastIndex != nil else {
+            canvas.put(l10n.unknown, axis.start, y, .textDim)
+            return []
+        }
+        drawEntries(log, y, &commands, on: &canvas)
+        drawMissing(node, y, on: &canvas)
+        let compacted = drawCompacted(node, y, on: &canvas)
+        if lines > 1 { LogRail(node: node, axis: axis, l10n: l10n).draw(y + height, on: &canvas) }
+        // The cursor points at the cell from outside: a cell's fill and color have other meanings.
+        if let cursor = scene.cursor.entry, cursor.node == log.status.id {
+            let x = axis.left(of: cursor.index) - 1
+            if canvas.buffer[x, y].isBlank, canvas.buffer[x, y].modifiers.isEmpty {
+                canvas.put(canvas.glyphs.now, at: x, y, .cursor, .bold)
+            }
+        }
+        return compacted
+    }
+
+    private func drawEntries(
+        _ log: NodeLog, _ y: Int, _ commands: inout [Position: String], on canvas: inout Canvas
+    ) {
+        guard let held = log.knownRange else { return }
+        let columns = axis.columns.filter { $0.indices.overlaps(held) }
+        var position = 0
+        while position < columns.count {
+            let column = columns[position]
+            position += 1
+            guard column.kind != .elided else {
+                canvas.put(canvas.glyphs.ellipsis, at: column.x, y, .textDim)
+                canvas.symbols.insert(.elided)
+                continue
+            }
+            let first = column.indices.lowerBound
+            var cell = cell(at: first, log, on: &canvas)
+            guard !column.isCell else {
+                if column.width + height > 5 { cell.captions = command(at: first, log, &commands) }
+                // On a page, a cell with brackets looks like its neighbors without them.
+                cell.isNarrow = column.width <= (scene.isFocused ? 4 : 3)
+                if column.width > 3 {
+                    cell.draw(column.x, column.end, y, height: height, on: &canvas)
+                } else {
+                    cell.drawNarrow(column.x, column.end, y, height: height, on: &canvas)
+                }
+                continue
+            }
+            // Other logs may need this run cut into pieces; this one is alike throughout.
+            var last = column
+            while position < columns.count, columns[position].kind == .entries,
+                !columns[position].isCell,
+                cell.isAlike(self.cell(at: columns[position].indices.lowerBound, log, on: &canvas))
+            {
+                last = columns[position]
+                position += 1
+            }
+            // A blank keeps a fold apart from what follows it.
+            let end: Int = last.end - (last.end - column.x > 3 ? 1 : 0)
+            let indices: ClosedRange<LogIndex> = first...last.indices.upperBound
+            cell.captions = [
+                l10n.say(
+                    "grid.entries", ["range": indices.text(canvas.glyphs), "count": indices.count]),
+                "\(canvas.glyphs.times)\(indices.count)",
+            ]
+            cell.drawFold(column.x, end, y, height: height, hasRail: lines > 1, on: &canvas)
+        }
+    }
+
+    private func cell(at index: LogIndex, _ log: NodeLog, on canvas: inout Canvas) -> EntryCell {
+        var cell = EntryCell(term: log.term(at: index), state: log.state(at: index))
+        cell.isUnwritten = index > log.lastWritten
+        if lines == 1, scene.marksCommitted, let applied = log.applied, index <= applied {
+            cell.modifiers = .underlined
+            canvas.symbols.insert(.underlinedApplied)
+        }
+        return cell
+    }
+
+    private func command(
+        at index: LogIndex, _ log: NodeLog, _ commands: inout [Position: String]
+    ) -> [String] {
+        guard let entries = log.status.log else { return [] }
+        let position = Position(index: index, term: log.term(at: index))
+        // A watched log may know a command that another one does not.
+        if let known = commands[position], log.status.isSimulated { return [known] }
+        let entry = entries[index]
+        guard log.status.isSimulated || !entry.isNoOp else { return [] }
+        commands[position] = CommandFormatter(l10n).cell(entry)
+        return [CommandFormatter(l10n).cell(entry)]
+    }
+
+    /// Draws the entries that the node lacks: hatched if they are in flight to it, else as dots.
+    private func drawMissing(_ node: SceneNode, _ y: Int, on canvas: inout Canvas) {
+        let log = node.log
+        for column in axis.columns
+        where scene.marksMissing && column.isCell && column.indices.lowerBound > log.last
+            && column.indices.lowerBound <= longest
+        {
+            let x = axis.middle(of: column.indices.lowerBound)
+            canvas.put(canvas.glyphs.missing, at: x, y, .logMissing)
+        }
+        for message in node.arrivingAppends {
+            let (first, last) = (
+                max(message.index, log.last) + 1, message.index + message.entries.count
+            )
+            guard first <= last else { continue }
+            for column in axis.columns
+            where column.kind == .entries && column.indices.overlaps(first...last) {
+                let part = column.indices.clamped(to: first...last)
+                let x = axis.left(of: part.lowerBound)
+                let end =
+                    axis.right(of: part.upperBound) - (column.isCell && column.width < 4 ? 1 : 0)
+                let style = StyleRole.term(
+                    message.entries[part.lowerBound - message.index - 1].term)
+                for line in 0..<height {
+                    canvas.fill(canvas.glyphs.inFlight, x, max(x + 1, end), y + line, style)
+                }
+                canvas.symbols.insert(.inFlight)
+            }
+        }
+        // A watched node that reports only its last entry has unknown ones before it.
+        if let first = log.knownRange?.lowerBound, first > log.compacted + 1 {
+            canvas.fill("?", axis.start, axis.right(of: first - 1), y, .textDim)
+            canvas.symbols.insert(.unknown)
+        }
+    }
+
+    /// - Returns: the label, if the compacted range is too narrow for its indices.
+    private func drawCompacted(_ node: SceneNode, _ y: Int, on canvas: inout Canvas) -> [String] {
+        let log = node.log
+        guard log.compacted > 0 else { return [] }
+        let end = axis.rangeEnd(at: log.compacted)
+        let range = (1...log.compacted).text(canvas.glyphs)
+        let undeleted: [String] =
+            node.undeletedEntries.map {
+                l10n.forms("grid.undeleted", ["range": $0.text(canvas.glyphs)])
+            } ?? []
+        let isOnDisk: Bool = !undeleted.isEmpty
+        let name = l10n.say(
+            l10n.wording == .tinykv ? "grid.truncatedRange" : "grid.compacted", ["range": range])
+        let names: [String] =
+            (isOnDisk && height == 1 ? undeleted : [name]) + [
+                range
+            ]
+        // Without a blank after the range, its last digit would run into the next term.
+        let touchesEntry: Bool = end == axis.left(of: log.compacted + 1) && log.knownRange != nil
+        let label = canvas.fitting(
+            names.flatMap { isOnDisk ? [$0] : [" \($0) ", $0] },
+            end - axis.start - (touchesEntry ? 1 : 0))
+        // Hatching stands for entries that are still on the disk.
+        let fill: Modifiers = isOnDisk ? [] : .pale
+        let ground: Character =
+            isOnDisk ? canvas.glyphs.compacted : canvas.hasTints ? " " : canvas.glyphs.missing
+        for line in 0..<height {
+            canvas.fill(ground, axis.start, end, y + line, .logSnapshot, fill)
+        }
+        let style: StyleRole = isOnDisk ? .noticeWarning : .logSnapshot
+        canvas.center(label, axis.start, end, y, style, fill)
+        if height > 1, case let term = log.term(at: log.compacted), term > 0 {
+            let words =
+                isOnDisk ? l10n.say("grid.onDisk") : l10n.say("grid.lastTerm", ["term": term])
+            canvas.center(
+                canvas.fitting([" \(words) "], end - axis.start), axis.start, end, y + 1, style,
+                fill)
+        }
+        if isOnDisk {
+            canvas.symbols.insert(.undeleted)
+        } else if canvas.width(label) < canvas.width(name) {
+            canvas.symbols.insert(.compacted)
+        }
+        return label.isEmpty ? names : []
+    }
+}
+
+extension EntryCell {
+    fileprivate func isAlike(_ other: EntryCell) -> Bool {
+        term == other.term && state == other.state && modifiers == other.modifiers
+    }
+}

@@ -1,0 +1,74 @@
+import RaftCore
+
+/// How tall the table of nodes is. It depends on the screen and the number of nodes, not on what
+/// the logs hold, so the rows stay in place while the cluster runs.
+package struct NodeTableMetrics: Hashable {
+    /// The lines of a node's band: 1 has the cells, 2 adds the rail, 3 a second line of cells, and
+    /// 4 a blank line.
+    package let lines: Int
+    /// How many nodes there is room for.
+    package let shown: Int
+    /// The rows of the headings and nodes, without the legend.
+    package let height: Int
+
+    package static let headings = 2
+
+    /// The line of a band that runs below its cells, or its only line.
+    static func rail(of lines: Int) -> Int { min(2, lines - 1) }
+
+    /// - Parameters:
+    ///   - rows: the height that the table shares with everything below it.
+    ///   - isAlone: whether nothing but the legend is below it.
+    ///   - reserved: the rows below the table that a focused pane needs.
+    package init(
+        nodes: Int, walls: Int, rows: Int, isAlone: Bool, maxLines: Int, reserved: Int
+    ) {
+        // One wall is always allowed for, so that a partition rarely changes the lines of a node.
+        let room = rows - NodeTableMetrics.headings - max(1, walls)
+        let single = rows - NodeTableMetrics.headings - walls - reserved
+        let choices = [(lines: 4, below: 22), (lines: 3, below: 7), (lines: 2, below: 1)]
+        lines =
+            choices.first {
+                $0.lines <= maxLines
+                    && $0.lines * nodes
+                        <= min(single, room - (isAlone ? min(1, $0.lines - 2) : $0.below))
+            }?.lines ?? 1
+        shown = lines > 1 || nodes <= single ? nodes : min(nodes, max(2, single - 1))
+        // The blank line after the last node is left out; hidden nodes take a row to be counted.
+        height =
+            NodeTableMetrics.headings + shown * lines + walls - (lines == 4 ? 1 : 0)
+            + (shown < nodes ? 1 : 0)
+    }
+}
+
+/// The row at which each node and each wall of the table starts, counted from its top.
+package struct NodeTableLayout {
+    package private(set) var nodes: [(id: NodeID, y: Int)] = []
+    private(set) var walls: [Int] = []
+
+    /// - Parameters:
+    ///   - groups: the sides of a partition; one group if there is none.
+    ///   - shown: the nodes that there is room for.
+    init(_ metrics: NodeTableMetrics, groups: [NodeSet], shown: NodeSet) {
+        var y = NodeTableMetrics.headings
+        for (index, group) in groups.enumerated() {
+            if index > 0 {
+                walls.append(y)
+                y += 1
+            }
+            for node in group.intersection(shown) {
+                nodes.append((node, y))
+                y += metrics.lines
+            }
+        }
+    }
+
+    /// The same layout with the rows of the nodes counted from the top of the screen.
+    package func moved(by rows: Int) -> NodeTableLayout {
+        var layout = self
+        layout.nodes = nodes.map { ($0.id, $0.y + rows) }
+        return layout
+    }
+
+    package func y(of node: NodeID) -> Int? { nodes.first { $0.id == node }?.y }
+}

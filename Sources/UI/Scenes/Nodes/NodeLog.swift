@@ -1,0 +1,90 @@
+import RaftSim
+
+/// The state of an entry in one node's log.
+package enum EntryState: Hashable {
+    /// Committed as far as this node knows.
+    case committed
+    /// On this node's disk, but not known here to be committed.
+    case stored
+    /// Not on this node's disk yet.
+    case memory
+    /// It, or an entry before it, differs from the current leader's or from a committed one.
+    case conflicting
+}
+
+/// One node's log as the grid shows it. It is built for every frame, so it uses binary search and
+/// never scans the log.
+package struct NodeLog {
+    package let status: NodeState
+    /// The indices of the entries whose terms are known; nil if there are none. A watched node may
+    /// report only its last entry.
+    package let knownRange: ClosedRange<LogIndex>?
+    /// The last compacted index; 0 if there is none.
+    package let compacted: LogIndex
+    package let applied: LogIndex?
+    /// Nil if the log is unknown.
+    package let standing: LogStanding?
+
+    package init(_ status: NodeState, _ node: borrowing Node, _ standing: LogStanding?) {
+        self.init(status, pending: node.pendingAdvance, standing)
+    }
+
+    /// The log that a snapshot has replaced.
+    package init(former status: NodeState) { self.init(status, pending: nil, nil) }
+
+    private init(
+        _ status: NodeState, pending: (applied: LogIndex, compacted: LogIndex)?,
+        _ standing: LogStanding?
+    ) {
+        self.status = status
+        self.standing = standing
+        let last = status.lastIndex ?? 0
+        var (base, applied) = (status.log?.base.index ?? 0, status.applied)
+        // Applying and compacting are reported one step before the Raft module is told of them.
+        if let pending, let old = applied, let commit = status.commit {
+            let new = max(old, min(pending.applied, commit))
+            (applied, base) = (new, max(base, min(pending.compacted, new)))
+        }
+        (compacted, self.applied) = (base, applied)
+        let first = status.log != nil ? base + 1 : max(1, last)
+        knownRange = first <= last ? first...last : nil
+    }
+
+    /// The first entry that differs from the current leader's, or from a committed one.
+    package var conflict: LogIndex? { standing?.conflict?.entries.lowerBound }
+
+    /// The last entry that is not only in memory.
+    package var lastWritten: LogIndex { standing?.unwritten.map { $0.lowerBound - 1 } ?? last }
+
+    package var last: LogIndex { knownRange?.upperBound ?? compacted }
+
+    /// - Precondition: `knownRange` contains the index.
+    package func term(at index: LogIndex) -> Term { status.term(at: index) ?? 0 }
+
+    /// - Precondition: `knownRange` contains the index.
+    package func state(at index: LogIndex) -> EntryState {
+        if let conflict, index >= conflict { return .conflicting }
+        if index > lastWritten { return .memory }
+        return index <= status.commit ?? 0 ? .committed : .stored
+    }
+
+    /// The indices after which the state of the entries changes.
+    package var stateEnds: [LogIndex] {
+        [status.commit ?? 0, applied ?? 0, lastWritten, (conflict ?? 1) - 1]
+    }
+
+    /// The last index of each term but the newest, newest first and at most `limit` of them.
+    package func termEnds(limit: Int) -> [LogIndex] {
+        guard let knownRange else { return [] }
+        var ends: [LogIndex] = []
+        var index = knownRange.upperBound
+        while ends.count < limit {
+            let term = term(at: index)
+            index =
+                (knownRange.lowerBound..<index).partitioningIndex { self.term(at: $0) >= term } - 1
+            guard index >= knownRange.lowerBound else { break }
+            ends.append(index)
+        }
+        return ends
+    }
+}

@@ -1,0 +1,115 @@
+import RaftSim
+import Narrators
+import TerminalUI
+
+/// A few words after a node's entries on what is special about its log or disk. Only the most
+/// important thing is shown.
+package struct NodeLogNote {
+    /// The forms of the note, longest first.
+    package let forms: [String]
+    package var style: StyleRole = .textDim
+    /// Whether it must be shown even if it covers a wire.
+    package var isUrgent = false
+
+    /// - Parameter tellsVote: false if the ballot grid already shows a vote that is being written.
+    /// - Returns: nil where nothing is special.
+    package init?(
+        _ node: Node, in cluster: ClusterOverview, tellsVote: Bool = true, _ l10n: Localizer
+    ) {
+        let status = cluster.status(of: node.id)
+        guard status.isSimulated else {
+            let stale = cluster.world.isStale(node.id) ? [l10n.say("live.staleNote")] : []
+            let pauses = cluster.world.pauses(of: node.id).map {
+                l10n.say("live.pausedNote", ["place": $0])
+            }
+            guard let first = (stale + pauses).first else { return nil }
+            forms = [(stale + pauses).joined(separator: ", "), first]
+            (style, isUrgent) = (.noticeWarning, !stale.isEmpty)
+            return
+        }
+        // The snapshot's tile says what became of entries that a snapshot has replaced.
+        let lost = cluster.changes?.removed(from: status).flatMap {
+            $0.upperBound <= status.log?.base.index ?? 0 ? nil : $0
+        }
+        let log = cluster.logs[node.id.arrayIndex]
+        if let lost {
+            let entries = l10n.entries(lost)
+            forms = l10n.forms(
+                node.isUp ? "rows.deletedEntries" : "rows.lostEntries", ["entries": entries])
+            style = .noticeError
+        } else if node.isUp,
+            let waiting = node.waitingReads(l10n)
+        {
+            forms = waiting
+            (style, isUrgent) = (.noticeWarning, true)
+        } else if let write = node.stalledWrite(in: cluster, l10n) {
+            (forms, style) = (write, .noticeWarning)
+        } else if case .leader(let leader) = log.standing?.conflict?.reference {
+            (forms, style) = (l10n.forms("rows.contradicts", ["leader": leader]), .logConflict)
+        } else if log.conflict != nil {
+            (forms, style) = (l10n.forms("rows.contradictsCommitted"), .logConflict)
+        } else if !node.isUp {
+            return nil
+        } else if node.isFrozen {
+            let count = cluster.world.messageCount(waitingFor: node.id)
+            forms =
+                count == 0 ? l10n.forms("rows.idle") : l10n.forms("rows.waiting", count: count)
+        } else {
+            forms = NodeLogNote.work(of: node, in: cluster, tellsVote, l10n)
+            if forms.isEmpty { return nil }
+        }
+    }
+
+    /// What the node is busy with, or what is wrong with it.
+    private static func work(
+        of node: Node, in cluster: ClusterOverview, _ tellsVote: Bool, _ l10n: Localizer
+    ) -> [String] {
+        guard let peer = node.simulatedPeer else { return [] }
+        if node.lacksRoom { return l10n.forms("rows.diskFull") }
+        let written = peer.disk.raft.durable.local.hardState
+        let own = peer.raft.hardState
+        if tellsVote, own.vote != .none, (written.term, written.vote) != (own.term, own.vote) {
+            return l10n.forms(own.vote == node.id ? "rows.writesOwnVote" : "rows.writesVote")
+        }
+        if peer.raft.transferee != .none {
+            return l10n.forms("grid.transfersTo", ["node": peer.raft.transferee])
+        }
+        if peer.raft.role == .leader, !cluster.world.quorum(of: node.id).voters.contains(node.id) {
+            return l10n.forms("ballot.notVoter")
+        }
+        // Links to a leader are on the wires, and a partition has its wall.
+        let cut =
+            cluster.leaders.contains(node.id)
+            ? [] : cluster.unreachable(from: node.id).subtracting(NodeSet(cluster.leaders))
+        if !cut.isEmpty {
+            return l10n.forms("rows.nothingTo", ["node": l10n.list(cut)])
+        }
+        if node.clockRate != Node.trueClock {
+            return l10n.forms("node.clock", ["rate": l10n.share(node.clockRate)])
+        }
+        return node.bugs.isEmpty ? [] : l10n.forms("rows.bug")
+    }
+}
+
+extension Node {
+    /// The newest write of a leader that a partition separates from the majority.
+    fileprivate func stalledWrite(in cluster: ClusterOverview, _ l10n: Localizer) -> [String]? {
+        let status = cluster.status(of: id)
+        guard cluster.groups.count > 1, status.role == .leader, let log = status.log,
+            !log.isEmpty, cluster.world.fate(of: log.last) == .undecided,
+            !cluster.world.reachesMajority(id),
+            let command = CommandFormatter(l10n).shortPut(log[log.lastIndex].payload)
+        else { return nil }
+        return l10n.forms("grid.writeWaits", ["command": command])
+    }
+
+    /// What a leader's reads wait for; nil if none waits.
+    fileprivate func waitingReads(_ l10n: Localizer) -> [String]? {
+        guard let raft = simulatedPeer?.raft, raft.role == .leader else { return nil }
+        if !raft.postponedReads.isEmpty {
+            return l10n.forms("grid.readsWaitForCommit", count: raft.postponedReads.count)
+        }
+        let count = raft.reads.waiting.count
+        return count > 0 ? l10n.forms("grid.readsWait", count: count) : nil
+    }
+}

@@ -1,0 +1,88 @@
+import RaftSim
+import Narrators
+import TerminalUI
+
+/// A node's role in words. It says more than the role only if that matters.
+package struct RoleLabel {
+    /// The longest form first.
+    package let forms: [String]
+    /// For a leader or candidate, the table uses the color of its term instead.
+    package let style: StyleRole
+    /// The text for a screen reader, which cannot convey capitals or boxes.
+    package let spoken: String
+
+    package var text: String { forms[0] }
+
+    package init(_ node: Node, in cluster: ClusterOverview, _ l10n: Localizer, _ glyphs: Glyphs) {
+        let status = cluster.status(of: node.id)
+        guard node.isUp else {
+            self.init([l10n.say("rows.crashed")], .roleDown)
+            return
+        }
+        guard let role = status.role else {
+            self.init([l10n.unknown, "?"], .textDim)
+            return
+        }
+        if node.isFrozen {
+            let name =
+                cluster.world.isDeposed(node.id)
+                ? l10n.say("rows.oldLeader").lowercased() : l10n.name(role)
+            let both = l10n.say("grid.frozen", ["role": name])
+            self.init([both, l10n.say("nodes.frozen")], .rolePaused)
+            return
+        }
+        switch role {
+        case .leader where cluster.world.isDeposed(node.id):
+            let forms = l10n.forms("rows.oldLeader")
+            self.init(forms, .text, spoken: forms[0].lowercased())
+        case .leader:
+            self.init([l10n.say("rows.leader")], .text, spoken: l10n.say("linear.leader"))
+        case .candidate, .preCandidate:
+            let name = l10n.say(role == .preCandidate ? "rows.asksFirst" : "rows.candidate")
+            guard let votes = cluster.world.votes(for: node.id)?.granted else {
+                self.init([name], .text)
+                return
+            }
+            let quorum = cluster.world.quorum(of: node.id)
+            let format = QuorumFormatter(l10n)
+            let boxes = format.boxes(votes, of: quorum, glyphs)
+            let share = format.tally(votes, of: quorum)
+            let spoken = l10n.say("rows.hasVotes", ["role": name, "share": share])
+            self.init(["\(name) \(boxes)", name], .text, spoken: spoken)
+        case .follower:
+            let (forms, style) = RoleLabel.follower(status, in: cluster, l10n)
+            self.init(forms, style)
+        }
+    }
+
+    private init(_ forms: [String], _ style: StyleRole, spoken: String? = nil) {
+        (self.forms, self.style, self.spoken) = (forms, style, spoken ?? forms[0])
+    }
+
+    private static func follower(
+        _ status: NodeState, in cluster: ClusterOverview, _ l10n: Localizer
+    ) -> ([String], StyleRole) {
+        let (id, members) = (status.id, cluster.members)
+        guard !status.isSimulated || members.members.contains(id) else {
+            let isNew =
+                status.lastIndex == 0 && !cluster.world.setup.configuration.members.contains(id)
+            let text = l10n.say(isNew ? "rows.newcomer" : "rows.removed")
+            return ([text], .textDim)
+        }
+        if members.learners.contains(id), !members.outgoing.contains(id) {
+            return ([l10n.say("rows.learner")], .roleLearner)
+        }
+        if members.isJoint, !members.voters.contains(id) {
+            return (l10n.forms("rows.leaving"), .text)
+        }
+        if members.isJoint, !members.outgoing.contains(id) {
+            return (l10n.forms("rows.joining"), .text)
+        }
+        // Name its leader only if that may not be the current one.
+        let follower = l10n.say("rows.follower")
+        guard cluster.hasOtherLeader, let leader = status.leader, leader != .none else {
+            return ([follower], .text)
+        }
+        return ([l10n.say("rows.follows", ["leader": leader]), follower], .text)
+    }
+}

@@ -1,0 +1,73 @@
+import Narrators
+import RaftSim
+import TerminalUI
+
+/// What a scene shows of one node. What is hidden is nil or empty. Every list of forms starts with
+/// the longest.
+package struct SceneNode {
+    /// How much of the node stands out. The rest recedes.
+    package enum Emphasis: Equatable {
+        case whole, nothing
+        /// Of its log, only these entries.
+        case entries(ClosedRange<LogIndex>)
+    }
+
+    /// A leader's matchIndex and nextIndex for the node.
+    package struct Progress {
+        package let indexes: FollowerIndexes
+        /// That leader's term.
+        package let term: Term
+        /// That leader, if there is another one that might be meant.
+        package let owner: NodeID?
+    }
+
+    package let log: NodeLog
+    package let role: RoleLabel
+    package var emphasis = Emphasis.whole
+
+    // MARK: Beside its name
+
+    package var values: [NodeField: NodeValue] = [:]
+    /// The fields that the last step has changed.
+    package var changedFields: [NodeField] = []
+    package var timer: SceneTimer?
+    package var progress: Progress?
+    /// Whether its applied index is that of a snapshot which its data doesn't reflect yet.
+    package var isAppliedAhead = false
+
+    // MARK: In and below its log
+
+    /// Where several point at one place, the last one matters most.
+    package var markers: [LogMarker] = []
+    /// The AppendEntries requests with entries that are in flight to it.
+    package var arrivingAppends: [Message] = []
+    /// The compacted entries that are still on its disk.
+    package var undeletedEntries: ClosedRange<LogIndex>?
+    /// The entries that it has deleted since the previous page, with the log that had them.
+    package var dropped: (indices: ClosedRange<LogIndex>, formerLog: EntryLog)?
+    /// The last entry that its data reflects.
+    package var dataIndex: LogIndex?
+    package var data: NodeData?
+    /// Whether it follows, and has the same data as the leader.
+    package var hasLeadersData = false
+
+    // MARK: Snapshots and the user's request
+
+    package var incomingSnapshot: SnapshotProgress?
+    /// Whether only a snapshot can bring it up to date.
+    package var needsSnapshot = false
+    /// Those that it is generating or sending, oldest first.
+    package var sentSnapshots: [SnapshotProgress] = []
+    /// The forms of what its own snapshot holds.
+    package var snapshotContents: [String] = []
+    package var request: UserRequest?
+
+    // MARK: In words
+
+    package var note: NodeLogNote?
+    /// What a focused page says in place of `note`, each remark with its forms.
+    package var remarks: [[String]] = []
+
+    package var status: NodeState { log.status }
+    package var id: NodeID { log.status.id }
+}

@@ -1,0 +1,28 @@
+import RaftSim
+
+/// What a picture keeps room for even while it is hidden, so that nothing moves between the pages
+/// of a lesson.
+package struct Reservation {
+    /// Whether the picture changes its shape between pages anyway, because some have a side view.
+    /// The logs then get the room of all that a page hides.
+    package let isCompact: Bool
+    /// The commit and applied indices.
+    package let hasIndices: Bool
+    package let hasVotesAndTimers: Bool
+    package let hasMessages: Bool
+    /// The highest index to keep a cell for: that of the lesson's longest log, or of the entries
+    /// that were just deleted. It is 0 outside a focused page.
+    package let lastIndex: LogIndex
+
+    init(_ viewpoint: Viewpoint, _ cluster: ClusterOverview) {
+        let (page, lesson) = (viewpoint.page, viewpoint.lesson)
+        let isCompact = page.map { lesson?.hasSideViews ?? ($0.focus.view != nil) } ?? false
+        self.isCompact = isCompact
+        hasIndices =
+            viewpoint.shows(.commit) || !isCompact && lesson?.fields.contains(.commit) != false
+        hasVotesAndTimers = !isCompact || viewpoint.shows(.votes) || viewpoint.shows(.timers)
+        hasMessages = !isCompact || lesson?.fields.contains(.messages) ?? viewpoint.shows(.messages)
+        let formerEnds = cluster.statuses.compactMap { page?.before?.before($0.id)?.lastIndex }
+        lastIndex = page == nil ? 0 : lesson?.longestLog ?? formerEnds.max() ?? 0
+    }
+}

@@ -1,0 +1,142 @@
+import Narrators
+import RaftSim
+import TerminalUI
+
+/// What one moment shows. It has no size, and needs no terminal.
+///
+/// Whatever a page or an open question hides is absent here. A renderer only fits the rest: it
+/// picks the longest form of a text that it has room for, and folds what isn't of interest.
+///
+/// Logs are referenced rather than copied, and what grows with their length is worked out on
+/// request, so a scene is cheap enough to make for every frame.
+package struct Scene: Localizing {
+    package let l10n: Localizer
+    package let glyphs: Glyphs
+    /// In the order of their IDs.
+    package let nodes: [SceneNode]
+    /// The fields that each node has beside its name and role.
+    package let fields: [NodeField]
+    /// The groups that the nodes' rows are in.
+    package let rowGroups: [NodeSet]
+    /// Nil if there is no election to show.
+    package let ballots: SceneBallots?
+    /// Nil if the page hides them.
+    package let messages: SceneMessages?
+    package let reservation: Reservation
+
+    private let cluster: ClusterOverview
+    private let viewpoint: Viewpoint
+
+    /// The scene at a history's cursor.
+    package init(_ history: History, _ viewpoint: Viewpoint, _ l10n: Localizer, _ glyphs: Glyphs) {
+        let cluster = ClusterOverview(history.world, since: viewpoint.changes)
+        self.cluster = cluster
+        self.viewpoint = viewpoint
+        self.l10n = l10n
+        self.glyphs = glyphs
+        fields = viewpoint.fields
+        rowGroups = viewpoint.rowGroups(in: cluster.world)
+        reservation = Reservation(viewpoint, cluster)
+        ballots = SceneBallots(cluster, viewpoint, l10n)
+        messages = viewpoint.shows(.messages) ? SceneMessages(history, cluster, l10n, glyphs) : nil
+        let builder = SceneNodeBuilder(cluster, viewpoint, hasBallots: ballots != nil, l10n, glyphs)
+        nodes = cluster.logs.map(builder.node)
+    }
+
+    package subscript(id: NodeID) -> SceneNode { nodes[id.arrayIndex] }
+
+    package var cursor: Viewpoint.Cursor { viewpoint.cursor }
+    package var appearance: SourceAppearance { cluster.world.source.appearance }
+    /// Whether it is a lesson's page with a `focus`. That has less in it, and spells more out.
+    package var isFocused: Bool { viewpoint.page != nil }
+    /// The forms of a line below the nodes.
+    package var footnote: [String] { pageNotes?.footnote ?? [] }
+
+    private var pageNotes: PageNotes? {
+        viewpoint.page.map { PageNotes(page: $0, cluster: cluster, l10n: l10n) }
+    }
+
+    // MARK: Leaders and partitions
+
+    /// The nodes that believe that they lead, the highest term first.
+    package var leaders: [NodeID] { cluster.leaders }
+    /// The sides of a partition; one if there is none.
+    package var sides: [NodeSet] { cluster.groups }
+
+    /// How many voters each side of a partition has; nil if the page hides that.
+    package var votersOnSides: String? {
+        guard viewpoint.shows(.quorum) else { return nil }
+        let sizes = sides.map { cluster.world.side(of: $0).voters.count }
+        let voters = cluster.quorum.voters.count
+        return sizes.count == 2
+            ? say("rows.sides", ["above": sizes[0], "below": sizes[1], "voters": voters])
+            : say("rows.groups", ["sizes": l10n.series(sizes.map { "\($0)" })])
+    }
+
+    // MARK: Entries
+
+    /// The last index of the longest log.
+    package var lastIndex: LogIndex { cluster.logs.map(\.last).max() ?? 0 }
+    /// The highest committed index.
+    package var committed: LogIndex { cluster.committed }
+    /// Whether it points out the committed and the applied entries.
+    package var marksCommitted: Bool { viewpoint.shows(.commit) }
+    /// Whether it points out where a log has no entries.
+    package var marksMissing: Bool { !isFocused }
+
+    /// The entries that a renderer should not fold away.
+    package struct EntriesOfInterest {
+        /// The one that the user has moved to.
+        package let selected: LogIndex?
+        /// Those that the page is about.
+        package let named: ClosedRange<LogIndex>?
+        /// Whether a caption may refer to any single entry.
+        package let includesAll: Bool
+    }
+
+    package var entriesOfInterest: EntriesOfInterest {
+        EntriesOfInterest(
+            selected: cursor.indexInView, named: viewpoint.page?.focus.entries,
+            includesAll: isFocused || viewpoint.isPresenting)
+    }
+
+    /// Who has acknowledged an entry that the newest leader has yet to commit; nil if there is no
+    /// such entry, or the page hides that.
+    package func acknowledgments(of index: LogIndex) -> (
+        term: Term, nodes: NodeSet, quorum: Quorum
+    )? {
+        // The labels of a joint configuration take their place.
+        let hasLabels = viewpoint.page?.shows(.config) == true && cluster.members.isJoint
+        guard viewpoint.shows(.quorum), !hasLabels, index > committed, let leader = leaders.first,
+            let term = cluster.status(of: leader).term(at: index),
+            !cluster.world.fate(of: Position(index: index, term: term)).isSuperseded,
+            let nodes = cluster.world.acknowledgers(of: index, at: leader)
+        else { return nil }
+        return (term, nodes, cluster.world.quorum(of: leader))
+    }
+
+    /// The label of an entry that holds a configuration, as in Figure 11 of the paper.
+    package func configurationLabel(at index: LogIndex) -> String? {
+        guard viewpoint.page?.shows(.config) == true,
+            let log = cluster.logs.max(by: { $0.last < $1.last })?.status.log,
+            index >= log.firstIndex, index <= log.lastIndex, let change = log[index].change
+        else { return nil }
+        return say(change.isJoint ? "focus.joint" : "focus.new")
+    }
+
+    /// The term of a symbol's sample in the legend.
+    package func exampleTerm(of symbol: LegendSymbol) -> Term { cluster.exampleTerm(of: symbol) }
+
+    // MARK: Data and snapshots
+
+    /// Words the nodes' data, the keys that tell them apart first.
+    package var dataFormatter: DataFormatter {
+        DataFormatter(l10n, naming: cluster.world.tellingKeys)
+    }
+
+    package var hasSnapshots: Bool {
+        nodes.contains {
+            $0.incomingSnapshot != nil || $0.needsSnapshot || !$0.sentSnapshots.isEmpty
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import Narrators
+import RaftSim
+
+/// Everything besides the cluster that decides what a `Scene` shows. By default, it hides nothing.
+package struct Viewpoint {
+    /// What the user has selected.
+    package struct Cursor {
+        package var node: NodeID?
+        package var entry: (node: NodeID, index: LogIndex)?
+        package var ballot: (campaign: Int, voter: NodeID)?
+        package var message: Int?
+        /// The index of `entry`, or the one that the user has scrolled back to.
+        package var indexInView: LogIndex?
+
+        /// The node in whose row it is.
+        package var row: NodeID? { entry?.node ?? ballot?.voter ?? node }
+    }
+
+    /// Nil in free play, on a page without `focus`, and during an experiment.
+    package var page: FocusedPage?
+    /// Nil unless a lesson with focused pages is open.
+    package var lesson: LessonExtent?
+    package var isPresenting = false
+    /// Whether the class has been asked something that the picture must not give away.
+    package var hasOpenQuestion = false
+    /// False for a picture that has only the logs.
+    package var hasBallots = true
+    package var cursor = Cursor()
+    /// What the last step changed.
+    package var changes: StepChanges?
+
+    package init() {}
+
+    /// Whether the picture has a field: it does unless a focused page leaves it out.
+    package func shows(_ field: PageFocus.Field) -> Bool { page?.shows(field) ?? true }
+
+    /// The fields that each node has beside its name and role.
+    package var fields: [NodeField] {
+        var fields: [NodeField] = [.term]
+        if shows(.votes) { fields.append(.vote) }
+        if shows(.timers) { fields.append(.timer) }
+        if shows(.commit) { fields += [.commit, .applied] }
+        // A page has them in a note, and an experiment adds none that its lesson never mentions.
+        if page == nil, lesson?.fields.contains(.progress) != false { fields.append(.onLeaders) }
+        return fields
+    }
+
+    /// The groups that the nodes' rows are in. A lesson's partition has its row from the start.
+    package func rowGroups(in world: Simulation) -> [NodeSet] {
+        let groups = world.partitionGroups
+        guard groups.count == 1, let reserved = lesson?.groups, page?.focus.view == nil,
+            reserved.reduce(0, { $0 + $1.count }) == world.nodes.count
+        else { return groups }
+        return reserved
+    }
+}

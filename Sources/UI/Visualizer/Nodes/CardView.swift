@@ -1,0 +1,81 @@
+import Scenes
+import RaftSim
+import Narrators
+import TerminalUI
+
+/// A card with details of the node, entry or ballot under the cursor.
+struct CardView: View {
+    let page: TextPage
+
+    /// - Returns: nil if nothing is selected, or there is nothing to say about it.
+    init?(in model: Model) {
+        let l10n = model.l10n
+        if model.selection.focus == .nodes, let node = model.selectedNode {
+            let facts = model.facts(of: node)
+            var card = NodeDetailFormatter(l10n).page(
+                of: facts, telling: NodeField.cardFields, isCompact: true)
+            // Not all fit, so the changed ones come first.
+            let own = model.ownFields(of: node)
+            let changed = own.filter { $0.first == model.glyphs.now }
+            if !own.isEmpty { card.lines = changed + own.filter { !changed.contains($0) } }
+            card.lines = ObservedNarrator(l10n).caveats(on: node, in: model.world) + card.lines
+            page = card
+            return
+        }
+        if let campaign = model.selectedCampaign {
+            let format = BallotFormatter(campaign, in: model.world, l10n)
+            page = TextPage(title: format.summary, lines: [format.line(of: model.target)])
+            return
+        }
+        // An entry's lifecycle could reveal the answer to a lesson's question.
+        guard model.selection.focus == .log, let index = model.selection.logCursor,
+            !model.hasOpenQuestion
+        else { return nil }
+        if let lifecycle = EntryLifecycle(index, on: model.target, in: model.history) {
+            page = EntryNarrator(l10n, story: lifecycle).page(in: model.world)
+        } else if let line = model.entryLine(columns: model.size.width - 4) {
+            page = TextPage(title: l10n.say("headline.entry", ["index": index]), lines: [line])
+        } else {
+            return nil
+        }
+    }
+
+    /// The lines that fit, which end with a whole sentence and hold no part of a list.
+    static func fitting(_ paragraphs: [String], in size: Size, _ glyphs: Glyphs) -> [String] {
+        func wrap(_ text: String) -> [String] {
+            TextMetrics.wrap(text, columns: size.width, glyphs: glyphs).filter { !$0.isEmpty }
+        }
+        var lines: [String] = []
+        for paragraph in paragraphs {
+            let room = size.height - lines.count
+            if case let whole = wrap(paragraph), whole.count <= room {
+                lines += whole
+                continue
+            }
+            let sentences = paragraph.split(separator: ". ")
+            let starts = sentences.indices.dropFirst().reversed().lazy.map {
+                wrap(sentences[..<$0].joined(separator: ". ") + ".")
+            }
+            if let heading = lines.lastIndex(where: { $0.hasSuffix(":") }), heading > 0 {
+                return Array(lines[..<heading])
+            }
+            let start = starts.first { $0.count <= room }
+            return lines + (start ?? (lines.isEmpty ? Array(wrap(paragraph).prefix(room)) : []))
+        }
+        return lines
+    }
+
+    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
+        // Use two columns if the lines are short.
+        let half = rect.width / 2
+        let isWide = page.lines.allSatisfy { TextMetrics.width($0) < half - 3 }
+        // Lines that do not fit are left to the full page.
+        let rows = max(1, rect.height)
+        let size = Size(width: rect.width - 3, height: isWide ? 2 * rows : rows)
+        for (index, line) in CardView.fitting(page.lines, in: size, buffer.glyphs).enumerated() {
+            buffer.write(
+                line, line.hasSuffix(":") ? .textDim : .text,
+                in: rect.row(index % rows).dropFirst(columns: index / rows * half + 2))
+        }
+    }
+}

@@ -1,0 +1,72 @@
+import Scenes
+import NodeTable
+import RaftSim
+
+extension Model {
+    /// The focus that applies now; nil if the table shows everything, as during an experiment.
+    var focusedPage: FocusedPage? {
+        var page: FocusedPage?
+        if let last = lessonState.lastFocus, last.place == history.place {
+            page = last.page
+        } else if isOnScript {
+            page = lessonState.presentation?.page
+        }
+        // The user can still move the cursor to what the page hides.
+        if page != nil, selectedCampaign != nil { page?.focus.fields.insert(.ballots) }
+        if isAmongMessages { page?.focus.fields.insert(.messages) }
+        return page
+    }
+
+    var lessonExtent: LessonExtent? {
+        lessonState.presentation?.script.extent
+    }
+
+    /// Whether the screen has a field: it does unless a focused page leaves it out.
+    func shows(_ field: PageFocus.Field) -> Bool { focusedPage?.shows(field) ?? true }
+
+    var hasOpenQuestion: Bool {
+        lessonState.presentation.map { $0.question != nil && !$0.isAnswered } ?? false
+    }
+
+    /// The part of the viewpoint that the lesson decides. Unlike the cursor, it affects the layout.
+    var lessonViewpoint: Viewpoint {
+        var viewpoint = Viewpoint()
+        viewpoint.page = focusedPage
+        viewpoint.lesson = lessonExtent
+        viewpoint.isPresenting = isPresenting
+        viewpoint.hasOpenQuestion = hasOpenQuestion
+        return viewpoint
+    }
+
+    var viewpoint: Viewpoint {
+        var viewpoint = lessonViewpoint
+        viewpoint.changes = playback.changes
+        viewpoint.cursor.node = selectedNode
+        viewpoint.cursor.indexInView = selection.logIndexInFocus(in: world)
+        if selection.focus == .log {
+            viewpoint.cursor.entry = selection.logCursor.map { (target, $0) }
+        }
+        if selection.focus == .messages { viewpoint.cursor.message = selection.message }
+        viewpoint.cursor.ballot = selectedCampaign.map { ($0.id, target) }
+        return viewpoint
+    }
+
+    var overview: ClusterOverview { ClusterOverview(world, since: playback.changes) }
+}
+
+extension NodeTableView {
+    /// - Returns: nil if the layout does not show the table.
+    init?(_ model: Model, _ layout: ScreenLayout) {
+        guard let rect = layout.table else { return nil }
+        var viewpoint = model.viewpoint
+        switch layout.parts {
+        case .namesAndGrid: viewpoint.hasBallots = false
+        // Without the logs, the messages are all that there is to see.
+        case .withoutGrid: viewpoint.page?.focus.fields.insert(.messages)
+        case .all, .withoutWires: break
+        }
+        self.init(
+            Scene(model.history, viewpoint, model.l10n, model.glyphs), in: rect,
+            metrics: layout.metrics, parts: layout.parts, hasTints: model.hasTints)
+    }
+}

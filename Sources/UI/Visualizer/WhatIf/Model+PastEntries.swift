@@ -1,0 +1,93 @@
+import Debugger
+import Narrators
+import RaftSim
+
+extension Model {
+    /// The captions, marks and questions up to the cursor and, if asked, the actions, in order.
+    func pastEntries(withActions: Bool = true) -> [PastEntry] {
+        let notes = runner.narrationHere.filter { $0.narration.removableText != nil }.map {
+            PastEntry(moves: $0.place.moves...$0.place.moves, narrated: $0)
+        }
+        let actions = withActions ? history.actionRows(splitAfter: Set(notes.map(\.move))) : []
+        // The sort is stable, so narration stays in order after the action of its move.
+        return (actions + notes).filter { $0.move <= history.moves }.sorted { $0.move < $1.move }
+    }
+
+    /// The entry that is selected in History, or the action that the Why pane explains.
+    var selectedEntry: PastEntry? {
+        if let entry = selection.entry { return entry }
+        guard let row = selection.focus == .why ? explainedRowNumber : selectedRow,
+            story.rows.indices.contains(row)
+        else { return nil }
+        let entry = PastEntry(moves: moves(ofRow: row))
+        return history.action(atMove: entry.move) == nil ? nil : entry
+    }
+
+    /// The entry that the edit key opens: the selected one, or else the caption on the screen.
+    var entryToEdit: PastEntry? {
+        selectedEntry
+            ?? pastEntries(withActions: false).last { entry in
+                guard let line = entry.narrated, line.narration.isCaption else { return false }
+                if let visitedPage { return visitedPage.captions.last?.order == line.order }
+                return !history.exactPlace.isBefore(line.exactPlace)
+            }
+    }
+
+    /// An entry as the prompt shows it.
+    func text(of entry: PastEntry) -> String {
+        if case .ask(let question, let answer)? = entry.narrated?.narration {
+            return "\(question) answer \(answer)"
+        }
+        return entry.narrated?.narration.removableText
+            ?? l10n.withDisplayNames(
+                history.action(atMove: entry.move)?.given.briefDescription ?? "")
+    }
+
+    /// An entry as a list shows it.
+    func label(of entry: PastEntry) -> String {
+        let (text, more) = (text(of: entry), entry.moves.count - 1)
+        if more > 0 { return l10n.say("whatIf.burst", count: more, ["first": text]) }
+        return entry.narrated?.isUnchecked == true
+            ? l10n.say("whatIf.unchecked", ["text": text]) : text
+    }
+
+    /// Marks the captions that were written for another branch. `export` warns of them instead.
+    func markingUnchecked(_ pieces: [CaptionView.Piece]) -> [CaptionView.Piece] {
+        guard !preferences.isExport, runner.narration.contains(where: \.isUnchecked) else {
+            return pieces
+        }
+        let passed = runner.narrationHere.filter {
+            $0.narration.isCaption && $0.place.moves <= history.moves
+        }
+        return pieces.map { piece in
+            let item = passed.last {
+                piece.text.hasPrefix(
+                    CaptionView.Piece(.aside, $0.narration.removableText ?? "").text)
+            }
+            guard item?.isUnchecked == true else { return piece }
+            return CaptionView.Piece(piece.kind, l10n.say("whatIf.unchecked", ["text": piece.text]))
+        }
+    }
+
+    /// The keys and values of the proposals before the cursor, newest first.
+    private var proposals: [(key: String, value: String)] {
+        history.actionMoves.filter { $0 <= history.moves }.suffix(200).reversed().compactMap {
+            history.action(atMove: $0)?.given.proposedPut
+        }
+    }
+
+    /// The command that `propose` suggests, with the value after the last one on this branch.
+    var nextProposal: String {
+        let values = proposals.compactMap { $0.key == "x" ? Int32($0.value) : nil }
+        return "put x \(Int(values.max() ?? 0) + 1)"
+    }
+
+    /// The keys for a batch of ten proposals: `a` to `j`, next time `a2` to `j2`.
+    var nextBatchKeys: [String] {
+        let numbers = proposals.compactMap {
+            $0.key == "j" ? 1 : $0.key.hasPrefix("j") ? Int32($0.key.dropFirst()) : nil
+        }
+        let suffix = numbers.max().map { "\(Int($0) + 1)" } ?? ""
+        return "abcdefghij".map { "\($0)\(suffix)" }
+    }
+}
