@@ -1,8 +1,8 @@
 import RaftSim
 import Testing
 
-@testable import Debugger
 @testable import AttachUI
+@testable import Debugger
 @testable import Visualizer
 
 @Suite("Changing the past of attached code")

@@ -1,5 +1,5 @@
-import Debugger
 import AttachCore
+import Debugger
 import RaftSim
 
 /// The language in which attached nodes take a `ParsedLine`, at the prompt or in `attach --replay`.

@@ -1,6 +1,6 @@
-import Debugger
 import AttachCore
 import AttachReports
+import Debugger
 import Narrators
 import RaftSim
 import Visualizer

@@ -1,5 +1,5 @@
-import Scenes
 import Narrators
+import Scenes
 import TerminalUI
 
 /// What the table and the timeline draw on: a part of the screen, which also remembers the symbols

@@ -1,6 +1,6 @@
-import Scenes
-import RaftSim
 import Narrators
+import RaftSim
+import Scenes
 import TerminalUI
 
 /// The left part of a node's band: name, role, term, vote, timer and indices.

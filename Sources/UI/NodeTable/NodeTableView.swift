@@ -1,6 +1,6 @@
-import Scenes
-import RaftSim
 import Narrators
+import RaftSim
+import Scenes
 import TerminalUI
 
 /// The table of nodes. Each node has one band: its state, its log, its ballots, and its wire.

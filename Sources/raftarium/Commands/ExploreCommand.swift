@@ -1,5 +1,5 @@
-import Debugger
 import ArgumentParser
+import Debugger
 import Narrators
 import Platform
 import RaftSim

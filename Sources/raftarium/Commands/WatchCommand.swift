@@ -1,6 +1,6 @@
-import Debugger
 import ArgumentParser
 import ContentLibrary
+import Debugger
 import Narrators
 import Platform
 import RaftSim

@@ -1,8 +1,8 @@
 import RaftSim
 import TerminalUI
 
-@testable import NodeTable
 @testable import Narrators
+@testable import NodeTable
 @testable import Visualizer
 
 /// Steps through a run with the keys, and reads from each frame whether it shows its history row.

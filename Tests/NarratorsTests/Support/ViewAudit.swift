@@ -2,9 +2,9 @@ import Foundation
 import RaftSim
 import TestSupport
 
-@testable import Scenes
 @testable import Exports
 @testable import Narrators
+@testable import Scenes
 @testable import Visualizer
 
 /// Compares what several views show of one run with facts that it works out by brute force.

@@ -1,6 +1,6 @@
 import Debugger
-import RaftSim
 import Narrators
+import RaftSim
 import TestSupport
 import Testing
 import Visualizer

@@ -1,8 +1,8 @@
+import ContentLibrary
 import Debugger
+import Narrators
 import RaftSim
 import RaftTrials
-import ContentLibrary
-import Narrators
 import TestSupport
 import Testing
 import Visualizer

@@ -4,8 +4,8 @@ import RaftSim
 import TestSupport
 import Testing
 
-@testable import Scenes
 @testable import Debugger
+@testable import Scenes
 @testable import Visualizer
 @testable import raftarium
 

@@ -1,7 +1,7 @@
-import TestSupport
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
+import TestSupport
 
 @testable import Debugger
 @testable import Visualizer

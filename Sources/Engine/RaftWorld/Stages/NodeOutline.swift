@@ -14,17 +14,18 @@ struct NodeOutline: Equatable, Sendable {
     private let commit: LogIndex
     private let applied: LogIndex
 
-    @inline(never)
-    init(_ raft: borrowing Raft) {
-        role = raft.role
-        leader = raft.leader
-        vote = raft.vote
-        term = raft.term
-        compacted = raft.log.entries.base.index
-        last = raft.log.entries.last
-        stable = raft.log.stable
-        commit = raft.log.committed
-        applied = raft.log.applied
+    /// The fields are read one by one, because passing the Raft module would copy it.
+    @inline(__always)
+    init(of server: Int, in nodes: [Node]) {
+        role = nodes[server].peer.raft.role
+        leader = nodes[server].peer.raft.leader
+        vote = nodes[server].peer.raft.vote
+        term = nodes[server].peer.raft.term
+        compacted = nodes[server].peer.raft.log.entries.base.index
+        last = nodes[server].peer.raft.log.entries.last
+        stable = nodes[server].peer.raft.log.stable
+        commit = nodes[server].peer.raft.log.committed
+        applied = nodes[server].peer.raft.log.applied
     }
 }
 
@@ -32,9 +33,11 @@ extension Simulation {
     /// Marks the last event if the node's outline has changed since its previous move.
     @inline(never)
     mutating func noteOutline(of server: Int, in trace: inout [Event]) {
-        let outline = NodeOutline(nodes[server].peer.raft)
+        let outline = NodeOutline(of: server, in: nodes)
+        if server < stages.outlines.count, let old = stages.outlines[server], old == outline {
+            return
+        }
         while stages.outlines.count <= server { stages.outlines.append(nil) }
-        guard stages.outlines[server] != outline else { return }
         stages.outlines[server] = outline
         guard recordsEvents, !trace.isEmpty, trace[trace.endIndex - 1].step == steps else { return }
         trace[trace.endIndex - 1].endsChange = true

@@ -1,7 +1,7 @@
-import Scenes
 import Debugger
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 import Visualizer
 

@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import Visualizer
 
 /// The facts about the whole cluster that a page draws. Its JavaScript derives none of them.

@@ -15,7 +15,7 @@ package enum StepTarget: Hashable, Sendable {
     }
 
     /// The first event of a move or a row that ends a step.
-    package func news(in events: some Collection<Event>) -> Event? {
+    package func news(in events: [Event]) -> Event? {
         switch self {
         case .stages:
             let hasFurtherVote = events.contains { $0.isFurtherVote }

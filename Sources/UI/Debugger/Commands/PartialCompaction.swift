@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 
 /// A `compact` command that stopped before the index it asked for.
 package struct PartialCompaction {

@@ -365,7 +365,7 @@ package struct Player: Sendable {
         let (rows, events) = (story.rows, story.events)
         var current: Int?
         for number in rows.indices.reversed() {
-            guard target.news(in: rows[number].events.lazy.map { events[$0] }) != nil else {
+            guard target.news(in: rows[number].events.map { events[$0] }) != nil else {
                 continue
             }
             let moves = moves(ofRow: number)

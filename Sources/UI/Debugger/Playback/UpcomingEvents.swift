@@ -47,7 +47,9 @@ package struct UpcomingEvents: Sendable {
                 end = min(finder.moves + Self.usualMoves, start + Self.mostMoves)
             }
             // Why looks for consequences among the rows that History would show.
-            if StepTarget.rows(detail).news(in: move) != nil { shownMoves += 1 }
+            if shownMoves <= count, StepTarget.rows(detail).news(in: move) != nil {
+                shownMoves += 1
+            }
             wantsMore = (finder.stops.count < count || shownMoves <= count) && finder.moves < end
             return wantsMore
         }
@@ -63,8 +65,10 @@ package struct UpcomingEvents: Sendable {
             detail == .story
             ? finder.stops.prefix(count).compactMap { list.row(for: $0, in: events) }
             : Array(
-                list.rows.lazy.filter { StepTarget(detail).news(in: events[$0.events]) != nil }
-                    .prefix(count))
+                list.rows.lazy.filter {
+                    StepTarget(detail).news(in: Array(events[$0.events])) != nil
+                }
+                .prefix(count))
     }
 
     /// What to say in place of the rows, if there are none at this level of detail.

@@ -7,26 +7,31 @@ import Synchronization
 /// A cache compares the revision, such as `$runner`, to see whether it is still valid. Any mutating
 /// access counts as a change, so code that runs on every key first checks whether it has anything
 /// to do.
-@propertyWrapper
+@propertyWrapper @usableFromInline
 package struct Versioned<Value: Sendable>: Sendable {
-    @Shared private var value: Value
+    @usableFromInline var value: Shared<Value>
     /// Parts with the same revision hold the same value.
-    package private(set) var projectedValue = Revision()
+    @usableFromInline package internal(set) var projectedValue = Revision()
 
-    package init(wrappedValue: Value) { value = wrappedValue }
+    @usableFromInline package init(wrappedValue: Value) {
+        value = Shared(wrappedValue: wrappedValue)
+    }
 
-    package var wrappedValue: Value {
-        _read { yield value }
+    @inlinable package var wrappedValue: Value {
+        _read { yield value.wrappedValue }
         _modify {
             projectedValue = Revision()
-            yield &value
+            yield &value.wrappedValue
         }
     }
 }
 
 /// Identifies one change; no two changes have the same revision.
+@usableFromInline
 package struct Revision: Equatable, Sendable {
     private static let count = Atomic(0)
 
     private let number: Int = count.wrappingAdd(1, ordering: .relaxed).newValue
+
+    @usableFromInline init() {}
 }

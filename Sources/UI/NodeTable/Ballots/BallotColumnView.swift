@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// The cells of one campaign. Only a counted vote is a tile, and only a message in flight has a

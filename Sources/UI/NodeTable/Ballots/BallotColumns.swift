@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 
 /// Which campaigns have a column in the ballot grid, and how wide each is.
 ///

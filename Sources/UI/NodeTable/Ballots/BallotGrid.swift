@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// The elections, to the right of the logs: a column for each campaign and a cell for each node.

@@ -1,6 +1,6 @@
-import Scenes
-import RaftSim
 import Narrators
+import RaftSim
+import Scenes
 import TerminalUI
 
 /// The two rows above the logs: the indices, and below them which entries are committed and how

@@ -1,5 +1,5 @@
-import Scenes
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// One entry, or a fold of entries with the same term and state, as a block in its term's color.

@@ -1,5 +1,5 @@
-import Scenes
 import RaftSim
+import Scenes
 
 /// The index axis that all logs share: which indices each column of the grid shows.
 /// `AxisPlanner` chooses the columns.

@@ -1,6 +1,6 @@
-import Scenes
-import RaftSim
 import Narrators
+import RaftSim
+import Scenes
 import TerminalUI
 
 /// The logs of the table, aligned by index: cells, the compacted range, and the rail below them.

@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// The line below a node's log: how far it is applied, where it conflicts, and its markers.

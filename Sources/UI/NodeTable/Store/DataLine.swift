@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// Writes each node's keys and values into the line below its applied entries.

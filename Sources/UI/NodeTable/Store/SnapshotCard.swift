@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// A snapshot in its receiver's row: first beside the log with a slot for each chunk, and then in

@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// What the table draws over the logs and wires: snapshots, the user's client, and the data.

@@ -1,6 +1,6 @@
-import Scenes
-import RaftSim
 import Narrators
+import RaftSim
+import Scenes
 import TerminalUI
 
 /// The packets on one line between a node, at the left, and a leader, at the right.

@@ -1,6 +1,6 @@
-import Scenes
-import RaftSim
 import Narrators
+import RaftSim
+import Scenes
 import TerminalUI
 
 /// The right part of the table. Each leader has a trunk down the right edge, with a

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// One message on a wire, or several of one kind that travel close together.

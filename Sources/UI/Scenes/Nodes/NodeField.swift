@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 
 /// A piece of information about a node. The cases are in display order.
 ///

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A few words after a node's entries on what is special about its log or disk. Only the most

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A node's role in words. It says more than the role only if that matters.

@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// The screen as a figure in an article: without captions, key hints, History and empty rows.

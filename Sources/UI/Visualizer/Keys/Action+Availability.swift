@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 
 extension Action {
     /// The actions that are specific to the focused pane, or to a running presentation.

@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 
 /// The progress through a presented script, one stop at a time.
 ///

@@ -1,6 +1,6 @@
-import Scenes
-import RaftSim
 import Narrators
+import RaftSim
+import Scenes
 
 /// A walkthrough as a presenter plays it: the stops, and the narration that leads to each.
 struct PresentedScript: Sendable {

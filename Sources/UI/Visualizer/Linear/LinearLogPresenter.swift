@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 
 /// Presents the logs and their entries in linear mode.
 struct LinearLogPresenter: ModelLocalizing {

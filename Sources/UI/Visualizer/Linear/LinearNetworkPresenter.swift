@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 
 /// Presents messages, links, snapshot transfers and client requests in linear mode.
 struct LinearNetworkPresenter: ModelLocalizing {

@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 
 /// Presents the nodes in linear mode.
 struct LinearNodePresenter: ModelLocalizing {

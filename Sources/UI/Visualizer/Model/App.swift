@@ -169,9 +169,10 @@ package struct App<Screen: Terminal> {
         showTheme()
         var buffer = ScreenBuffer(size: model.size, glyphs: terminal.glyphs)
         let view = RootView(model)
-        view.render(in: buffer.bounds, on: &buffer, keeping: &panes)
+        let table = view.render(in: buffer.bounds, on: &buffer, keeping: &panes)
         if model.preferences.showsStats { showCost(on: &buffer) }
-        terminal.draw(buffer, cursor: view.cursor(in: buffer.bounds) ?? buffer.textCursor)
+        let cursor = view.cursor(in: buffer.bounds, drawn: table) ?? buffer.textCursor
+        terminal.draw(buffer, cursor: cursor)
         panes.shown = buffer
         // A prompt has closed by the time that its line shows progress.
         if model.input.prompt == nil || shared.lastFrame?.size != buffer.size {

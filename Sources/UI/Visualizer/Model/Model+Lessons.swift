@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// Drives presentations and exercises, and swaps the model when a lesson opens or closes.

@@ -1,6 +1,6 @@
-import Scenes
 import NodeTable
 import RaftSim
+import Scenes
 
 extension Model {
     /// The focus that applies now; nil if the table shows everything, as during an experiment.

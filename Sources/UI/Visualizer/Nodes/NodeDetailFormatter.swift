@@ -1,6 +1,6 @@
-import Scenes
 import Narrators
 import RaftSim
+import Scenes
 
 /// Formats the details that a node's page adds to its row; `NodeField` lists all the fields.
 struct NodeDetailFormatter: Localizing {

@@ -1,6 +1,6 @@
 import Debugger
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// The bottom row: the prompt, a notice, or the most useful keys.

@@ -1,7 +1,7 @@
-import Scenes
 import Debugger
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// A cache of the last frame's panes, so that the next frame redraws only those that changed.

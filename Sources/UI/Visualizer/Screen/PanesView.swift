@@ -1,7 +1,7 @@
-import Scenes
+import Narrators
 import NodeTable
 import RaftSim
-import Narrators
+import Scenes
 import TerminalUI
 
 /// The status line, the node table, the legend and all panes, each with its title and contents.

@@ -1,7 +1,7 @@
 import Debugger
+import Narrators
 import NodeTable
 import RaftSim
-import Narrators
 import TerminalUI
 
 /// The thing at a point of the screen. The mouse picks it, and the terminal's cursor is placed on
@@ -65,16 +65,17 @@ extension RootView {
 
     /// The position of the terminal's cursor: in the prompt if one is open, otherwise on the
     /// selection in the focused pane.
-    package func cursor(in rect: Rect) -> Point? {
+    /// - Parameter drawn: this frame's node table, which saves building it again.
+    package func cursor(in rect: Rect, drawn: NodeTableView? = nil) -> Point? {
         if model.input.prompt != nil {
             return BottomLine(model: model).cursor(in: rect.row(rect.height - 1))
         }
         guard model.input.overlay == nil else { return nil }
         let isInTable = model.selection.focus == .log || model.selectedNode != nil
         switch model.selection.focus {
-        case .nodes, .log: return isInTable ? table?.cursor : nil
+        case .nodes, .log: return isInTable ? (drawn ?? table)?.cursor : nil
         case .messages where model.selection.message != nil:
-            if let point = table?.cursor { return point }
+            if let point = (drawn ?? table)?.cursor { return point }
         default: break
         }
         return selection(in: model.selection.focus)

@@ -1,4 +1,5 @@
 import Narrators
+import NodeTable
 import RaftSim
 import TerminalUI
 
@@ -15,10 +16,15 @@ package struct RootView: View {
     }
 
     /// Draws the screen, reusing the panes of the previous frame that have not changed.
+    /// - Returns: the node table that it has drawn, if any.
+    @discardableResult
     package func render(
         in rect: Rect, on buffer: inout ScreenBuffer, keeping panes: inout PaneCache
-    ) {
-        guard let layout = model.layout else { return renderTooSmall(in: rect, on: &buffer) }
+    ) -> NodeTableView? {
+        guard let layout = model.layout else {
+            renderTooSmall(in: rect, on: &buffer)
+            return nil
+        }
         panes.validate(at: ScreenCacheKey(model, layout, on: buffer))
         let view = PanesView(model: model, layout: layout)
         view.render(on: &buffer, keeping: &panes)
@@ -32,6 +38,7 @@ package struct RootView: View {
         SourceView(model: model).render(layout, on: &buffer)
         for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
         BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
+        return view.table
     }
 
     private func renderTooSmall(in rect: Rect, on buffer: inout ScreenBuffer) {

@@ -1,6 +1,6 @@
-import Scenes
 import NodeTable
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// One way to lay out the screen. All have the same parts; they differ in how many lines a node may

@@ -1,7 +1,7 @@
 import Debugger
+import Narrators
 import NodeTable
 import RaftSim
-import Narrators
 import TerminalUI
 
 /// The title of the table: the term, the leader, the majority, the rules, the speed and the time.

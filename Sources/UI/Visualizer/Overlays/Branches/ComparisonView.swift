@@ -1,5 +1,5 @@
-import NodeTable
 import Narrators
+import NodeTable
 import RaftSim
 import TerminalUI
 

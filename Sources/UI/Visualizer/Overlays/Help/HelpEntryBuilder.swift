@@ -1,7 +1,7 @@
-import Scenes
 import HelpSearch
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// Builds the help search's entries about the program itself.

@@ -1,7 +1,7 @@
-import Scenes
 import Localization
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// A help page on a general topic: `:help signs`, `:help differences`, ….

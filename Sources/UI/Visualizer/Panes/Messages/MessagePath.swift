@@ -1,5 +1,5 @@
-import Scenes
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// A message's path, drawn as an arrow whose head moves with virtual time towards the receiver's

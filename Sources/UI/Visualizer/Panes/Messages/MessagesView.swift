@@ -1,6 +1,6 @@
 import Debugger
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// The messages in flight as arrows that move with virtual time, and what was lost lately.

@@ -1,6 +1,6 @@
+import Narrators
 import NodeTable
 import RaftSim
-import Narrators
 import TerminalUI
 
 /// The horizontal axis of the timeline. It measures microseconds, or moves where no clock runs.

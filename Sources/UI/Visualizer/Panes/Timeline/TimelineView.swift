@@ -1,7 +1,7 @@
-import Scenes
+import Narrators
 import NodeTable
 import RaftSim
-import Narrators
+import Scenes
 import TerminalUI
 
 /// The timeline: a lane for each node with its terms, elections, leaderships, crashes and

@@ -1,6 +1,6 @@
 import Debugger
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// Everything the Why pane says about one row of the history: what happened, what caused it, the
