@@ -33,7 +33,8 @@ package struct Legend: View {
                     known.append((sample, width, items[index].meanings(l10n)))
                 }
                 let (sample, start, meanings) = known[index]
-                let meaning = meanings[index < count && !isWatched ? 1 : meanings.count - 1]
+                let shortest = meanings.count - 1
+                let meaning = meanings[index < count && !isWatched ? min(1, shortest) : shortest]
                 let width = start + TextMetrics.width(meaning, glyphs: glyphs)
                 if used + width > rect.width {
                     lines.append(StyledLine())

@@ -4,7 +4,7 @@ import Scenes
 import TerminalUI
 
 /// The table of nodes. Each node has one band: its state, its log, its ballots, and its wire.
-/// It fits a `Scene` into its size and draws it, and decides nothing about what to show.
+/// It fits a `Scene` into its size and draws it, leaving out what it has no room for.
 package struct NodeTableView: Localizing {
     /// Which parts are drawn.
     package enum Parts {

@@ -4,8 +4,8 @@ import TerminalUI
 
 /// What one moment shows. It has no size, and needs no terminal.
 ///
-/// Whatever a page or an open question hides is absent here. A renderer only fits the rest: it
-/// picks the longest form of a text that it has room for, and folds what isn't of interest.
+/// The fields, markers and notes that a page hides are absent. A renderer fits the rest: it picks
+/// the longest form of a text that it has room for, and folds long logs.
 ///
 /// Logs are referenced rather than copied, and what grows with their length is worked out on
 /// request, so a scene is cheap enough to make for every frame.
@@ -84,7 +84,7 @@ package struct Scene: Localizing {
     /// Whether it points out where a log has no entries.
     package var marksMissing: Bool { !isFocused }
 
-    /// The entries that a renderer should not fold away.
+    /// The entries that matter most, for a renderer that has to fold some.
     package struct EntriesOfInterest {
         /// The one that the user has moved to.
         package let selected: LogIndex?

@@ -30,7 +30,9 @@ struct LogMarkers {
     }
 
     /// Of several at one place, the last one is seen.
-    func markers(of log: NodeLog) -> [LogMarker] { countedCopy(in: log) + progress(of: log) }
+    func markers(of log: NodeLog) -> [LogMarker] {
+        countedCopy(in: log) + progress(of: log)
+    }
 
     private func countedCopy(in log: NodeLog) -> [LogMarker] {
         guard let counted, counted.nodes.contains(log.status.id) else { return [] }
