@@ -47,7 +47,7 @@ struct AttachedKeysTests {
     func unknownValues() throws {
         let screen = try AttachedScreen([.hidesLog], after: "elect")
         #expect(!screen[1].knows(.log) && screen[1].knows(.vote))
-        screen.press("1")
+        screen.press("1\n")
         #expect(screen.text.contains("unknown") && !screen.text.contains("not logged"))
     }
 

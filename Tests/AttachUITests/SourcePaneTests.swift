@@ -104,13 +104,15 @@ struct SourcePaneTests {
         #expect(line(screen.model) == 10)
     }
 
-    @Test("a pause is in the history and on the card, with the state that it has made stale")
+    @Test("a pause is in the history and the node's details, with the state that is stale")
     func pause() throws {
         let screen = try AttachedScreen(after: "pause n1 f/1")
         #expect(screen.text.contains("n1 pauses a goroutine at toy.go:40"))
-        screen.press("1")
+        screen.press("1\n")
         #expect(screen.text.contains("is paused at toy.go:40") && screen.text.contains("Stale: n1"))
+        screen.press("⎋")
         screen.type("resume n1")
+        screen.press("\n")
         #expect(!screen.text.contains("is paused") && !screen.text.lowercased().contains("stale"))
         let events = Array(screen.model.history.events.suffix(2))
         #expect(events[1].kind == .observed(.resumed(at: "toy.go:40")))
@@ -130,12 +132,12 @@ struct SourcePaneTests {
             screen.model.history.branch.name == branch && screen.model.history.stepCount == step)
     }
 
-    @Test("the card and the inspector show the user's own structs")
+    @Test("a node's details and the inspector show the user's own structs")
     func structs() throws {
         let screen = try screen(after: "timeout n1")
-        screen.press("1")
-        #expect(screen.text.contains("► r.vote 0 → 1"))
-        screen.press("I")
+        screen.press("1\n")
+        #expect(screen.page.contains("► r.vote 0 → 1"))
+        screen.press("⎋I")
         #expect(screen.text.contains("Hint") && screen.text.contains("ton2"))
     }
 

@@ -47,6 +47,11 @@ SCRIPTS = {
         "expect no violation\n",
         "run", 0, NO_VIOLATION,
     ),
+    "a node without its n": (HEADER + "restart 1\n", "run", 2, 'did you mean "n1"?'),
+    "a caption without quotes": (HEADER + "say hello there\n", "run", 2, 'as in "two words"'),
+    "a proposal without a leader": (
+        HEADER + "propose n1 put x 1\nrun 1s\n", "run", 0, "1 command was refused",
+    ),
     "UTF-16": ((HEADER + "run 1s\n").encode("utf-16"), "run", 0, RUN_SUMMARY),
     "GBK": ((HEADER + 'say "领导者"\n' * 2).encode("gbk"), "run", 2, NOT_UTF8),
     "no final newline": (RECORDED + "@22 expect leaders == 7", "verify", 1, "FAILED"),

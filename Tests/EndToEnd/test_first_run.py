@@ -51,6 +51,37 @@ def test_lesson_explains_a_split_vote_and_says_how_to_return_to_its_page(program
         pane.until("raftarium split-vote --from 5")
 
 
+def test_only_a_terminal_gets_the_options_of_the_tour(program, folder):
+    typed, piped = folder / "typed.raft", folder / "piped.raft"
+    with Pane(80, 24, folder) as pane:
+        pane.run(quoted(program, "--nodes", "3", "--rules", "tinykv", "--record", typed))
+        pane.until("Raftarium", seconds=30)
+        pane.press("s", "q")
+        pane.until("exit=0")
+    program.output("--linear", "--record", piped, input=b"step\n")
+    assert {"gc-limit=10", "chunk=1KiB", "bandwidth=200KiB"} <= set(typed.read_text().split())
+    assert "gc-limit=32" in piped.read_text()
+
+
+@pytest.mark.parametrize(
+    ("arguments", "code", "advice"),
+    [
+        ("--replay x.raft", 2, "raftarium replay FILE"),
+        ("--speed 2", 2, "press < or >"),
+        ("--no-color", 2, "--color mono"),
+        ("--prevote", 2, "prevote=VALUE"),
+        ("--linear --theme light", 2, "did you mean default-light?"),
+        ("--linear --theme ./nord.toml", 2, "themes/nord.toml, and pass --theme nord"),
+        ("--linear split-vote --nodes 3", 0, "ignores --nodes 3"),
+        ("themes", 0, "by its term"),
+    ],
+)
+def test_a_guess_is_answered_with_what_works(program, arguments, code, advice):
+    result = program.run(*arguments.split())
+    assert result.code == code
+    assert advice in result.output
+
+
 def test_without_a_terminal_it_exits_with_2_and_prints_no_escapes(program):
     result = program.run()
     assert result.code == 2

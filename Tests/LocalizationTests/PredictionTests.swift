@@ -44,7 +44,7 @@ struct PredictionTests {
         // Rules, help, questions, and the captions of stories.
         "rule.", "switch.", "breach.", "headline.whoIsNext", "bug.", "departure.", "difference.",
         "tale.", "legend.memory", "legend.nextIndex",
-        "view.summary.", "screenCommand.", "cli.",
+        "view.summary.", "screenCommand.", "cli.", "opening.",
         // Errors.
         "parse.", "failure.", "source.", "export.tooLongForPage", "notice.notRecorded",
         // Reports that name a broken rule and its harm, or give advice.

@@ -126,7 +126,8 @@ function drawWalls(frame, place) {
 // Draws the cut links within a group. An isolated node gets one symbol for all its links.
 function drawCuts(frame, place) {
   const cuts = [];
-  const isAlone = (node) => node.away.length === frame.nodes.length - 1;
+  const isAlone = (node) => frame.nodes.every((other) => other === node
+    || node.away.includes(other.id) && other.away.includes(node.id));
   const lonely = place.walls.length ? [] : frame.nodes.filter(isAlone);
   for (const node of lonely) {
     const [x, y] = [place.x - place.ring, place.y[node.id]];
@@ -139,11 +140,14 @@ function drawCuts(frame, place) {
       const isSame = side.includes(other) && place.y[other] !== undefined;
       const back = frame.nodes.find((one) => one.id === other);
       if (!isSame || lonely.includes(back)) continue;
-      if (node.id > other && back.away.includes(node.id)) continue;
+      const isBothWays = back.away.includes(node.id);
+      if (node.id > other && isBothWays) continue;
+      const direction = place.y[other] > place.y[node.id] ? '↓' : '↑';
+      const sign = isBothWays ? '✕' : `✕${direction}`;
       const way = { from: node.id, to: other };
       const [x, y] = pointOf(place, way, 0.5);
       cuts.push(tag('path', { d: pathOf(place, way, 1), class: 'cut' })
-        + word(x, y + 6, 18, '✕', { class: 'mid', ...painted('err') }));
+        + word(x, y + 6, 18, sign, { class: 'mid', ...painted('err') }));
     }
   }
   return cuts.join('');

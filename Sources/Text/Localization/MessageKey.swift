@@ -123,8 +123,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "follower", "frozen", "hidden", "laneEnd", "leader", "learner", "message", "notOnDisk",
             "timer", "truncated", "truncates", "wall",
         ],
+        "seen": ["nowBelowIsWhat"],
         "screen": [
-            "notNow",
+            "notNow", "nowBelowIsWhat",
             "acked", "applied", "branch", "copies", "engine", "follow", "leader", "leaderOfTerm",
             "leaders", "noLeader", "nodesUpQuorum", "nothingButTimersAnd", "step", "step2",
             "stepTime", "tabGoesToThe",

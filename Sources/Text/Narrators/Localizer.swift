@@ -270,8 +270,11 @@ package struct Localizer: Sendable {
         return "\(tenths / 10).\(tenths % 10)"
     }
 
-    func text(_ bytes: [UInt8]) -> String {
-        String(decoding: bytes.prefix(200), as: UTF8.self)
+    /// The start of a key or a value. Those of the user's own code are never renamed.
+    package func text(_ bytes: [UInt8], limit: Int = 200) -> String {
+        let text = String(decoding: bytes.prefix(limit), as: UTF8.self)
+        guard case .simulated = source else { return text }
+        return WorkloadText.name(of: text) ?? text
     }
 }
 

@@ -16,28 +16,19 @@ package struct NodeTableMetrics: Hashable {
     /// The line of a band that runs below its cells, or its only line.
     static func rail(of lines: Int) -> Int { min(2, lines - 1) }
 
-    /// - Parameters:
-    ///   - rows: the height that the table shares with everything below it.
-    ///   - isAlone: whether nothing but the legend is below it.
-    ///   - reserved: the rows below the table that a focused pane needs.
-    package init(
-        nodes: Int, walls: Int, rows: Int, isAlone: Bool, maxLines: Int, reserved: Int
-    ) {
-        // One wall is always allowed for, so that a partition rarely changes the lines of a node.
-        let room = rows - NodeTableMetrics.headings - max(1, walls)
-        let single = rows - NodeTableMetrics.headings - walls - reserved
-        let choices = [(lines: 4, below: 22), (lines: 3, below: 7), (lines: 2, below: 1)]
-        lines =
-            choices.first {
-                $0.lines <= maxLines
-                    && $0.lines * nodes
-                        <= min(single, room - (isAlone ? min(1, $0.lines - 2) : $0.below))
-            }?.lines ?? 1
-        shown = lines > 1 || nodes <= single ? nodes : min(nodes, max(2, single - 1))
-        // The blank line after the last node is left out; hidden nodes take a row to be counted.
-        height =
-            NodeTableMetrics.headings + shown * lines + walls - (lines == 4 ? 1 : 0)
-            + (shown < nodes ? 1 : 0)
+    /// - Parameter rows: the most that the table may take. Nodes that don't fit are hidden.
+    package init(nodes: Int, walls: Int, lines: Int, rows: Int) {
+        self.lines = lines
+        let fitsAll = Self.height(nodes: nodes, walls: walls, lines: lines) <= rows
+        // Hidden nodes take a row to be counted. Two nodes stay, so that a message has both ends.
+        let room = (rows - Self.headings - walls - 1) / lines
+        shown = fitsAll ? nodes : min(nodes, max(2, room))
+        height = Self.height(nodes: shown, walls: walls, lines: lines) + (shown < nodes ? 1 : 0)
+    }
+
+    /// The rows of a table that shows all these nodes. The last node needs no blank line.
+    package static func height(nodes: Int, walls: Int, lines: Int) -> Int {
+        headings + nodes * lines + walls - (lines == 4 ? 1 : 0)
     }
 }
 

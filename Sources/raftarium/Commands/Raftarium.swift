@@ -74,6 +74,10 @@ struct Raftarium: ParsableCommand {
                 exit(withError: error)
             }
             if code == .success { printOut(text) } else if !text.isEmpty { printError(text) }
+            let arguments = Array(CommandLine.arguments.dropFirst())
+            if let advice = GuessedOption.advice(after: message, arguments: arguments) {
+                printError(advice)
+            }
             exit(withError: code == .validationFailure ? ExitCode(2) : code)
         }
     }

@@ -47,8 +47,10 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
         let name = ScriptFile.name(of: file)
         let limits = source.limits(printsJSON: json)
         var runner = SessionRunner(keepsEvents: json || events, limits: limits)
+        var refusals = RefusalCount()
         for line in session.lines {
             let outcome = runner.run(line)
+            refusals.note(outcome, of: line.command, in: runner)
             report(line, outcome, of: runner, in: name)
             runner.forgetTold()
             if let failure = outcome.failure {
@@ -59,7 +61,7 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
             throw reportFailure(failure, in: name, line: line)
         }
         for note in runner.excusedExpectations(in: name) { printError(note) }
-        if !json && !events { printOut(summary(of: runner)) }
+        if !json && !events { printOut(summary(of: runner, refused: refusals.count)) }
         if !json, let world = runner.history?.world, let note = world.earlierEngineNotice(l10n) {
             if events { printError("\(name): \(note)") } else { printOut(note) }
         }
@@ -137,14 +139,15 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
             events: runner.events(since: outcome), hasDisks: disk)
     }
 
-    private func summary(of runner: SessionRunner) -> String {
+    private func summary(of runner: SessionRunner, refused: Int) -> String {
         guard let world = runner.history?.world else { return say("cli.run.noCluster") }
         let leader = world.currentLeader.map { say("cli.run.leads", ["node": $0]) }
+        let refusals = refused > 0 ? [say("cli.run.refused", count: refused)] : []
         return say(
             "cli.run.summary", count: world.steps,
             [
                 "time": world.now, "leader": leader ?? say("cli.run.nobodyLeads"),
-                "end": safety(of: runner),
+                "end": (refusals + [safety(of: runner)]).joined(separator: "; "),
             ])
     }
 

@@ -11,7 +11,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
     static let configuration = CommandConfiguration(named: "watch", aliases: ["replay"])
 
     @Option(help: .say("cli.watch.nodes"))
-    var nodes = 5
+    var nodes: Int?
 
     @Option(help: .say("cli.watch.seed"))
     var seed: UInt64?
@@ -41,6 +41,10 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         completion: ArgumentCompletions.sources)
     var sources: [String] = []
 
+    private static let defaultNodes = 5
+
+    private var nodeCount: Int { nodes ?? Self.defaultNodes }
+
     /// The file or lesson to open. A lesson's name may be typed with spaces instead of hyphens.
     var source: String? {
         let name = sources.joined(separator: "-")
@@ -48,7 +52,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
     }
 
     func validateOptions() throws {
-        try reject(say("cli.watch.badNodes"), if: !(1...63).contains(nodes))
+        try reject(say("cli.watch.badNodes"), if: !(1...63).contains(nodeCount))
         try reject(say("cli.watch.tourRules"), if: isTour && rules ?? .default != .default)
         guard let source, sources.count > 1, source == sources[0] else { return }
         // If the first argument does not exist, that is reported later, when it is opened.
@@ -72,15 +76,28 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
             let list = chapters.map { "\"\($0)\"" }.joined(separator: ", ")
             throw reportError(say("cli.watch.noChapter", ["name": from, "names": list]))
         }
+        noteIgnoredOptions(in: &model)
         try appearance.checkTerminal()
         let recorder = Recorder(
             folder: StateFolder(), url: record.map { URL(fileURLWithPath: $0) })
-        let isBare = source == nil && !isTour && record == nil && seed == nil && nodes == 5
+        let isBare =
+            source == nil && !isTour && record == nil && seed == nil
+            && nodeCount == Self.defaultNodes
         try appearance.show(
             model, recorder: recorder,
             isFirstTime: isBare && isDefault && StateFolder().recordingsByAge().isEmpty)
         // The recording was asked for, so a script must be able to tell that it is incomplete.
         if record != nil, recorder.writeError != nil { throw ExitCode(2) }
+    }
+
+    /// Says so if the script's own cluster overrides `--nodes` or `--seed`.
+    private func noteIgnoredOptions(in model: inout Model) {
+        var ignored: [String] = []
+        if let nodes, nodes != model.world.setup.nodeCount { ignored.append("--nodes \(nodes)") }
+        if let seed, seed != model.world.setup.seed { ignored.append("--seed \(seed)") }
+        guard !ignored.isEmpty else { return }
+        let note = say("cli.watch.hasOwnCluster", ["options": ignored.joined(separator: " ")])
+        model.showNotice(model.input.notice.map { "\($0.text). \(note)" } ?? note)
     }
 
     /// A model that stops where the script fails, so that the user can inspect the failure.
@@ -108,8 +125,8 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         guard let source, !isTour else {
             let chosen = isTour ? nil : try rules ?? appearance.configuredRules()
             let setup = ClusterSetup(
-                nodeCount: nodes, seed: seed ?? ClusterSetup.defaultSeed,
-                options: Options.ofNewSession.under(chosen ?? .default))
+                nodeCount: nodeCount, seed: seed ?? ClusterSetup.defaultSeed,
+                options: appearance.newClusterOptions.under(chosen ?? .default))
             var runner = SessionRunner(history: History(setup: setup))
             runner.beginRecord()
             return Model(runner: runner, otherwise: setup)

@@ -58,6 +58,11 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         try ResolvedAppearance.read(ConfigFolder(flag: config)).0.rules
     }
 
+    /// The defaults of a new cluster. Piped commands are a script, whose course must not change.
+    var newClusterOptions: Options {
+        linear.isOn && isatty(STDIN_FILENO) != 1 ? .ofNewSession : .ofTerminalSession
+    }
+
     func checkTerminal() throws {
         if linear.isOn { return }
         guard isatty(STDOUT_FILENO) == 1 else { throw reportError(say("cli.look.noTerminal")) }
@@ -76,6 +81,7 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         if case .attached = model.world.source {
             model.source = SourceDebugger(edit: Editor.configured?.open)
         }
+        model.preferences.newClusterOptions = newClusterOptions
         model.searches.executor = .threads()
         model.searches.storedStory = { ScenarioLibrary.story(of: $0.name).text }
         for problem in ProgramLanguage.current.problems { printError(problem) }

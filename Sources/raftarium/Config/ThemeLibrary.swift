@@ -14,6 +14,7 @@ struct ThemeLibrary {
     private(set) var problems: [String] = []
     /// All theme files, the user's own first.
     private let files: [File]
+    private let folder: URL?
 
     private struct File {
         let name: String
@@ -34,6 +35,7 @@ struct ThemeLibrary {
 
     /// - Parameter folder: the user's themes. If nil or empty, only the built-in ones are loaded.
     init(folder: URL? = nil) {
+        self.folder = folder
         let names = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0.path) }
         let urls = (names ?? []).compactMap { folder?.appendingPathComponent($0) }
         var own: [File] = []
@@ -60,7 +62,12 @@ struct ThemeLibrary {
     /// Explains why there is no theme of that name, and suggests valid names.
     func errorMessage(_ name: String) -> String {
         if let broken = broken.first(where: { $0.name == name }) { return broken.reason }
-        guard let nearest = SpellingSuggester.nearest(to: name, among: names) else {
+        if name.contains("/") || name.hasSuffix(".toml") {
+            let stem = URL(fileURLWithPath: name).deletingPathExtension().lastPathComponent
+            let file = (folder ?? ConfigFolder().themes).appendingPathComponent("\(stem).toml")
+            return say("cli.theme.isFile", ["file": file.path, "theme": stem])
+        }
+        guard let nearest = NameSuggestion.candidates(name, among: names).first else {
             return say("cli.theme.noneOf", ["theme": name, "names": names.joined(separator: ", ")])
         }
         return say("cli.theme.noneBut", ["theme": name, "nearest": nearest])

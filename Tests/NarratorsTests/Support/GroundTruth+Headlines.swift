@@ -19,6 +19,8 @@ extension GroundTruth {
                 && !all.contains { has($0, entry) }
         case .partition(let news, let quorum):
             return confirms(news) && quorum == world.clusterQuorum
+        case .cut(let from, let to, let isOneWay):
+            return world.network[from, to].isCut && world.network[to, from].isCut != isOneWay
         case .reconnection(let news, let lag):
             return confirms(news) && lag.map(confirms) ?? !hasLeader
         case .held(let from, let to):

@@ -42,7 +42,11 @@ struct NewcomerTests {
             ("r", "esc close"),
             (":stop when leader == n2\n3", "stops when leader == n2"),
             ("P", "log length 2, limit 32"), ("P..", "log length 11, limit 32"),
-            ("py=2\n", "put y 2"),
+            ("py=2\n", "put y 2"), ("pset y 2\n", "\"put\"?"),
+            ("rrrrrrr", "r: History"), ("rrrrrrrr", "─ History"),
+            (":cut n2 -> n3\n", "the cut is one-way"), (":cut n2 n3\n", "in both directions"),
+            (":propose n1 put \"c3 00000001\" \"x 3 24 y\"\n", "c3/1=c3#24"),
+            ("?", "start an election"), ("?", "split vote"), ("?", "< >"), ("?", "Quit."),
             ("", "recording"), ("l", "s and S step"), ("3xu", "new branch, take-2"),
             ("3xp\n:run 50ms\nW", "lets n3 vote for n3"), (":record\n", "raftarium export last"),
             (":break\n", ":stop when"), (":undo\n", "press u"),
@@ -88,6 +92,38 @@ struct NewcomerTests {
         #expect(cut[NodeID(1), NodeID(2)].isCut && !cut[NodeID(2), NodeID(1)].isCut)
         #expect(!model("rra\na\n").world.network[NodeID(1), NodeID(2)].isCut)
         #expect(Set(model("rr").menu.map(\.key)).count == model("rr").menu.count)
+    }
+
+    @Test("a lesson names its rules, and has a caption or a headline at every step")
+    func steppingInLesson() throws {
+        var model: Model = try lesson("split-vote")
+        model.handle(.resize(Size(width: 80, height: 24)))
+        for _ in 0..<12 {
+            #expect(screen(of: model).text.contains("paper rules"))
+            press("s", on: &model)
+            #expect(model.captions.first?.kind != .title)
+            #expect(screen(of: model).text.prefix(10).contains { $0.isLetter })
+        }
+    }
+
+    @Test("in a lesson, a what-if starts on the last action, and not on a later caption")
+    func whatIf() throws {
+        var model: Model = try lesson("split-vote")
+        _ = model.begin(at: "3")
+        press("=", on: &model)
+        #expect(model.text(of: try #require(model.selectedEntry)).hasPrefix("campaign"))
+    }
+
+    @Test("a question stays whole above its answer", arguments: [(20, 1), (3, 20), (35, 20)])
+    func longQuestion(questionWords: Int, answerWords: Int) throws {
+        let question = String(repeating: "word ", count: questionWords) + "who?"
+        let answer = String(repeating: "word ", count: answerWords) + "nobody"
+        var model: Model = try PresentationTests.model(
+            "raftarium 1\ncluster nodes=3\nask \"\(question)\" answer \"\(answer)\"\n")
+        model.handle(.resize(Size(width: 80, height: 24)))
+        for _ in 0..<2 { model.handle(.pageDown) }
+        let text: String = screen(of: model).text
+        #expect(text.contains("who?") && text.contains("nobody"))
     }
 
     @Test("space gives each caption its reading time, and stops at the question")

@@ -59,14 +59,14 @@ struct RuleSetScreenTests {
                 + "run until applied 1 on all\nrun 100ms\nrun until sent MsgApp")
         model.pin(.rows)
         #expect(screen(of: model).text.contains("heartbeat ╢"))
-        press("2", on: &model)
+        press("2\n", on: &model)
         #expect(screen(of: model).text.contains("lastApplied 1"))
         #expect(!screen(of: model).text.contains("saved to disk"))
-        press("p\n", on: &model)
+        press("⎋2p\n", on: &model)
         #expect(screen(of: model).text.contains("not leader, try n1"))
-        press("x", on: &model)
+        press("x\n", on: &model)
         #expect(screen(of: model).text.contains("it would restart with commitIndex 0"))
-        press("X", on: &model)
+        press("⎋X", on: &model)
         #expect(screen(of: model).text.contains("but not its commitIndex (now 0)"))
     }
 

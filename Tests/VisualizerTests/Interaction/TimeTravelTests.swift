@@ -204,9 +204,9 @@ struct TimeTravelTests {
             let row = try #require(model.story.lastRow(at: .story))
             #expect(model.headline(of: model.story.rows[row]) == sentence)
         }
-        #expect(screen(of: model).text.contains("happens next if you change nothing"))
+        #expect(screen(of: model).text.contains("next: "))
         press("v", on: &model)
-        #expect(!screen(of: model).text.contains("happens next if you change nothing"))
+        #expect(!screen(of: model).text.contains("next: "))
     }
 
     @Test("the current row stays in place when playback starts")

@@ -112,7 +112,7 @@ struct ImprovisingTests {
         press("?", on: &model)
         let text = screen(of: model).text
         for words in [
-            "Play", "one tick", "Step back", "Propose", "Partition", "Crash", "Restart", "Why",
+            "Play", "one tick", "or back", "Propose", "Partition", "Crash", "restart", "Why",
         ] {
             #expect(text.contains(words))
         }

@@ -34,7 +34,8 @@ struct SplitVoteTests {
         #expect(model.world.nodes.count { $0.isUp && $0.peer.raft.role == .candidate } == 4)
         let term = model.world.nodes.map(\.peer.raft.term).max() ?? 0
         press("c", on: &model)
-        #expect(newest(model).hasPrefix("nobody can win term \(term): each candidate has 1"))
+        #expect(
+            newest(model).hasPrefix("nobody can win term \(term): each candidate was granted 1"))
         press("c", on: &model)
         #expect(newest(model).hasSuffix("becomes a follower"))
         press("c", on: &model)

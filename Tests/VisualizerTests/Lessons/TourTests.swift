@@ -71,13 +71,17 @@ struct TourTests {
 
     @Test(
         "another action leaves its path, and one key leads back",
-        arguments: ["|12\n", "3x", "p\n", "SSSS"])
+        arguments: ["|12\n", "3x", "p\n", "SSSS", ":run 2s\n", ":say My own words\n"])
     func straying(keys: String) throws {
         var model: Model = try model()
         press(":tour skip\n:tour skip\n", on: &model)
         let captions: [CaptionView.Piece] = model.captions
         press(keys, on: &model)
-        #expect(screen(of: model).text.contains("Press [pgdn] to return to page 3"))
+        model.clearNotice()
+        let text: String = screen(of: model).text
+        #expect(text.contains("pgdn resume tour  ") && text.contains("s step"))
+        #expect(text.contains("PAUSED") && !text.contains("page 3"))
+        #expect(text.contains("My own words") == keys.hasPrefix(":say"))
         model.handle(.pageDown)
         #expect(model.captions == captions)
         press("i", on: &model)
@@ -169,6 +173,22 @@ struct TourTests {
         #expect(
             model.lessonState.tour == nil
                 && model.input.notice?.text.contains("tour is over") == true)
+    }
+
+    @Test("an action on the last page ends it")
+    func lastPage() throws {
+        var model: Model = try model()
+        for _ in Self.pages { model.handle(.pageDown) }
+        #expect(model.lessonState.tour?.isAtEnd == true)
+        press("x", on: &model)
+        #expect(model.lessonState.tour == nil)
+    }
+
+    @Test("a new cluster on a terminal has its options")
+    func options() throws {
+        var options: Options = try model().world.options
+        options.engine = nil
+        #expect(options == .ofTerminalSession)
     }
 
     @Test("it does not start by itself on a small screen")

@@ -34,7 +34,7 @@ struct HeadlineTests {
             ),
             (
                 led + "propose n3 put x 1\nrun until committed 2", "n3 commits entry 2",
-                "had stored the entry"
+                "had acknowledged the entry"
             ),
             // A past event stops being news after two heartbeats; an ongoing condition does not.
             (led + "run 200ms\ncrash n1", "n1 crashes", "it keeps what is on its disk"),

@@ -44,17 +44,15 @@ struct NodeDetailsTests {
         #expect(lines.contains { $0.contains("m28 from n3: AppendEntries prev 1 t1 +1.") })
     }
 
-    @Test("a node's card goes above the history, and the Why pane stays in place")
+    @Test("selecting a node changes no pane, and enter opens its details")
     func card() throws {
         var wide = model(NodeDetailsTests.proposed, 200, 60)
         let layout = try #require(wide.layout)
         #expect(layout.slots.map(\.pane) == [.nodes, .time, .history, .why])
-        let card = try #require(layout.rect(of: .history))
         press("5", on: &wide)
-        #expect(screen(of: wide).text(in: card).contains("Node n5"))
-        #expect(screen(of: wide).text(in: card).contains("missing entry 2 from n3's log"))
-        #expect(screen(of: wide).text(in: card).contains("History"))
-        #expect(wide.layout?.rect(of: .why) == layout.rect(of: .why))
+        #expect(wide.layout?.slots == layout.slots && !screen(of: wide).text.contains("Node n5"))
+        press("\n", on: &wide)
+        #expect(screen(of: wide).text.contains("missing entry 2 from n3's log"))
     }
 
     @Test("log indexes appear above the logs, each over its entry")

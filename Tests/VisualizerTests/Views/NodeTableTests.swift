@@ -207,7 +207,7 @@ struct NodeTableTests {
         var model = rows(
             "cluster nodes=3 seed=3 gc-limit=4 gc-tick=20ms\ncampaign n1\nrun until leader == n1\n"
                 + "isolate n3\nworkload clients=3 puts=100%\nrun 900ms")
-        press("3", on: &model)
+        press("3\n", on: &model)
         #expect(NodeStatus(model.world.nodes[0]).log.base.index > 10)
         #expect(lines(model).contains { $0.contains("Node n3") })
     }

@@ -55,7 +55,8 @@ struct TimelineTests {
 
     @Test("the terms row says that there is no leader only while that is so")
     func noLeader() throws {
-        var model = modelAfter("cluster nodes=5\nrun 100ms", size: Size(width: 80, height: 24))
+        var model = modelAfter(
+            "cluster nodes=5\ncrash n5\nrun 100ms", size: Size(width: 80, height: 24))
         model.pin(.rows)
         #expect(try lanes(model)[0].contains("no leader"))
         model.perform("run until leader")

@@ -33,6 +33,11 @@ package struct ParseErrorFormatter: Localizing {
         if let expected = error.expected {
             text += say("parse.butExpected", ["expected": self.expected(expected)])
         }
+        if error.problem == .isNo(.node), let number = Int(error.word),
+            (1...Int(NodeID.max.rawValue)).contains(number)
+        {
+            return text + say("parse.nearest", ["name": "n\(number)"])
+        }
         return text + didYouMean(error.word, among: error.legalWords)
     }
 
@@ -43,7 +48,8 @@ package struct ParseErrorFormatter: Localizing {
 
     /// The name that was probably meant by `word`, which may be a synonym or a typo.
     package static func suggestion(by word: String, among names: [String]) -> String? {
-        let usual = synonyms[word.lowercased()].flatMap { names.contains($0) ? $0 : nil }
+        let meanings = [synonyms, clientSynonyms].compactMap { $0[word.lowercased()] }
+        let usual = meanings.first { names.contains($0) }
         return usual ?? SpellingSuggester.nearest(to: word, among: names)
     }
 
@@ -54,6 +60,12 @@ package struct ParseErrorFormatter: Localizing {
         "split": "partition", "reconnect": "heal", "connect": "heal", "elect": "campaign",
         "pause": "freeze", "resume": "thaw", "write": "propose", "send": "propose",
         "put": "propose", "remove": "change",
+    ]
+
+    /// The same for what a client proposes.
+    private static let clientSynonyms = [
+        "set": "put", "write": "put", "add": "put", "insert": "put", "update": "put",
+        "read": "get", "del": "delete", "remove": "delete", "rm": "delete",
     ]
 
     /// The problem, worded as the rest of a sentence that begins with the offending word.

@@ -30,6 +30,15 @@ package struct FactNarrator: Localizing {
                     "node": node, "entries": l10n.entries(from.index, through), "term": from.term,
                     "leader": leader, "newTerm": newTerm,
                 ])
+        case .leader(.commitAdvanced(let from, let to, _, let holders))
+        where l10n.source.isAttached:
+            // The code may not report its matchIndex, and then only the copies are known.
+            return say(
+                "live.commitsStored",
+                [
+                    "node": node, "entries": l10n.entries(from + 1, to.index),
+                    "holders": l10n.names(holders),
+                ])
         case .leader(.acknowledged(let peer, _, let to)):
             return peer == node
                 ? say("fact.acknowledgedItself", ["node": node, "to": to])

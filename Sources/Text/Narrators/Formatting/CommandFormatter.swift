@@ -62,7 +62,7 @@ package struct CommandFormatter: Localizing {
 
     /// A key with its value, such as `x=1`.
     package func pair(_ key: [UInt8], _ value: [UInt8]) -> String {
-        "\(unpadded(key))=\(shortValue(value))"
+        "\(l10n.text(key))=\(shortValue(value))"
     }
 
     /// The short form of a simple put, such as `x=1`; nil for any other command.
@@ -76,7 +76,7 @@ package struct CommandFormatter: Localizing {
             case .put(let key, let value) = operations[0], case .bytes = ProposedValue(value),
             !pair(key, value).contains(" ")
         else { return nil }
-        return (unpadded(key), unpadded(value))
+        return (l10n.text(key), l10n.text(value))
     }
 
     /// An entry's command for a narrow cell.
@@ -88,11 +88,11 @@ package struct CommandFormatter: Localizing {
         switch first {
         case .put(let key, let value):
             if case .filler = ProposedValue(value) {
-                return say("rows.putOf", ["key": unpadded(key)]) + more
+                return say("rows.putOf", ["key": l10n.text(key)]) + more
             }
             return pair(key, value) + more
-        case .get(let key): return "get \(unpadded(key))\(more)"
-        case .delete(let key): return "del \(unpadded(key))\(more)"
+        case .get(let key): return "get \(l10n.text(key))\(more)"
+        case .delete(let key): return "del \(l10n.text(key))\(more)"
         case .scan: return "scan\(more)"
         case .compactLog: return say("rows.compactCommand")
         }
@@ -106,21 +106,11 @@ package struct CommandFormatter: Localizing {
 
     /// A value for a narrow cell. Filler is shown by its size: `(1KiB)`.
     func shortValue(_ bytes: [UInt8]) -> String {
-        guard case .filler(let count) = ProposedValue(bytes) else { return unpadded(bytes) }
+        guard case .filler(let count) = ProposedValue(bytes) else { return l10n.text(bytes) }
         let size: String =
             count >= 1 << 20
             ? "\(count >> 20)MiB" : count >= 1 << 10 ? "\(count >> 10)KiB" : "\(count)B"
         return "(\(size))"
-    }
-
-    /// A key or value without the leading zeros that pad a workload's keys.
-    private func unpadded(_ bytes: [UInt8]) -> String {
-        let words = l10n.text(bytes).split(separator: " ", omittingEmptySubsequences: false)
-        return words.map { word in
-            let rest = word.drop { $0 == "0" }
-            return rest.count < word.count && rest.allSatisfy(\.isWholeNumber)
-                ? rest.isEmpty ? "0" : String(rest) : String(word)
-        }.joined(separator: " ")
     }
 
     /// An entry's command in short form; for a membership change, only its steps.
@@ -143,11 +133,11 @@ package struct CommandFormatter: Localizing {
         case .done: return nil
         case .value(let value):
             guard let value else { return say("request.noKey") }
-            let text = String(decoding: value.prefix(80), as: UTF8.self)
+            let text = l10n.text(value, limit: 80)
             return say("request.value", ["text": text])
         case .pairs(let pairs):
             if pairs.isEmpty { return say("request.noKeys") }
-            let texts = pairs.prefix(20).map { String(decoding: $0.prefix(40), as: UTF8.self) }
+            let texts = pairs.prefix(20).map { l10n.text($0, limit: 40) }
             let shown = stride(from: 0, to: texts.count - 1, by: 2).map {
                 "\(texts[$0])=\(texts[$0 + 1])"
             }

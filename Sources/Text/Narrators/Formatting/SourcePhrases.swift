@@ -10,8 +10,7 @@ package struct SourcePhrases {
     var nodeStops: MessageKey = "seen.killed"
     var nobodyLeads: MessageKey = "seen.nobodyLeads"
     var noTimer: MessageKey = "why.noTimerRuns"
-    /// The heading of the coming events, and what appears below it if there are none.
-    package var forecast: MessageKey = "screen.nowBelowIsWhat"
+    /// What appears in place of the coming events if there are none.
     package var endOfRecord: MessageKey?
     package var allClear: MessageKey = "seen.noRuleBroken"
     package var noAnswer: MessageKey = "seen.noAnswer"
@@ -36,7 +35,6 @@ package struct SourcePhrases {
             noAnswer = "live.noAnswer"
             cannotEdit = "whatIf.needsCode"
         case .log:
-            forecast = "seen.nowBelowIsWhat"
             endOfRecord = "seen.logEnds"
         }
     }

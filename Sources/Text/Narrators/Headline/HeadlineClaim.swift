@@ -12,6 +12,7 @@ package enum HeadlineClaim: Sendable {
     case volatileRestart(HeadlineEvent, commit: LogIndex)
     case lostDisk(HeadlineEvent, Remedy)
     case partition(HeadlineEvent, Quorum)
+    case cut(from: NodeID, to: NodeID, isOneWay: Bool)
     /// Links are restored. The lag is nil if there is no current leader.
     case reconnection(HeadlineEvent, FollowerLag?)
     case held(from: NodeID, to: NodeID)
@@ -114,6 +115,8 @@ package enum HeadlineClaim: Sendable {
         case .network(.held(let number)):
             let message = world.network.flight(number)?.message
             return .held(from: message?.from ?? .none, to: message?.to ?? .none)
+        case .network(.linkChanged(let from, let to, true)):
+            return .cut(from: from, to: to, isOneWay: !world.network[to, from].isCut)
         case .network where news.topic == .partitioned: return .partition(news, world.clusterQuorum)
         case .network where [.rejoined, .healed, .linkMended].contains(news.topic):
             return .reconnection(

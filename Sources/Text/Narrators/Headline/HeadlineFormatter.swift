@@ -75,6 +75,7 @@ package struct HeadlineFormatter: Localizing {
             return headline(news, [("majority", majority(of: quorum))])
         case .reconnection(let news, let lag):
             return headline(news, [("lag", lag.map(clause) ?? say("headline.lag.nobodyLeads"))])
+        case .cut(let from, let to, let isOneWay): return headline(ofCut: from, to, isOneWay)
         case .held(let from, let to): return headline(.held, [("from", from), ("to", to)])
         case .victory(let news, let voters):
             return headline(news, count: voters.count, [("grants", l10n.names(voters))])
@@ -108,6 +109,13 @@ package struct HeadlineFormatter: Localizing {
             return headline
         default: return headline(ofRead: claim) ?? headline(ofState: claim)
         }
+    }
+
+    private func headline(ofCut from: NodeID, _ to: NodeID, _ isOneWay: Bool) -> Headline {
+        if isOneWay { return headline(.linkCut, [("from", from), ("to", to)]) }
+        return Headline(
+            text: say("headline.bothWaysCut", ["one": min(from, to), "other": max(from, to)]),
+            more: say("headline.bothWaysCutMore"))
     }
 
     private func headline(ofRead claim: HeadlineClaim) -> Headline? {

@@ -96,7 +96,11 @@ package struct Player: Sendable {
     // MARK: Playing
 
     /// Real seconds per virtual second at this moment.
-    package func divisor(gap: Int) -> Int { playback.divisor(auto: world.autoDivisor, gap: gap) }
+    package func divisor(gap: Int) -> Int {
+        // Between captions, the lesson sets the pace.
+        let limit: Int = gap == 0 && BatchPace.applies(to: world) ? BatchPace.divisor : .max
+        return playback.divisor(auto: min(world.autoDivisor, limit), gap: gap)
+    }
 
     /// Whether playback is hurrying through idle time.
     package var isSkipping: Bool {

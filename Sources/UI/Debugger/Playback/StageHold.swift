@@ -4,6 +4,10 @@ import RaftSim
 struct StageHold: Sendable {
     /// Real microseconds: long enough to read a headline.
     static let duration = 1_000_000
+    /// A batch passes these without a rest, and rests only at its reply.
+    private static let innerStagesOfWrite: [Milestone] = [
+        .proposed, .persisted, .entrySent, .copied, .committed, .appliedByFollowers,
+    ]
 
     private var remaining = 0
     private var last: Milestone?
@@ -24,6 +28,9 @@ struct StageHold: Sendable {
         guard let milestone = milestones.last(where: \.holdsPlayback) else { return }
         // A workload fills the log again and again.
         if milestone.isAboutCompaction, history.world.workload != nil { return }
+        if Self.innerStagesOfWrite.contains(milestone), BatchPace.applies(to: history.world) {
+            return
+        }
         guard milestone != last || milestone == .replied else { return }
         last = milestone
         remaining = Self.duration

@@ -9,7 +9,7 @@ package struct UpcomingEvents: Sendable {
     /// The rows at every level of detail.
     package let allRows: Window<EventRow>
     /// The time up to which no step ends, if there are no rows.
-    let horizon: VirtualTime
+    package let horizon: VirtualTime
     /// The simulated future, which the next forecast can reuse.
     let outlook: Outlook
     /// Whether nothing at all follows `events`.
@@ -71,13 +71,11 @@ package struct UpcomingEvents: Sendable {
                 .prefix(count))
     }
 
-    /// What to say in place of the rows, if there are none at this level of detail.
-    package func summary(under rules: RuleSet, _ l10n: Localizer) -> String {
+    /// What to say in place of the rows, if there are none; nil if the nodes are busy with details.
+    package func summary(under rules: RuleSet, _ l10n: Localizer) -> String? {
         if hasEnded, events.isEmpty { return l10n.say("notice.nothingHappens") }
         let isIdle = !hasEnded && events.allSatisfy { $0.kind.isIdle(under: rules) }
-        return l10n.say(
-            isIdle ? "linear.nothingButTimersAnd" : "linear.onlyDetailsUpTo",
-            ["time": l10n.time(horizon)])
+        return isIdle ? l10n.say("linear.nothingButTimersAnd", ["time": l10n.time(horizon)]) : nil
     }
 
     /// Whether the forecast is still valid for this moment, level of detail and row count.

@@ -11,13 +11,19 @@ struct PromptView: View, ModelLocalizing {
     /// - Parameter rect: the last row of the screen. The bar covers the row above it.
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let notice = model.input.notice.flatMap { $0.isError ? $0.text : nil }
-        let forms = notice.map { [$0] } ?? advice + [say("screen.enterAcceptsEscLeaves")]
-        let text = TextMetrics.fitting(forms, columns: rect.width - 2, glyphs: buffer.glyphs)
-        let bar = Rect(x: rect.x, y: rect.y - 1, width: rect.width, height: 1)
-        buffer.fill(bar)
-        buffer.write(
-            TextMetrics.pad(" \(text)", columns: rect.width, glyphs: buffer.glyphs),
-            notice == nil ? .prompt : .noticeError, [.bold, .reversed], in: bar)
+        let (columns, glyphs) = (rect.width - 2, buffer.glyphs)
+        let forms = advice + [say("screen.enterAcceptsEscLeaves")]
+        // An error ends with what to type instead, so it wraps.
+        let lines =
+            notice.map { TextMetrics.wrap($0, columns: columns, glyphs: glyphs) }
+            ?? [TextMetrics.fitting(forms, columns: columns, glyphs: glyphs)]
+        for (index, text) in lines.prefix(BottomLine.noticeRows).reversed().enumerated() {
+            let bar = Rect(x: rect.x, y: rect.y - 1 - index, width: rect.width, height: 1)
+            buffer.fill(bar)
+            buffer.write(
+                TextMetrics.pad(" \(text)", columns: rect.width, glyphs: glyphs),
+                notice == nil ? .prompt : .noticeError, [.bold, .reversed], in: bar)
+        }
         line.render(in: rect, on: &buffer)
         let width: Int = TextMetrics.width(prompt.suggestion, glyphs: buffer.glyphs)
         let suggested = Rect(x: cursor(in: rect).x - width, y: rect.y, width: width, height: 1)

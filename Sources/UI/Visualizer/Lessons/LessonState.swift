@@ -19,8 +19,7 @@ package struct LessonState: Sendable {
     var lastFocus: (page: FocusedPage, place: Place?, nodes: StepChanges)?
     /// The page that the author has last turned to, outside a presentation.
     var visitedPage: ScriptPage?
-    /// The caption that needs the most room.
-    private(set) var longestCaption: (text: String, width: Int) = ("", 0)
+    private(set) var longestCaptions = LongestCaptions()
     /// The goals of an exercise.
     var goals: [ExerciseGoal] = []
     /// The running tour, and the one that `:tour` starts.
@@ -37,6 +36,10 @@ package struct LessonState: Sendable {
     var lessonsOpened = 0
     /// Whether the user has paged here from the lesson that the program started with.
     var continuesLecture = false
+
+    var hasLeftTour: Bool { tour?.isLeft == true }
+    /// The tour while its page is on the screen.
+    var shownTour: Tour? { hasLeftTour ? nil : tour }
 
     /// Prepares a script that has just been run for presenting.
     mutating func load(_ walkthrough: Walkthrough, ranTo history: History) {
@@ -73,7 +76,7 @@ package struct LessonState: Sendable {
 
     /// Whether the current script has anything to narrate, so that room is reserved for captions.
     var hasCaptions: Bool {
-        presentation != nil || hasNarratedCaptions || tour != nil
+        presentation != nil || hasNarratedCaptions || shownTour != nil
             || !goals.isEmpty
     }
 
@@ -81,9 +84,7 @@ package struct LessonState: Sendable {
     mutating func scanForCaptions(in lines: [Narrated]) {
         for line in lines.dropFirst(narrationCount) where line.narration.isCaption {
             hasNarratedCaptions = true
-            let text: String = line.narration.removableText ?? ""
-            let width: Int = TextMetrics.width(text)
-            if width > longestCaption.width { longestCaption = (text, width) }
+            longestCaptions.note(line.narration)
         }
         narrationCount = lines.count
     }

@@ -1,3 +1,4 @@
+import Debugger
 import Narrators
 import RaftSim
 import TerminalUI
@@ -27,7 +28,6 @@ extension Model {
         lessonState.offeredTour = tour
         lessonState.tour = tour
         playback.isPlaying = false
-        playback.isForecastShown = false
         beginTourPage(0)
     }
 
@@ -69,11 +69,20 @@ extension Model {
 
     var tourProgress: Tour.Progress? { lessonState.tour?.progress(of: player) }
 
-    /// Turns the page if the user has done what it asks for.
+    /// Turns the page if the user has done what it asks for, and hides it if they have strayed.
     mutating func followTour() {
-        guard tourProgress == .done, let index = lessonState.tour?.stepIndex else { return }
-        if playback.isPlaying { player.halt(l10n) }
-        beginTourPage(index + 1)
+        guard let tour = lessonState.tour else { return }
+        let progress: Tour.Progress = tour.progress(of: player)
+        if progress == .done {
+            if playback.isPlaying { player.halt(l10n) }
+            return beginTourPage(tour.stepIndex + 1)
+        }
+        let isLeft: Bool = progress == .strayed
+        guard isLeft != tour.isLeft else { return }
+        lessonState.tour?.isLeft = isLeft
+        playback.isForecastShown = isLeft
+        // After the last page, there is nothing to return to.
+        if isLeft, tour.isAtEnd { lessonState.tour = nil }
     }
 
     /// Goes to the next or the previous page or, if the user has strayed, back to the current one.
@@ -100,8 +109,9 @@ extension Model {
 
     /// Starts a page with no notice over its keys, and no selection to redirect them.
     private mutating func beginTourPage(_ index: Int) {
-        let history: History = history
-        lessonState.tour?.begin(step: index, in: history)
+        let player: Player = player
+        lessonState.tour?.begin(step: index, in: player)
+        playback.isForecastShown = false
         (selectedNode, selection.isZoomed) = (nil, false)
         clearNotice()
     }
@@ -118,19 +128,15 @@ extension Model {
 
     /// The page's headline, while its claim holds.
     var tourTitle: String? {
-        guard let tour = lessonState.tour, tourProgress != .strayed,
-            tour.holds(tour.step.condition, player)
+        guard let tour = lessonState.shownTour, tour.holds(tour.step.condition, player)
         else { return nil }
         return tour.step.title
     }
 
     /// What the page says now. A single piece is only advice, and goes below the usual headline.
     func captions(of tour: Tour) -> [CaptionView.Piece] {
-        var advice: String = Tour.replacingKeys(tour.step.instruction) { "[\(l10n.key($0))]" }
+        let advice: String = Tour.replacingKeys(tour.step.instruction) { "[\(l10n.key($0))]" }
         switch tour.progress(of: player) {
-        case .strayed:
-            advice = l10n.say(
-                "tour.strayed", ["key": l10n.key(.nextStop), "page": tour.stepIndex + 1])
         case .waiting where playback.isPlaying || !tour.step.commands.isEmpty:
             let keys = (play: l10n.key(.playOrPause), tick: l10n.key(.tick))
             let text: String =
@@ -138,7 +144,7 @@ extension Model {
                 ? l10n.say("tour.watch")
                 : l10n.say("tour.needsTime", ["play": keys.play, "tick": keys.tick])
             return [.init(.narration, text)]
-        case .asked, .waiting, .done: break
+        case .asked, .waiting, .done, .strayed: break
         }
         if tour.isAtEnd { return [.init(.narration, recordingAdvice), .init(.narration, advice)] }
         guard let title = tourTitle, let claim = tour.step.claim else {
@@ -147,15 +153,18 @@ extension Model {
         return [.init(.title, title), .init(.narration, claim), .init(.narration, advice)]
     }
 
+    /// How to return to a tour that was left, for linear mode, which has no key hints.
+    var wayBackToTour: [CaptionView.Piece] {
+        guard let tour = lessonState.tour, tour.isLeft else { return [] }
+        let text = l10n.say(
+            "tour.strayed", ["key": l10n.key(.nextStop), "page": tour.stepIndex + 1])
+        return [.init(.narration, text)]
+    }
+
     /// The keys that the page asks for, and those that lead out of the tour.
     var tourHints: [Action]? {
-        guard let tour = lessonState.tour else { return nil }
-        let own: [Action] =
-            switch tour.progress(of: player) {
-            case .strayed: [.nextStop, .playOrPause]
-            case .waiting: [.playOrPause, .tick]
-            case .asked, .done: tour.step.actions
-            }
+        guard let tour = lessonState.shownTour else { return nil }
+        let own: [Action] = tourProgress == .waiting ? [.playOrPause, .tick] : tour.step.actions
         return (own + [.back, .help] + (tour.isAtEnd ? [] : [.nextStop]) + [.quit]).uniqued()
     }
 }

@@ -282,6 +282,8 @@ struct Presentation: Sendable {
         if !current.isEmpty { return current }
         let earlier = script.captions(upTo: presentedCount, from: 0)
         if isPlaying, !earlier.isEmpty { return earlier.map { CaptionView.Piece(.aside, $0) } }
+        // Between two pages, the usual headline says more about a step than a chapter's name.
+        if here != place, !isPlaying, !script.isExercise { return [] }
         let hint = l10n.say("caption.goesOn", ["key": l10n.key(.nextStop)])
         return [CaptionView.Piece(.title, script.scene(at: presentedCount) ?? script.title ?? hint)]
     }

@@ -32,11 +32,19 @@ package struct Tour: Sendable {
     /// The cluster that the tour starts with.
     let cluster: ClusterPlan
     private(set) var stepIndex = 0
+    /// Whether the user is doing something else. Only a key hint is then left of the tour.
+    var isLeft = false
     private var isKeyPressed = false
     /// Where the page began, and the number of inputs before that.
     private var start = (place: Place(branch: 0, moves: 0), inputs: 0)
+    private var startTime = VirtualTime.start
+    /// The narration lines, and the inputs of the whole branch, when the page began.
+    private var written = (narration: 0, inputs: 0)
     /// What the page's commands do: their inputs, and the sides of the network afterward.
     private var expected: (inputs: [Input], groups: [NodeSet]) = ([], [])
+
+    /// A page that is ignored for this long has been left. Playing it takes about half a minute.
+    private static let patience = Duration.milliseconds(1_000)
 
     /// - Returns: nil if the text has no `cluster` line or no page.
     package init?(_ session: Session) {
@@ -95,8 +103,11 @@ package struct Tour: Sendable {
     }
 
     /// Begins a page at the cursor.
-    mutating func begin(step index: Int, in history: History) {
-        (stepIndex, isKeyPressed) = (index, false)
+    mutating func begin(step index: Int, in player: Player) {
+        let history: History = player.history
+        (stepIndex, isKeyPressed, isLeft) = (index, false, false)
+        startTime = history.world.now
+        written = (player.runner.narration.count, history.journal.count)
         start = (history.place, history.moves - history.stepCount)
         var copy: History = history
         copy.forkTrial(afterMove: history.moves)
@@ -114,8 +125,18 @@ package struct Tour: Sendable {
     }
 
     func progress(of player: Player) -> Progress {
-        guard !isAtEnd else { return .asked }
         let history: History = player.history
+        // The user's own caption needs the rows of the page.
+        let hasCaption: Bool = player.runner.narration.dropFirst(written.narration).contains {
+            $0.narration.isCaption
+        }
+        if hasCaption { return .strayed }
+        let isIgnored: Bool = history.world.now >= startTime + Tour.patience
+        guard !isAtEnd else {
+            let hasActed: Bool =
+                history.current != start.place.branch || history.journal.count > written.inputs
+            return hasActed || isIgnored ? .strayed : .asked
+        }
         if step.actions.first == .stepBack, isKeyPressed { return .done }
         guard history.moves >= start.place.moves, history.isPast(start.place, of: history.branch)
         else { return .strayed }
@@ -129,7 +150,7 @@ package struct Tour: Sendable {
         guard isExpected else { return .strayed }
         let isGiven: Bool = given.count == expected.inputs.count
         guard isGiven, step.goal != nil || !step.commands.isEmpty || isKeyPressed else {
-            return holds(step.condition, player) ? .asked : .strayed
+            return holds(step.condition, player) && !isIgnored ? .asked : .strayed
         }
         guard holds(step.goal, player) else { return .waiting }
         return holds(steps[stepIndex + 1].condition, player) ? .done : .strayed

@@ -71,10 +71,7 @@ package struct LinearApp: Sendable {
             let count = model.lessonState.catalog.lessons.count
             lines.append(format.line(.hint, l10n.say("lessons.linearHint", count: count)))
         }
-        if let rules = model.world.ruleSet, rules != .default {
-            let summary = RuleSetFormatter(l10n).summary(rules)
-            lines.append(format.line(.note, l10n.say("linear.ruleSet", ["summary": summary])))
-        }
+        lines += ruleSetNote
         lines.append(format.line(.now, LinearPresenter(model).statusLine()))
         if let misstep = model.world.missteps.last, !model.world.verdict.isStopped {
             let line = misstep.line > 0 ? " " + l10n.say("seen.inLine", ["line": misstep.line]) : ""
@@ -83,6 +80,13 @@ package struct LinearApp: Sendable {
         lines += LinearHistoryPresenter(model).goals()
         lines += changes.captions(of: model)
         return speakable(lines)
+    }
+
+    /// Names the rule set, unless it is the default.
+    private var ruleSetNote: [String] {
+        guard let rules = model.world.ruleSet, rules != .default else { return [] }
+        let summary = RuleSetFormatter(l10n).summary(rules)
+        return [format.line(.note, l10n.say("linear.ruleSet", ["summary": summary]))]
     }
 
     /// Runs one line of input.
@@ -104,6 +108,7 @@ package struct LinearApp: Sendable {
         lines += report(
             since: before, didReportPosition: !lines.isEmpty, didReportSelection: didReportSelection
         )
+        if model.recording.number != recording, model.isInLesson { lines += ruleSetNote }
         if lines.isEmpty { lines = [format.noChange(text)] }
         return speakable(lines)
     }

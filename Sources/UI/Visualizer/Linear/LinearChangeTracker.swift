@@ -81,7 +81,7 @@ struct LinearChangeTracker: Sendable {
     // MARK: Captions and goals
 
     mutating func captions(of model: Model) -> [String] {
-        let pieces = model.captions
+        let pieces = model.captions + model.wayBackToTour
         guard pieces != captions else { return [] }
         let known = Set(captions.map(\.text))
         captions = pieces

@@ -87,7 +87,8 @@ struct LinearHistoryPresenter: ModelLocalizing {
                 format.line(
                     .next,
                     model.backend.endOfForecast(in: model.world, model.l10n)
-                        ?? forecast.summary(under: model.world.options.rules, l10n))
+                        ?? forecast.summary(under: model.world.options.rules, l10n)
+                        ?? say("linear.onlyDetailsUpTo", ["time": l10n.time(forecast.horizon)]))
             ]
         }
         return forecast.rows.map { row in

@@ -22,12 +22,19 @@ extension Model {
         if world.node(new) != nil { selectedNode = new }
     }
 
-    /// Proposes ten values large enough to fill snapshot chunks. One step back undoes all of them.
+    /// The bytes of each value in a batch, enough to fill a snapshot's chunk. A leader that resends
+    /// every unacknowledged entry would jam a slow link with those, so it gets small values.
+    private var batchValueSize: Int {
+        let resendsEntries: Bool = world.options.raft.switches.contains(.nextOnReply)
+        return resendsEntries && world.options.bandwidth > 0 ? 32 : 1_024
+    }
+
+    /// Proposes ten values. One step back undoes all of them.
     mutating func proposeTen(at node: NodeID) {
         let (keys, start) = (nextBatchKeys, player.checkpoint)
         // An attached store takes only short values.
         let value: ProposedValue =
-            world.attachedStore == nil ? .filler(size: 1_024) : .bytes(Array("1".utf8))
+            world.attachedStore == nil ? .filler(size: batchValueSize) : .bytes(Array("1".utf8))
         for key in keys {
             let put: ProposedOperation = .put(key: Array(key.utf8), value: value)
             performAimed(.propose(.node(node), .operation(put)))
@@ -40,7 +47,8 @@ extension Model {
                 ["node": node, "first": keys[0], "last": keys[9], "size": l10n.size(size)])
             let isSomeoneAway: Bool =
                 world.partitionGroups.count > 1 || world.nodes.contains { !$0.isUp }
-            if isSomeoneAway, !world.isObserved, lessonState.tour == nil, world.options.gcLimit > 0
+            if isSomeoneAway, !world.isObserved, lessonState.shownTour == nil,
+                world.options.gcLimit > 0
             {
                 text += ". " + l10n.say("notice.howToSnapshot", ["limit": world.options.gcLimit])
             }

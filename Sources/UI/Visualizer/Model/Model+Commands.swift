@@ -181,8 +181,7 @@ extension Model {
 
     private mutating func restart(typed plan: ClusterPlan) {
         var plan = plan
-        // Use the `ordered` default of a new session, unless the line sets it.
-        if !plan.names(option: "ordered") { plan.options.ordered = Options.ofNewSession.ordered }
+        plan.adopt(defaults: preferences.newClusterOptions)
         do {
             if !plan.namesRules, let rules = preferences.rules { try plan.adopt(rules) }
         } catch {
@@ -305,7 +304,7 @@ extension Model {
             return true
         }
         preferences.rules = rules
-        let options = Options.ofNewSession.under(rules)
+        let options = preferences.newClusterOptions.under(rules)
         restart(ClusterPlan(nodes: world.setup.nodeCount, seed: world.setup.seed, options: options))
         return true
     }

@@ -12,7 +12,9 @@ extension Model {
 
     mutating func cycleSideView(by change: Int) {
         let isHidden = layout?.rect(of: .messages) == nil
-        selection.cycleSide(by: change, isHidden: isHidden, in: world)
+        let replacesHistory = layout?.rect(of: .history) == nil
+        selection.cycleSide(
+            by: change, isHidden: isHidden, replacesHistory: replacesHistory, in: world)
     }
 
     mutating func moveVertically(_ action: Action) {

@@ -21,7 +21,9 @@ extension Model {
     mutating func tick(forward: Bool) {
         guard forward else { return step { $0.player.tickBack($0.l10n) } }
         step { $0.perform(Command.step(count: 1, .tick)) }
-        if !input.hasError, lessonState.tour == nil { showNotice(player.nextTimeoutNotice(l10n)) }
+        if !input.hasError, lessonState.shownTour == nil {
+            showNotice(player.nextTimeoutNotice(l10n))
+        }
     }
 
     mutating func cycleDetail() {

@@ -12,6 +12,8 @@ extension Model {
     /// The positions of everything on the screen; nil if the screen is too small.
     package var layout: ScreenLayout? {
         let pictured = pictured
+        // A film keeps the rows of its focused pages in between them.
+        let hasFocus = preferences.isExport ? lessonState.lastFocus != nil : focusedPage != nil
         return ScreenLayout(
             Rect(size).dropLast(columns: SourceView.columns(in: self)), wish: preferences.layout,
             needs: ScreenLayout.Needs(
@@ -21,14 +23,18 @@ extension Model {
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
                 hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
                 lesson: lessonExtent, page: focusedPage?.focus,
-                hasNodeCard: hasNodeCard && !selection.isNodeLookedAt,
+                isLesson: isPresenting || hasFocus, hasEvents: history.tipMoves > 0,
                 isFigure: preferences.isFigure,
                 wantsTimeline: focusedPage?.shows(.timeline)
                     ?? (preferences.isFigure ? false : nil),
                 sideDiagram: selection.side.diagramSize(in: world)))
     }
 
-    var hasNodeCard: Bool { selection.focus == .nodes && selectedNode != nil }
+    /// Whether the user's own new cluster waits for its first event.
+    var isOpening: Bool {
+        history.tipMoves == 0 && lessonState.script == nil && !world.isObserved
+            && preferences.showsKeys
+    }
 
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.
     var hasTints: Bool { preferences.hasTints && arrangement != .hall }
@@ -198,7 +204,7 @@ extension Model {
 
     /// The captions for the current moment.
     var captions: [CaptionView.Piece] {
-        if let tour = lessonState.tour {
+        if let tour = lessonState.shownTour {
             return captions(of: tour)
         }
         guard let presentation = lessonState.presentation, !player.isAtSearchStop else {

@@ -187,7 +187,7 @@ package struct Model: Sendable {
         guard let record = world.requests.record(number) else { return why.request = nil }
         guard !record.isOpen else { return }
         why.request = nil
-        guard lessonState.tour == nil else { return }
+        guard lessonState.shownTour == nil else { return }
         let request = RequestViewModel(record, in: world, l10n)
         showNotice(
             request.outcome, of: CommandFormatter(l10n).full(record.payload),

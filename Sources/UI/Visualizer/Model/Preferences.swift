@@ -13,6 +13,8 @@ package struct Preferences: Sendable {
     package var layout = Arrangement.panes
     /// The rule set that the user chose for new clusters.
     package var rules: RuleSet?
+    /// The defaults of a cluster that the user starts without a script.
+    package var newClusterOptions = Options.ofNewSession
     /// Whether the terminal and the theme have enough colors for pale backgrounds.
     package var hasTints = false
     /// Whether a step animates the messages.

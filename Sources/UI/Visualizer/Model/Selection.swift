@@ -11,7 +11,7 @@ package struct Selection: Equatable, Sendable {
     /// What the pane beside the nodes shows.
     package internal(set) var side = SideView.messages
     var node: NodeID? { didSet { isNodeLookedAt = false } }
-    /// Whether a script has drawn attention to that node, so that its card matters most.
+    /// Whether a script has drawn attention to that node, so that its card replaces History.
     private(set) var isNodeLookedAt = false
     /// The attached store that failed last. The Disk view stays with it.
     var failedStore: NodeID?
@@ -101,11 +101,15 @@ package struct Selection: Equatable, Sendable {
     }
 
     /// Shows the next or previous side view. If the side pane is hidden, first brings back the view
-    /// that was shown last.
-    mutating func cycleSide(by change: Int, isHidden: Bool, in world: Simulation) {
+    /// that was shown last. After the last view, History returns if the views have replaced it.
+    mutating func cycleSide(
+        by change: Int, isHidden: Bool, replacesHistory: Bool, in world: Simulation
+    ) {
         if isHidden { focus = .messages }
         side = isHidden ? side : side.moved(by: change, in: world)
         sideOffset = 0
+        let hasPassedLast = !isHidden && change > 0 && side == .first
+        if hasPassedLast, replacesHistory { (focus, isZoomed) = (.nodes, false) }
     }
 
     /// Applies a script's `look` command.

@@ -5,6 +5,9 @@ import TerminalUI
 package enum SideView: String, Sendable, CaseIterable {
     case messages, network, snapshots, loop, disk, request, clients
 
+    /// The view with which the cycle begins.
+    static let first = SideView.messages
+
     /// The type that implements this view.
     func pane(in world: Simulation) -> any SidePane.Type {
         switch self {

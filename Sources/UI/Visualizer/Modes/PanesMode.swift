@@ -24,9 +24,9 @@ struct PanesMode: Mode {
     /// meaning once the user has moved the cursor with other keys.
     private func pageTurn(for key: Key, in model: Model) -> Action? {
         let keyMap: KeyMap = model.preferences.keyMap
-        let isTour: Bool = model.lessonState.tour != nil
+        let isTour: Bool = model.lessonState.shownTour != nil
         switch keyMap.action(of: key) {
-        case .pageDown where isTour: return .nextStop
+        case .pageDown where isTour || model.lessonState.hasLeftTour: return .nextStop
         case .pageUp where isTour: return .previousStop
         case .left, .right:
             let hasCursor: Bool =
@@ -71,7 +71,7 @@ struct PanesMode: Mode {
         var actions: [Action] = ActionList.edits(in: model)
         // On a lesson's page, the script has chosen the view, and the page keys matter most.
         let hasOwnView: Bool = model.wayOut != nil && !model.isOnScript
-        if model.isExperimenting { actions.append(.nextStop) }
+        if model.isExperimenting || model.lessonState.hasLeftTour { actions.append(.nextStop) }
         if hasOwnView || model.stepBeforeAnswer != nil || model.canLeaveLesson {
             actions.append(.back)
         }

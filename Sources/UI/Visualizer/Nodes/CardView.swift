@@ -3,14 +3,17 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// A card with details of the node, entry or ballot under the cursor.
+/// A card with details of the entry or ballot under the cursor, or of a node that a script
+/// looks at.
 struct CardView: View {
     let page: TextPage
 
     /// - Returns: nil if nothing is selected, or there is nothing to say about it.
     init?(in model: Model) {
         let l10n = model.l10n
-        if model.selection.focus == .nodes, let node = model.selectedNode {
+        if model.selection.focus == .nodes, model.selection.isNodeLookedAt,
+            let node = model.selectedNode
+        {
             let facts = model.facts(of: node)
             var card = NodeDetailFormatter(l10n).page(
                 of: facts, telling: NodeField.cardFields, isCompact: true)

@@ -40,9 +40,8 @@ struct BottomLine: View, ModelLocalizing {
 
     /// Whether a new cluster waits for the first key.
     private var isFirstScreen: Bool {
-        !model.input.hasReceivedKey && model.history.moves == 0 && model.lessonState.script == nil
-            && model.lessonState.tour == nil && !model.lessonState.catalog.groups.isEmpty
-            && model.preferences.showsKeys
+        model.isOpening && !model.input.hasReceivedKey && model.lessonState.tour == nil
+            && !model.lessonState.catalog.groups.isEmpty
     }
 
     /// Draws the hint that says where to begin.
@@ -58,7 +57,7 @@ struct BottomLine: View, ModelLocalizing {
     }
 
     /// The most rows that a notice may take.
-    private static let noticeRows = 4
+    static let noticeRows = 4
 
     /// The rows of a notice. One that is too long keeps its first sentence and its last, which says
     /// what to do.
@@ -143,7 +142,7 @@ struct BottomLine: View, ModelLocalizing {
         case .deliver: return targetedHint(for: action)
         case .menu where model.selection.isAmongLinks: return say("status.links")
         case .nextStop where model.lessonState.tour != nil:
-            return say(model.tourProgress == .strayed ? "status.toTheTour" : "status.skipPage")
+            return say(model.lessonState.hasLeftTour ? "status.toTheTour" : "status.skipPage")
         case .back:
             return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
                 ?? model.wayOut

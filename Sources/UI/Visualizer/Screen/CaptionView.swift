@@ -30,7 +30,7 @@ package struct CaptionView: View {
     static func rows(_ model: Model, in size: Size) -> Int {
         guard model.lessonState.hasCaptions else { return 0 }
         let isSmall = size.width < 100 || size.height < 30
-        if model.lessonState.tour != nil {
+        if model.lessonState.shownTour != nil {
             // A headline, a claim and an instruction. On a narrow screen, the last two wrap.
             return size.width < 80 ? 5 : 3
         }
@@ -42,18 +42,15 @@ package struct CaptionView: View {
 
     /// A long caption may take up to a quarter of the screen.
     private static func rowsOfLongest(in model: Model, _ size: Size) -> Int {
-        let (text, width) = model.lessonState.longestCaption
         let columns: Int = max(1, size.width - 4)
-        // Most captions clearly fit in two rows, and this runs several times for each frame.
-        guard width > columns * 7 / 4 else { return 0 }
-        return min(size.height / 4, TextMetrics.wrap(text, columns: columns).count)
+        return min(size.height / 4, model.lessonState.longestCaptions.rows(columns: columns))
     }
 
     package func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0 else { return }
         buffer.fill(rect, style: .text)
         var body = rect
-        if !model.lessonState.goals.isEmpty, model.lessonState.tour == nil {
+        if !model.lessonState.goals.isEmpty, model.lessonState.shownTour == nil {
             let rows: Int = GoalView.rows(model, in: model.size)
             GoalView(model: model).render(in: rect.suffix(rows: rows), on: &buffer)
             body = rect.dropLast(rows: rows)

@@ -11,7 +11,7 @@ struct HeadlineView: View {
         guard rect.height > 0 else { return }
         buffer.fill(rect, style: .text)
         var rect: Rect = rect
-        if model.lessonState.tour != nil, case let pieces = model.captions {
+        if model.lessonState.shownTour != nil, case let pieces = model.captions {
             guard pieces.count == 1 else {
                 return CaptionView.render(pieces, in: rect, on: &buffer)
             }
@@ -70,10 +70,10 @@ struct HeadlineView: View {
 
     /// Whether there are captions for this step; those left over from earlier do not count.
     private var hasCurrentCaptions: Bool {
-        guard model.lessonState.hasCaptions, model.lessonState.tour == nil,
+        guard model.lessonState.hasCaptions, model.lessonState.shownTour == nil,
             !model.isExperimenting || model.player.isAtSearchStop
         else { return false }
-        return model.lessonState.presentation != nil || !model.lessonState.goals.isEmpty
-            || model.captions.contains { $0.kind != .aside }
+        return !model.lessonState.goals.isEmpty
+            || model.captions.contains { model.isPresenting || $0.kind != .aside }
     }
 }

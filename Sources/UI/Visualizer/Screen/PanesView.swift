@@ -21,8 +21,7 @@ struct PanesView: ModelLocalizing {
         _model = Shared(wrappedValue: model)
         self.layout = layout
         table = NodeTableView(model, layout)
-        let keepsHistory: Bool = model.hasNodeCard && !model.selection.isNodeLookedAt
-        card = keepsHistory || table == nil ? nil : CardView(in: model)
+        card = table == nil ? nil : CardView(in: model)
     }
 
     /// Draws the panes that changed since the last frame, and copies the others from `cache`.
@@ -49,7 +48,6 @@ struct PanesView: ModelLocalizing {
                 slot: slot, key: key, why: why?.viewModel, question: question,
                 symbols: symbols)
         }
-        if new.contains(.history) { renderNodeCard(on: &buffer) }
         if let table, new.contains(.nodes) || new.contains(.time) {
             buffer.fill(layout.legend)
             let symbols =
@@ -66,15 +64,6 @@ struct PanesView: ModelLocalizing {
     private var isMoving: Bool {
         let isReading: Bool = model.playback.readingTimeLeft ?? 0 > 0
         return model.playback.isPlaying && !isReading && !model.world.isObserved
-    }
-
-    private func renderNodeCard(on buffer: inout ScreenBuffer) {
-        guard let area = layout.nodeCard,
-            table != nil, let card = CardView(in: model)
-        else { return }
-        buffer.fill(area)
-        _ = title(of: card).render(in: area, on: &buffer)
-        card.render(in: area.dropFirst(rows: 1), on: &buffer)
     }
 
     private func title(of card: CardView) -> PaneFrame {
@@ -150,7 +139,12 @@ struct PanesView: ModelLocalizing {
     private var otherSideViews: [String] {
         let others = model.selection.side.others(in: model.world)
         guard model.preferences.showsKeys, !others.isEmpty else { return [] }
-        let names = others.map { say(.member($0.rawValue, of: "view.short")) }
+        var names = others.map { say(.member($0.rawValue, of: "view.short")) }
+        if layout.rect(of: .history) == nil {
+            // The cycle ends with History, so the views before this one are left out.
+            let wrap = others.firstIndex(of: .first) ?? others.endIndex
+            names = names[..<wrap] + [say("screen.history")]
+        }
         let whole = [names.joined(separator: "  ")]
         let shortened = names.indices.reversed().map { last in
             let isCut = last < names.count - 1
@@ -174,7 +168,8 @@ struct PanesView: ModelLocalizing {
             let rows = present.visibleRows
             if let index = rows.offset(of: selected) { parts.append("\(index + 1)/\(rows.count)") }
         }
-        if parts.isEmpty, model.preferences.showsKeys, model.hasNodeCard, layout.nodeCard == nil {
+        let isNodeSelected = model.selection.focus == .nodes && model.selectedNode != nil
+        if parts.isEmpty, model.preferences.showsKeys, isNodeSelected {
             return say("screen.inspectsNode", ["key": l10n.key(.inspect), "node": model.target])
         }
         if parts.isEmpty, model.preferences.showsKeys, model.selection.focus == .nodes,

@@ -28,7 +28,7 @@ extension RootView {
         }
         if PauseBadge(model: model).area(in: layout.badge).contains(point) {
             return .action(
-                model.isPresenting || model.lessonState.tour != nil ? .nextStop : .playOrPause)
+                model.isPresenting || model.lessonState.shownTour != nil ? .nextStop : .playOrPause)
         }
         if layout.tabs.contains(point) {
             let tabs = TabLine(model: model, layout: layout).tabs(in: layout.tabs)

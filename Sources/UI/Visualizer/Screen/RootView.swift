@@ -28,6 +28,9 @@ package struct RootView: View {
         panes.validate(at: ScreenCacheKey(model, layout, on: buffer))
         let view = PanesView(model: model, layout: layout)
         view.render(on: &buffer, keeping: &panes)
+        if model.isOpening, let table = layout.table, let logs = view.table?.axis?.start {
+            OpeningView(model: model).render(in: table.dropFirst(columns: logs), on: &buffer)
+        }
         HeadlineView(model: model.pictured).render(in: layout.captions, on: &buffer)
         PauseBadge(model: model).render(in: layout.badge, on: &buffer)
         if layout.arrangement == .hall {

@@ -3,60 +3,6 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// One way to lay out the screen. All have the same parts; they differ in how many lines a node may
-/// take and in which panes are below the table. Some are named after the size they were made for.
-package enum Arrangement: String, Sendable, CaseIterable {
-    /// The table, the timeline and the history, each as large as the screen allows.
-    case rows
-    /// Only requested, never drawn: stands for `large`, `medium` or `small`, whichever fits.
-    case panes
-    /// One pane at a time; tab switches to the next.
-    case onePane = "one"
-    /// Large letters and no dim text, so that it is readable from the back of a lecture hall.
-    case hall
-    /// At most two lines per node, and the timeline in one row.
-    case small = "80x24"
-    /// At most three lines per node; History beside Why.
-    case medium = "120x40"
-    /// History beside the messages, and Why over the invariants.
-    case large = "200x60"
-
-    /// The smallest screen on which this arrangement is used.
-    package var smallest: Size {
-        switch self {
-        case .rows, .small: Size(width: 60, height: 16)
-        case .panes, .onePane: Size(width: 40, height: 12)
-        case .hall: Size(width: 70, height: 20)
-        case .medium: Size(width: 100, height: 30)
-        case .large: Size(width: 160, height: 50)
-        }
-    }
-
-    /// Chooses the arrangement for a screen size.
-    /// - Parameter wish: the arrangement that the user pinned; ignored if it does not fit.
-    /// - Returns: nil if nothing fits.
-    package static func fitting(_ size: Size, wish: Arrangement = .panes) -> Arrangement? {
-        if wish != .panes, size.fits(wish.smallest) { return wish }
-        return [.large, .medium, .small, .onePane].first { size.fits($0.smallest) }
-    }
-
-    /// The most lines that a node may take.
-    fileprivate var maxLines: Int {
-        switch self {
-        case .small, .onePane, .panes: 2
-        case .medium: 3
-        case .rows, .hall, .large: 4
-        }
-    }
-}
-
-extension Size {
-    /// Whether `other` fits inside this size.
-    fileprivate func fits(_ other: Size) -> Bool {
-        width >= other.width && height >= other.height
-    }
-}
-
 /// The positions of everything on the screen. They depend on its size, the number of nodes, and
 /// what the user has pinned, zoomed and focused.
 package struct ScreenLayout: Sendable {
@@ -81,7 +27,6 @@ package struct ScreenLayout: Sendable {
     /// The panes that the tab key cycles through, visible or not.
     package let reachable: [PaneName]
     private(set) var legend: Rect
-    private(set) var nodeCard: Rect?
     let metrics: NodeTableMetrics
     let parts: NodeTableView.Parts
 
@@ -98,8 +43,10 @@ package struct ScreenLayout: Sendable {
         var hasTallies = false
         var lesson: LessonExtent?
         var page: PageFocus?
-        /// Whether the selected node's details should go above History, if there is room.
-        var hasNodeCard = false
+        /// Whether it shows a lesson, with or without a `focus` on its pages, and not free play.
+        var isLesson = false
+        /// Whether anything has happened. Until then, the timeline's rows stay blank.
+        var hasEvents = true
         /// Whether it is for a figure, which can have as many rows as it needs.
         var isFigure = false
         /// Whether a focused page has the timeline; nil without one.
@@ -110,7 +57,7 @@ package struct ScreenLayout: Sendable {
         /// The rows that the focused pane's diagram needs; nil if it has none.
         var diagramRows: Int? {
             guard focus == .messages else { return nil }
-            return sideDiagram?.height ?? (hasPageView ? Rows.stages : nil)
+            return sideDiagram?.height ?? (hasPageView ? Heights.stages : nil)
         }
 
         /// Whether the page's focus has opened the side view.
@@ -120,26 +67,11 @@ package struct ScreenLayout: Sendable {
     }
 
     /// Thresholds in rows.
-    private enum Rows {
-        /// The minimum useful height of a pane, including its title.
-        static let pane = 4
-        /// The most that the details of the selected node take from History.
-        static let nodeCard = 7
-        /// What the pane that the user asked for keeps before the legend and the timeline get any.
-        static let askedPane = 10
-        /// What a diagram keeps instead, so that it has room for its notes too.
-        static let askedDiagram = 13
+    private enum Heights {
         /// The stages of one snapshot, with their titles.
         static let stages = 7
-        /// The timeline's lanes must leave History its title and two rows.
-        static let historyBelowLanes = 3
-        /// The lanes are a luxury, so they must leave a pane that was asked for much more.
-        static let askedPaneBelowLanes = 14
         /// The headline keeps this many even if it is short, so that the table doesn't jump.
         static let headline = 2
-        static let fullLegend = 2
-        /// The timeline without its lanes.
-        static let timeline = 1
         /// A shorter screen needs all its rows for the table, and has no headline.
         static let screenWithHeadline = 16
         /// From this height on, the large letters, the table and a pane all fit.
@@ -173,7 +105,7 @@ package struct ScreenLayout: Sendable {
         parts = Self.tableParts(arrangement, needs)
 
         let letterRows = arrangement == .hall ? Self.largeLetterRows(on: rect.size, needs) : 0
-        let headlineRows = rect.height >= Rows.screenWithHeadline ? Rows.headline : 0
+        let headlineRows = rect.height >= Heights.screenWithHeadline ? Heights.headline : 0
         let statusRow = letterRows + max(needs.captionRows, headlineRows)
         let hasTabs = arrangement == .onePane
         largeHeadline = rect.prefix(rows: letterRows)
@@ -187,18 +119,75 @@ package struct ScreenLayout: Sendable {
 
         let body = rect.dropFirst(rows: statusRow + (hasTabs ? 2 : 1)).dropLast(rows: 1)
         let paneReplacesTable = !needs.isTableFocused && (needs.isZoomed || hasTabs)
-        let needsPaneBelowTable = !needs.isTableFocused && !paneReplacesTable
-        let hasTallNodes = Self.hasTallNodes(columns: rect.width, needs)
-        metrics = NodeTableMetrics(
-            nodes: needs.nodes, walls: needs.groups - 1, rows: body.height,
-            isAlone: needs.isZoomed || arrangement == .hall,
-            maxLines: hasTallNodes ? arrangement.maxLines : Self.compactNodeLines,
-            reserved: needsPaneBelowTable ? Self.rowsForPane(among: body.height, needs) : 0)
+        let request = Self.rowRequest(in: body.size, arrangement, needs)
+        let shares = Self.share(request, arrangement, needs)
+        metrics = request.table(lines: shares.nodeLines)
         if paneReplacesTable {
             slots = [Slot(pane: needs.focus, rect: body)]
         } else {
             slots = [Slot(pane: .nodes, rect: body.prefix(rows: metrics.height))]
-            placeBelowTable(in: body.dropFirst(rows: metrics.height), needs)
+            placeBelowTable(shares, in: body.dropFirst(rows: metrics.height), needs)
+        }
+    }
+
+    /// Shares the height: from a list in free play, and otherwise with the table first.
+    private static func share(_ request: RowRequest, _ arrangement: Arrangement, _ needs: Needs)
+        -> RowShares
+    {
+        let fillsScreen = needs.isZoomed || arrangement == .hall
+        guard needs.isLesson || fillsScreen || needs.isFigure else {
+            return RowList(request: request, stacksPanes: arrangement == .large).shares
+        }
+        return TableFirstRows(
+            request: request, fillsScreen: fillsScreen,
+            isTableAlone: isTableAlone(arrangement, needs), isFocusedLesson: needs.lesson != nil,
+            hasFootnote: needs.hasPageView && needs.page?.fields.contains(.client) == true
+        ).shares
+    }
+
+    private static func rowRequest(in body: Size, _ arrangement: Arrangement, _ needs: Needs)
+        -> RowRequest
+    {
+        let isAlone = isTableAlone(arrangement, needs)
+        let hasTimeline =
+            isAlone
+            ? needs.wantsTimeline == true : arrangement != .hall && needs.wantsTimeline != false
+        let isRoomy = [.rows, .medium, .large].contains(arrangement) && body.width >= Columns.lanes
+        let hasTallNodes = hasTallNodes(columns: body.width, needs)
+        return RowRequest(
+            rows: body.height, nodes: needs.nodes, walls: needs.groups - 1,
+            maxNodeLines: hasTallNodes ? arrangement.maxLines : compactNodeLines,
+            hasLegend: needs.hasLegend, hasTimeline: hasTimeline,
+            hasLanes: isRoomy && !isAlone && needs.lesson == nil,
+            reserved: needs.isTableFocused ? 0 : rowsForPane(among: body.height, needs),
+            askedRows: askedRows(arrangement, columns: body.width, needs))
+    }
+
+    /// The rows that the focused pane wants; nil if it is shown anyway, because moving the focus to
+    /// such a pane should not rearrange the screen.
+    private static func askedRows(_ arrangement: Arrangement, columns: Int, _ needs: Needs) -> Int?
+    {
+        if needs.diagramRows != nil { return Rows.askedDiagram }
+        let isShownAnyway: Bool =
+            switch needs.focus {
+            case .nodes, .log: true
+            case .history: arrangement != .hall
+            case .why: hasWhyBesideHistory(arrangement, columns: columns)
+            case .messages, .snapshots, .invariants: arrangement == .large
+            case .time: false
+            }
+        return isShownAnyway ? nil : Rows.askedPane
+    }
+
+    private static func isTableAlone(_ arrangement: Arrangement, _ needs: Needs) -> Bool {
+        needs.isZoomed || (arrangement == .hall && needs.focus == .nodes)
+    }
+
+    private static func hasWhyBesideHistory(_ arrangement: Arrangement, columns: Int) -> Bool {
+        switch arrangement {
+        case .medium, .large: true
+        case .rows: columns >= Columns.whyBesideHistory
+        case .panes, .onePane, .hall, .small: false
         }
     }
 
@@ -218,7 +207,7 @@ package struct ScreenLayout: Sendable {
         let showsOnlyTable = needs.focus == .nodes
         let lessonKeepsThem =
             needs.hasPageView || needs.lesson != nil && (needs.isZoomed || needs.focus == .why)
-        let hasRoomForAll = size.height >= Rows.screenWithLettersAndPane
+        let hasRoomForAll = size.height >= Heights.screenWithLettersAndPane
         return showsOnlyTable || lessonKeepsThem || hasRoomForAll ? LargeHeadline.rows(on: size) : 0
     }
 
@@ -271,88 +260,26 @@ package struct ScreenLayout: Sendable {
 
     // MARK: Below the table
 
-    /// Places the legend, the timeline and the panes. A pane that the user has asked for has
-    /// priority; otherwise the history is dropped first, then the legend, then the timeline.
-    private mutating func placeBelowTable(in rect: Rect, _ needs: Needs) {
-        let isPaneAsked = isPaneAsked(for: needs, in: rect)
-        let askedRows = needs.diagramRows == nil ? Rows.askedPane : Rows.askedDiagram
-        let spareRows = rect.height - (isPaneAsked ? askedRows : 0)
-        let isTableAlone = needs.isZoomed || (arrangement == .hall && needs.focus == .nodes)
-        let needsFootnote = needs.hasPageView && needs.page?.fields.contains(.client) == true
-        let legendRows = max(
-            needsFootnote && rect.height > Rows.pane ? 1 : 0,
-            Self.legendRows(among: spareRows, isTableAlone: isTableAlone, needs))
-        placeLegend(in: rect.prefix(rows: legendRows), needs)
-
-        var rest = rect.dropFirst(rows: legendRows)
+    /// Places the legend, the timeline and the panes in the rows that they were given.
+    private mutating func placeBelowTable(_ shares: RowShares, in rect: Rect, _ needs: Needs) {
+        placeLegend(in: rect.prefix(rows: shares.legend), needs)
+        let rest = rect.dropFirst(rows: shares.legend)
         guard !rest.isEmpty else { return }
-        if isTableAlone {
-            if needs.wantsTimeline == true { place(.time, in: rest.prefix(rows: Rows.timeline)) }
-            return
-        }
         if needs.focus == .time { return place(.time, in: rest) }
 
-        let laneRows = Rows.timeline + needs.nodes
-        let rowsBelowLanes = isPaneAsked ? Rows.askedPaneBelowLanes : Rows.historyBelowLanes
-        let allowsTimeline = arrangement != .hall && needs.wantsTimeline != false
-        if allowsLanes(for: needs), rest.height >= laneRows + rowsBelowLanes {
-            place(.time, in: rest.prefix(rows: laneRows))
-            rest = rest.dropFirst(rows: laneRows)
-        } else if allowsTimeline, spareRows >= legendRows + Rows.timeline {
-            place(.time, in: rest.suffix(rows: Rows.timeline))
-            rest = rest.dropLast(rows: Rows.timeline)
+        // The lanes belong with the nodes. A single row of terms goes below the panes.
+        let isAlone = Self.isTableAlone(arrangement, needs)
+        let rows = shares.timeline
+        let isTimelineFirst = isAlone || rows > Rows.timeline
+        if rows > 0, needs.hasEvents {
+            place(.time, in: isTimelineFirst ? rest.prefix(rows: rows) : rest.suffix(rows: rows))
         }
-        let fitsMoreThanTitle = rest.height > 1
-        if fitsMoreThanTitle { placePanes(in: rest, needs) }
-        if needs.hasNodeCard { placeNodeCard() }
-    }
-
-    private mutating func placeNodeCard() {
-        guard let index = slots.firstIndex(where: { $0.pane == .history }),
-            case let rect = slots[index].rect, rect.height >= 2 * Rows.pane
-        else { return }
-        let rows: Int = min(Rows.nodeCard, rect.height - Rows.pane)
-        nodeCard = rect.prefix(rows: rows)
-        slots[index] = Slot(pane: .history, rect: rect.dropFirst(rows: rows))
+        let panes = isTimelineFirst ? rest.dropFirst(rows: rows) : rest.dropLast(rows: rows)
+        if !isAlone, panes.height >= Rows.smallestPane { placePanes(in: panes, needs) }
     }
 
     private mutating func place(_ pane: PaneName, in rect: Rect) {
         slots.append(Slot(pane: pane, rect: rect))
-    }
-
-    private var hasWhyBesideHistory: Bool {
-        arrangement == .medium || (arrangement == .rows && status.width >= Columns.whyBesideHistory)
-    }
-
-    private func allowsLanes(for needs: Needs) -> Bool {
-        let isRoomy = [.rows, .medium, .large].contains(arrangement)
-        return isRoomy && status.width >= Columns.lanes && needs.lesson == nil
-    }
-
-    /// Whether the focus is on a pane that would not be readable without it. Moving the focus to a
-    /// pane that is shown anyway must not rearrange the screen.
-    private func isPaneAsked(for needs: Needs, in rect: Rect) -> Bool {
-        guard !needs.isTableFocused else { return false }
-        let isCramped = arrangement == .hall || rect.height < Rows.pane + Rows.fullLegend
-        let isShownAnyway: Bool =
-            switch needs.focus {
-            case .nodes, .log, .history: true
-            case .why: arrangement == .large || hasWhyBesideHistory
-            case .messages, .snapshots, .invariants: arrangement == .large
-            case .time: false
-            }
-        return isCramped || !isShownAnyway || needs.diagramRows != nil
-    }
-
-    /// The legend's first row must leave room for the timeline, and its second for a pane too.
-    private static func legendRows(among spareRows: Int, isTableAlone: Bool, _ needs: Needs) -> Int
-    {
-        guard needs.hasLegend, spareRows > 0 else { return 0 }
-        if isTableAlone { return min(spareRows, Rows.fullLegend) }
-        // A lesson's readers need the whole legend more than they need one more row below it.
-        let rowsBelow = needs.lesson == nil ? Rows.pane + Rows.timeline : Rows.pane
-        if spareRows >= Rows.fullLegend + rowsBelow { return Rows.fullLegend }
-        return spareRows > Rows.timeline ? 1 : 0
     }
 
     /// Places the legend, and gives its first row to the table if that has tallies or a footnote.
@@ -375,7 +302,7 @@ package struct ScreenLayout: Sendable {
         let threeColumns: [Int] = [36, 36, 28]
         let whyOverInvariants: [Int] = [55, 45]
         let twoColumns: [Int] = [62, 38]
-        let fitsStackedPanes = rect.height >= 2 * Rows.pane
+        let fitsStackedPanes = rect.height >= Rows.stackedPanes
         if arrangement == .large, fitsStackedPanes {
             var columns = rect.columns(threeColumns, gap: 1)
             if columns[1].width < diagramWidth {
@@ -388,7 +315,7 @@ package struct ScreenLayout: Sendable {
                 Slot(pane: pane == .snapshots ? pane : .messages, rect: columns[1]),
                 Slot(pane: .why, rect: right[0]), Slot(pane: .invariants, rect: right[1]),
             ]
-        } else if hasWhyBesideHistory {
+        } else if Self.hasWhyBesideHistory(arrangement, columns: rect.width) {
             var columns = rect.columns(twoColumns, gap: 1)
             if pane == .messages, columns[0].width < diagramWidth {
                 let rest = rect.width - diagramWidth - 1

@@ -48,8 +48,12 @@ struct StatusLine: View, ModelLocalizing {
         switch world.source {
         case .attached(let name): return parts + [([name], .textDim, [])]
         case .log: return parts
-        case .simulated: guard model.shows(.quorum) else { return parts }
+        case .simulated: break
         }
+        if let rules = world.ruleSet, rules != .default {
+            parts.append(([RuleSetFormatter(l10n).name(rules)], .text, []))
+        }
+        guard model.shows(.quorum) else { return parts }
         if let length = logLength {
             parts.append(
                 (
@@ -105,7 +109,7 @@ struct StatusLine: View, ModelLocalizing {
         return spans
     }
 
-    /// The rule set unless it is the default, the recording and the speed, as far as they fit.
+    /// The recording and the speed, as far as they fit.
     private func settings(within room: Int, _ canvas: Canvas) -> [StyledLine.Span] {
         guard !model.preferences.isFigure, model.focusedPage == nil || model.playback.isPlaying
         else { return [] }
@@ -113,9 +117,6 @@ struct StatusLine: View, ModelLocalizing {
             return [StyledLine.Span(canvas.fitting(forms("rows.fastForward"), room - 2), .text)]
         }
         var parts: [StyledLine.Span] = []
-        if let rules = model.world.ruleSet, rules != .default {
-            parts.append(StyledLine.Span(RuleSetFormatter(l10n).name(rules), .text))
-        }
         if model.runner.isRecorded, model.recording.problem == nil, !model.isPresenting {
             parts.append(StyledLine.Span(say("status.recording"), .textDim))
         }
@@ -143,7 +144,7 @@ struct StatusLine: View, ModelLocalizing {
             parts.insert(StyledLine.Span(steps, .textDim), at: 0)
         }
         if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil,
-            model.lessonState.tour == nil
+            model.lessonState.shownTour == nil
         {
             let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
             parts.append(StyledLine.Span(say("status.on", ["name": name]), .textDim))
@@ -174,7 +175,7 @@ struct PauseBadge: View, ModelLocalizing {
 
     private var text: String {
         if let presentation = model.lessonState.presentation { return presentation.pageLabel(l10n) }
-        if let tour = model.lessonState.tour {
+        if let tour = model.lessonState.shownTour {
             return say("caption.stop", ["stop": tour.stepIndex + 1, "stops": tour.steps.count])
         }
         return model.playback.isPlaying || model.preferences.isExport ? "" : say("status.paused")

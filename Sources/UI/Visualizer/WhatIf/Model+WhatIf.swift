@@ -17,7 +17,9 @@ extension Model {
         let visited: PastEntry? = visitedPage?.captions.last.flatMap { caption in
             entries.last { $0.narrated?.order == caption.order }
         }
-        select(visited ?? latest)
+        // An author may want to correct the latest caption, but a lesson's reader wants an action.
+        let action: PastEntry? = entries.last { $0.narrated == nil }
+        select(visited ?? (lessonState.script == nil ? latest : action ?? latest))
         open(ActionList())
     }
 

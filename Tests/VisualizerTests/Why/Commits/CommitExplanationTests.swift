@@ -123,7 +123,7 @@ struct CommitExplanationTests {
                 return false
             })
         let said = WhyViewModel(row, in: model).steps.map(\.outcome).joined(separator: "\n")
-        #expect(said.contains(/entry 2 is on .* but is from term 2, not 4/))
+        #expect(said.contains(/entry 2 is known to be on .* but is from term 2, not 4/))
         #expect(!said.contains("current term, so commitIndex advances"))
     }
 

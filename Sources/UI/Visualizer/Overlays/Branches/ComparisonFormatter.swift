@@ -85,7 +85,7 @@ package struct ComparisonFormatter: Localizing {
         case .data(let bytes?):
             bytes.count > 64
                 ? say("comparison.bytes", ["count": bytes.count])
-                : String(decoding: bytes, as: UTF8.self)
+                : l10n.text(bytes)
         }
     }
 
@@ -98,7 +98,7 @@ package struct ComparisonFormatter: Localizing {
         case .applied: say("comparison.applied")
         case .last: say("comparison.lastEntry")
         case .logsPart(let index): say("comparison.logsPartBehind", ["index": index])
-        case .value(let key): say("comparison.valueOf", ["key": key])
+        case .value(let key): say("comparison.valueOf", ["key": l10n.text(Array(key.utf8))])
         }
     }
 }

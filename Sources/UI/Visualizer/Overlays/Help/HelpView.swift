@@ -11,9 +11,14 @@ struct HelpView: ScrollingPage, ModelLocalizing {
 
     /// The keys that do the main job. The page opens on them.
     static let mainActions: [Action] = [
-        .playOrPause, .tick, .stepForward, .stepBack, .select1, .propose, .proposeTen, .partition,
-        .healAll,
-        .fault, .undo, .visitedBack, .menu, .nextView, .why, .lessons, .quit,
+        .playOrPause, .slower, .tick, .stepForward, .detail, .select1, .propose, .proposeTen,
+        .partition, .healAll, .fault, .campaign, .alignTimers, .visitedBack, .menu, .nextView, .why,
+        .lessons, .quit,
+    ]
+
+    /// The main keys that share a row with their opposite, so that all fit on 24 rows.
+    private static let opposites: [Action: Action] = [
+        .slower: .faster, .stepForward: .stepBack, .fault: .undo,
     ]
 
     /// The frame fills the screen's height whatever the search finds, so that it does not jump.
@@ -46,8 +51,8 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         }
         // The actions that apply to the focused pane are listed before the others.
         let here = Action.here(in: model)
-        let first: [Action] = filter.isEmpty ? HelpView.mainActions : []
-        add(say("help.page.first"), first.map(\.row).filter(lists))
+        let first: [Action] = filter.isEmpty ? HelpView.mainActions + HelpView.opposites.values : []
+        if filter.isEmpty { add(say("help.page.first"), HelpView.mainActions.map(\.row)) }
         result += legend(columns: columns)
         result += answers(columns: columns)
         // A question of several words gets no key list: its answer already names the keys.
@@ -166,11 +171,16 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         let isMain = filter.isEmpty && HelpView.mainActions.contains(row.action)
         let reason = isMain ? nil : row.action.disabledReason(in: model)
         let rest = columns - HelpView.keysWidth
-        let help = isDigit ? say("help.page.selects") : ActionFormatter(l10n).help(row.action)
+        var help = isDigit ? say("help.page.selects") : ActionFormatter(l10n).help(row.action)
+        var keyNames = isDigit ? [(1...9).text(model.glyphs)] : names(of: row)
+        if isMain, let opposite = HelpView.opposites[row.action] {
+            help = say(.member("\(row.action)", of: "help.pair"))
+            keyNames += names(of: opposite.row)
+        }
         let texts = TextMetrics.wrap(help, columns: rest, glyphs: model.glyphs).map {
             StyledLine.Span($0, reason == nil ? .menu : .textDim)
         }
-        let bound = isDigit ? (1...9).text(model.glyphs) : names(of: row).joined(separator: " ")
+        let bound = keyNames.joined(separator: " ")
         let padded = TextMetrics.pad(bound, columns: HelpView.keysWidth - 1)
         let keys = StyledLine.Span(" " + padded, reason == nil ? .hintKey : .textDim, .bold)
         let indent = StyledLine.Span(String(repeating: " ", count: HelpView.keysWidth))

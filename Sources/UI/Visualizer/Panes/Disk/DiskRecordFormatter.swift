@@ -17,7 +17,7 @@ struct DiskRecordFormatter: Localizing {
         case .storeIdent: "StoreIdent"
         case .session(_, let client): say("disk.session", ["client": client])
         case .data(let key):
-            say("disk.data", ["key": String(decoding: key.prefix(40), as: UTF8.self)])
+            say("disk.data", ["key": l10n.text(key, limit: 40)])
         }
     }
 
@@ -76,7 +76,7 @@ struct DiskRecordFormatter: Localizing {
         case .session(_, let client):
             guard let session = ClientSession(client: client, encoded: record.value) else { break }
             return contents(session)
-        case .data: return String(decoding: record.value.prefix(200), as: UTF8.self)
+        case .data: return l10n.text(record.value)
         }
         return say("disk.unreadable")
     }

@@ -23,6 +23,11 @@ struct HistoryView: View {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         let parts = parts(in: rect)
         if let titleRow { parts.ladder?.renderHeader(in: titleRow, on: &buffer) }
+        if model.isOpening, !parts.future.isEmpty, model.runner.narration.isEmpty {
+            // Nothing is past yet, so the forecast begins at the top.
+            return renderFuture(
+                parts.ladder, in: rect.prefix(rows: parts.future.height), on: &buffer)
+        }
         renderPast(parts.ladder, in: parts.past, on: &buffer)
         if !parts.future.isEmpty { renderFuture(parts.ladder, in: parts.future, on: &buffer) }
     }
@@ -48,12 +53,11 @@ struct HistoryView: View {
     }
 
     /// The number of rows below *now*: the same whether playing or paused, so that nothing jumps.
-    /// If there are several, the first is a dividing line.
     private func futureRows(in height: Int) -> Int {
         guard model.playback.isForecastShown, height >= 4, !model.input.isActionListOpen else {
             return 0
         }
-        return height >= 9 ? min(1 + HistoryView.maxForecastRows, max(2, height / 4)) : 1
+        return height >= 9 ? min(HistoryView.maxForecastRows, height / 4 - 1) : 1
     }
 
     private func renderPast(_ ladder: LadderView?, in body: Rect, on buffer: inout ScreenBuffer) {
@@ -176,30 +180,20 @@ struct HistoryView: View {
 
     // MARK: Forecast
 
-    private func renderFuture(_ ladder: LadderView?, in rect: Rect, on buffer: inout ScreenBuffer) {
-        let forecast = model.playback.isPlaying ? nil : model.playback.forecast
-        var body = rect
-        if rect.height > 1 {
-            buffer.horizontalRule(at: rect.origin, width: rect.width)
-            let below = model.l10n.say(model.world.source.phrases.forecast)
-            let text = forecast == nil ? model.l10n.say("screen.now") : below
-            buffer.put(
-                " \(text) ", at: Point(x: rect.x + 3, y: rect.y), style: .textDim,
-                maxWidth: max(0, rect.width - 6))
-            body = rect.dropFirst(rows: 1)
-        }
-        guard let forecast else { return }
+    private func renderFuture(_ ladder: LadderView?, in body: Rect, on buffer: inout ScreenBuffer) {
+        guard !model.playback.isPlaying, let forecast = model.playback.forecast else { return }
         // Use shorter forms: a reason such as "n1 and n3 have it" is not true yet in a forecast.
         var l10n = l10n
         l10n.brevity = 1
         if forecast.rows.isEmpty {
-            let text =
+            let text: String? =
                 if case .violated = model.world.verdict {
                     l10n.say("screen.stoppedByViolation", ["key": l10n.key(.overrule)])
                 } else {
                     model.backend.endOfForecast(in: model.world, model.l10n)
                         ?? forecast.summary(under: model.world.options.rules, l10n)
                 }
+            guard let text else { return }
             buffer.put(
                 "  \(text)", at: body.origin,
                 style: .eventFuture, modifiers: .italic, maxWidth: body.width)
@@ -218,10 +212,10 @@ struct HistoryView: View {
                 buffer.paint(lanes, style: .eventFuture)
                 pen.skip(1)
             }
+            let label = TextMetrics.width(model.l10n.say("rows.next", ["sentence": ""]))
             let sentence = self.sentence(
-                viewModel, row, of: forecast.events, columns: pen.remaining, buffer.glyphs)
-            let text =
-                ladder == nil ? model.l10n.say("rows.next", ["sentence": sentence]) : sentence
+                viewModel, row, of: forecast.events, columns: pen.remaining - label, buffer.glyphs)
+            let text = model.l10n.say("rows.next", ["sentence": sentence])
             pen.put(text, pen.remaining, .eventFuture, .italic, on: &buffer)
         }
     }

@@ -3,7 +3,7 @@ import Narrators
 import TerminalUI
 
 /// The Why pane. It explains a history row: its cause, its decisions with the values they compared,
-/// their rules, and the consequences. Before anything has happened, it says what to watch.
+/// their rules, and the consequences.
 struct WhyView: View, ModelLocalizing {
     @Shared var model: Model
     /// Nil before anything happened.
@@ -66,6 +66,8 @@ struct WhyView: View, ModelLocalizing {
             return result + [WhyParagraph(story, rank: 0)]
         }
         guard let viewModel else {
+            // The headline already says what to watch, so this is only for a user who asks.
+            guard model.selection.focus == .why else { return result }
             return result + [WhyParagraph(HeadlineFormatter(l10n).commentary(model.world), rank: 0)]
         }
         result.append(WhyParagraph(row: viewModel.sentence, viewModel.style, rank: 1))

@@ -1,0 +1,70 @@
+import Narrators
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("A new cluster on a terminal")
+struct NewClusterTests {
+    private func model(_ keys: String = "") -> Model {
+        var model = Model(setup: ClusterSetup(options: .ofTerminalSession))
+        model.preferences.newClusterOptions = .ofTerminalSession
+        model.pin(.rows)
+        press(" " + keys, on: &model)
+        return model
+    }
+
+    /// Plays for at most a minute, and returns the real seconds that it took.
+    private func play(_ model: inout Model, until isDone: (Simulation) -> Bool) -> Double {
+        model.player.play()
+        var tenths = 0
+        while tenths < 600, !isDone(model.world) {
+            model.elapse(microseconds: 100_000)
+            tenths += 1
+        }
+        return Double(tenths) / 10
+    }
+
+    @Test(
+        "it opens with the name and the user's keys, until the first event",
+        arguments: [60, 80, 200])
+    func opening(width: Int) {
+        var model = model()
+        model.handle(.resize(Size(width: width, height: 24)))
+        model.preferences.keyMap = KeyMap([.propose: [.key(.character("K"))]])
+        let text = screen(of: model).text
+        #expect(
+            text.contains("Raftarium") && text.contains(/K +write/)
+                && text.contains("partition, heal"))
+        #expect(text.ranges(of: "No leader").count == 1)
+        press("s", on: &model)
+        #expect(!screen(of: model).text.contains("Raftarium"))
+    }
+
+    @Test(
+        "crash, a batch and restart send a snapshot within half a minute",
+        arguments: ["default", "tinykv", "paper"], ["1x", "x"])
+    func snapshot(rules: String, crash: String) {
+        var model = model(":rules \(rules)\n:run 400ms\n" + crash)
+        let election = play(&model) { $0.currentLeader != nil }
+        // Without a no-op, ten entries only reach the limit.
+        press(rules == "paper" ? "p\nP" : "P", on: &model)
+        let batch = play(&model) { $0.requests.successCount >= 10 }
+        let compaction = play(&model) {
+            $0.latestCompaction?.deletedAt != nil && $0.network.isEmpty
+        }
+        press("X", on: &model)
+        let restart = play(&model) {
+            $0.network.flying[.chunk] + $0.network.flying[.message(.snapshot)] > 0
+        }
+        #expect(batch <= 3.5)
+        #expect(election + batch + compaction + restart <= 30)
+    }
+
+    @Test("a typed cluster keeps the options that it names")
+    func typed() {
+        let options = model(":cluster nodes=3 gc-limit=32\n").world.options
+        #expect(options.gcLimit == 32 && options.chunk == 1_024)
+    }
+}

@@ -1,0 +1,45 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("The rows in free play")
+struct RowListTests {
+    @Test(
+        "a taller screen loses no pane, node, line, lane or row of the legend",
+        arguments: [1, 3, 5, 7, 9, 20], [PaneName.nodes, .history, .messages, .why])
+    func growing(nodes: Int, focus: PaneName) throws {
+        for (width, groups) in [(60, 1), (80, 1), (80, 2), (120, 1), (120, 3), (200, 1)] {
+            let needs = ScreenLayout.Needs(
+                nodes: nodes, groups: min(groups, nodes), captionRows: 0, focus: focus,
+                isZoomed: false)
+            let layouts = try (16...90).map {
+                try #require(
+                    ScreenLayout(Rect(Size(width: width, height: $0)), wish: .rows, needs: needs))
+            }
+            for (short, tall) in zip(layouts, layouts.dropFirst()) {
+                let keepsAll = zip(parts(of: short), parts(of: tall)).allSatisfy { $0 <= $1 }
+                #expect(keepsAll, "\(width)x\(tall.bottom.maxY), \(groups) groups")
+            }
+        }
+    }
+
+    private func parts(of layout: ScreenLayout) -> [Int] {
+        let timeline = layout.rect(of: .time)?.height ?? 0
+        let panes = PaneName.allCases.map { layout.rect(of: $0) == nil ? 0 : 1 }
+        return [layout.metrics.shown, layout.metrics.lines, layout.legend.height, timeline] + panes
+    }
+
+    @Test("History stays in place from the opening on", arguments: [(80, 24), (120, 40)])
+    func steadyBorders(width: Int, height: Int) throws {
+        var model = modelAfter("", size: Size(width: width, height: height))
+        let history = try #require(model.layout?.rect(of: .history))
+        #expect(model.layout?.rect(of: .time) == nil)
+        for keys in ["s", ":run 100ms\n", "p\n", "2", "x"] {
+            press(keys, on: &model)
+            #expect(model.layout?.rect(of: .history) == history)
+            #expect(model.layout?.rect(of: .time) != nil)
+        }
+    }
+}
