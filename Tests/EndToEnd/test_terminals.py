@@ -577,6 +577,7 @@ FAULTS = {
         (test_suspending_also_stops_the_calling_script,),
         (test_slow_reader_costs_no_cpu_and_loses_nothing,),
         (test_trap_restores_the_terminal_and_reports_the_crash,),
+        (test_last_lines_after_a_crash_say_how_to_resume, [], "enable=no"),
     ),
     "always prints colors": (
         r"""printf '\033[31m'; exec {} "$@" """,
