@@ -78,6 +78,11 @@ private struct RandomStory {
             return
         }
         guard !hasChangedMembers else { return }
+        // Without a no-op, a leader can't commit what only its predecessor knew to be committed.
+        if let leader = world.currentLeader.map(world.state), leader.last?.term != leader.term {
+            act("propose leader put z 1")
+            press(times: 200)
+        }
         #expect(Set(world.states.map(\.applied)).count == 1, "\(told)")
     }
 
