@@ -97,14 +97,16 @@ struct AttachedKeysTests {
         screen.press(":crash n3\n:propose n1 a\n:run 200ms\n:timeout n2\n:run 200ms\n:restart n3\n")
         screen.model.playback.detail = .story
         var stops: [Int] = []
-        var headlines = ""
+        var (headlines, pictures) = ("", "")
         for _ in 0..<12 {
             screen.press("s")
+            pictures += screen.text
             guard screen.model.history.moves != stops.last else { break }
             stops.append(screen.model.history.moves)
             headlines += screen.text.prefix { $0 != "\n" }
         }
         #expect(headlines.contains(/has no entry 1.*n2 lowers.*n3 appends/))
+        #expect(pictures.contains(/missing  no ►.*\n.*t1\?/))
         #expect(screen[3].applied == 1 && screen.model.history.isAtTip)
         screen.press("ggG")
         for stop in stops.dropLast().reversed() {

@@ -71,8 +71,15 @@ struct SceneTests {
     func markers() throws {
         let scene = try sceneAfter(stranded)
         #expect(indices(of: .countedCopy, in: scene) == [2, nil, nil])
-        #expect(indices(of: .matchIndex, in: scene) == [nil, 1, 1])
-        #expect(indices(of: .matchIndex, in: try sceneAfter(written)) == [nil, nil, nil])
+        #expect(indices(of: .matchIndex, in: scene) == [nil, nil, nil])
+        let selected = try sceneAfter(stranded) { $0.cursor.node = n2 }
+        #expect(indices(of: .matchIndex, in: selected) == [nil, 1, nil])
+        let lesson = try sceneAfter(stranded + "; crash n2") { $0.isPresenting = true }
+        #expect(indices(of: .matchIndex, in: lesson) == [nil, nil, 1])
+        #expect(
+            indices(of: .matchIndex, in: try sceneAfter(written) { $0.isPresenting = true }) == [
+                nil, nil, nil,
+            ])
     }
 
     private func indices(of symbol: LegendSymbol, in scene: Scene) -> [LogIndex?] {

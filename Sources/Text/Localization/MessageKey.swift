@@ -46,7 +46,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "firstMinute.key": ["committed", "leader", "patience"],
         "firstMinute.page": ["election", "patience"],
         "grid": [
-            "inspectMessage", "inspectNode", "leadOneTerm", "lost", "lostSeveral", "staleLeader",
+            "entries", "inspectMessage", "inspectNode", "leadOneTerm", "lost", "lostSeveral",
+            "staleLeader",
             "staleLeaders", "stillOnDisk", "truncated", "votedRival",
         ],
         "grid.title": ["store"],

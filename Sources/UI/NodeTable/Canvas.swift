@@ -11,6 +11,7 @@ package struct Canvas {
     /// Whether pale backgrounds can be seen. If not, brackets and dots take their place.
     package let hasTints: Bool
     package var symbols: Set<LegendSymbol> = []
+    var unnamedMessages: [DrawnMarks.Message] = []
 
     package var glyphs: Glyphs { buffer.glyphs }
 
@@ -18,13 +19,13 @@ package struct Canvas {
     @discardableResult
     package static func draw(
         in area: Rect, on buffer: inout ScreenBuffer, hasTints: Bool, _ body: (inout Canvas) -> Void
-    ) -> Set<LegendSymbol> {
+    ) -> DrawnMarks {
         var canvas = Canvas(buffer: buffer, area: area, hasTints: hasTints)
         // The canvas holds the only reference to the cells now, so drawing does not copy them.
         buffer = ScreenBuffer(size: Size(width: 0, height: 0))
         body(&canvas)
         buffer = canvas.buffer
-        return canvas.symbols
+        return DrawnMarks(symbols: canvas.symbols, messages: canvas.unnamedMessages)
     }
 
     /// Writes text, and returns the column after it.
@@ -106,9 +107,16 @@ package struct Canvas {
 
     /// The longest run of a row between two columns that holds nothing worth keeping: only blanks,
     /// idle wires and the dots for missing entries.
-    /// - Parameter atEnd: whether it has to be the last such run instead.
-    package func freeColumns(_ x: Int, _ end: Int, _ y: Int, atEnd: Bool = false) -> Range<Int> {
-        let free = runs(x, end, y) { $0 == .background || $0 == .border || $0 == .logMissing }
+    /// - Parameters:
+    ///   - atEnd: whether it has to be the last such run instead.
+    ///   - orApplied: whether the line below the applied entries may be covered too.
+    package func freeColumns(
+        _ x: Int, _ end: Int, _ y: Int, atEnd: Bool = false, orApplied: Bool = false
+    ) -> Range<Int> {
+        let free = runs(x, end, y) {
+            $0 == .background || $0 == .border || $0 == .logMissing
+                || orApplied && $0 == .logApplied
+        }
         return atEnd ? free.last : free.longest
     }
 }

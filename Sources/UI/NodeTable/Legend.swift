@@ -3,54 +3,104 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// The rows below the table that explain the symbols on the screen.
+/// The rows below the table that explain the marks on the screen. If they are too few, the labels
+/// get shorter, and then the least important marks are left to the help.
 package struct Legend: View {
-    package let symbols: Set<LegendSymbol>
-    /// The term that serves as a symbol's example.
-    package let term: (LegendSymbol) -> Term
-    package let hasTints: Bool
+    let marks: DrawnMarks
+    let scene: Scene
+    let hasTints: Bool
     let hasBareTerms: Bool
-    /// Whether the cluster is only watched, so that its disks are not known.
-    let isWatched: Bool
-    let l10n: Localizer
+    /// While the cluster moves, the labels are always short, so that they hold still.
+    let isMoving: Bool
+
+    private struct Item {
+        let symbol: LegendSymbol
+        let sample: [StyledLine.Span]
+        /// The longest first.
+        var labels: [String]
+
+        var sampleText: String { sample.map(\.text).joined() }
+
+        func label(_ brevity: Int) -> String { labels[min(brevity, labels.count - 1)] }
+    }
+
+    /// These are labeled where they are drawn, or need no explanation.
+    private static let obvious: Set<LegendSymbol> = [.message, .timer, .noLeader]
+    /// These stay on the screen for long. They are written first, so that others don't push them.
+    private static let lasting: [LegendSymbol] = [
+        .term, .committed, .applied, .underlinedApplied, .compacted, .folded, .stored,
+    ]
+    /// A symbol has up to three labels.
+    private static let greatestBrevity = 2
 
     package func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard !rect.isEmpty else { return }
-        let glyphs = buffer.glyphs
-        // These are labeled where they are drawn, or need no explanation.
-        let items = LegendSymbol.allCases.filter(
-            symbols.subtracting([.message, .timer, .noLeader]).contains)
-        // Only the symbols that there is room for are looked up, and each only once.
-        var known: [(sample: [StyledLine.Span], width: Int, meanings: [String])] = []
-        func lines(longer count: Int) -> [StyledLine] {
-            var (lines, used) = ([StyledLine()], 0)
-            for index in items.indices where lines.count <= rect.height {
-                if index == known.count {
-                    let sample = items[index].sample(
-                        term: term(items[index]), l10n, glyphs, hasTints: hasTints,
-                        isBare: hasBareTerms)
-                    let width = sample.reduce(2) { $0 + TextMetrics.width($1.text, glyphs: glyphs) }
-                    known.append((sample, width, items[index].meanings(l10n)))
-                }
-                let (sample, start, meanings) = known[index]
-                let shortest = meanings.count - 1
-                let meaning = meanings[index < count && !isWatched ? min(1, shortest) : shortest]
-                let width = start + TextMetrics.width(meaning, glyphs: glyphs)
-                if used + width > rect.width {
-                    lines.append(StyledLine())
-                    used = 0
-                }
-                used += width + 1
-                lines[lines.count - 1].spans +=
-                    [StyledLine.Span(used > width + 1 ? "  " : " ")] + sample
-                    + [StyledLine.Span(" \(meaning)", .textDim)]
+        var items = items
+        var brevity = isMoving ? Self.greatestBrevity : 0
+        while true {
+            if let lines = lines(of: items, brevity, in: rect.size) {
+                return buffer.write(lines, in: rect)
             }
-            return lines
+            if brevity < Self.greatestBrevity { brevity += 1 } else { items.removeLast() }
         }
-        // Use the longer meanings for all, or for the entries. What does not fit at all is in help.
-        for count in [items.count, 3, 0] {
-            let lines = lines(longer: count)
-            if lines.count <= rect.height || count == 0 { return buffer.write(lines, in: rect) }
+    }
+
+    /// The most important first.
+    private var items: [Item] {
+        let symbols = marks.symbols.subtracting(Self.obvious)
+        let messages = messageItems
+        return LegendSymbol.allCases.flatMap { symbol in
+            (symbols.contains(symbol) ? [item(symbol)] : [])
+                + messages.filter { $0.symbol == symbol }
         }
+    }
+
+    private func item(_ symbol: LegendSymbol) -> Item {
+        let sample = symbol.sample(
+            term: scene.exampleTerm(of: symbol), scene.l10n, scene.glyphs, hasTints: hasTints,
+            isBare: hasBareTerms)
+        let meanings = symbol.meanings(scene.l10n)
+        let labels = Array(meanings.suffix(max(1, meanings.count - 1)))
+        var item = Item(symbol: symbol, sample: sample, labels: labels)
+        // Of a watched cluster, disks and data are unknown. The middle label mentions neither.
+        if !scene.appearance.hasDetailedLegend { item.labels = [item.label(1)] }
+        return item
+    }
+
+    /// One item for each kind of message. Kinds that look alike share one.
+    private var messageItems: [Item] {
+        var items: [Item] = []
+        var named: [DrawnMarks.Message] = []
+        for message in marks.messages
+        where !named.contains(where: { $0.name == message.name && $0.hasHead == message.hasHead }) {
+            named.append(message)
+            let item = Item(symbol: message.symbol, sample: message.sample, labels: [message.name])
+            if let alike = items.firstIndex(where: { $0.sampleText == item.sampleText }) {
+                let names = items[alike].labels[0].split(separator: "/").map(String.init)
+                items[alike].labels = [(names + [message.name]).uniqued().joined(separator: "/")]
+            } else {
+                items.append(item)
+            }
+        }
+        return items
+    }
+
+    /// Puts each item into the first row that has room for it; nil if one finds none.
+    private func lines(of items: [Item], _ brevity: Int, in size: Size) -> [StyledLine]? {
+        let ordered =
+            Self.lasting.compactMap { symbol in items.first { $0.symbol == symbol } }
+            + items.filter { !Self.lasting.contains($0.symbol) }
+        var lines = Array(repeating: StyledLine(), count: size.height)
+        // The first item of a row needs only one of the two blanks before it.
+        var free = Array(repeating: size.width + 1, count: size.height)
+        for item in ordered {
+            let label = " " + item.label(brevity)
+            let width = 2 + TextMetrics.width(item.sampleText + label, glyphs: scene.glyphs)
+            guard let row = free.firstIndex(where: { $0 >= width }) else { return nil }
+            let gap = StyledLine.Span(free[row] > size.width ? " " : "  ")
+            lines[row].spans += [gap] + item.sample + [StyledLine.Span(label, .textDim)]
+            free[row] -= width
+        }
+        return lines
     }
 }

@@ -5,14 +5,13 @@ import TerminalUI
 
 extension LegendSymbol {
     private typealias Chunk = SnapshotProgress.Chunk
+    private typealias Span = StyledLine.Span
 
     /// How it looks, with `term` as the example of a term.
     package func sample(
         term: Term, _ l10n: Localizer, _ glyphs: Glyphs, hasTints: Bool, isBare: Bool = false
     ) -> [StyledLine.Span] {
-        typealias Span = StyledLine.Span
         let (style, name) = (StyleRole.term(term), isBare ? "\(term)" : "t\(term)")
-        func twice(_ symbol: Character) -> String { "\(symbol)\(symbol)" }
         func packet(_ head: String, isOutbound: Bool = true) -> [Span] {
             let tip = Span("\(isOutbound ? glyphs.arrowLeft : glyphs.arrowRight)", style)
             let block = Span(head, style, [.solid, .bold])
@@ -40,7 +39,7 @@ extension LegendSymbol {
         case .committed: [Span(" \(name) ", style, [.solid, .bold])]
         case .stored: [Span(hasTints ? " \(name) " : "[\(name)]", style, [.pale, .bold])]
         case .conflicting: [Span("!", .logConflict, [.solid, .bold])]
-        case .memory: [Span("(\(name))", style)]
+        case .memory: [Span("( )", style)]
         case .chunkReceived: [Span("\(Chunk.received.glyph(glyphs))", .messageSnapshot)]
         case .chunkInFlight: [Span("\(Chunk.inFlight.glyph(glyphs))", .messageSnapshot)]
         case .chunkLost: [Span("\(Chunk.lost.glyph(glyphs))", .messageSnapshot)]
@@ -48,13 +47,16 @@ extension LegendSymbol {
         case .countedCopy: [Span("\(glyphs.check)", .text, .bold)]
         case .pendingApplied: [Span("*", .noticeWarning)]
         case .undeleted: [Span(twice(glyphs.compacted), .logSnapshot)]
-        case .inFlight: [Span(twice(glyphs.inFlight), style)]
+        case .inFlight: [Span(twice(glyphs.inFlight), style, .dim)]
         case .applied: [Span(twice(glyphs.applied), .logApplied)]
         case .underlinedApplied: [Span(" \(name) ", style, [.solid, .underlined])]
         case .compacted: [Span("1\(glyphs.dash)N", .logSnapshot, .pale)]
         case .unknown: [Span("?", .textDim)]
         case .elided: [Span("\(glyphs.ellipsis)", .textDim)]
-        case .folded: [Span("\(name)\(glyphs.ellipsis) \(glyphs.times)9", style)]
+        case .folded: [Span("\(glyphs.times)N", style)]
+        case .narrowFold: [Span("\(name)\(glyphs.ellipsis)", style)]
+        case .missing: [Span("\(glyphs.missing)", .logMissing)]
+        case .probe: [Span("t\(term)?", style, .bold)]
         case .matchIndex: [Span("\(glyphs.matchIndex)", style)]
         case .nextIndex: [Span("\(glyphs.nextIndex)", style, .bold)]
         case .acknowledged: [Span("\(glyphs.boxFull)\(glyphs.boxEmpty)", style)]
@@ -66,6 +68,8 @@ extension LegendSymbol {
         case .timer: [Span(twice(glyphs.boxFull) + "\(glyphs.missing)", .timerLow)]
         }
     }
+
+    private func twice(_ symbol: Character) -> String { "\(symbol)\(symbol)" }
 
     /// How it looks without color.
     package func plainSample(_ l10n: Localizer, _ glyphs: Glyphs) -> String {

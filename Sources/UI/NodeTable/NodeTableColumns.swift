@@ -118,15 +118,4 @@ struct NodeTableColumns {
             grid += width + 1
         }
     }
-
-    /// The widths of the wires: if there is room, beside long logs, and if that lets every entry
-    /// keep a readable cell.
-    static func wires(in width: Int) -> (preferred: Int, usual: Int, minimum: Int) {
-        switch width {
-        case ..<80: (16, 6, 6)
-        case ..<100: (22, 12, 6)
-        case ..<160: (width * 3 / 10, 24, 14)
-        default: (width * 3 / 10, 34, 24)
-        }
-    }
 }

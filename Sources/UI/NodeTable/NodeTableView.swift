@@ -48,68 +48,26 @@ package struct NodeTableView: Localizing {
         flights = inFlight.filter { scene.ballots?.includes($0.flight) != true }
         let room = rect.width - columns.grid
         ballots = scene.ballots.map(BallotColumns.init)
-        wires =
-            room < 6 || ballots != nil && room >= BallotColumns.narrowest
-            ? rect.width : columns.grid
-        if parts != .withoutGrid {
-            placeLogs(shown.map { scene[$0] }, hasWires: parts == .all)
+        if parts == .withoutGrid {
+            // Either the ballots or the wires get all of the room.
+            let hasBallots = ballots != nil && room >= BallotColumns.narrowest
+            wires = hasBallots || room < TableWidths.shortestWires ? rect.width : columns.grid
+        } else {
+            let areWiresIdle = ballots != nil && scene.leaders.isEmpty && flights.isEmpty
+            let widths = TableWidths(
+                scene, total: room, tableWidth: rect.width, lines: shape.lines, ballots: ballots,
+                hasWires: parts == .all && !areWiresIdle)
+            let contents = AxisContents(
+                of: shown.map { scene[$0] }, in: scene, isTall: shape.lines > 2)
+            let axis = LogAxis(contents, from: columns.grid, room: widths.logRoom)
+            self.axis = axis
+            wires = rect.width - widths.wires(besideLogs: axis.end - axis.start)
         }
         let start = longest > 0 || scene.isFocused || !scene.leaders.isEmpty ? axis?.end : nil
         let end = wires < rect.width ? wires - 1 : wires
         ballots?.place(
             from: start ?? columns.grid, to: end, selected: scene.cursor.ballot?.campaign)
         if ballots?.shown.isEmpty != false { flights = inFlight }
-    }
-
-    /// Shares the width among the logs, the ballot grid and the wires.
-    private mutating func placeLogs(_ nodes: [SceneNode], hasWires: Bool) {
-        let room = rect.width - columns.grid
-        let limit = room - min(3 * (nodes.map(\.log.last).max() ?? 0) + 2, 12)
-        let isIdle =
-            ballots != nil && limit > BallotColumns.narrowest && scene.leaders.isEmpty
-            && flights.isEmpty
-        var (preferred, usual, minimum) =
-            hasWires && !isIdle ? NodeTableColumns.wires(in: rect.width) : (0, 0, 0)
-        if usual > minimum, shape.lines > 1, scene.hasSnapshots {
-            usual = max(usual, WireHead.tileWidth + 1)
-        }
-        // However many campaigns there are, the logs keep their ends and the wires their arrows.
-        var (grid, widths) = ((least: 0, usual: 0, preferred: 0), [preferred, usual])
-        if scene.isFocused, ballots == nil || scene.messages == nil {
-            // Ballots and wires take turns in the same room, so the cells keep their width.
-            let all = NodeTableColumns.wires(in: rect.width)
-            (preferred, usual, minimum) = (
-                all.preferred, all.preferred * 2 / 3, BallotColumns.narrowest
-            )
-            if ballots == nil, !scene.reservation.hasMessages {
-                (usual, minimum) = (all.minimum, all.minimum)
-            }
-            widths = scene.messages != nil ? [preferred, usual] : [0]
-        } else if let ballots, limit > min(6, minimum) + BallotColumns.narrowest {
-            (grid, widths) = (ballots.widths, widths + [minimum])
-            (preferred, usual, minimum) = (minimum, minimum, min(6, minimum))
-        }
-        if ballots == nil, hasDataColumn {
-            // The column takes the place of the ballot grid.
-            let width: Int = DataLine.columnWidth(in: rect.width)
-            grid = (least: 0, usual: width, preferred: width)
-        }
-        func rest(_ wires: Int, _ grid: Int) -> Int { room - max(wires, min(limit, wires + grid)) }
-        let axis = LogAxis(
-            LogAxis.Needs(of: nodes, in: scene),
-            from: columns.grid, preferredWidth: rest(preferred, grid.preferred),
-            maxWidth: rest(usual, grid.usual),
-            reserve: rest(minimum, grid.least) - rest(usual, grid.usual), isTall: shape.lines > 2)
-        self.axis = axis
-        // The wires have a few positions only, so that they do not move with every new entry.
-        wires =
-            rect.width - (widths.first { axis.end + grid.preferred <= rect.width - $0 } ?? minimum)
-    }
-
-    /// Whether there is data to show, but no line below the logs to show it in.
-    private var hasDataColumn: Bool {
-        shape.lines == 1 && rect.width >= DataLine.minTableWidth
-            && scene.nodes.contains { $0.data?.map.isEmpty == false }
     }
 
     /// The nodes to show if not all fit: the selected one, leaders and candidates, then others.
@@ -147,12 +105,11 @@ package struct NodeTableView: Localizing {
             == true
     }
 
-    /// The legend for symbols that this table has drawn, or may draw.
-    package func legend(of symbols: Set<LegendSymbol>) -> Legend {
+    /// - Parameter isMoving: whether the marks come and go faster than they could be read.
+    package func legend(of marks: DrawnMarks, isMoving: Bool) -> Legend {
         Legend(
-            symbols: symbols, term: scene.exampleTerm, hasTints: hasTints,
-            hasBareTerms: hasBareTerms,
-            isWatched: !scene.appearance.hasDetailedLegend, l10n: l10n)
+            marks: marks, scene: scene, hasTints: hasTints, hasBareTerms: hasBareTerms,
+            isMoving: isMoving)
     }
 
     private var wiring: Wiring? {
@@ -165,24 +122,25 @@ package struct NodeTableView: Localizing {
 
     // MARK: Drawing
 
-    /// - Returns: the symbols that were drawn.
     @discardableResult
-    package func render(on buffer: inout ScreenBuffer) -> Set<LegendSymbol> {
+    package func render(on buffer: inout ScreenBuffer) -> DrawnMarks {
         Canvas.draw(in: rect, on: &buffer, hasTints: hasTints) { canvas in
             let summary = NodeSummary(scene, columns)
             let grid = axis.map { LogGrid(scene, $0, lines: shape.lines) }
-            let headings = axis.map { AxisHeadings(axis: $0, scene: scene) }
+            let headings = axis.map {
+                AxisHeadings(axis: $0, scene: scene, topNode: layout.nodes.first?.id)
+            }
             let wiring = wiring
             summary.drawTitles(rect.y + 1, on: &canvas)
             wiring?.draw(chosen: scene.cursor.message, on: &canvas)
             var commands: [Position: String] = [:]
             let rows = layout.moved(by: rect.y)
             let room = (ballots?.shown.first?.x ?? .max) - columns.grid
-            let labels: [[String]?] = rows.nodes.map { id, y in
+            for (id, y) in rows.nodes {
                 let node = scene[id]
                 summary.draw(node, y, on: &canvas)
                 let isCovered = node.status.lastIndex == nil && room <= canvas.width(l10n.unknown)
-                return isCovered ? nil : grid?.draw(node, y, commands: &commands, on: &canvas)
+                if !isCovered { grid?.draw(node, y, commands: &commands, on: &canvas) }
             }
             if let axis, axis.last > 0 || ballots?.shown.isEmpty != false {
                 headings?.draw(rect.y, on: &canvas)
@@ -193,10 +151,16 @@ package struct NodeTableView: Localizing {
                     metrics: shape, l10n: l10n)
                 grid.draw(cursor: scene.cursor.ballot, chosen: scene.cursor.message, on: &canvas)
             }
-            var store: StoreLayer? = storeLayer
+            var store: StoreLayer? = storeLayer(beside: wiring)
+            let notes = NodeNotes(
+                scene: scene, axis: axis, lines: shape.lines, grid: columns.grid,
+                ballots: ballots?.shown.first?.x, wires: wires)
             for (index, (id, y)) in rows.nodes.enumerated() {
+                if shape.lines == 1 || wiring?.showsAnswer(of: id) != true {
+                    notes.drawAnswer(of: scene[id], y, on: &canvas)
+                }
                 let note: [String]? = store?.draw(scene[id], y, on: &canvas)
-                drawNotes(of: scene[id], note ?? labels[index] ?? [], y, on: &canvas)
+                notes.draw(of: scene[id], note ?? [], y, on: &canvas)
                 guard shape.lines == 4 || shape.lines > 1 && index % 2 == 0 else { continue }
                 let band = Rect(x: 0, y: y, width: rect.width, height: min(3, shape.lines))
                 canvas.overlay(band, style: .row)
@@ -209,15 +173,16 @@ package struct NodeTableView: Localizing {
                 drawWall(rect.y + y, on: &canvas)
             }
             drawHidden(on: &canvas)
+            grid?.noteMissingEntries(in: rows, on: &canvas)
             if let wiring { drawTitle(of: wiring, on: &canvas) }
         }
     }
 
-    private var storeLayer: StoreLayer? {
+    private func storeLayer(beside wiring: Wiring?) -> StoreLayer? {
         axis.map {
             StoreLayer(
                 scene, $0, lines: shape.lines, ballots: ballots?.shown.first?.x,
-                wires: wires..<max(wires, rect.width))
+                wires: wires..<max(wires, rect.width), busyRows: wiring?.busyRows ?? [])
         }
     }
 
@@ -254,57 +219,6 @@ package struct NodeTableView: Localizing {
         canvas.put(
             canvas.fitting([name], free.count - (ballots == nil ? 1 : 3)), before: free.upperBound,
             y, .textDim)
-    }
-
-    /// Writes what is special about a node into the largest free space to the right of its log.
-    /// - Parameter rest: the forms of a label that found no room in the grid.
-    private func drawNotes(
-        of node: SceneNode, _ rest: [String], _ y: Int, on canvas: inout Canvas
-    ) {
-        let note = node.note
-        let start = axis?.right(of: node.log.last) ?? columns.grid
-        var notes = [
-            (rest, StyleRole.text), (note?.forms ?? [], note?.style ?? .textDim),
-        ]
-        if let axis {
-            if shape.lines > 1 {
-                LogRail(node: node, axis: axis, l10n: l10n)
-                    .drawFormerEntries(y + NodeTableMetrics.rail(of: shape.lines), on: &canvas)
-            }
-            notes += node.remarks.map { ($0, .text) }
-        }
-        for (forms, style) in notes where !forms.isEmpty {
-            let isOptional = forms == note?.forms && style != .noticeWarning
-            let spaces = spaces(after: start, y, isOptional: isOptional, on: canvas)
-            let placement = forms.compactMap { text in
-                spaces.first { canvas.width(text) + 2 <= $0.columns.count }.map { (text, $0) }
-            }.first
-            if let (text, space) = placement {
-                canvas.put(" \(text) ", space.columns.lowerBound, space.y, style)
-            } else if note?.isUrgent == true, style == note?.style, let text = forms.last {
-                canvas.put(" \(text) ", before: rect.width - 2, y, style)
-            }
-        }
-    }
-
-    /// The free places for a note on a log that ends at `start`, the best one first.
-    private func spaces(after start: Int, _ y: Int, isOptional: Bool, on canvas: borrowing Canvas)
-        -> [(y: Int, columns: Range<Int>)]
-    {
-        let (lower, edge) = (y + 1..<y + min(3, shape.lines), rect.width - 2)
-        let belowName = lower.map { (y: $0, x: 1, end: columns.grid + 8) }
-        // Right after the log is best; over an idle wire is the last resort.
-        var spans = [(y: y, x: start, end: wires)] + (lower + [y]).map { ($0, start, edge) }
-        if scene.isFocused {
-            spans = belowName + spans
-        } else if let grid = ballots?.shown.first?.x {
-            // Inside the ballot grid, a note on the log would seem to be about the vote.
-            let outside = spans.flatMap { [(y: $0.y, x: start, end: grid), ($0.y, wires, $0.end)] }
-            spans = isOptional ? outside : outside + belowName.dropFirst() + spans
-        }
-        var free: [(y: Int, columns: Range<Int>)] = []
-        for span in spans { free.append((span.y, canvas.freeColumns(span.x, span.end, span.y))) }
-        return free
     }
 
     /// Draws the line between two sides of a partition, with the number of voters on each side.

@@ -1,38 +1,20 @@
 import Narrators
 import RaftSim
 
-/// Something on the screen that needs explaining. The cases are in order of importance.
+/// Something on the screen that needs explaining.
+///
+/// The cases are in order of importance. Those of a passing event come before those that stay on
+/// the screen, which a reader has had time to learn.
 package enum LegendSymbol: String, CaseIterable {
-    case counted, ballotRequest, ballotReply, unsentReply
-    case chunkReceived, chunkInFlight, chunkLost, chunkUnsent
-    case term, committed, stored, conflicting, memory, undeleted, pendingApplied, countedCopy,
-        applied
-    // Messages whose names have no room on their wires.
-    case appendEntries, severalEntries, installSnapshot, requestVote, noEntries, appendReply,
-        voteReply
-    case snapshotReply, heartbeatReply
-    case inFlight, underlinedApplied, compacted, unknown, elided
-    case folded, matchIndex, nextIndex, acknowledged, candidate, crash, noLeader, held
-    case lostBallot, moreMessages, message, timer
-
-    /// What the legend explains while the cluster moves, so that it holds still.
-    package static func ofPlayback(hasCommitted: Bool) -> Set<LegendSymbol> {
-        hasCommitted ? [.term, .committed, .applied] : []
-    }
-
-    /// The kind of message that it stands for.
-    fileprivate var kind: MessageKind? {
-        switch self {
-        case .appendEntries: .append
-        case .installSnapshot: .snapshot
-        case .requestVote: .vote
-        case .noEntries: .heartbeat
-        case .appendReply: .appendResponse
-        case .voteReply: .voteResponse
-        case .heartbeatReply: .heartbeatResponse
-        default: nil
-        }
-    }
+    case term, probe, conflicting, nextIndex
+    case counted, ballotRequest, ballotReply, unsentReply, lostBallot
+    case chunkReceived, chunkInFlight, chunkLost, chunkUnsent, undeleted, pendingApplied
+    case memory, inFlight, countedCopy, acknowledged, matchIndex
+    // Help describes these kinds of messages. The legend names the very ones that are drawn.
+    case appendEntries, severalEntries, installSnapshot, requestVote, appendReply, voteReply
+    case snapshotReply, held, message, moreMessages
+    case committed, stored, applied, underlinedApplied, compacted, folded, narrowFold, unknown
+    case elided, noEntries, heartbeatReply, missing, candidate, crash, noLeader, timer
 
     package init(_ state: EntryState) {
         self =
@@ -48,14 +30,12 @@ package enum LegendSymbol: String, CaseIterable {
     package func meanings(_ l10n: Localizer) -> [String] {
         let forms = l10n.forms(.member(rawValue, of: "legend"))
         guard l10n.wording != .paper else { return forms }
-        let nameInCode: String? =
-            switch self {
-            case .snapshotReply: MessageFormatter(l10n).name(.chunkReply)
-            case .matchIndex: "Match"
-            case .nextIndex: "Next"
-            default: kind.map { l10n.name($0) }
-            }
-        return nameInCode.map { [forms[0], $0] } ?? forms
+        return switch self {
+        case .probe: [forms[0], l10n.say("probe.inCode")]
+        case .matchIndex: [forms[0], "Match"]
+        case .nextIndex: [forms[0], "Next"]
+        default: forms
+        }
     }
 }
 

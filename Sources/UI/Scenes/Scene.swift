@@ -79,6 +79,13 @@ package struct Scene: Localizing {
     package var lastIndex: LogIndex { cluster.logs.map(\.last).max() ?? 0 }
     /// The highest committed index.
     package var committed: LogIndex { cluster.committed }
+    /// A node whose log has all committed entries, the leader if possible.
+    package var holderOfCommitted: NodeID? {
+        let holders = nodes.filter {
+            $0.log.last >= committed && $0.log.conflict ?? .max > committed
+        }
+        return (holders.first { $0.id == cluster.currentLeader } ?? holders.first)?.id
+    }
     /// Whether it points out the committed and the applied entries.
     package var marksCommitted: Bool { viewpoint.shows(.commit) }
     /// Whether it points out where a log has no entries.
@@ -90,6 +97,10 @@ package struct Scene: Localizing {
         package let selected: LogIndex?
         /// Those that the page is about.
         package let named: ClosedRange<LogIndex>?
+        /// Those that a leader is asking about.
+        package let probed: [LogIndex]
+        /// Where logs begin to conflict.
+        package let conflicting: [LogIndex]
         /// Whether a caption may refer to any single entry.
         package let includesAll: Bool
     }
@@ -97,6 +108,8 @@ package struct Scene: Localizing {
     package var entriesOfInterest: EntriesOfInterest {
         EntriesOfInterest(
             selected: cursor.indexInView, named: viewpoint.page?.focus.entries,
+            probed: nodes.compactMap { $0.check?.probed.index }.filter { $0 > 0 },
+            conflicting: nodes.compactMap { $0.log.conflict },
             includesAll: isFocused || viewpoint.isPresenting)
     }
 
@@ -125,7 +138,13 @@ package struct Scene: Localizing {
     }
 
     /// The term of a symbol's sample in the legend.
-    package func exampleTerm(of symbol: LegendSymbol) -> Term { cluster.exampleTerm(of: symbol) }
+    package func exampleTerm(of symbol: LegendSymbol) -> Term {
+        if symbol == .probe, let probed = nodes.compactMap({ $0.check?.probed.term }).max() {
+            return probed
+        }
+        let marker = nodes.flatMap { $0.markers }.first { $0.symbol == symbol }
+        return marker?.term ?? cluster.exampleTerm(of: symbol)
+    }
 
     // MARK: Data and snapshots
 

@@ -12,8 +12,8 @@ package struct SceneBallots: Localizing {
 
     /// - Returns: nil if there is no election, or the viewpoint hides it.
     init?(_ cluster: ClusterOverview, _ viewpoint: Viewpoint, _ l10n: Localizer) {
-        let all = cluster.world.campaigns.inOrder
-        guard viewpoint.hasBallots, viewpoint.shows(.ballots), !all.isEmpty else { return nil }
+        let all = viewpoint.campaigns(in: cluster.world)
+        guard !all.isEmpty else { return nil }
         self.cluster = cluster
         self.l10n = l10n
         let world = cluster.world
@@ -23,8 +23,15 @@ package struct SceneBallots: Localizing {
         campaigns = all.filter { hasPast || current.contains($0.id) }.map {
             SceneCampaign(
                 campaign: $0, isCurrent: current.contains($0.id),
-                isOpen: $0.outcome == .running && !world.cannotWin($0))
+                isOpen: world.isOpen($0))
         }
+    }
+
+    /// Whether a leader from an earlier election is at work, as beside an isolated candidate.
+    package var isBesideLeader: Bool {
+        guard let leader = cluster.currentLeader else { return false }
+        return cluster.world.reachesMajority(leader)
+            && !campaigns.contains { $0.campaign.candidate == leader }
     }
 
     package func formatter(of campaign: Campaign) -> BallotFormatter {
@@ -33,7 +40,10 @@ package struct SceneBallots: Localizing {
 
     /// Whether a message is shown in a ballot.
     package func includes(_ flight: Flight) -> Bool {
-        flight.message.kind.isAboutVotes && cluster.world.campaigns.campaign(of: flight) != nil
+        guard flight.message.kind.isAboutVotes,
+            let id = cluster.world.campaigns.campaign(of: flight)?.id
+        else { return false }
+        return campaigns.contains { $0.campaign.id == id }
     }
 
     /// The request or the reply that a ballot is waiting for, if it is in flight.

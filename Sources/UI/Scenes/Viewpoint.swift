@@ -45,6 +45,12 @@ package struct Viewpoint {
         return fields
     }
 
+    /// The campaigns to show. A page that is about ballots, or a cursor among them, keeps old ones.
+    package func campaigns(in world: Simulation) -> [Campaign] {
+        guard hasBallots, shows(.ballots) else { return [] }
+        return page == nil && cursor.ballot == nil ? world.campaignsInNews : world.campaigns.inOrder
+    }
+
     /// The groups that the nodes' rows are in. A lesson's partition has its row from the start.
     package func rowGroups(in world: Simulation) -> [NodeSet] {
         let groups = world.partitionGroups

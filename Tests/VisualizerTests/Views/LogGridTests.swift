@@ -134,7 +134,11 @@ private struct GridReader {
         let all = columns.map { buffer[$0, y] }
         let cells = all.filter { StyleRole.logTerms.contains($0.style) }
         let text = String(String.UnicodeScalarView(all.map(\.scalar)))
-        let rail = lines == 1 ? [] : columns.map { buffer[$0, y + (lines > 2 ? 2 : 1)] }
+        // A tight cell has its `!` in place of the blank after it.
+        let isTight =
+            columns.count > 3 && all.last?.isBlank == false
+            && columns.upperBound < buffer.size.width
+        let isMarked = text.contains("!") || isTight && buffer[columns.upperBound, y].scalar == "!"
         let hasEntry = cells.contains { Character($0.scalar) != model.glyphs.inFlight }
         // The hall layout brightens the fill. A note to the right of a log may have the same style.
         let isCompacted =
@@ -145,7 +149,7 @@ private struct GridReader {
                 .compacted
             } else if !hasEntry {
                 .absent
-            } else if text.contains("!") || rail.contains(where: { $0.scalar == "!" }) {
+            } else if isMarked {
                 .conflicting
             } else if cells.contains(where: { $0.modifiers.contains(.solid) }) {
                 .committed
@@ -166,7 +170,7 @@ private struct GridReader {
             guard x >= axis.start, x < axis.end - 1, let first = Int(match.1) else { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
             expect(
-                axis.columns.contains {
+                axis.headed.contains {
                     $0.indices == indices && (0..<$0.width).contains(x - $0.x)
                 },
                 "the label \(indices) is above another column")
@@ -193,10 +197,12 @@ private struct GridReader {
         if let column = table.ballots?.shown.first {
             return expect(axis.last == 0 || axis.end <= column.x, "the ballots cover the logs")
         }
-        let wires = layout.parts == .all ? NodeTableColumns.wires(in: buffer.size.width).usual : 0
+        let wires =
+            layout.parts == .all ? TableWidths.wireClaim(inTableOf: buffer.size.width).usual : 0
         let room = buffer.size.width - wires - axis.start - 1
         // The wires give up more, if every entry then keeps a cell of three columns.
-        let least = layout.parts == .all ? NodeTableColumns.wires(in: buffer.size.width).minimum : 0
+        let least =
+            layout.parts == .all ? TableWidths.wireClaim(inTableOf: buffer.size.width).least : 0
         let isNarrow = axis.columns.allSatisfy { $0.kind != .entries || $0.width == 3 }
         expect(
             axis.end - 1 - axis.start <= room + (isNarrow ? wires - least : 0),
@@ -287,7 +293,7 @@ struct LogGridTests {
         model.pin(.rows)
         let reader = try #require(GridReader(model))
         #expect(reader.faults == [])
-        #expect(reader.axis.columns.contains { $0.kind == .elided } == (width == 60))
+        #expect(reader.axis.columns.contains { $0.kind == .elided } == (width <= 80))
     }
 
     @Test("the cursor's entry keeps a cell wherever it is in a long log")

@@ -124,7 +124,7 @@ struct NodeDetailsTests {
             press("?", on: &model)
             return screen(of: model).text
         }
-        #expect(try !legend().contains("in memory"), "it holds still during playback")
+        #expect(try legend().contains("in memory"), "during playback too")
         model.pause()
         #expect(try legend().contains("in memory") && legend().contains("an entry's term"))
         #expect(help().contains("a crash would lose it"))

@@ -53,7 +53,7 @@ struct SnapshotPictureTests {
                 "n5 has installed n3's snapshot in place of its log",
                 "n5 has loaded n3's snapshot into its data",
             ])
-        #expect(try model.band(of: 5).contains("41 keys: x=2"))
+        #expect(try model.band(of: 5).contains(/x=2.*41 keys/))
         press("S", on: &model)
         #expect(try model.band(of: 5).contains(/installed.*\n.* x=1 .*not loaded/))
     }
@@ -64,7 +64,7 @@ struct SnapshotPictureTests {
         model.perform("run 60ms")
         press("s", on: &model)
         #expect(model.headline.more == "its log had 43 applied entries, and gc-limit is 32")
-        #expect(try model.band(of: 3).contains("t1 comp"))
+        #expect(try model.band(of: 3).contains(/t1.compact/))
         press("ss", on: &model)
         #expect(try model.band(of: 3).contains("on disk"))
         press("s", on: &model)

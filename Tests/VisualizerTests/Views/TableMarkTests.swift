@@ -91,7 +91,7 @@ struct TableMarkTests {
             crash n1
             """)
         #expect(model.world.states.allSatisfy { $0.commit == 0 })
-        #expect(screen(of: model).text.contains(/─ committed ─*┤/))
+        #expect(screen(of: model).text.contains(/committed ─{8}┤/))
     }
 
     @Test("with three groups, a wall gives the size of each")

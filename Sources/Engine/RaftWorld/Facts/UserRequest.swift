@@ -26,7 +26,7 @@ package struct UserRequest: Sendable {
     /// Nil if the user has sent it directly.
     package private(set) var client: ClientID?
     package fileprivate(set) var outcome = Outcome.waiting(count: 1)
-    fileprivate var endedAt: VirtualTime?
+    package private(set) var endedAt: VirtualTime?
 
     init(node: NodeID, command: Command) {
         self.node = node
@@ -76,23 +76,12 @@ extension AnswerKind {
 }
 
 extension Simulation {
-    /// At each node, the user's newest request if that is waiting or has ended a moment ago.
+    /// At each node, the user's newest request.
     package var userRequests: [NodeID: UserRequest] {
         var newest: [NodeID: UserRequest] = [:]
         let all: [UserRequest] = attachedStore.map(userRequests) ?? simulatedUserRequests
-        for request in all { newest[request.node] = isRecent(request) ? request : nil }
+        for request in all { newest[request.node] = request }
         return newest
-    }
-
-    /// A success is news for as long as any headline. Other endings stay through an election.
-    private func isRecent(_ request: UserRequest) -> Bool {
-        guard let end = request.endedAt else { return true }
-        // Beside a compaction command, an OK would seem to be about that entry.
-        if request.isSuccess, let compaction = latestCompaction, compaction.startedAt > end {
-            return false
-        }
-        let ticks: Int = 2 * (request.isSuccess ? options.heartbeat : options.election)
-        return now.elapsed(since: end) <= options.tick * ticks
     }
 
     private var simulatedUserRequests: [UserRequest] {

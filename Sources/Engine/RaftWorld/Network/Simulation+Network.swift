@@ -67,7 +67,7 @@ extension Simulation {
         let event = eventCount
         if keepsRecords, message.kind.isAboutVotes { noteBallot(message, number: number) }
         if keepsRecords, stages.repair.isWatchingMessages {
-            noteLeadersMessage(message, number: number, in: &trace)
+            noteRepairMessage(message, number: number, in: &trace)
         }
         if keepsRecords, !stages.unawaited.pending.isEmpty { noteUnawaitedEntries(sentIn: message) }
         if message.kind == .snapshot {

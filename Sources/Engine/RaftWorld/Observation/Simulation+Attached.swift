@@ -151,7 +151,7 @@ extension Simulation {
                 answering: isReply ? request?.fields : nil)
             let number = send(message, LoggedMessage(sent.line, fields, sent.outline), into: &trace)
             if message.kind.isAboutVotes { noteBallot(message, fields, number: number) }
-            noteLeadersMessage(message, fields, number: number, in: &trace)
+            noteRepairMessage(message, fields, number: number, in: &trace)
         case .entry(let position, let text): observation?.commands[position] = Array(text.utf8)
         case .indexes(let node, let all): observation?.indexes[node.arrayIndex] = all
         case .printed(let node, let text): record(.observed(.noted(text)), at: node, into: &trace)

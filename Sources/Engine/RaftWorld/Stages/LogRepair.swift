@@ -40,6 +40,7 @@ struct LogRepair: Sendable {
 
     var leader = NodeID.none
     var term: Term = 0
+    var electedAt = VirtualTime.start
     /// Whether the leader has yet to send its first message.
     var isUnannounced = false
     /// The members that the leader could reach at the last review.
@@ -50,9 +51,10 @@ struct LogRepair: Sendable {
     var passed: [Milestone] = []
     /// The last message that was a stage.
     var probe: RepairProbe?
+    var answers = CheckAnswers()
 
-    /// Whether a message from the leader can be a stage. Most of the time, none can.
-    var isWatchingMessages: Bool { isUnannounced || !lagging.isEmpty }
+    /// Whether a message can be a stage or an answer. Most of the time, none can.
+    var isWatchingMessages: Bool { isUnannounced || !lagging.isEmpty || !answers.unsent.isEmpty }
 
     fileprivate func offset(of follower: NodeID, behind sender: NodeID) -> Int? {
         sender == leader ? lagging.firstIndex { $0.id == follower } : nil
@@ -62,14 +64,17 @@ struct LogRepair: Sendable {
         switch fact {
         case .appendRejected(let previous, let ours, _, let sender):
             guard let offset = offset(of: node, behind: sender) else { return nil }
+            answers.note(fact, at: node)
             lagging[offset].rejections += 1
             lagging[offset].highestRejected = max(lagging[offset].highestRejected, previous.index)
             let stage = passed.pass(ours.term == 0 ? .rejectedAsMissing : .rejectedForTerm)
             return stage.map { .stage($0) } ?? .repetition
         case .conflictTruncated(let sender, _, _, _) where offset(of: node, behind: sender) != nil:
+            answers.note(fact, at: node)
             return passed.pass(.repaired).map { .stage($0) }
         case .appendAccepted(_, let last, let count, let sender, _) where count > 0:
             guard let offset = offset(of: node, behind: sender) else { return nil }
+            answers.note(fact, at: node)
             lagging[offset].hasMatched = true
             note(node, hasEntriesThrough: last.index)
             return passed.pass(.repaired).map { .stage($0) }
@@ -86,6 +91,9 @@ extension Simulation {
     /// The last message that was a stage of the newest leader's repairs.
     package var latestProbe: RepairProbe? { stages.repair.probe }
 
+    /// When the newest leader won its election.
+    package var latestElectionTime: VirtualTime { stages.repair.electedAt }
+
     /// Finds the lagging followers that have come within the leader's reach, or have left it.
     @inline(never)
     mutating func reviewRepair() {
@@ -95,11 +103,12 @@ extension Simulation {
         if isNewLeader {
             // A stale leader that outlives its successor has announced itself long ago.
             guard !isDeposed(leader) else { return }
-            repair = LogRepair(leader: leader, term: term, isUnannounced: true)
+            repair = LogRepair(leader: leader, term: term, electedAt: now, isUnannounced: true)
         }
         let reached = reachable(from: leader).intersection(own.configuration.members)
         guard isNewLeader || reached != repair.reached else { return }
         repair.lagging.removeAll { !reached.contains($0.id) }
+        repair.answers.keep(only: reached)
         // Every follower lacks a new leader's no-op, so that entry needs no repair.
         if let goal = isNewLeader ? own.log?.lastEntry(before: term) : own.last, goal.index > 0 {
             for id in reached.subtracting(repair.reached) where lacks(goal, at: id) {
@@ -146,12 +155,15 @@ extension Simulation {
     }
 
     /// Marks the event that has just sent a message, if it is a new leader's first message or a
-    /// stage of a repair.
+    /// stage of a repair. A follower's reply is matched with its answer.
     /// - Parameter fields: what is reported of an attached node's message; nil for a simulated one.
     @inline(never)
-    mutating func noteLeadersMessage(
+    mutating func noteRepairMessage(
         _ message: Message, _ fields: MessageFields? = nil, number: Int, in trace: inout [Event]
     ) {
+        if message.kind == .appendResponse, message.to == stages.repair.leader {
+            return stages.repair.answers.note(reply: message, number: number)
+        }
         let repair = stages.repair
         guard message.kind == .append || message.kind == .heartbeat, fields?.name == nil,
             message.from == repair.leader, message.term == repair.term
@@ -171,9 +183,11 @@ extension Simulation {
         trace[trace.endIndex - 1].probed = probe.previous
     }
 
-    private func probe(_ message: Message, _ fields: MessageFields?, number: Int) -> RepairProbe? {
-        let areFieldsKnown = fields.map { $0.position != nil && $0.count != nil } ?? true
-        guard message.kind == .append, areFieldsKnown,
+    /// - Returns: nil if the message is not a probe, or if its fields are not reported.
+    func probe(_ message: Message, _ fields: MessageFields?, number: Int) -> RepairProbe? {
+        let areFieldsKnown =
+            fields.map { $0.position != nil && $0.count != nil && $0.name == nil } ?? true
+        guard message.kind == .append, areFieldsKnown, message.term == stages.repair.term,
             let offset = stages.repair.offset(of: message.to, behind: message.from)
         else { return nil }
         let follower = stages.repair.lagging[offset]

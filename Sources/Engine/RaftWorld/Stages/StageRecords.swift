@@ -9,6 +9,8 @@ struct StageRecords: Sendable {
     var unawaited = UnawaitedRequests()
     var repair = LogRepair()
     var repeats = RepeatRecord()
+    /// When each node last crashed.
+    var crashTimes: [NodeID: VirtualTime] = [:]
     /// Each simulated node after its last move.
     var outlines: [NodeOutline?] = []
 }
@@ -20,6 +22,8 @@ enum StoryMark {
 }
 
 extension Simulation {
+    package func latestCrashTime(of node: NodeID) -> VirtualTime? { stages.crashTimes[node] }
+
     /// Updates the records with the event that has just been numbered, and marks it. It is not
     /// inlined, so that `record` stays small.
     @inline(never)
@@ -51,6 +55,9 @@ extension Simulation {
             if stages.repeats.note(fact, of: node, at: time) { return .repetition }
         case .observed(.committed):
             if isAttachedLeader(node) { return .stage(.commitReported) }
+        case .order(.crashed), .observed(.killed):
+            let time = now
+            stages.crashTimes[node] = time
         default: break
         }
         let transfer = noteTransfer(kind, at: node, number: number)

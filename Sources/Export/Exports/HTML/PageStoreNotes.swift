@@ -1,5 +1,6 @@
 import Narrators
 import RaftSim
+import Scenes
 
 /// What a page says about each node's data, its snapshot and the user's client.
 struct PageStoreNotes {
@@ -60,7 +61,7 @@ struct PageStoreNotes {
             notes[index] = Notes(data: notes[index].data)
         }
         addSnapshots(world, l10n)
-        for (id, request) in world.userRequests {
+        for (id, request) in world.requestsInNews {
             notes[id.arrayIndex].activity = UserRequestFormatter(request, l10n).labels.first
         }
         for id in all {

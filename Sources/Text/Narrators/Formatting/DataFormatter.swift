@@ -19,19 +19,39 @@ package struct DataFormatter: Localizing {
     /// From the longest form to the shortest: `x=2 y=1 z=3`, `3 keys: x=2…`, `x=2…`, `3 keys`.
     package func forms(_ map: KeyValueMap) -> [String] {
         guard !map.isEmpty else { return [say("data.empty")] }
+        let choices: [(text: String, isAll: Bool)] = selections(from: map)
+        let size: String = say("grid.keys", count: map.count)
+        let counted: [String] = choices.map {
+            $0.isAll ? $0.text : say("data.some", ["size": size, "pairs": $0.text])
+        }
+        let shortest = choices.suffix(1).filter { !$0.isAll }
+        return counted + shortest.map { say("data.first", ["pair": $0.text]) } + [size]
+    }
+
+    /// Forms that can't be mistaken for commands: `data: x=2 y=1`, `data: x=2… (2 keys)`, `2 keys`.
+    package func labeledForms(_ map: KeyValueMap) -> [String] {
+        guard !map.isEmpty else { return [say("data.labeled", ["data": say("data.empty")])] }
+        let size: String = say("grid.keys", count: map.count)
+        let texts: [String] = selections(from: map).flatMap { text, isAll -> [String] in
+            let some: String = say("data.first", ["pair": text])
+            return isAll ? [text] : ["\(some) (\(size))", some]
+        }
+        return (texts + [size]).map { say("data.labeled", ["data": $0]) } + [size]
+    }
+
+    /// Ever fewer of the most telling pairs, each selection in the order of its keys.
+    private func selections(from map: KeyValueMap) -> [(text: String, isAll: Bool)] {
         let isFew: Bool = map.count <= Self.maxPairs
         let limit: Int = isFew ? Self.maxPairs : Self.maxPairsOfMany
         let named: [[UInt8]] = (keys.filter { map[$0] != nil } + map.firstKeys(limit)).uniqued()
-        let pairs: [String] = named.prefix(limit).map { pair($0, map[$0] ?? []) }
-        let size: String = say("grid.keys", count: map.count)
-        let all: [String] = isFew ? [pairs.joined(separator: " ")] : []
-        guard map.count > 1 else { return all + [size] }
-        let short: Int = pairs.prefix { $0.count <= Self.maxShortPairLength }.count
-        let some: [String] = (1...min(max(1, short), Self.maxPairsOfMany, map.count - 1)).reversed()
-            .map {
-                say("data.some", ["size": size, "pairs": pairs.prefix($0).joined(separator: " ")])
-            }
-        return all + some + [say("data.first", ["pair": pairs[0]]), size]
+        let pairs = named.prefix(limit).map { (key: $0, text: pair($0, map[$0] ?? [])) }
+        let short: Int = pairs.prefix { $0.text.count <= Self.maxShortPairLength }.count
+        let most: Int = min(max(1, short), Self.maxPairsOfMany, map.count - 1)
+        let counts: [Int] = (isFew ? [map.count] : []) + stride(from: most, to: 0, by: -1)
+        return counts.map { count in
+            let sorted = pairs.prefix(count).sorted { $0.key.lexicographicallyPrecedes($1.key) }
+            return (sorted.map { $0.text }.joined(separator: " "), count == map.count)
+        }
     }
 
     /// Blanks separate the pairs, so a pair with blanks of its own is in quotes.

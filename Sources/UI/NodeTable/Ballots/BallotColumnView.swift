@@ -66,9 +66,10 @@ struct BallotColumnView {
         }
         let isOver: Bool = !column.isCurrent || column.campaign.outcome != .running
         let isOldNews: Bool = isOver && ballot.stage == .reply(.delivered)
+        // An arrow says by itself that its message is in flight.
         details +=
             format.comparison(at: voter)
-            + (isCounted || isOldNews ? [] : format.progress(of: voter))
+            + (isCounted || isOldNews || awaited != nil ? [] : format.progress(of: voter))
         let isTile = isCounted && lines > 2
         canvas.put(
             canvas.fitting(isTile ? details.map { " " + $0 } + details : details, room), column.x,

@@ -32,10 +32,12 @@ package struct BallotColumns {
     }
 
     /// The least and the usual width of the current campaigns, and that with up to two past ones.
-    var widths: (least: Int, usual: Int, preferred: Int) {
+    var claim: TableWidths.Claim {
         let current = shown.count(where: \.isCurrent)
         let past = min(2, shown.count - current) * Self.narrowest
-        return (current * Self.narrowest + 1, current * Self.usual, current * Self.usual + past)
+        return TableWidths.Claim(
+            least: current * Self.narrowest + 1, usual: current * Self.usual,
+            preferred: current * Self.usual + past)
     }
 
     package mutating func place(from start: Int, to end: Int, selected: Int?) {

@@ -8,6 +8,8 @@ import TerminalUI
 struct AxisHeadings {
     let axis: LogAxis
     let scene: Scene
+    /// The node whose log is right below the headings.
+    let topNode: NodeID?
 
     private var l10n: Localizer { scene.l10n }
 
@@ -32,18 +34,31 @@ struct AxisHeadings {
             canvas.fill(" ", left, right, y, .background)
             canvas.put(label, start, y, .cursor, [.solid, .bold])
         }
-        let committed = min(axis.last, scene.committed)
-        if committed > 0, scene.marksCommitted {
-            let end = axis.right(of: committed)
-            canvas.fill(canvas.glyphs.horizontal, axis.start, end, y + 1, .logBoundary)
-            canvas.put(canvas.glyphs.bracketEnd, at: end - 1, y + 1, .logBoundary)
-            let word = l10n.say("grid.committed")
-            let label = canvas.fitting([" \(word) ", word], end - 1 - axis.start)
-            canvas.center(label, axis.start, end - 1, y + 1, .logBoundary)
-            let bracket = Rect(x: axis.start, y: y + 1, width: end - axis.start, height: 1)
-            canvas.overlay(bracket, style: .logGround)
-        }
+        drawCommitted(y + 1, on: &canvas)
         drawAcknowledgments(y + 1, on: &canvas)
+    }
+
+    private func drawCommitted(_ y: Int, on canvas: inout Canvas) {
+        let committed = min(axis.last, scene.committed)
+        guard committed > 0, scene.marksCommitted else { return }
+        let end = axis.right(of: committed)
+        // Right above a conflicting entry, the bracket has to say whose entries it means.
+        let isAboveConflict = topNode.flatMap { scene[$0].log.conflict } ?? .max <= committed
+        let forms: [String] =
+            isAboveConflict
+            ? scene.holderOfCommitted.map { l10n.forms("grid.committedAt", ["node": $0]) } ?? []
+            : [l10n.say("grid.committed")]
+        let label = canvas.fitting(forms.flatMap { [" \($0) ", $0] }, end - 1 - axis.start)
+        canvas.fill(canvas.glyphs.horizontal, axis.start, end, y, .logBoundary)
+        canvas.put(canvas.glyphs.bracketEnd, at: end - 1, y, .logBoundary)
+        canvas.center(label, axis.start, end - 1, y, .logBoundary)
+        if label.isEmpty {
+            let free = canvas.freeColumns(0, axis.start, y, atEnd: true)
+            canvas.put(
+                canvas.fitting(forms, free.count - 2), before: axis.start - 1, y, .logBoundary)
+        }
+        let bracket = Rect(x: axis.start, y: y, width: end - axis.start, height: 1)
+        canvas.overlay(bracket, style: .logGround)
     }
 
     func drawConfigurations(_ y: Int, on canvas: inout Canvas) {
@@ -58,7 +73,14 @@ struct AxisHeadings {
     /// Labels the columns from right to left. Where labels would touch, every fifth index has one.
     private func drawIndices(_ y: Int, on canvas: inout Canvas) {
         var free = canvas.area.maxX + 1
-        for column in axis.columns.reversed() {
+        let interest = scene.entriesOfInterest
+        // A nextIndex may point past the longest log.
+        let beyond = axis.last + 1
+        if scene.ballots == nil, scene.nodes.contains(where: { $0.markers.last?.index == beyond }) {
+            let isCrowded = axis.headed.last?.width ?? 0 <= "\(axis.last)".count
+            if !isCrowded { canvas.put("\(beyond)", axis.left(of: beyond), y, .textDim) }
+        }
+        for column in axis.headed.reversed() {
             let label = column.indices.text(canvas.glyphs)
             let width = canvas.width(label)
             let index = column.indices.lowerBound
@@ -69,7 +91,7 @@ struct AxisHeadings {
             let x =
                 column.x + max(0, column.end - column.x - width + (column.width == 3 ? 0 : 1)) / 2
             guard x + width < free else { continue }
-            let isNamed = scene.entriesOfInterest.named?.contains(index) == true
+            let isNamed = interest.named?.contains(index) == true
             canvas.put(
                 label, x, y, isNamed ? .text : .logUncommitted,
                 isNamed ? [.bold, .underlined] : .bold)
@@ -77,14 +99,19 @@ struct AxisHeadings {
         }
     }
 
+    /// Outside a lesson, a batch of entries with the same acknowledgments has them only once.
     private func drawAcknowledgments(_ y: Int, on canvas: inout Canvas) {
+        let repeats = scene.entriesOfInterest.includesAll
+        var drawn: NodeSet?
         for column in axis.columns where column.isCell {
-            guard let (term, nodes, quorum) = scene.acknowledgments(of: column.indices.lowerBound)
+            guard let (term, nodes, quorum) = scene.acknowledgments(of: column.indices.lowerBound),
+                repeats || nodes != drawn
             else { continue }
             let boxes = QuorumFormatter(l10n).boxes(nodes, of: quorum, canvas.glyphs)
             guard canvas.width(boxes) <= column.end - column.x, column.width > 3 else { continue }
             canvas.center(boxes, column.x, column.end, y, .term(term))
             canvas.symbols.insert(.acknowledged)
+            drawn = nodes
         }
     }
 }

@@ -27,6 +27,10 @@ struct EntryCell {
         return state == .memory || isUnwritten ? modifiers : modifiers.union(.pale)
     }
 
+    private var termAttributes: Modifiers {
+        modifiers.contains(.dim) ? attributes : attributes.union(.bold)
+    }
+
     /// The brackets that show the state where the background cannot.
     private func brackets(_ canvas: Canvas) -> (open: Character, close: Character)? {
         let isPlain = !canvas.hasTints
@@ -42,6 +46,7 @@ struct EntryCell {
     /// Draws the cell in the columns from `x` to just before `end`, one or two lines high.
     func draw(_ x: Int, _ end: Int, _ y: Int, height: Int, on canvas: inout Canvas) {
         canvas.symbols.formUnion([.term, LegendSymbol(state)])
+        if height == 1, drawTightly(x, end, y, on: &canvas) { return }
         for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
         var (left, right) = (x, end)
         // Half a pair of square brackets is hard to read, and a cell that is not solid says enough.
@@ -62,17 +67,13 @@ struct EntryCell {
         }
         let name = canvas.fitting((isNarrow ? [] : ["t" + number]) + [number, "t"], right - left)
         let inline = height > 1 ? [] : captions.map { "\(name) \($0)" }
-        // Brackets come and go, and should not take the whole command with them.
-        let shortened: [String] = inline.filter {
-            captions.count == 1 && canvas.width($0) <= end - x && right - left >= Self.minShortened
-        }
-        .map { TextMetrics.truncated($0, columns: right - left, glyphs: canvas.glyphs) }
-        let top = canvas.fitting(inline + shortened + [name], right - left)
+        let top = canvas.fitting(
+            inline + shortened(right - left, height, canvas) + [name], right - left)
         // No blank follows a narrow fold, so its term would run into the next cell's.
         let leansRight: Bool = end - x == 3 && !isNarrow && !isFold
         let start = left + (right - left - canvas.width(top) + (leansRight ? 1 : 0)) / 2
         canvas.put(top, start, y, style, attributes)
-        canvas.put(name, start, y, style, attributes.union(.bold))
+        canvas.put(name, start, y, style, termAttributes)
         guard height > 1, end - x > 2, let shortest = captions.last else { return }
         let caption = canvas.fitting(captions, end - x)
         let cut =
@@ -81,21 +82,50 @@ struct EntryCell {
         canvas.center(caption.isEmpty ? cut : caption, x, end, y + 1, style, attributes)
     }
 
+    /// The term with the start of a long command, if enough of that fits to identify it.
+    private func shortened(_ room: Int, _ height: Int, _ canvas: Canvas) -> [String] {
+        guard height == 1, captions.count == 1, room >= Self.minShortened else { return [] }
+        return [
+            TextMetrics.truncated("t\(number) \(captions[0])", columns: room, glyphs: canvas.glyphs)
+        ]
+    }
+
+    /// Draws `t1(x=1)` or `t1 x=1!` where only `t1 x=1` fits. Brackets come and go, so they take
+    /// the place of the blanks rather than widen the cell.
+    /// - Returns: false if the cell doesn't need that, or is too narrow even so.
+    private func drawTightly(_ x: Int, _ end: Int, _ y: Int, on canvas: inout Canvas) -> Bool {
+        guard let caption = captions.last, let (open, close) = brackets(canvas) else {
+            return false
+        }
+        let isConflict = state == .conflicting
+        let text = "t\(number)\(isConflict && !isUnwritten ? " " : open)\(caption)"
+        guard (0..<ColumnWidth.brackets).contains(end - x - canvas.width(text)) else {
+            return false
+        }
+        let right = canvas.put(text, x, y, style, attributes)
+        canvas.put("t" + number, x, y, style, termAttributes)
+        canvas.put(
+            close, at: right, y, isConflict ? .logConflict : style,
+            isConflict ? [.solid, .bold] : attributes)
+        return true
+    }
+
     /// Draws several entries as one block, or one entry that has a single column. Its label never
     /// ends in a digit, which would run into the next block's.
-    /// - Parameter hasRail: whether the line below marks conflicts.
     func drawFold(
-        _ x: Int, _ end: Int, _ y: Int, height: Int, hasRail: Bool, on canvas: inout Canvas
+        _ x: Int, _ end: Int, _ y: Int, height: Int, on canvas: inout Canvas
     ) {
-        canvas.symbols.formUnion([.term, .folded, LegendSymbol(state)])
+        canvas.symbols.formUnion([.term, LegendSymbol(state)])
         let name = "t" + number
         let labels: [String] = height > 1 ? captions : captions.map { "\(name) \($0)" }
-        let room: Int = end - x - (height == 1 && brackets(canvas) != nil ? 2 : 0)
+        let room: Int = end - x
         if room > name.count, !canvas.fitting(labels, room).isEmpty {
+            canvas.symbols.insert(.folded)
             return draw(x, end, y, height: height, on: &canvas)
         }
+        canvas.symbols.insert(.narrowFold)
         for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
-        let mark: Character = state == .conflicting && !hasRail ? "!" : canvas.glyphs.ellipsis
+        let mark: Character = state == .conflicting ? "!" : canvas.glyphs.ellipsis
         let label: String = canvas.fitting([name, number, ""].map { $0 + String(mark) }, end - x)
         canvas.center(label, x, end, y, style, attributes)
     }

@@ -2,7 +2,7 @@ import RaftSim
 import Scenes
 
 /// The index axis that all logs share: which indices each column of the grid shows.
-/// `AxisPlanner` chooses the columns.
+/// `TableWidths` decides how wide it may be, and the two planners choose its columns.
 package struct LogAxis {
     package struct Column: Hashable {
         package enum Kind {
@@ -18,59 +18,66 @@ package struct LogAxis {
         /// Including the blank after a cell.
         package var width: Int
         package var x = 0
+        var isPartOfFold = false
 
         /// Whether it is one entry with room for more than a digit.
-        var isCell: Bool { kind == .entries && indices.count == 1 && width > 1 }
+        var isCell: Bool { kind == .entries && indices.count == 1 && width > 1 && !isPartOfFold }
         /// The column after its last visible one.
         package var end: Int { x + width - (isCell && width > 3 ? 1 : 0) }
+
+        /// The indices inside a fold after which it has to be split.
+        func cuts(among ends: Set<LogIndex>) -> [LogIndex] {
+            guard kind == .entries else { return [] }
+            return ends.filter { $0 >= indices.lowerBound && $0 < indices.upperBound }.sorted()
+        }
+
+        /// Splits a fold within its own width, so that its neighbors stay in place.
+        fileprivate func split(after ends: Set<LogIndex>) -> [Column] {
+            let bounds = [indices.lowerBound - 1] + cuts(among: ends) + [indices.upperBound]
+            let count = bounds.count - 1
+            guard count > 1 else { return [self] }
+            return (0..<count).map { part in
+                let (left, right) = (width * part / count, width * (part + 1) / count)
+                return Column(
+                    indices: bounds[part] + 1...bounds[part + 1], width: right - left, x: x + left,
+                    isPartOfFold: true)
+            }
+        }
     }
 
-    /// What the axis must show.
-    struct Needs {
-        let logs: [NodeLog]
-        /// The last indices of the snapshots in flight.
-        var snapshots: [LogIndex] = []
-        /// The entry that keeps a cell of its own, with its neighbors.
-        var focus: LogIndex?
-        /// The highest index to keep a cell for, even if no log is that long now.
-        var reserved: LogIndex = 0
-        /// The index after which a snapshot's card needs room; nil if no node needs a snapshot.
-        var cardStart: LogIndex?
-        /// Whether narrow cells are better than a fold, because captions refer to single entries.
-        var prefersCells = false
-        /// Whether a page's commands matter more than the width of its compacted range.
-        var prefersCommands = false
-        /// The width of an entry's command; 0 if that is unknown.
-        var commandWidth: (LogIndex) -> Int = { _ in 0 }
+    /// The width that the columns may take. Only a lesson makes use of more than `usual`, or less.
+    struct Room {
+        /// What leaves the wires and the ballots all that they can use.
+        let modest: Int
+        let usual: Int
+        /// What leaves them the least that they need.
+        let utmost: Int
     }
 
-    package private(set) var columns: [Column]
+    /// The columns as they were planned, each of which has a heading.
+    private(set) var headed: [Column]
+    /// The same, with each fold split until its entries are alike in every log.
+    package let columns: [Column]
     package let start: Int
-    /// The highest index shown. One more slot after it has room for the nextIndex marker.
+    /// The highest index shown.
     package let last: LogIndex
 
-    private static let slot = 1
+    /// The room after the last entry, for the nextIndex marker.
+    static let slot = 1
 
-    /// - Parameters:
-    ///   - preferredWidth: the width that leaves the wires their preferred width.
-    ///   - maxWidth: the width that leaves them their usual width.
-    ///   - reserve: what the wires give up beyond that, if cells can then stay three wide.
-    ///   - isTall: whether a cell has a second line for its command.
-    init(
-        _ needs: Needs, from start: Int, preferredWidth: Int, maxWidth: Int, reserve: Int,
-        isTall: Bool
-    ) {
+    init(_ contents: AxisContents, from start: Int, room: Room) {
         self.start = start
-        let planner = AxisPlanner(needs, isTall: isTall)
-        last = planner.last
-        columns = planner.columns(
-            preferredWidth: preferredWidth - LogAxis.slot,
-            maxWidth: max(1, maxWidth - LogAxis.slot), reserve: reserve)
+        last = contents.last
+        headed =
+            LessonAxisPlanner(contents: contents, room: room).columns
+            ?? AxisPlanner(contents: contents, room: room.usual).columns
         var x = start
-        for position in columns.indices {
-            columns[position].x = x
-            x += columns[position].width
+        for position in headed.indices {
+            headed[position].x = x
+            x += headed[position].width
         }
+        let ends = contents.movingEnds
+        columns = headed.flatMap { $0.split(after: ends) }
     }
 
     /// The screen column after the grid.

@@ -23,18 +23,17 @@ struct LogGrid {
 
     /// Draws one node's log.
     /// - Parameter commands: a cache of formatted commands, shared by all logs of a frame.
-    /// - Returns: what found no room in the grid and needs a note, the longest form first.
     func draw(
         _ node: SceneNode, _ y: Int, commands: inout [Position: String], on canvas: inout Canvas
-    ) -> [String] {
+    ) {
         let log = node.log
         guard log.status.lastIndex != nil else {
             canvas.put(l10n.unknown, axis.start, y, .textDim)
-            return []
+            return
         }
         drawEntries(log, y, &commands, on: &canvas)
         drawMissing(node, y, on: &canvas)
-        let compacted = drawCompacted(node, y, on: &canvas)
+        drawCompacted(node, y, on: &canvas)
         if lines > 1 { LogRail(node: node, axis: axis, l10n: l10n).draw(y + height, on: &canvas) }
         // The cursor points at the cell from outside: a cell's fill and color have other meanings.
         if let cursor = scene.cursor.entry, cursor.node == log.status.id {
@@ -43,7 +42,6 @@ struct LogGrid {
                 canvas.put(canvas.glyphs.now, at: x, y, .cursor, .bold)
             }
         }
-        return compacted
     }
 
     private func drawEntries(
@@ -63,7 +61,9 @@ struct LogGrid {
             let first = column.indices.lowerBound
             var cell = cell(at: first, log, on: &canvas)
             guard !column.isCell else {
-                if column.width + height > 5 { cell.captions = command(at: first, log, &commands) }
+                let mayFitCommand =
+                    column.width >= (height > 1 ? ColumnWidth.cell : ColumnWidth.tallCell)
+                if mayFitCommand { cell.captions = command(at: first, log, &commands) }
                 // On a page, a cell with brackets looks like its neighbors without them.
                 cell.isNarrow = column.width <= (scene.isFocused ? 4 : 3)
                 if column.width > 3 {
@@ -85,12 +85,14 @@ struct LogGrid {
             // A blank keeps a fold apart from what follows it.
             let end: Int = last.end - (last.end - column.x > 3 ? 1 : 0)
             let indices: ClosedRange<LogIndex> = first...last.indices.upperBound
-            cell.captions = [
-                l10n.say(
-                    "grid.entries", ["range": indices.text(canvas.glyphs), "count": indices.count]),
-                "\(canvas.glyphs.times)\(indices.count)",
-            ]
-            cell.drawFold(column.x, end, y, height: height, hasRail: lines > 1, on: &canvas)
+            cell.captions =
+                indices.count == 1
+                ? []
+                : [
+                    l10n.say("grid.foldedEntries", ["count": indices.count]),
+                    "\(canvas.glyphs.times)\(indices.count)",
+                ]
+            cell.drawFold(column.x, end, y, height: height, on: &canvas)
         }
     }
 
@@ -101,20 +103,19 @@ struct LogGrid {
             cell.modifiers = .underlined
             canvas.symbols.insert(.underlinedApplied)
         }
+        if !log.status.isUp { cell.modifiers.insert(.dim) }
         return cell
     }
 
     private func command(
         at index: LogIndex, _ log: NodeLog, _ commands: inout [Position: String]
     ) -> [String] {
-        guard let entries = log.status.log else { return [] }
         let position = Position(index: index, term: log.term(at: index))
         // A watched log may know a command that another one does not.
         if let known = commands[position], log.status.isSimulated { return [known] }
-        let entry = entries[index]
-        guard log.status.isSimulated || !entry.isNoOp else { return [] }
-        commands[position] = CommandFormatter(l10n).cell(entry)
-        return [CommandFormatter(l10n).cell(entry)]
+        guard let command = log.command(at: index, l10n) else { return [] }
+        commands[position] = command
+        return [command]
     }
 
     /// Draws the entries that the node lacks: hatched if they are in flight to it, else as dots.
@@ -141,7 +142,7 @@ struct LogGrid {
                 let style = StyleRole.term(
                     message.entries[part.lowerBound - message.index - 1].term)
                 for line in 0..<height {
-                    canvas.fill(canvas.glyphs.inFlight, x, max(x + 1, end), y + line, style)
+                    canvas.fill(canvas.glyphs.inFlight, x, max(x + 1, end), y + line, style, .dim)
                 }
                 canvas.symbols.insert(.inFlight)
             }
@@ -153,10 +154,24 @@ struct LogGrid {
         }
     }
 
-    /// - Returns: the label, if the compacted range is too narrow for its indices.
-    private func drawCompacted(_ node: SceneNode, _ y: Int, on canvas: inout Canvas) -> [String] {
+    /// Adds the dots to the legend if any is left, now that all else has been drawn over them.
+    func noteMissingEntries(in rows: NodeTableLayout, on canvas: inout Canvas) {
+        for (id, y) in rows.nodes where scene[id].log.last < longest {
+            guard !canvas.longestRun(of: .logMissing, axis.start, axis.end, y).isEmpty else {
+                continue
+            }
+            canvas.symbols.insert(.missing)
+        }
+    }
+
+    static func name(ofCompacted range: String, _ l10n: Localizer) -> String {
+        l10n.say(
+            l10n.wording == .tinykv ? "grid.truncatedRange" : "grid.compacted", ["range": range])
+    }
+
+    private func drawCompacted(_ node: SceneNode, _ y: Int, on canvas: inout Canvas) {
         let log = node.log
-        guard log.compacted > 0 else { return [] }
+        guard log.compacted > 0 else { return }
         let end = axis.rangeEnd(at: log.compacted)
         let range = (1...log.compacted).text(canvas.glyphs)
         let undeleted: [String] =
@@ -164,8 +179,7 @@ struct LogGrid {
                 l10n.forms("grid.undeleted", ["range": $0.text(canvas.glyphs)])
             } ?? []
         let isOnDisk: Bool = !undeleted.isEmpty
-        let name = l10n.say(
-            l10n.wording == .tinykv ? "grid.truncatedRange" : "grid.compacted", ["range": range])
+        let name = Self.name(ofCompacted: range, l10n)
         let names: [String] =
             (isOnDisk && height == 1 ? undeleted : [name]) + [
                 range
@@ -196,12 +210,12 @@ struct LogGrid {
         } else if canvas.width(label) < canvas.width(name) {
             canvas.symbols.insert(.compacted)
         }
-        return label.isEmpty ? names : []
     }
 }
 
 extension EntryCell {
     fileprivate func isAlike(_ other: EntryCell) -> Bool {
         term == other.term && state == other.state && modifiers == other.modifiers
+            && isUnwritten == other.isUnwritten
     }
 }

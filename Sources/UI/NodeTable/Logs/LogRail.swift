@@ -3,7 +3,7 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// The line below a node's log: how far it is applied, where it conflicts, and its markers.
+/// The line below a node's log: how far it is applied, its markers, and the probe.
 struct LogRail {
     let node: SceneNode
     let axis: LogAxis
@@ -15,14 +15,27 @@ struct LogRail {
             canvas.fill(canvas.glyphs.applied, axis.start, end, y, .logApplied)
             if applied > 0 { canvas.symbols.insert(.applied) }
         }
-        // A cell has its own `!`; a single column has no room for one.
-        for column in axis.columns where !column.isCell && column.kind == .entries {
-            guard let conflict = node.log.conflict, column.indices.lowerBound >= conflict,
-                column.indices.upperBound <= node.log.last
-            else { continue }
-            canvas.fill("!", column.x, column.end, y, .logConflict)
-        }
         for marker in node.markers { draw(marker, y, on: &canvas) }
+        if let check = node.check { drawProbe(of: check, y, on: &canvas) }
+    }
+
+    /// Draws prevLogTerm below the cell at prevLogIndex, in a bracket if the cell is wide enough.
+    private func drawProbe(of check: SceneCheck, _ y: Int, on canvas: inout Canvas) {
+        let (index, term) = (check.probed.index, check.probed.term)
+        guard index > 0, index <= axis.last else { return }
+        let (x, end) = (axis.left(of: index), axis.right(of: index))
+        let question = "t\(term)?"
+        let style: StyleRole = check.isRejected ? .messageReplyNo : .term(term)
+        canvas.symbols.insert(.probe)
+        guard end - x >= question.count + ColumnWidth.brackets else {
+            // It ends with its cell, so that it leaves room for nextIndex.
+            canvas.put(question, max(axis.start, min(x, end - question.count)), y, style, .bold)
+            return
+        }
+        canvas.fill(canvas.glyphs.horizontal, x, end, y, style)
+        canvas.put(canvas.glyphs.probeStart, at: x, y, style)
+        canvas.put(canvas.glyphs.probeEnd, at: end - 1, y, style)
+        canvas.center(question, x, end, y, .term(term), .bold)
     }
 
     private func draw(_ marker: LogMarker, _ y: Int, on canvas: inout Canvas) {

@@ -12,11 +12,12 @@ struct DataLine {
     init(_ format: DataFormatter) { self.format = format }
 
     /// In a narrower table, the logs cannot spare a column for the data.
-    static let minTableWidth = 80
+    private static let minTableWidth = 80
 
     /// The width of the column that holds the data where rows have no line for it.
     static func columnWidth(in width: Int) -> Int {
-        width < 100 ? "41 keys ".count : "41 keys: x=10… ".count
+        guard width >= minTableWidth else { return 0 }
+        return width < 100 ? "data: x=1…".count : "data: x=1 y=10 ".count
     }
 
     /// Draws the data into the applied line or, if that is too short, into the free space after it.
@@ -25,20 +26,22 @@ struct DataLine {
         guard let (forms, style) = label(of: node) else { return }
         let line: Range<Int> = canvas.longestRun(
             of: .logApplied, span.lowerBound, span.upperBound, y)
-        // A pair beside the line says more than a count inside it.
-        let pairs: [String] = node.data?.map.count == 1 ? [forms[0]] : forms
-        let text: String = canvas.fitting(pairs.map { " \($0) " }, line.count - 1)
-        guard text.isEmpty else {
-            return canvas.center(text, line.lowerBound, line.upperBound, y, style)
-        }
         let free: Range<Int> = canvas.freeColumns(span.lowerBound, span.upperBound, y)
-        let note: String = canvas.fitting(
-            forms.map { " " + format.say("data.labeled", ["data": $0]) + " " }, free.count)
-        guard note.isEmpty else {
-            canvas.put(note, free.lowerBound, y, style)
-            return
+        // A single pair is worth all of a short line. Several would read as the cells' commands.
+        let keptEnd: Int = node.data?.map.count == 1 ? 0 : " -".count
+        for form in forms {
+            let width: Int = canvas.width(form)
+            // Both ends of the line stay visible.
+            if width + "- ".count + " -".count <= line.count {
+                return canvas.center(" \(form) ", line.lowerBound, line.upperBound, y, style)
+            } else if width + 2 <= free.count {
+                canvas.put(" \(form) ", free.lowerBound, y, style)
+                return
+            } else if width + keptEnd <= line.count {
+                canvas.put(width < line.count ? "\(form) " : form, line.lowerBound, y, style)
+                return
+            }
         }
-        canvas.center(canvas.fitting(forms, line.count), line.lowerBound, line.upperBound, y, style)
     }
 
     mutating func draw(
@@ -57,7 +60,7 @@ struct DataLine {
 
     private mutating func forms(of data: NodeData) -> [String] {
         if let same = known.first(where: { $0.data.hasSamePairs(as: data) }) { return same.forms }
-        let forms: [String] = format.forms(data.map)
+        let forms: [String] = format.labeledForms(data.map)
         known.append((data, forms))
         return forms
     }

@@ -17,7 +17,11 @@ struct StoreLayer {
     /// - Parameters:
     ///   - ballots: the column at which the ballot grid starts, which nothing may cover.
     ///   - wires: the columns from the start of the wires to the table's edge.
-    init(_ scene: Scene, _ axis: LogAxis, lines: Int, ballots: Int?, wires: Range<Int>) {
+    ///   - busyRows: the rows whose wires have a message.
+    init(
+        _ scene: Scene, _ axis: LogAxis, lines: Int, ballots: Int?, wires: Range<Int>,
+        busyRows: Set<Int>
+    ) {
         self.axis = axis
         self.lines = lines
         isToScale = scene.isFocused
@@ -30,7 +34,7 @@ struct StoreLayer {
         head = WireHead(
             columns: start..<trunk,
             minColumn: ballots != nil ? start : min(start, lines == 2 ? axis.start : axis.end),
-            lines: lines,
+            lines: lines, busyRows: busyRows,
             data: dataLine.format, l10n: l10n)
     }
 
@@ -52,6 +56,8 @@ struct StoreLayer {
             head.draw(
                 request, term: log.status.term ?? 0, besideTile: !sent.isEmpty, y, on: &canvas)
         }
+        // Beside a probe, the data would read as a part of the answer.
+        guard node.check == nil else { return note }
         if lines > 1 {
             dataLine.draw(
                 node, onRail: axis.start..<max(axis.start, limit),

@@ -9,6 +9,8 @@ struct WireHead {
     /// The first column that a client's label may cover.
     let minColumn: Int
     let lines: Int
+    /// The rows whose wires have a message.
+    let busyRows: Set<Int>
     let data: DataFormatter
     let l10n: Localizer
 
@@ -17,8 +19,6 @@ struct WireHead {
     private static let maxTileWidth = 26
     /// Room for `snapshot`.
     private static let minTileWidth = 8
-    /// What a second and a third trunk take from the end of the wires.
-    private static let trunksWidth = 4
 
     /// Draws one tile for a node's attempts. Several receivers share a snapshot.
     func draw(_ attempts: [SnapshotProgress], _ y: Int, on canvas: inout Canvas) {
@@ -45,36 +45,31 @@ struct WireHead {
         tile.draw(state.isEmpty ? contents : state.suffix(1), y + 1, on: &canvas)
     }
 
-    /// Draws the client below the wire. It takes the place of a tile's second line if it has to.
+    /// Draws the client below the wire. It takes the place of a tile's second line if it has to,
+    /// but never that of a message or a marker.
     func draw(
         _ request: UserRequest, term: Term, besideTile: Bool, _ y: Int, on canvas: inout Canvas
     ) {
         let coversTile: Bool = besideTile && lines < 3
         // A snapshot is newer than the last OK.
         if coversTile, request.isSuccess { return }
-        let isSecondLineFree: Bool =
-            lines > 2
-            && canvas.freeColumns(columns.lowerBound, columns.upperBound, y + 1).count >= columns
-                .count - Self.trunksWidth
-        let row: Int = y + min(lines - 1, isSecondLineFree && !besideTile ? 1 : 2)
-        let end: Int = columns.upperBound
-        let free: Range<Int> = canvas.freeColumns(minColumn, columns.lowerBound, row, atEnd: true)
+        let isSecondLineFree: Bool = !besideTile && !busyRows.contains(y + 1)
+        let row: Int = y + min(lines - 1, isSecondLineFree ? 1 : 2)
+        let end: Int = busyRows.contains(row) ? columns.lowerBound : columns.upperBound
+        let free = canvas.freeColumns(minColumn, columns.lowerBound, row, atEnd: true)
         let labels: [String] = UserRequestFormatter(request, l10n).labels
-        let fitting: String = canvas.fitting(
+        var text: String = canvas.fitting(
             labels.flatMap { [" \($0) ", $0] }, end - free.lowerBound)
-        // The ending of a request is worth covering the end of the applied line.
-        let text: String =
-            fitting.isEmpty ? canvas.fitting(labels.suffix(1), end - minColumn) : fitting
+        if text.isEmpty {
+            // The ending of a request is worth covering the end of the applied line.
+            let wider = canvas.freeColumns(
+                minColumn, columns.lowerBound, row, atEnd: true, orApplied: true)
+            text = canvas.fitting(labels.suffix(1), end - wider.lowerBound)
+        }
         guard !text.isEmpty else { return }
         let start: Int = min(columns.lowerBound, end - canvas.width(text))
-        let covered: Range<Int> = (start..<start + canvas.width(text)).clamped(to: columns)
-        let coversMessage: Bool =
-            lines > 2
-            && canvas.freeColumns(covered.lowerBound, covered.upperBound, row).count < covered.count
-        // Half of a tile or of a message would be unreadable.
-        if lines == 2 || coversMessage {
-            canvas.fill(" ", columns.lowerBound, end, row, .background)
-        }
+        // Half of a tile would be unreadable.
+        if lines == 2 { canvas.fill(" ", columns.lowerBound, end, row, .background) }
         let (style, modifiers): (StyleRole, Modifiers) =
             switch request.outcome {
             case .waiting, .forwarded: (.messageSnapshot, .pale)

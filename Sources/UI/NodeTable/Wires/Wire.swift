@@ -53,9 +53,9 @@ struct Wire {
         for index in placed.indices { _ = take(index, head: placed[index].packet.head, name: "") }
         for index in placed.indices {
             let name = placed[index].packet.names.last ?? ""
-            _ =
-                take(index, head: placed[index].head, name: name)
-                || take(index, head: "", name: name)
+            guard !take(index, head: placed[index].head, name: name) else { continue }
+            // A request's name says more than its head, but a reply's head is the answer.
+            if placed[index].packet.isOutbound { _ = take(index, head: "", name: name) }
         }
         for index in placed.indices where !placed[index].name.isEmpty {
             // Some of the wire stays free, so that the packet is seen to move.
@@ -125,7 +125,18 @@ struct Wire {
         if !packet.isOutbound { parts.reverse() }
         var x = item.x
         for part in parts { x = canvas.put(part.text, x, y, style, part.modifiers) }
-        canvas.symbols.insert(
-            packet.state == .held ? .held : name.isEmpty ? packet.symbol : .message)
+        let isHeld = packet.state == .held
+        guard name.isEmpty else {
+            canvas.symbols.insert(isHeld ? .held : .message)
+            return
+        }
+        let sample = parts.map {
+            StyledLine.Span(
+                $0.text.split(separator: " ").joined(separator: " "), packet.style, $0.modifiers)
+        }
+        canvas.unnamedMessages.append(
+            DrawnMarks.Message(
+                symbol: isHeld ? .held : packet.symbol, name: packet.kindName, sample: sample,
+                hasHead: !item.head.isEmpty))
     }
 }

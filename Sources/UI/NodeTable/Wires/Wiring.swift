@@ -17,6 +17,8 @@ struct Wiring {
 
     private(set) var wires: [Wire] = []
     private var trunks: [Trunk] = []
+    /// For each follower, the message that is named after its answer to the consistency check.
+    private var rejections: [NodeID: Int] = [:]
     private let scene: Scene
     private let messages: SceneMessages
     private let layout: NodeTableLayout
@@ -88,7 +90,12 @@ struct Wiring {
             let (hub, isOutbound) = (bundle[0].flight.ends.hub, bundle[0].flight.isOutbound)
             // With several trunks, a message names its far end, so that nobody has to trace wires.
             let namesHub = !trunks.contains { $0.hub == hub } || trunks.count > 1
-            let packet = messages.packet(of: bundle, namesHub: namesHub)
+            var packet = messages.packet(of: bundle, namesHub: namesHub)
+            let peer = bundle[0].flight.ends.peer
+            if let check = scene[peer].check, check.isRejection(bundle[0].flight), !namesHub {
+                packet.explain(by: check)
+                rejections[peer] = packet.number
+            }
             packets[line(hub, isOutbound: isOutbound)].append(packet)
         }
         for lost in losses.prefix(1) {
@@ -114,9 +121,18 @@ struct Wiring {
         return names.count == 1 ? names.first : nil
     }
 
+    /// Whether a follower's rejection has had room for its reason.
+    func showsAnswer(of node: NodeID) -> Bool {
+        guard let number = rejections[node] else { return false }
+        return wires.flatMap(\.placed).contains { $0.packet.number == number && !$0.name.isEmpty }
+    }
+
+    /// The rows that have a message.
+    var busyRows: Set<Int> { Set(wires.map(\.y)) }
+
     /// - Parameter chosen: the selected message.
     func draw(chosen: Int?, on canvas: inout Canvas) {
-        let busy = Set(wires.map(\.y))
+        let busy = busyRows
         for trunk in trunks { drawBranches(of: trunk, busy: busy, on: &canvas) }
         for trunk in trunks { drawColumn(of: trunk, on: &canvas) }
         for wire in wires { wire.draw(chosen: chosen, on: &canvas) }
@@ -139,15 +155,15 @@ struct Wiring {
                 canvas.fill(line, start, x, y, style(of: node))
                 continue
             }
-            var cut = messages.cutLabel(from: trunk.hub, to: node).map {
-                "\(glyphs.wall) \($0) \(glyphs.wall)"
-            }
-            if !cut.isEmpty { cut.append("\(glyphs.wall)") }
+            let cut = messages.cut(from: trunk.hub, to: node)
             // With several trunks, idle wires are left out.
-            guard trunk.siblings == 1 || busy.contains(y) || !cut.isEmpty else { continue }
+            guard trunk.siblings == 1 || busy.contains(y) || cut != nil else { continue }
             let isUp = scene[node].status.isUp
             canvas.fill(isUp ? glyphs.wire : glyphs.missing, start, x, y, .border)
-            canvas.center(canvas.fitting(cut, end - start), start, end, y, .linkCut, .bold)
+            guard let cut else { continue }
+            // Replies have a line of their own, where requests that pass don't cover the label.
+            let row = cut.letsRequestsPass && trunk.siblings == 1 && lines > 1 ? y + 1 : y
+            canvas.center(canvas.fitting(cut.labels, end - start), start, end, row, .linkCut, .bold)
         }
     }
 

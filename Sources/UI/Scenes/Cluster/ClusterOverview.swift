@@ -90,6 +90,13 @@ package struct ClusterOverview {
         return (status(of: id), progress)
     }
 
+    /// Whether a node is up, and its matchIndex and nextIndex say more than the end of its log.
+    package func isCatchingUp(_ node: NodeID) -> Bool {
+        guard status(of: node).isUp, let (leader, known) = progress(of: node) else { return false }
+        return known.match != leader.lastIndex || known.next != known.match + 1
+            || logs[node.arrayIndex].last != known.match
+    }
+
     /// The nodes on its own side of a partition that a node cannot send to.
     package func unreachable(from node: NodeID) -> NodeSet {
         let side = groups.first { $0.contains(node) } ?? []

@@ -18,9 +18,11 @@ package struct Packet {
     package private(set) var head = ""
     /// The name of its RPC, the longest form first.
     package private(set) var names: [String] = []
+    /// Its name without its contents, for a legend.
+    package private(set) var kindName: String
     package var style: StyleRole
     package let rank: Rank
-    /// What the legend has to explain if there is no room for the name.
+    /// What help has to explain if there is no room for the name.
     package private(set) var symbol = LegendSymbol.message
 
     /// - Parameters:
@@ -42,6 +44,7 @@ package struct Packet {
         style = message.reject ? .messageReplyNo : .term(message.entries.last?.term ?? message.term)
         names = Self.wireNames(of: flight.kind, l10n)
         if let name = flight.fields?.name { names = [name] }
+        kindName = message.kind == .heartbeat ? names[names.count - 1] : names[0]
         if message.kind == .snapshot || flights.allSatisfy({ $0.completeMessage != nil }) {
             describe(flights, l10n, glyphs)
         } else if let isYes = flight.fields?.isSuccess, message.kind.isResponse {
@@ -54,6 +57,7 @@ package struct Packet {
         }
         if state == .held {
             names = names.map { l10n.say("wire.held", ["message": $0]) } + names.suffix(1)
+            kindName = l10n.say("wire.held", ["message": kindName])
             style = .messageDelayed
         }
     }
@@ -61,10 +65,16 @@ package struct Packet {
     init(_ lost: LostMessage, _ l10n: Localizer) {
         (number, isOutbound) = (lost.number, lost.kind.isOutbound)
         (progress, state, style, rank) = (.halfWay, .lost, .messageLost, .emptyAppend)
+        kindName = l10n.say("network.lost")
         names =
             Self.wireNames(of: .message(lost.kind), l10n).map {
                 "\($0) \(l10n.say("network.lost"))"
             } + [l10n.say("network.lost")]
+    }
+
+    /// Gives a rejection its reason in place of its name.
+    package mutating func explain(by check: SceneCheck) {
+        names = check.answer.prefix(1).flatMap { ["\(kindName): \($0)", $0] }
     }
 
     /// Adds what the messages carry to the head and the names.
@@ -101,6 +111,7 @@ package struct Packet {
         case .append where message.isBeat:
             symbol = .noEntries
             if l10n.wording == .paper { names = l10n.forms("wire.heartbeat") }
+            kindName = names[names.count - 1]
         case .append:
             (symbol, detail) = (.noEntries, l10n.say("wire.commit", ["index": message.commit]))
         case .heartbeat: symbol = .noEntries

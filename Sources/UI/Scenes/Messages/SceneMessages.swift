@@ -42,15 +42,30 @@ package struct SceneMessages {
 
     package func packet(of lost: LostMessage) -> Packet { Packet(lost, l10n) }
 
-    /// The forms of the label of a link that is cut in one direction or both; empty if it is not.
-    package func cutLabel(from hub: NodeID, to node: NodeID) -> [String] {
-        let text: String
-        switch (cluster.world.network[hub, node].isCut, cluster.world.network[node, hub].isCut) {
-        case (true, true): text = l10n.say("rows.noLink", ["node": hub])
-        case (true, false): text = l10n.say("rows.nothingFrom", ["node": hub])
-        case (false, true): text = l10n.say("rows.nothingTo", ["node": hub])
-        case (false, false): return []
+    /// A link between a leader and a node that is cut in one direction or both.
+    package struct Cut {
+        /// The longest form first.
+        package let labels: [String]
+        package var letsRequestsPass = false
+    }
+
+    package func cut(from hub: NodeID, to node: NodeID) -> Cut? {
+        func walled(_ text: String) -> String { "\(glyphs.wall) \(text) \(glyphs.wall)" }
+        func oneWay(_ text: String, _ from: NodeID, _ to: NodeID) -> [String] {
+            let link = "\(l10n.name(from))\(glyphs.arrow)\(l10n.name(to))"
+            let arrow = from == hub ? glyphs.arrowLeft : glyphs.arrowRight
+            return [walled(text), "\(link) \(l10n.say("wire.cut"))", "\(arrow)\(glyphs.wall)"]
         }
-        return [text, l10n.say("wire.cut")]
+        switch (cluster.world.network[hub, node].isCut, cluster.world.network[node, hub].isCut) {
+        case (true, true):
+            let texts = [l10n.say("rows.noLink", ["node": hub]), l10n.say("wire.cut")]
+            return Cut(labels: texts.map(walled) + ["\(glyphs.wall)"])
+        case (true, false):
+            return Cut(labels: oneWay(l10n.say("rows.nothingFrom", ["node": hub]), hub, node))
+        case (false, true):
+            let labels = oneWay(l10n.say("rows.nothingTo", ["node": hub]), node, hub)
+            return Cut(labels: labels, letsRequestsPass: true)
+        case (false, false): return nil
+        }
     }
 }

@@ -16,10 +16,12 @@ package struct LogMarker: Equatable {
 struct LogMarkers {
     private let cluster: ClusterOverview
     private let viewpoint: Viewpoint
+    private let underRepair: NodeSet
     /// The current leader's first uncommitted entry, and whose copies of it the leader has counted.
     private var counted: (index: LogIndex, nodes: NodeSet)?
 
-    init(_ cluster: ClusterOverview, _ viewpoint: Viewpoint) {
+    init(_ cluster: ClusterOverview, _ viewpoint: Viewpoint, underRepair: NodeSet) {
+        self.underRepair = underRepair
         self.cluster = cluster
         self.viewpoint = viewpoint
         guard viewpoint.page == nil, let leader = cluster.currentLeader,
@@ -41,21 +43,23 @@ struct LogMarkers {
 
     /// The leader's matchIndex and nextIndex for a node.
     private func progress(of log: NodeLog) -> [LogMarker] {
-        let id = log.status.id
-        guard let (leader, known) = cluster.progress(of: id), !known.awaitsSnapshot else {
-            return []
-        }
-        // For a follower that has caught up, they would only repeat the end of its log.
-        let hasCaughtUp =
-            known.match == leader.lastIndex && known.next == known.match + 1
-            && log.last == known.match
-        let isWanted = viewpoint.page.map {
-            $0.shows(.progress) && $0.isAbout(id, in: cluster.world)
-        }
-        guard isWanted ?? !hasCaughtUp else { return [] }
+        guard showsProgress(of: log.status),
+            let (leader, known) = cluster.progress(of: log.status.id), !known.awaitsSnapshot
+        else { return [] }
         let term = leader.term ?? 0
         let match = LogMarker(symbol: .matchIndex, index: known.match, term: term, isAtEnd: true)
         let next = LogMarker(symbol: .nextIndex, index: known.next, term: term)
         return known.match > 0 ? [match, next] : [next]
+    }
+
+    /// In an ordinary write, these markers would only flicker.
+    private func showsProgress(of node: NodeState) -> Bool {
+        if let page = viewpoint.page {
+            return page.shows(.progress) && page.isAbout(node.id, in: cluster.world)
+        }
+        let isOfInterest =
+            underRepair.contains(node.id) || viewpoint.cursor.row == node.id
+            || viewpoint.isPresenting
+        return isOfInterest && cluster.isCatchingUp(node.id)
     }
 }

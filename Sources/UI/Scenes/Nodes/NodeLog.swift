@@ -1,3 +1,4 @@
+import Narrators
 import RaftSim
 
 /// The state of an entry in one node's log.
@@ -66,6 +67,15 @@ package struct NodeLog {
         if let conflict, index >= conflict { return .conflicting }
         if index > lastWritten { return .memory }
         return index <= status.commit ?? 0 ? .committed : .stored
+    }
+
+    /// Nil if it is not reported.
+    /// - Precondition: `knownRange` contains the index.
+    package func command(at index: LogIndex, _ l10n: Localizer) -> String? {
+        guard let entry = status.log?[index], status.isSimulated || !entry.isNoOp else {
+            return nil
+        }
+        return CommandFormatter(l10n).cell(entry)
     }
 
     /// The indices after which the state of the entries changes.

@@ -11,10 +11,18 @@ package struct NodeLogNote {
     /// Whether it must be shown even if it covers a wire.
     package var isUrgent = false
 
-    /// - Parameter tellsVote: false if the ballot grid already shows a vote that is being written.
+    /// What the picture shows anyway, so that it needs no words.
+    package struct Pictured {
+        /// A vote that is being written.
+        var vote = false
+        var conflict = false
+        var deletion = false
+    }
+
     /// - Returns: nil where nothing is special.
     package init?(
-        _ node: Node, in cluster: ClusterOverview, tellsVote: Bool = true, _ l10n: Localizer
+        _ node: Node, in cluster: ClusterOverview, without pictured: Pictured = Pictured(),
+        _ l10n: Localizer
     ) {
         let status = cluster.status(of: node.id)
         guard status.isSimulated else {
@@ -32,7 +40,7 @@ package struct NodeLogNote {
             $0.upperBound <= status.log?.base.index ?? 0 ? nil : $0
         }
         let log = cluster.logs[node.id.arrayIndex]
-        if let lost {
+        if let lost, !pictured.deletion {
             let entries = l10n.entries(lost)
             forms = l10n.forms(
                 node.isUp ? "rows.deletedEntries" : "rows.lostEntries", ["entries": entries])
@@ -44,9 +52,9 @@ package struct NodeLogNote {
             (style, isUrgent) = (.noticeWarning, true)
         } else if let write = node.stalledWrite(in: cluster, l10n) {
             (forms, style) = (write, .noticeWarning)
-        } else if case .leader(let leader) = log.standing?.conflict?.reference {
+        } else if !pictured.conflict, case .leader(let leader) = log.standing?.conflict?.reference {
             (forms, style) = (l10n.forms("rows.contradicts", ["leader": leader]), .logConflict)
-        } else if log.conflict != nil {
+        } else if !pictured.conflict, log.conflict != nil {
             (forms, style) = (l10n.forms("rows.contradictsCommitted"), .logConflict)
         } else if !node.isUp {
             return nil
@@ -55,7 +63,7 @@ package struct NodeLogNote {
             forms =
                 count == 0 ? l10n.forms("rows.idle") : l10n.forms("rows.waiting", count: count)
         } else {
-            forms = NodeLogNote.work(of: node, in: cluster, tellsVote, l10n)
+            forms = NodeLogNote.work(of: node, in: cluster, !pictured.vote, l10n)
             if forms.isEmpty { return nil }
         }
     }

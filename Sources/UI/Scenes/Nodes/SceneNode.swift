@@ -39,6 +39,8 @@ package struct SceneNode {
 
     /// Where several point at one place, the last one matters most.
     package var markers: [LogMarker] = []
+    package var check: SceneCheck?
+    package var isUnderRepair = false
     /// The AppendEntries requests with entries that are in flight to it.
     package var arrivingAppends: [Message] = []
     /// The compacted entries that are still on its disk.

@@ -15,6 +15,7 @@ struct SceneNodeBuilder {
     private let requests: [NodeID: UserRequest]
     private let incomingSnapshots: [NodeID: SnapshotProgress]
     private let needingSnapshot: NodeSet
+    private let underRepair: NodeSet
     private var sentSnapshots: [SnapshotProgress] = []
     private var appends: [NodeID: [Message]] = [:]
 
@@ -29,9 +30,10 @@ struct SceneNodeBuilder {
         self.glyphs = glyphs
         let world = cluster.world
         fields = viewpoint.fields
-        markers = LogMarkers(cluster, viewpoint)
+        underRepair = world.nodesUnderRepair
+        markers = LogMarkers(cluster, viewpoint, underRepair: underRepair)
         leadersData = cluster.currentLeader.flatMap(world.data)
-        requests = world.userRequests
+        requests = world.requestsInNews
         incomingSnapshots = world.incomingSnapshots
         needingSnapshot = world.needingSnapshot(among: NodeSet(first: world.nodes.count))
         guard viewpoint.shows(.messages) else { return }
@@ -51,7 +53,10 @@ struct SceneNodeBuilder {
         var node = SceneNode(log: log, role: RoleLabel(server, in: cluster, l10n, glyphs))
         addFields(to: &node)
         node.isAppliedAhead = data?.staleIndex.map { log.applied ?? 0 > $0 } ?? false
+        node.isUnderRepair = underRepair.contains(id)
+        node.check = node.isUnderRepair ? check(of: id) : nil
         node.markers = markers.markers(of: log)
+        node.markers.removeAll { [probed = node.check?.probed] in $0.index == probed?.index }
         node.arrivingAppends = log.status.isUp ? appends[id] ?? [] : []
         node.undeletedEntries = cluster.world.undeletedEntries(at: id)
         node.incomingSnapshot = incomingSnapshots[id]
@@ -59,12 +64,25 @@ struct SceneNodeBuilder {
         if let page = viewpoint.page {
             add(page, to: &node)
         } else {
-            node.note = NodeLogNote(server, in: cluster, tellsVote: !hasBallots, l10n)
-            node.request = requests[id]
+            let pictured = NodeLogNote.Pictured(
+                vote: hasBallots, conflict: node.isUnderRepair,
+                deletion: node.check?.hasDeleted == true)
+            node.note = NodeLogNote(server, in: cluster, without: pictured, l10n)
+            // A repair is newer than any request that a follower has had.
+            node.request = node.check == nil ? requests[id] : nil
             node.needsSnapshot = !viewpoint.hasOpenQuestion && needingSnapshot.contains(id)
             add(data, to: &node)
         }
         return node
+    }
+
+    private func check(of id: NodeID) -> SceneCheck? {
+        guard viewpoint.shows(.messages), viewpoint.page?.isAbout(id, in: cluster.world) != false,
+            let check = cluster.world.consistencyCheck(of: id),
+            // A compacted entry can't be checked, whatever wrong code may answer.
+            check.previous.index >= cluster.compacted(at: id).index
+        else { return nil }
+        return SceneCheck(check, l10n, glyphs)
     }
 
     private func addFields(to node: inout SceneNode) {

@@ -39,6 +39,9 @@ package enum Glyphs: Hashable, Sendable {
     package var matchIndex: Character { pick("▲", "^") }
     package var nextIndex: Character { pick("↑", ">") }
     package var bracketEnd: Character { pick("┤", "|") }
+    /// The ends of the bracket below a probed entry.
+    package var probeStart: Character { pick("└", "\\") }
+    package var probeEnd: Character { pick("┘", "/") }
     package var leftHalf: Character { pick("▌", "|") }
     package var rightHalf: Character { pick("▐", "|") }
     /// A message that carries no entries.

@@ -21,7 +21,8 @@ extension Model {
                 groups: pictured.lessonViewpoint.rowGroups(in: pictured.world).count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
                 isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
-                hasTallies: focusedPage != nil || !world.campaigns.all.isEmpty,
+                hasTallies: focusedPage != nil || selectedCampaign != nil
+                    || !world.campaignsInNews.isEmpty,
                 lesson: lessonExtent, page: focusedPage?.focus,
                 isLesson: isPresenting || hasFocus, hasEvents: history.tipMoves > 0,
                 isFigure: preferences.isFigure,

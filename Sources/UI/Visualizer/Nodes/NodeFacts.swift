@@ -56,7 +56,9 @@ package struct NodeFacts {
         case .snapshot: status.snapshot.map { $0 == .zero ? [] : ["\($0)"] } ?? []
         case .data: formatter.data(of: status.id, in: cluster.world)
         case .client:
-            cluster.world.userRequests[status.id].map { [UserRequestFormatter($0, l10n).labels[0]] }
+            cluster.world.requestsInNews[status.id].map {
+                [UserRequestFormatter($0, l10n).labels[0]]
+            }
                 ?? []
         case .known: formatter.replication(of: node, in: cluster.world)
         case .work: formatter.work(of: node, in: cluster.world)

@@ -1,5 +1,6 @@
 import Debugger
 import Narrators
+import NodeTable
 import RaftSim
 import Scenes
 import TerminalUI
@@ -12,7 +13,7 @@ package struct PaneCache {
         /// What the Why pane says, and the question that it offers to answer.
         let why: WhyViewModel?
         let question: WhyQuestion?
-        let symbols: Set<LegendSymbol>
+        let marks: DrawnMarks
     }
 
     private var key: ScreenCacheKey?
@@ -101,9 +102,10 @@ struct PaneCacheKey: Equatable {
         selection = model.selection
         switch pane {
         case .nodes:
-            // The selected node matters only for the cursor in the log, and for which nodes fit.
+            // The selected node matters for its markers, the log's cursor, and which nodes fit.
             let hasAll = layout.metrics.shown >= model.world.nodes.count
-            if hasAll, selection.focus != .log { selection.node = nil }
+            let hasMarkers = model.selectedNode.map { model.overview.isCatchingUp($0) } ?? false
+            if hasAll, !hasMarkers, selection.focus != .log { selection.node = nil }
             (selection.row, selection.rowKey, selection.sideOffset) = (nil, nil, 0)
             selection.entry = nil
         // With the focus, the timeline scrolls to the lane of the selected node.

@@ -43,18 +43,15 @@ struct PanesView: ModelLocalizing {
             if layout.isTitled(slot.pane) {
                 _ = title(of: slot.pane, why).render(in: slot.rect, on: &buffer)
             }
-            let symbols = renderContents(of: slot, why, on: &buffer)
+            let marks = renderContents(of: slot, why, on: &buffer)
             return PaneCache.Entry(
                 slot: slot, key: key, why: why?.viewModel, question: question,
-                symbols: symbols)
+                marks: marks)
         }
         if let table, new.contains(.nodes) || new.contains(.time) {
             buffer.fill(layout.legend)
-            let symbols =
-                isMoving
-                ? LegendSymbol.ofPlayback(hasCommitted: table.scene.committed > 0)
-                : Set(panes.flatMap(\.symbols))
-            table.legend(of: symbols).render(in: layout.legend, on: &buffer)
+            table.legend(of: DrawnMarks(panes.map(\.marks)), isMoving: isMoving)
+                .render(in: layout.legend, on: &buffer)
         }
         cache.store(panes, new: new, on: buffer)
         table?.renderCursor(on: &buffer)
@@ -77,7 +74,7 @@ struct PanesView: ModelLocalizing {
     var symbols: Set<LegendSymbol> {
         var buffer = ScreenBuffer(size: model.size, glyphs: model.glyphs)
         let own = layout.slots.filter { !layout.isTitled($0.pane) }
-        return Set(own.flatMap { renderContents(of: $0, nil, on: &buffer) })
+        return DrawnMarks(own.map { renderContents(of: $0, nil, on: &buffer) }).allSymbols
     }
 
     private func renderStatus(on buffer: inout ScreenBuffer) {
@@ -93,10 +90,10 @@ struct PanesView: ModelLocalizing {
     /// - Returns: the symbols that the legend has to explain.
     private func renderContents(
         of slot: ScreenLayout.Slot, _ why: WhyView?, on buffer: inout ScreenBuffer
-    ) -> Set<LegendSymbol> {
+    ) -> DrawnMarks {
         let inside = layout.inside(slot)
         switch slot.pane {
-        case .nodes, .log: return table?.render(on: &buffer) ?? []
+        case .nodes, .log: return table?.render(on: &buffer) ?? DrawnMarks()
         case .time: return TimelineView(model, in: inside).render(on: &buffer)
         case .messages where model.selection.side.lacksData(in: model.world),
             .snapshots where SideView.snapshots.lacksData(in: model.world):
@@ -113,7 +110,7 @@ struct PanesView: ModelLocalizing {
         case .why: why?.render(in: inside, on: &buffer)
         case .invariants: InvariantsView(model: model).render(in: inside, on: &buffer)
         }
-        return []
+        return DrawnMarks()
     }
 
     private func title(of pane: PaneName, _ why: WhyView?) -> PaneFrame {

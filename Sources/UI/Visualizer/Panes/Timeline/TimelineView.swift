@@ -21,7 +21,7 @@ struct TimelineView: ModelLocalizing {
     }
 
     /// - Returns: the symbols that were drawn.
-    func render(on buffer: inout ScreenBuffer) -> Set<LegendSymbol> {
+    func render(on buffer: inout ScreenBuffer) -> DrawnMarks {
         let lanes = model.world.nodes.map { TimelineLane(of: $0.id, scale, model) }
         return Canvas.draw(in: rect, on: &buffer, hasTints: model.hasTints) { canvas in
             guard rect.height > 1 else { return drawTerms(lanes, on: &canvas) }

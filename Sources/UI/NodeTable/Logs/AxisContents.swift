@@ -1,0 +1,110 @@
+import Narrators
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// What a `LogAxis` has to show, whatever its width.
+struct AxisContents {
+    typealias Column = LogAxis.Column
+
+    private(set) var logs: [NodeLog]
+    let interest: Scene.EntriesOfInterest
+    let reservation: Reservation
+    /// The highest index shown.
+    let last: LogIndex
+    /// The index after which a snapshot's card needs room; nil if no node needs a snapshot.
+    let cardStart: LogIndex?
+    /// Whether a cell has a second line for its command.
+    let isTall: Bool
+    let isUnderRepair: Bool
+    /// The number of digits in the highest term.
+    let termDigits: Int
+    /// The ends of the logs that are not simply following a leader, and so stay where they are.
+    let restingEnds: [LogIndex]
+    let l10n: Localizer
+    /// The last indices of the snapshots in flight.
+    private(set) var snapshots: [LogIndex] = []
+
+    /// A log that a snapshot has just replaced keeps its columns, so that the axis holds still from
+    /// the first chunk to the last stage.
+    init(of nodes: [SceneNode], in scene: Scene, isTall: Bool) {
+        logs = nodes.map(\.log)
+        var cardStarts: [LogIndex] = []
+        for node in nodes {
+            let attempt = node.incomingSnapshot?.attempt
+            if let index = attempt?.position?.index { snapshots.append(index) }
+            if let former = attempt?.formerState, attempt?.hasReplacedLog == true {
+                logs.append(NodeLog(former: former))
+                cardStarts.append(former.lastIndex ?? 0)
+            } else if attempt != nil || node.needsSnapshot {
+                cardStarts.append(node.log.last)
+            }
+        }
+        self.isTall = isTall
+        l10n = scene.l10n
+        interest = scene.entriesOfInterest
+        reservation = scene.reservation
+        cardStart = cardStarts.max()
+        last = (logs.map(\.last) + snapshots + [reservation.lastIndex]).max() ?? 0
+        isUnderRepair = nodes.contains(where: \.isUnderRepair)
+        termDigits = String(logs.map { $0.term(at: $0.last) }.max() ?? 0).count
+        let ledSide = scene.sides.first { scene.leaders.first.map($0.contains) == true } ?? []
+        restingEnds = nodes.filter {
+            !$0.status.isUp || $0.isUnderRepair || !ledSide.contains($0.id)
+        }.map(\.log.last)
+    }
+
+    /// The indices after which some log ends or its entries change their state. These move with
+    /// every message.
+    var movingEnds: Set<LogIndex> { Set(logs.flatMap { $0.stateEnds + [$0.last] }) }
+
+    /// Columns of width 1, cut where a log starts, where a snapshot ends, and after each of `cuts`.
+    func pieces(cutAfter cuts: [LogIndex] = []) -> [Column] {
+        var held = Array(Set(logs.compactMap(\.knownRange)))
+        let longest = logs.map(\.last).max() ?? 0
+        if reservation.lastIndex > longest { held.append(longest + 1...reservation.lastIndex) }
+        func isHeld(_ index: LogIndex) -> Bool { held.contains { $0.contains(index) } }
+        var ends = Set(logs.map(\.compacted) + snapshots + [0] + cuts.filter(isHeld))
+        for range in held {
+            ends.insert(range.lowerBound - 1)
+            if !isHeld(range.upperBound + 1) { ends.insert(range.upperBound) }
+        }
+        let sorted = ends.sorted()
+        return zip(sorted, sorted.dropFirst()).map { before, end in
+            Column(indices: before + 1...end, kind: isHeld(end) ? .entries : .gap, width: 1)
+        }
+    }
+
+    /// A cell of one width for each entry; nil if they don't fit.
+    /// - Parameter gapLimit: a gap is as wide as its entries would be, up to this or its label.
+    func cells(of pitch: Int, gapLimit: Int = 0, in room: Int) -> ColumnBudget? {
+        let pieces = pieces()
+        let widths: [Int] = pieces.map {
+            let limit = $0.kind == .gap ? max(gapLimit, ColumnWidth.ofLabel($0.indices)) : .max
+            return min($0.indices.count * pitch, limit)
+        }
+        guard widths.reduce(0, +) <= room else { return nil }
+        let columns = zip(pieces, widths).flatMap { piece, width -> [Column] in
+            piece.kind == .gap
+                ? [Column(indices: piece.indices, kind: .gap, width: width)]
+                : piece.indices.map { Column(indices: $0...$0, width: pitch) }
+        }
+        return ColumnBudget(columns, room: room)
+    }
+
+    /// The width at which the cells of an index show their commands, whatever their state.
+    func commandWidth(at index: LogIndex) -> Int {
+        var measured: [Term] = []
+        var width = ColumnWidth.cell
+        for log in logs where log.knownRange?.contains(index) == true {
+            let term = log.term(at: index)
+            guard !measured.contains(term), let command = log.command(at: index, l10n) else {
+                continue
+            }
+            measured.append(term)
+            let text = TextMetrics.width(isTall ? command : "t\(term) \(command)")
+            width = max(width, ColumnWidth.tallCell, text + 1)
+        }
+        return min(width, ColumnWidth.longestCell)
+    }
+}

@@ -1,0 +1,57 @@
+import Narrators
+import RaftSim
+
+/// How long an outcome stays in a picture: until the story has moved on. What is still undecided
+/// always stays.
+extension Simulation {
+    /// The campaigns from left to right, without those that the leader has left behind by starting
+    /// its work on the logs. The record itself drops them once a majority has replied.
+    package var campaignsInNews: [Campaign] {
+        let all = campaigns.inOrder
+        guard !all.isEmpty, let leader = currentLeader.map(state), let term = leader.term,
+            latestProbe?.leader == leader.id || leader.hasAppendedCommand
+        else { return all }
+        // A second winner of one term is a violation, which is never old news.
+        let winners = all.count { $0.term == term && $0.outcome == .won && !$0.isPreVote }
+        return winners > 1 ? all : all.filter { $0.term > term || isOpen($0) }
+    }
+
+    /// Whether a campaign is running, and may still succeed.
+    func isOpen(_ campaign: Campaign) -> Bool {
+        campaign.outcome == .running && !cannotWin(campaign)
+    }
+
+    /// At each node, the user's newest request, unless its answer is old.
+    package var requestsInNews: [NodeID: UserRequest] {
+        userRequests.filter { _, request in
+            request.endedAt.map { !isOld(request, endedAt: $0) } ?? true
+        }
+    }
+
+    private func isOld(_ request: UserRequest, endedAt end: VirtualTime) -> Bool {
+        if latestElectionTime > end || hasCrashed(afterAnswering: request, at: end) { return true }
+        // Beside a compaction command, an OK would seem to be about that entry.
+        if request.isSuccess, let compaction = latestCompaction, compaction.startedAt > end {
+            return true
+        }
+        // A success lasts as long as a headline, and a failure as long as an election may take.
+        let ticks: Int = 2 * (request.isSuccess ? options.heartbeat : options.election)
+        return now.elapsed(since: end) > options.tick * ticks
+    }
+
+    private func hasCrashed(afterAnswering request: UserRequest, at end: VirtualTime) -> Bool {
+        guard let crash = latestCrashTime(of: request.node) else { return false }
+        guard crash == end else { return crash > end }
+        // At one instant, a crash can end a request, and a restarted node can refuse one.
+        if case .unknown = request.outcome { return false }
+        return request.isSuccess || !state(of: request.node).isUp
+    }
+}
+
+extension NodeState {
+    /// Whether its log ends with a command from its own term.
+    fileprivate var hasAppendedCommand: Bool {
+        guard let log, !log.isEmpty else { return false }
+        return log.last.term == term && !log[log.lastIndex].isNoOp
+    }
+}

@@ -1,0 +1,84 @@
+import RaftSim
+import Scenes
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import NodeTable
+@testable import Visualizer
+
+@Suite("The picture of a log repair")
+struct RepairPictureTests {
+    private let n1 = NodeID(1)
+
+    /// n3 has just been elected. n1 has conflicting entries, and a shorter log.
+    private func repair(_ rules: RuleSet, conflicts: Int = 1) throws -> Stepper {
+        let stale = String(repeating: "propose n1 put x 2;", count: conflicts)
+        let fresh = String(repeating: "propose n2 put y 4;", count: conflicts + 1)
+        let script = """
+            cluster nodes=3 rules=\(rules.rawValue) ordered=on election=1000 latency=5ms gc-limit=99
+            campaign n1; run 50ms; propose n1 put x 1; run 100ms; isolate n1; \(stale)
+            campaign n2; run 50ms; \(fresh) run 200ms; crash n2; crash n1; restart n1; heal
+            campaign n3; run until leader == n3
+            """
+        var user = try Stepper(script.replacing(";", with: "\n"))
+        user.model.size = Size(width: 80, height: 24)
+        return user
+    }
+
+    @Test("each stop draws the question or its answer", arguments: Glyphs.symbolSets)
+    func stops(glyphs: Glyphs) throws {
+        var user = try repair(.paper)
+        user.model.glyphs = glyphs
+        let screens = user.stops { screen(of: $0.model, glyphs: glyphs).text }
+        let expected = [
+            /t2\?/, /t2\?.*missing.* no/, /t2\?/, /t2\?.*t1, not t2.* no/, /t1\?/,
+            /t1\?.*deleted.* 2/,
+        ]
+        try #require(screens.count > expected.count)
+        for (text, pattern) in zip(screens, expected) {
+            let band = text.split(separator: "\n").drop { !$0.contains("n1 follower") }.prefix(2)
+            #expect(band.joined().contains(pattern), "\(text)")
+            #expect(text.contains("? prevLogTerm") && !text.contains("own vote"), "\(text)")
+        }
+        #expect(screens[0].contains("x=2!") && screens.last?.contains(/t\d\?/) == false)
+    }
+
+    @Test(
+        "the probe is below its own cell, and its answer agrees with the follower's log",
+        arguments: RuleSet.allCases, [1, 20])
+    func truth(rules: RuleSet, conflicts: Int) throws {
+        var user = try repair(rules, conflicts: conflicts)
+        var answers: Set<Bool> = []
+        for model in user.stops(reading: { $0.model }) {
+            let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+            guard let check = table.scene[n1].check else { continue }
+            let (column, y) = (table.axis?.column(of: check.probed.index), table.point(of: n1)?.y)
+            let below = Rect(
+                x: column?.x ?? 0, y: (y ?? 0) + 1, width: column?.width ?? 0, height: 1)
+            #expect(column?.isCell == true)
+            #expect(screen(of: model).text(in: below).contains("t\(check.probed.term)?"))
+            #expect(model.world.has(check.probed, at: NodeID(3)))
+            guard let answer = check.answer.first else { continue }
+            #expect(check.isRejected == model.world.lacks(check.probed, at: n1))
+            #expect((answer == "missing") == (table.scene[n1].log.last < check.probed.index))
+            answers.insert(check.isRejected)
+        }
+        #expect(answers == [true, false])
+    }
+
+    @Test("a band of one line has the check in words")
+    func oneLine() throws {
+        var user = try repair(.paper)
+        let size = user.model.size
+        let text = user.stops { user in
+            var buffer = ScreenBuffer(size: size)
+            let scene = Scene(user.model.history, Viewpoint(), user.model.l10n, .unicode)
+            let metrics = NodeTableMetrics(nodes: 3, walls: 0, lines: 1, rows: size.height)
+            NodeTableView(scene, in: Rect(size), metrics: metrics, parts: .all, hasTints: true)
+                .render(on: &buffer)
+            return buffer.text
+        }.joined()
+        #expect(text.contains("3: t2?") && text.contains("3: missing"), "\(text)")
+    }
+}
