@@ -81,7 +81,7 @@ struct TableWidths {
             utmost: rest(wireClaim.least, asideClaim.least))
     }
 
-    /// The width of the wires, once that of the logs is known.
+    /// The width of the wires, once the logs' width is known.
     func wires(besideLogs logs: Int) -> Int {
         wireStops.first { logs + asideClaim.preferred + $0 <= total } ?? wireClaim.least
     }

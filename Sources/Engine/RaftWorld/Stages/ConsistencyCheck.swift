@@ -89,7 +89,7 @@ extension Simulation {
     package func consistencyCheck(of follower: NodeID) -> ConsistencyCheck? {
         let answer = stages.repair.answers.all.first { $0.follower == follower && isUnderWay($0) }
         guard let asked = newestProbe(to: follower) else { return answer?.check }
-        // A heartbeat may repeat the question while its answer is on the way.
+        // A heartbeat may repeat the question while its answer is in flight.
         if let answer, answer.check.previous.index <= asked.index { return answer.check }
         return ConsistencyCheck(previous: asked, result: .pending)
     }

@@ -2,7 +2,7 @@ import Narrators
 import RaftSim
 import TerminalUI
 
-/// The consistency check that a follower is undergoing. The longest form of a text comes first.
+/// The consistency check that a follower is undergoing. Each label has its longest form first.
 package struct SceneCheck {
     /// The entry that the leader asks about. Index 0 is before the log, and always matches.
     package let probed: Position
