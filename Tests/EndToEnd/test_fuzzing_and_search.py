@@ -44,9 +44,11 @@ def test_every_lesson_verifies(program):
     assert program.run("verify", "--all").code == 0
 
 
-def test_a_crash_at_any_write_is_safe(program):
+@pytest.mark.parametrize("rules", ["default", "tinykv engine=11"])
+def test_a_crash_at_any_write_is_safe(program, rules):
     [script] = ROOT.glob("Tests/**/CrashSweep.raft")
-    assert program.run("fuzz", "--crash-sweep", script).code == 0
+    text = script.read_text().replace("\ncluster ", f"\ncluster rules={rules} ")
+    assert program.run("fuzz", "--crash-sweep", "-", input=text).code == 0
 
 
 def test_the_crash_sweep_accepts_a_script_that_adds_a_node(program):

@@ -73,7 +73,7 @@ struct SceneTests {
         #expect(indices(of: .countedCopy, in: scene) == [2, nil, nil])
         #expect(indices(of: .matchIndex, in: scene) == [nil, nil, nil])
         let selected = try sceneAfter(stranded) { $0.cursor.node = n2 }
-        #expect(indices(of: .matchIndex, in: selected) == [nil, 1, nil])
+        #expect(indices(of: .matchIndex, in: selected) == [nil, 1, 1])
         let lesson = try sceneAfter(stranded + "; crash n2") { $0.isPresenting = true }
         #expect(indices(of: .matchIndex, in: lesson) == [nil, nil, 1])
         #expect(

@@ -127,7 +127,8 @@ public struct Message: Hashable, Sendable {
     public var commit: LogIndex
     /// In a rejection, the follower's guess at the last index where the logs may match.
     public var rejectHint: LogIndex
-    /// Heartbeat: the number of the newest waiting read. The response echoes it.
+    /// Heartbeat: the number of the newest waiting read. ReadIndex: the reader's number for its
+    /// request, or 0. The response echoes it.
     public var read: Int
     /// The number of the event that its sender was handling; see `Raft.attend`.
     public package(set) var cause = 0

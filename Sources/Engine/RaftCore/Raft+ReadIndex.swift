@@ -3,8 +3,13 @@
 extension Raft {
     /// Requests the read index, which this node must apply before it serves a read. The result
     /// comes with a later `Ready`, or never, in which case you must ask again.
-    public mutating func read(_ context: [UInt8]) {
-        process(read: Message(.readIndex, from: id, to: id, entries: [Entry(payload: context)]))
+    public mutating func read(_ context: [UInt8]) { read(context, number: 0) }
+
+    /// - Parameter number: tells apart the results of reads that have the same context.
+    package mutating func read(_ context: [UInt8], number: Int) {
+        var request = Message(.readIndex, from: id, to: id, entries: [Entry(payload: context)])
+        request.read = number
+        process(read: request)
     }
 
     mutating func process(read request: Message) {
@@ -43,8 +48,9 @@ extension Raft {
     }
 
     private mutating func consider(read request: Message) {
-        let answer = AnsweredRead(
+        var answer = AnsweredRead(
             index: log.committed, context: request.entries.first?.payload ?? [])
+        answer.number = request.read
         guard options.reads == .quorum, !isOnlyVoter, !bugs.contains(.readConfirmedAlone) else {
             return self.answer(answer, to: request.from)
         }
@@ -83,10 +89,11 @@ extension Raft {
     private mutating func answer(_ read: AnsweredRead, to reader: NodeID) {
         recordDecision(.read(.answered(reader: reader, index: read.index, mode: options.reads)))
         guard reader != id else { return allow(read) }
-        send(
-            Message(
-                .readIndexResponse, from: id, to: reader, term: term, index: read.index,
-                entries: [Entry(payload: read.context)]))
+        var response = Message(
+            .readIndexResponse, from: id, to: reader, term: term, index: read.index,
+            entries: [Entry(payload: read.context)])
+        response.read = read.number
+        send(response)
     }
 
     /// Handles the leader's reply to a read that this node requested.
@@ -96,7 +103,9 @@ extension Raft {
         }
         recordDecision(
             .read(.learned(leader: answer.from, index: answer.index, applied: log.applied)))
-        allow(AnsweredRead(index: answer.index, context: entry.payload))
+        var read = AnsweredRead(index: answer.index, context: entry.payload)
+        read.number = answer.read
+        allow(read)
     }
 
     private mutating func allow(_ read: AnsweredRead) {

@@ -61,6 +61,12 @@ public struct Ready: Sendable {
         let (hasState, hasSnapshot) = (hardState != nil, snapshot != nil)
         return !entries.isEmpty || hasState || hasSnapshot
     }
+
+    /// Requires a sync even if only the commit index has changed.
+    package mutating func requireSyncOfCommit() {
+        guard !mustSync, hardState != nil else { return }
+        (mustSync, cause) = (true, committedBy)
+    }
 }
 
 extension Raft {

@@ -12,11 +12,20 @@ package enum RuleSet: String, Hashable, Sendable, CaseIterable {
     /// The switches that are on in the newest engine.
     package var switches: RuleSwitches { switches(in: .newest) }
 
+    /// The engine for a script that names none. Engine 11 takes other steps under TinyKV's rules,
+    /// and scripts may count steps.
+    package var impliedEngine: Engine { self == .tinykv ? .tenth : .newest }
+
     /// The switches that are on. Recordings depend on them, so a change needs a new `Engine`.
     package func switches(in engine: Engine) -> RuleSwitches {
         var switches = firstSwitches
         if engine >= .tenth { switches.mask |= switchesOfTenthEngine.mask }
+        if engine >= .eleventh { switches.mask |= switchesOfEleventhEngine.mask }
         return switches
+    }
+
+    private var switchesOfEleventhEngine: RuleSwitches {
+        self == .tinykv ? [.redirects, .commitSynced, .answersAtApply, .loopAwaitsLoad] : []
     }
 
     private var switchesOfTenthEngine: RuleSwitches {
@@ -90,6 +99,12 @@ package enum RuleSet: String, Hashable, Sendable, CaseIterable {
     case chunksResetTimer
     /// A new leader accepts a membership change unless its log holds an unapplied one.
     case firstChangeAtOnce
+    /// A new commit index is synced before messages are sent and entries are applied.
+    case commitSynced
+    /// A leader that steps down answers a proposal only once it has applied that index.
+    case answersAtApply
+    /// The ready loop waits for a snapshot's data, which is written together with its indexes.
+    case loopAwaitsLoad
 }
 
 /// The switches that are on, as a bit mask.

@@ -101,8 +101,10 @@ package struct NodeTableView: Localizing {
 
     /// Whether the cells are too narrow for the `t` before a term.
     var hasBareTerms: Bool {
-        axis?.columns.allSatisfy { $0.kind != .entries || $0.width <= (scene.isFocused ? 4 : 3) }
-            == true
+        guard let axis else { return false }
+        return axis.columns.allSatisfy {
+            $0.kind != .entries || axis.hasBareTerm(in: $0, onPage: scene.isFocused)
+        }
     }
 
     /// - Parameter isMoving: whether the marks come and go faster than they could be read.

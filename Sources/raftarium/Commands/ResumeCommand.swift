@@ -48,7 +48,7 @@ struct ResumeCommand: ParsableCommand {
                 ? isReadOnly
                     ? say("cli.resume.readOnly", ["name": name, "copy": copy])
                     : say("cli.resume.inUse", ["name": name, "copy": copy])
-                : engine == .newest
+                : !model.world.setup.isOnEarlierEngine
                     ? say("cli.resume.goesOn", ["name": name])
                     : say("cli.resume.goesOnEarlier", ["name": name, "engine": engine.rawValue]))
         if let empty = empty.first {

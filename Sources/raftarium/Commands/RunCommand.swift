@@ -62,7 +62,8 @@ struct RunCommand: ParsableCommand, ValidatedCommand {
         }
         for note in runner.excusedExpectations(in: name) { printError(note) }
         if !json && !events { printOut(summary(of: runner, refused: refusals.count)) }
-        if !json, let world = runner.history?.world, let note = world.earlierEngineNotice(l10n) {
+        guard !json, source.lessonName == nil else { return }
+        if let note = runner.history?.world.earlierEngineNotice(l10n) {
             if events { printError("\(name): \(note)") } else { printOut(note) }
         }
     }

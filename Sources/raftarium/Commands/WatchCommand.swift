@@ -126,7 +126,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
             let chosen = isTour ? nil : try rules ?? appearance.configuredRules()
             let setup = ClusterSetup(
                 nodeCount: nodeCount, seed: seed ?? ClusterSetup.defaultSeed,
-                options: appearance.newClusterOptions.under(chosen ?? .default))
+                options: appearance.newClusterOptions.onNewestEngine(under: chosen ?? .default))
             var runner = SessionRunner(history: History(setup: setup))
             runner.beginRecord()
             return Model(runner: runner, otherwise: setup)
@@ -157,7 +157,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         } else if !model.isPresenting {
             model.showNotice(say("cli.watch.noCaptions", ["name": script.name]))
         }
-        if !end, let note = model.world.earlierEngineNotice(l10n) {
+        if !end, script.lessonName == nil, let note = model.world.earlierEngineNotice(l10n) {
             model.showNotice(note)
         }
         return model

@@ -98,13 +98,20 @@ class Attempt:
 
     @property
     def is_loaded(self) -> bool:
-        return self.has_replaced_log and bool(self.outcomes("snapshotApplied"))
+        # A write with both the data and the indexes may survive a crash without an event.
+        store = self.receiver.disk["kv"]
+        is_on_disk = store["region"] == "normal" and Entry(*store["truncated"]) == self.snapshot
+        return self.has_replaced_log and (is_on_disk or bool(self.outcomes("snapshotApplied")))
+
+    @property
+    def is_complete(self) -> bool:
+        return self.is_loaded and self.is_installed
 
     @property
     def is_under_way(self) -> bool:
         """It is over once its receiver is done, even if the last reply is still in flight."""
         if self.has_replaced_log:
-            return self.receiver.is_up and not self.is_loaded
+            return self.receiver.is_up and not self.is_complete
         return self.is_open and not self.is_received and not self.refusals
 
     @property

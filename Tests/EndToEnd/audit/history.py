@@ -32,6 +32,7 @@ class History:
         self.initial_configuration = session.moments[0].nodes[1].configuration
         limit = re.search(r"gc-limit=(\d+)", session.moments[0].command)
         self.gc_limit = int(limit[1]) if limit else DEFAULT_GC_LIMIT
+        self.is_asynchronous = bool(re.search(r"async=on|writes=", session.moments[0].command))
         self.winners = {win["term"]: win["node"] for win in self.events("roleChanged", to="leader")}
         # A leader's last entry at its election links its term's entries to the earlier ones.
         self._predecessors = {

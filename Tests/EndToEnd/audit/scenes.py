@@ -44,6 +44,16 @@ def align_the_timers(player: Player) -> None:
     player.do("run 300ms")
 
 
+def follow_the_labs_loop(player: Player) -> None:
+    _elect(player, "tinykv engine=11")
+    _do(player, "crash n3", "propose n1 put k1 1", "run until n1.commit == 7")
+    _watch(player, 1, 4)
+    _do(player, "propose n1 put k2 2", "run 40ms", "compact n1 7", "restart n3")
+    player.do("run until n3.commit == 8")
+    player.draw()
+    _watch(player, 3, 5)
+
+
 def overwrite_a_key(player: Player) -> None:
     _elect(player, "paper")
     _do(player, "propose n1 put k1 1", "run 40ms", "snapshot n1")
@@ -208,6 +218,13 @@ SCENES = {
         "repair.matchesThrough",
     },
     step_when_idle: {"notice.onlyHeartbeats", "headline.haveApplied"},
+    follow_the_labs_loop: {
+        "ending.savedCommit",
+        "snapshot.loading",
+        "snapshot.loopWaits",
+        "snapshot.label.loading",
+        "loop.labAwaitsLoad",
+    },
     step_on_lossy_links: {"notice.unchanged"},
     step_without_nodes: {"notice.nothingHappens"},
     skip_the_last_changes: {"notice.stillChanging"},

@@ -107,7 +107,8 @@ extension CauseWitness {
         case (.changeProposed, .change(_, let change, _)):
             handle(event) { _ = $0.propose(change) }
         case (.transferOrdered(let next), _): handle(event) { $0.transferLeadership(to: next) }
-        case (.readAsked, .read(_, let context)): handle(event) { $0.read(context) }
+        case (.readAsked(let number), .read(_, let context)):
+            handle(event) { $0.read(context, number: number) }
         case (.readAnswered(let read, let index), _):
             tell(event)
             nodes[place].beginRound()

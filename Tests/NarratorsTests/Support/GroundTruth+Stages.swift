@@ -15,6 +15,10 @@ extension GroundTruth {
         case .commitLearned(_, let id, _, _):
             guard let entry = world.latestUserRequest?.position else { return false }
             return isCommitted(entry) && raft(id).log.committed >= entry.index
+        case .commitSaved(let id, let index):
+            let peer = node(id).peer
+            return peer.machine.position.index < index
+                && peer.disk.raft.durable.local.hardState.commit >= index
         case .announcement(let news):
             return leads(news.leader, news.term)
                 && news.followers.allSatisfy { raft($0).leader == news.leader }

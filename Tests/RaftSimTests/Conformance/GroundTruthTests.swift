@@ -21,9 +21,10 @@ struct GroundTruthTests {
         "n3 truncated upTo=22",
         "n3 snapshotUnavailable peer=n1 next=9 truncated=22",
         "n3 generationStarted at=24t6",
-        "n2 truncated upTo=22",
-        "n3 snapshotGenerated snapshot=24t6",
+        // The real run has these four within a millisecond, from different workers.
         "n3 logDeleted from=6 through=22",
+        "n3 snapshotGenerated snapshot=24t6",
+        "n2 truncated upTo=22",
         "n2 logDeleted from=6 through=22",
         "healed",
         "n1 roleChanged to=candidate term=7",
@@ -42,9 +43,9 @@ struct GroundTruthTests {
         "n3 transferStarted transfer=1 to=n1 snapshot=24t6",
         "n1 snapshotReceived snapshot=24t6 from=n3",
         "n1 snapshotRestored leader=n3 snapshot=24t6",
-        "n1 installed snapshot=24t6",
         "n1 takeoverStarted snapshot=24t6",
         "n1 snapshotApplied snapshot=24t6 keys=17",
+        "n1 installed snapshot=24t6",
         "n1 commitLearned leader=n3 from=24 to=26",
     ]
 

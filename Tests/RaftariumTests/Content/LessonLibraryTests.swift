@@ -61,6 +61,13 @@ struct LessonLibraryTests: LessonPaging {
         #expect(captions == ["TestRejoin3B"])
     }
 
+    @Test("a goal is shown only once it counts")
+    func earlyGoal() throws {
+        let pages = try pages("exercise-a-leader-of-your-choice")
+        #expect(!text(pages[0]).contains("goal:"))
+        #expect(text(try #require(pages.last)).contains("goal:"))
+    }
+
     @Test(
         "an exercise keeps its task on the screen, in words",
         arguments: ScenarioLibrary.all.map(\.name).filter { $0.hasPrefix("exercise-") })

@@ -100,7 +100,10 @@ struct LessonPresentationTests {
         for scenario in ScenarioLibrary.all {
             for line in scenario.text.split(separator: "\n")
             where ["say ", "ask ", "showing "].contains(where: line.hasPrefix) {
-                #expect(!line.contains(/\b[tsm]\d+\b|keep=|\d \d \d/), "\(scenario.name): \(line)")
+                // A command in backticks is there to be typed.
+                let spoken = line.replacing(/`[^`]*`/, with: "")
+                #expect(
+                    !spoken.contains(/\b[tsm]\d+\b|keep=|\d \d \d/), "\(scenario.name): \(line)")
             }
         }
     }

@@ -54,6 +54,21 @@ struct TinyKVCourseTests: LessonPaging {
         }
     }
 
+    @Test("nothing is staged that a student's own actions would lack", arguments: names)
+    func staging(_ name: String) throws {
+        let text = try #require(ScenarioLibrary.named(name)).text
+        #expect(text.contains("engine=11") && text.contains("election=10 heartbeat=2"))
+        #expect(!text.contains(/\n(link|disk|beat|set) |term=/))
+    }
+
+    @Test("no page has AppliedIndex above Commit on a disk", arguments: names)
+    func disks(_ name: String) throws {
+        for disk in try pages(name).flatMap({ $0.world.nodes.map(\.peer.disk) }) {
+            let applied: LogIndex = disk.keyValue.durable.apply.applied.index
+            #expect(applied <= disk.raft.durable.local.hardState.commit)
+        }
+    }
+
     @Test("each asks a question, and ends with tests that the lab has", arguments: names)
     func ending(_ name: String) throws {
         let scenario = try #require(ScenarioLibrary.named(name))

@@ -285,10 +285,11 @@ struct PresentationTests {
             goal leader == n3 within 10ms
             """
         var model = try Self.model(text, size: Size(width: 120, height: 40))
+        press("G", on: &model)
         #expect(screen(of: model).text.contains("goal: leader == n3 within 10ms"))
-        press("G:run 20ms\n", on: &model)
+        press(":run 20ms\n", on: &model)
         #expect(screen(of: model).text.contains("too late"))
         press("ggs", on: &model)
-        #expect(screen(of: model).text.contains("goal: leader == n3 within 10ms"))
+        #expect(!screen(of: model).text.contains("too late"))
     }
 }

@@ -81,7 +81,7 @@ extension Localizer {
     var ruleSetsAsMarkdown: String {
         "| rule set | follows | options |\n|---|---|---|\n"
             + RuleSet.allCases.map { rules in
-                let preset = Options(rules: rules)
+                let preset = Options(rules: rules, asOf: .newest)
                 let options = OptionRow.table.filter { $0.text(in: preset) != $0.defaultText }
                     .map { "`\($0.name)=\($0.text(in: preset))`" }
                 let summary = say(.member(rules.rawValue, of: "ruleSet.summary"))

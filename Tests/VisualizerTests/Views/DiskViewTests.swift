@@ -18,7 +18,7 @@ struct DiskViewTests {
         var model = try StoreScene.model("propose n1 put x 1", showing: .disk)
         expectOnScreen("entries 6 │ 6-7", "raftWB unsynced", "put entry 7", in: model)
         model.perform("run 2ms")
-        expectOnScreen("entries 6-7 │ 6-7", "Every write batch is synced", in: model)
+        expectOnScreen("entries 6-7*│ 6-7", "Every write batch is synced", in: model)
     }
 
     @Test("a crash keeps or loses each batch as a whole, also in linear mode")
@@ -71,7 +71,7 @@ struct DiskViewTests {
         model.perform("run 30ms")
         expectOnScreen("delete entry 6", "RegionLocalState Applying", "data none", in: model)
         model.perform("run 60ms")
-        expectOnScreen("index 8 (loaded)", "data x=1 y=2 │ same", in: model)
+        expectOnScreen("index 8 (loaded)", "data x=1 y=2*│ same", in: model)
     }
 
     @Test("a volatile state machine has its data only in memory")

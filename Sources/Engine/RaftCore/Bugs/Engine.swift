@@ -21,8 +21,11 @@ public enum Engine: Int, Sendable, CaseIterable {
     /// `rules=paper` and `rules=tinykv` have more switches, and `paper` has no limit on entries. A
     /// cluster at the manual pace is in the term of its first snapshot if that is later than 1.
     case tenth
+    /// `rules=tinykv` follows the order of TinyKV's ready loop, and forwards no request. Under any
+    /// rules, the reply to a read is checked against that read, even if another has the same name.
+    case eleventh
 
-    public static let newest = Engine.tenth
+    public static let newest = Engine.eleventh
 
     /// The defects that this version reproduces.
     public var mistakes: Mistakes {
@@ -34,7 +37,7 @@ public enum Engine: Int, Sendable, CaseIterable {
         case .fifth: .ofFifthEngine
         case .sixth: .ofSixthEngine
         case .seventh: .removedPeersApply
-        case .eighth, .ninth, .tenth: []
+        case .eighth, .ninth, .tenth, .eleventh: []
         }
     }
 }

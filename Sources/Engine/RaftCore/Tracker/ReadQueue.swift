@@ -13,6 +13,8 @@ public struct AnsweredRead: Hashable, Sendable {
     public var context: [UInt8]
     /// The number of the event that allowed it; see `Raft.attend`.
     public package(set) var cause = 0
+    /// The number that the reader gave its request; 0 if it gave none.
+    package var number = 0
 
     public init(index: LogIndex, context: [UInt8]) {
         self.index = index

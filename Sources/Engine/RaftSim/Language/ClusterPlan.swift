@@ -73,7 +73,7 @@ public struct ClusterPlan: Hashable, Sendable {
     }
 
     /// Changes the engine. The options that the line sets explicitly keep their values.
-    mutating func run(on engine: Engine) {
+    package mutating func run(on engine: Engine) {
         let explicit = OptionRow.table.filter { !$0.isDefault(in: options) }.map { $0.name }
         options = options.on(engine, keeping: namedDefaults)
         namedDefaults.formUnion(explicit)

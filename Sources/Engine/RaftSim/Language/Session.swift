@@ -120,7 +120,7 @@ extension Session {
 
 extension Session {
     /// Pins a recording that names no engine to the first engine, which produced its digests and
-    /// step counts. Any other script runs on the newest engine.
+    /// step counts. Any other script runs on the newest engine, or on 10 with `rules=tinykv`.
     /// - Parameter isRecording: If nil, a script with a digest or a step count is treated as a
     ///   recording.
     public mutating func settleEngine(isRecording: Bool? = nil) {
@@ -152,7 +152,7 @@ extension Session {
     }
 
     /// The engine version that runs this script.
-    public var engine: Engine { plan?.options.engine ?? .newest }
+    public var engine: Engine { plan?.options.actualEngine ?? .newest }
 
     /// Sets the engine in the `cluster` line.
     public mutating func run(on engine: Engine) {

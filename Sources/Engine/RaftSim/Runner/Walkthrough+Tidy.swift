@@ -24,7 +24,9 @@ extension Walkthrough {
             SessionLine(.narration($0))
         }
         let own: Engine? = history.world.setup.engine
-        for (engine, isExact) in [(nil, false), (own, false), (own, true)] {
+        let mayOmitEngine: Bool = !history.world.setup.needsEngineNamed
+        for (engine, isExact) in [(nil, false), (own, false), (own, true)]
+        where engine != nil || mayOmitEngine {
             let body =
                 history.world.isObserved
                 ? observations(in: history)

@@ -119,58 +119,6 @@ extension Session {
     }
 }
 
-/// The result of one goal of an exercise.
-public struct GoalReport: Hashable, Sendable {
-    public let goal: Condition
-    public let within: Duration?
-    /// The digest of the world in which the goal was set.
-    public let start: WorldDigest?
-    /// Where and at what cost the goal was first reached; nil if no branch reached it.
-    public let reached: Reached?
-
-    public struct Reached: Hashable, Sendable {
-        public let branch: String
-        /// The steps taken since the goal was set.
-        public let steps: Int
-        /// The inputs made since the goal was set.
-        public let inputs: Int
-        public let time: Duration
-    }
-}
-
-extension Walkthrough {
-    /// Every goal of the script, with the branch on which it took the fewest inputs, then steps.
-    public var goals: [GoalReport] {
-        items.compactMap { item in
-            guard case .goal(let condition, let within) = item.narration else { return nil }
-            let solutions = (runner.history?.branches ?? []).compactMap {
-                reached(condition, within, from: item.place, on: $0)
-            }
-            return GoalReport(
-                goal: condition, within: within,
-                start: runner.history?.world(at: item.place)?.digest,
-                reached: solutions.min { ($0.inputs, $0.steps) < ($1.inputs, $1.steps) })
-        }
-    }
-
-    private func reached(
-        _ condition: Condition, _ within: Duration?, from place: Place, on branch: Branch
-    ) -> GoalReport.Reached? {
-        guard let history = runner.history, history.isPast(place, of: branch),
-            let start = history.world(at: Place(branch: branch.id, moves: place.moves)),
-            let moves = history.firstMove(
-                of: branch.id, from: place.moves,
-                where: { $0.holds(condition, since: $1) }),
-            let end = history.world(at: Place(branch: branch.id, moves: moves))
-        else { return nil }
-        let time = end.now - start.now
-        if let within, time > within { return nil }
-        let steps = end.steps - start.steps
-        return GoalReport.Reached(
-            branch: branch.name, steps: steps, inputs: moves - place.moves - steps, time: time)
-    }
-}
-
 extension History {
     /// The items on the path from the start to the tip of a branch, in order, with their places
     /// moved onto that branch. Lines at the same moment keep their order.

@@ -34,6 +34,7 @@ extension Peer {
         guard phase == .idle else { return false }
         while !drainQueue() { ringTimer() }
         guard raft.nextReady(into: &ready) else { return false }
+        if loopFollows(.commitSynced) { ready.requireSyncOfCommit() }
         if ready.wantsSnapshot { regionWorker.isWanted = true }
         softState.update(role: raft.role, leader: raft.leader)
         batches.persisted = ready.entries.count
@@ -65,6 +66,7 @@ extension Peer {
         case .install:
             disk.keyValue.sync()
             let position = ready.snapshot?.position ?? .zero
+            if installsWithData, let snapshot = ready.snapshot { adoptLoadedData(of: snapshot) }
             enter(.persist)
             return .installed(position)
         case .persist:
@@ -110,6 +112,17 @@ extension Peer {
         }
     }
 
+    /// The snapshot whose data the loop is waiting for.
+    package var awaitedLoad: Position? {
+        phase == .install && installsWithData ? ready.snapshot?.position : nil
+    }
+
+    /// TinyKV's `stabled`, which moves at Advance. `raft.log.stable` moves when the write ends.
+    package var stabled: LogIndex {
+        let isWrittenButNotAdvanced = phase != .idle && !raft.isWriting && !stepsWhileBusy
+        return raft.log.stable - (isWrittenButNotAdvanced ? batches.persisted : 0)
+    }
+
     /// Begins a phase and issues its writes. A phase with nothing to do is skipped.
     mutating func enter(_ next: ReadyPhase) {
         phase = next
@@ -151,7 +164,13 @@ extension Peer {
 
     private mutating func leavePersist() {
         raft.persisted()
-        if let snapshot = ready.snapshot { beginLoadingSnapshot(snapshot.position) }
+        if let snapshot = ready.snapshot {
+            if installsWithData {
+                forgetWorkOnOldLog()
+            } else {
+                beginLoadingSnapshot(snapshot.position)
+            }
+        }
         ready.entries.removeAll()
         enter(ready.messages.isEmpty ? .apply : .send)
     }

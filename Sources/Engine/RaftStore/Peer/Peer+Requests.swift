@@ -64,22 +64,24 @@ extension Peer {
         answers[answers.endIndex - 1].cause = cause ?? raft.causes.present
     }
 
-    /// Answers "stale command" to the proposals after `index`, whose outcome this peer can no
-    /// longer learn: a leader that steps down does not see the next leader's log, and a snapshot
-    /// does not list its entries. TinyKV lets such proposals wait forever.
+    /// Answers "stale command" to proposals without learning their outcome: a leader that steps
+    /// down does not wait for the next leader's log, and a snapshot does not list its entries.
     /// - Parameter cause: the number of the event that caused this.
-    mutating func answerStale(after index: LogIndex, because cause: Int) {
+    mutating func answerStale(
+        after index: LogIndex, through last: LogIndex = .max, because cause: Int
+    ) {
         guard !proposals.isEmpty,
             !raft.bugs.contains(.overriddenProposalsNeverAnswered)
         else { return }
-        for request in proposals.takeAll(after: index) {
+        for request in proposals.takeAll(after: index, through: last) {
             respond(RequestAnswer(request, .staleCommand), because: cause)
         }
     }
 
     /// Answers the uncommitted proposals if this peer no longer leads, or leads in a later term.
     public mutating func answerIfDeposed() {
-        guard !proposals.isEmpty, let newest = proposals.waiting.last,
+        guard !proposals.isEmpty, !loopFollows(.answersAtApply),
+            let newest = proposals.waiting.last,
             raft.role != .leader || newest.position.term != raft.term
         else { return }
         answerStale(after: raft.log.committed, because: raft.causes.role)

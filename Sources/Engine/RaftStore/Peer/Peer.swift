@@ -27,6 +27,8 @@ public struct Peer: Sendable {
     public internal(set) var phase = ReadyPhase.idle
     /// The Ready that the current round is processing.
     public internal(set) var ready = Ready()
+    /// Whether the last `install` phase has loaded, or is loading, its snapshot's data too.
+    package internal(set) var installsWithData = false
     /// Log writes that run concurrently with the loop, oldest first; at most `RaftOptions.writes`.
     public internal(set) var writes: [WriteBeside] = []
     /// Whether messages are stepped while the ready loop is in progress, as with etcd's
@@ -74,7 +76,9 @@ public struct Peer: Sendable {
     ) throws(OpenError) {
         var disk = disk
         if disk.isTombstone { disk.clear() }
-        if !bugs.contains(.snapshotCrashNotRepaired) { disk.repair() }
+        if !bugs.contains(.snapshotCrashNotRepaired) {
+            disk.repair(mayHaveLoaded: options.switches.contains(.loopAwaitsLoad))
+        }
         let opened = try disk.opened(bugs: bugs)
         let state = disk.keyValue.durable
         let members = disk.initialState.configuration
@@ -96,6 +100,13 @@ public struct Peer: Sendable {
         if disk.raft.durable.entries.base.index < truncated { scheduleDeletion(through: truncated) }
     }
 
+    /// Whether the loop follows one of TinyKV's rules. Asynchronous storage is etcd's, and follows
+    /// none of them.
+    @inline(__always)
+    func loopFollows(_ rule: RuleSwitch) -> Bool {
+        raft.options.switches.contains(rule) && !stepsWhileBusy
+    }
+
     // MARK: Input
 
     /// Advances the clock. Ticks queue like messages: if the clock ran on while heartbeats waited
@@ -109,6 +120,9 @@ public struct Peer: Sendable {
         raft.transferLeadership(to: node)
     }
     public mutating func read(_ context: [UInt8]) { raft.read(context) }
+    package mutating func read(_ context: [UInt8], number: Int) {
+        raft.read(context, number: number)
+    }
     public mutating func forgetLeader() { raft.forgetLeader() }
     public mutating func propose(_ change: ConfigurationChange) -> Refusal? {
         transferBeforeRemoval(before: change) ?? raft.propose(change)

@@ -67,10 +67,11 @@ public struct Proposals: Sendable {
         return (answered, overridden)
     }
 
-    /// Removes the proposals after `index` and returns their request numbers.
-    mutating func takeAll(after index: LogIndex = 0) -> [Int] {
-        let removed = waiting.filter { $0.position.index > index }
-        keep(waiting.filter { $0.position.index <= index })
+    /// Removes the proposals in a range of indexes and returns their request numbers.
+    mutating func takeAll(after index: LogIndex = 0, through last: LogIndex = .max) -> [Int] {
+        let isTaken: (Waiting) -> Bool = { $0.position.index > index && $0.position.index <= last }
+        let removed = waiting.filter(isTaken)
+        keep(waiting.filter { !isTaken($0) })
         return removed.map({ $0.request })
     }
 

@@ -124,19 +124,26 @@ extension Disk {
     /// Reconciles the two stores after a crash between the two writes that install a snapshot. The
     /// key-value store is written first, so a log that lacks the snapshot's position is replaced.
     /// TinyKV does not handle this case: its store cannot start.
-    mutating func repair() {
+    /// - Parameter mayHaveLoaded: whether the first write may have included the data. It then
+    ///   leaves no status behind, only equal applied and truncated indexes.
+    mutating func repair(mayHaveLoaded: Bool = false) {
         let state = keyValue.durable
-        guard state.region.status == .applying,
+        let hasLoaded =
+            mayHaveLoaded && state.region.status == .normal
+            && state.apply.applied == state.apply.truncated
+            && state.apply.applied.index > raft.durable.entries.base.index
+        guard state.region.status == .applying || hasLoaded,
             !raft.durable.entries.matches(state.apply.applied)
         else { return }
+        var hardState = raft.durable.local.hardState
+        if hasLoaded { hardState.commit = state.apply.applied.index }
         let snapshot = Snapshot(
             position: state.apply.applied, configuration: state.region.region.configuration,
             digest: state.apply.digest)
         raft.write(
             RaftRecords.Batch(
                 replacement: snapshot,
-                local: RaftLocalState(
-                    hardState: raft.durable.local.hardState, last: snapshot.position)))
+                local: RaftLocalState(hardState: hardState, last: snapshot.position)))
         raft.sync()
     }
 

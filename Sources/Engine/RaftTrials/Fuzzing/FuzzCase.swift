@@ -136,7 +136,7 @@ package struct FuzzCase: Hashable, Sendable {
 extension Options {
     /// These options under a rule set, without any that contradict its preset.
     func obeying(_ rules: RuleSet) -> Options {
-        let preset = Options(rules: rules)
+        let preset = Options(rules: rules, asOf: engine)
         var options = under(rules)
         for row in OptionRow.table where row.read(preset) != row.read(Options()) {
             row.write(&options, row.read(preset))

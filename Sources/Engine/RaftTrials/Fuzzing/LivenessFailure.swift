@@ -45,13 +45,22 @@ extension FuzzRun {
         propose(at: next)
         apply(.read(next, Array("rest".utf8)))
         let isAnswered = advance(atMost: timeout) {
-            $0.reads.last?.index != nil && $0.requests.openCount == 0
+            $0.reads.last?.index != nil && $0.answerableCount == 0
         }
         return isAnswered ? nil : .readWaits(next)
     }
 }
 
 extension Simulation {
+    /// The open requests, except those that a former leader keeps until the log has grown to their
+    /// index. The invariant `answeredOnce` watches those.
+    fileprivate var answerableCount: Int {
+        guard follows(.answersAtApply), let term = leader.flatMap({ state(of: $0).term }) else {
+            return requests.openCount
+        }
+        return requests.openCount - requests.openCount(proposedBefore: term)
+    }
+
     /// The first reason found why the cluster has not converged; nil if it has.
     var livenessFailure: LivenessFailure? {
         // Nodes that are not members receive no updates.
@@ -63,7 +72,7 @@ extension Simulation {
             return .staleLeader(stale.id)
         }
         if leaders != 1 { return .leaders(leaders) }
-        if requests.openCount > 0 { return .openRequests(requests.openCount) }
+        if answerableCount > 0 { return .openRequests(answerableCount) }
         if clients.contains(where: { $0.state != .idle }) { return .clientsAsk }
         let log = first.peer.raft.log.entries
         for node in members {

@@ -33,7 +33,9 @@ package struct Counterexample: Sendable {
         }
         var cluster = ClusterPlan(candidate.schedule.setup)
         if candidate.randomnessCount == 0 { cluster.seed = nil }
-        if cluster.options.engine == .newest { cluster.options.engine = nil }
+        if cluster.options.engine == cluster.options.rules.impliedEngine {
+            cluster.options.engine = nil
+        }
         self.cluster = cluster
         (steps, cost) = (world.steps, candidate.cost)
         failure = world.violation.map { .broken($0) } ?? .neverAtRest(world.livenessFailure)

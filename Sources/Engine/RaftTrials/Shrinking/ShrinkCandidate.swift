@@ -82,9 +82,10 @@ extension Simulation {
 extension Options {
     /// The options that shrinking aims for: the same rules, a fixed latency, and instant writes.
     var deterministic: Options {
-        var options = Options(rules: rules)
+        let version: Engine = max(actualEngine, rules.impliedEngine)
+        var options = Options(rules: rules, asOf: version)
         (options.latency, options.disk, options.engine) = (
-            DurationRange(.milliseconds(5)), .zero, .newest
+            DurationRange(.milliseconds(5)), .zero, version
         )
         return options
     }

@@ -96,6 +96,11 @@ public struct RequestLog: Sendable {
     /// How many requests that were proposed directly at a node have no answer.
     func directOpenCount(at id: NodeID) -> Int { open.count { $0.node == id && $0.isDirect } }
 
+    /// How many requests wait for an entry that their node proposed before `term`.
+    package func openCount(proposedBefore term: Term) -> Int {
+        open.count { $0.position?.term ?? term < term }
+    }
+
     /// How a request ended; nil if it is still open or too old to be kept.
     @inline(__always)
     func answer(to number: Int) -> AnswerKind? { offset(of: number).flatMap { records[$0].answer } }

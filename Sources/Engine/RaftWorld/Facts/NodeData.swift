@@ -24,7 +24,7 @@ extension Simulation {
                 nodes[server].peer.disk.keyValue.durable.data
             }
         let unloaded: SnapshotAttempt? = stages.transfers.attempts.last {
-            $0.receiver == id && $0.hasReplacedLog && $0.stage < .loaded
+            $0.receiver == id && $0.hasReplacedLog && !$0.hasReplacedData
         }
         return map.map { NodeData(map: $0, staleIndex: unloaded?.formerState?.applied) }
     }
@@ -34,7 +34,7 @@ extension Simulation {
     package var tellingKeys: [[UInt8]] {
         // The data that a snapshot has just replaced counts, so that the same keys stay in view.
         let replaced: [KeyValueMap] = stages.transfers.attempts.filter {
-            $0.stage == .loaded && concernsReceiver($0)
+            $0.hasReplacedData && concernsReceiver($0)
         }.compactMap { $0.formerData }
         let maps: [KeyValueMap] =
             NodeSet(first: nodes.count).compactMap { data(of: $0)?.map } + replaced

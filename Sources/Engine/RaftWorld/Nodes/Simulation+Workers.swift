@@ -38,6 +38,15 @@ extension Simulation {
         nodes[server].regionTask.event = eventCount
     }
 
+    /// A load that the ready loop waits for needs no task of its own: it ends with that phase.
+    @inline(never)
+    mutating func recordLoadInLoop(of server: Int, into trace: inout [Event]) {
+        guard let position = nodes[server].peer.awaitedLoad else { return }
+        record(
+            .takeoverStarted(position), at: nodes[server].id,
+            because: nodes[server].peer.raft.causes.snapshot, into: &trace)
+    }
+
     /// A task of the region worker takes as long as its chunks take to write.
     private mutating func scheduleRegionTask(of server: Int, into trace: inout [Event]) -> Bool {
         guard !isDiskInstant(of: server) else {

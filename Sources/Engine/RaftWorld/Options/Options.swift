@@ -44,8 +44,10 @@ public struct Options: Hashable, Sendable {
     public var start = Position.zero
     /// The engine version; nil lets the script decide. See `Session.settleEngine`.
     public var engine: Engine? {
-        didSet { raft.switches = rules.switches(in: engine ?? .newest) }
+        didSet { raft.switches = rules.switches(in: actualEngine) }
     }
+    /// The engine that a cluster with these options runs on.
+    package var actualEngine: Engine { engine ?? rules.impliedEngine }
     public var speed = Speed.auto
     public var detail = Detail.story
     public var words = Wording.paper
@@ -58,13 +60,16 @@ public struct Options: Hashable, Sendable {
     /// - Parameter version: the engine whose defaults are meant; it does not set `engine`.
     package init(rules: RuleSet, asOf version: Engine? = nil) {
         self.rules = rules
-        raft.switches = rules.switches
+        let version: Engine = version ?? rules.impliedEngine
+        raft.switches = rules.switches(in: version)
         switch rules {
         case .default, .etcd: break
         case .paper:
             (noop, forward, stepdown, machine) = (false, false, true, .volatile)
-            if version ?? .newest >= .tenth { entries = 0 }
-        case .tinykv: (start, entries, words) = (Position(index: 5, term: 5), 0, .tinykv)
+            if version >= .tenth { entries = 0 }
+        case .tinykv:
+            (start, entries, words) = (Position(index: 5, term: 5), 0, .tinykv)
+            if version >= .eleventh { forward = false }
         }
     }
 
@@ -79,6 +84,11 @@ public struct Options: Hashable, Sendable {
         var result = over(Options(rules: rules, asOf: engine), keeping: explicit)
         result.engine = engine
         return result
+    }
+
+    /// These options for a new cluster, which has no script whose course it must keep.
+    package func onNewestEngine(under rules: RuleSet) -> Options {
+        on(.newest, keeping: []).under(rules)
     }
 
     private func over(_ defaults: Options, keeping explicit: Set<String>) -> Options {
@@ -174,7 +184,7 @@ extension Options {
     /// The options that each Raft module in this cluster gets.
     func raft(in pace: Pace) -> RaftOptions {
         var result = raft
-        result.mistakes = (engine ?? .newest).mistakes
+        result.mistakes = actualEngine.mistakes
         result.makesSnapshots = pace == .auto
         return result
     }

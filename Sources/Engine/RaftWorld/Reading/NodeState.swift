@@ -90,7 +90,9 @@ extension Node {
     package var outgoingSnapshots: [OutgoingSnapshot] { isUp ? peer.outgoing : [] }
     /// How far its ready loop has applied and compacted, if Raft hears of that in the next step.
     package var pendingAdvance: (applied: LogIndex, compacted: LogIndex)? {
-        guard isUp, peer.phase == .advance else { return nil }
+        let hasLoaded: Bool =
+            peer.phase == .persist && peer.installsWithData && peer.ready.snapshot != nil
+        guard isUp, peer.phase == .advance || hasLoaded else { return nil }
         return (peer.machine.position.index, peer.disk.keyValue.durable.apply.truncated.index)
     }
 }

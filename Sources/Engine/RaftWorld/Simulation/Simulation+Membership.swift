@@ -58,9 +58,10 @@ extension Simulation {
         }
         let number = reads.count + 1
         let floor = checker.ledger.lastIndex
+        let isNumbered = engine >= .eleventh
         namedNodes.insert(id)
         return order(.readAsked(read: number), at: id, into: &trace) { peer in
-            peer.read(context)
+            peer.read(context, number: isNumbered ? number : 0)
         } prepare: { world in
             world.reads.append(ReadRecord(node: id, context: context, floor: floor))
             world.noteNewRead()
@@ -131,13 +132,7 @@ extension Simulation {
     mutating func settleReads(of server: Int, into trace: inout [Event]) {
         let id = nodes[server].id
         for answer in nodes[server].peer.takeReads() {
-            // Two reads may have the same context, and a duplicated message answers one again.
-            let known = reads.indices.filter {
-                reads[$0].node == id && reads[$0].context == answer.context
-            }
-            guard let found = known.first(where: { reads[$0].index == nil }) ?? known.last else {
-                continue
-            }
+            guard let found = offset(ofReadAnsweredBy: answer, at: id) else { continue }
             reads[found].index = answer.index
             stop(
                 checker.answered(reads[found], number: found + 1, with: answer.index),
@@ -146,6 +141,16 @@ extension Simulation {
                 .cluster(.readAnswered(read: found + 1, index: answer.index)), at: id,
                 because: answer.cause, into: &trace)
         }
+    }
+
+    private func offset(ofReadAnsweredBy answer: AnsweredRead, at id: NodeID) -> Int? {
+        if answer.number > 0 { return answer.number - 1 }
+        // Earlier engines guess: two reads may have the same context, and a duplicated message
+        // answers one again.
+        let known = reads.indices.filter {
+            reads[$0].node == id && reads[$0].context == answer.context
+        }
+        return known.first { reads[$0].index == nil } ?? known.last
     }
 }
 

@@ -261,6 +261,9 @@ extension Simulation {
         }
         if hasWaited || hasBegun { drainFacts(of: server, into: &trace) }
         if hasBegun, nodes[server].peer.hasReads { settleReads(of: server, into: &trace) }
+        if hasBegun, nodes[server].peer.phase == .install {
+            recordLoadInLoop(of: server, into: &trace)
+        }
         return hasBegun
     }
 
@@ -315,6 +318,10 @@ extension Simulation {
         let id = nodes[server].id
         switch result {
         case .installed(let snapshot):
+            if nodes[server].peer.installsWithData {
+                let keys = nodes[server].peer.machine.data.count
+                record(.snapshotApplied(snapshot, keys: keys), at: id, because: cause, into: &trace)
+            }
             record(.installed(snapshot: snapshot), at: id, because: cause, into: &trace)
         case .persisted(let entries, let last, let hardState):
             record(

@@ -28,10 +28,17 @@ public struct ClusterSetup: Hashable, Sendable {
         self.seed = seed
         self.pace = pace
         self.options = options
-        self.options.engine = options.engine ?? .newest
+        self.options.engine = options.actualEngine
     }
 
-    public var engine: Engine { options.engine ?? .newest }
+    public var engine: Engine { options.actualEngine }
+
+    /// Whether the newest engine would run this cluster differently. Engine 11 changes the course
+    /// of only one rule set.
+    package var isOnEarlierEngine: Bool { engine < (options.rules == .tinykv ? .eleventh : .tenth) }
+
+    /// Whether a script must name the engine to run on one as new as this.
+    package var needsEngineNamed: Bool { engine > options.rules.impliedEngine }
 
     /// Whether the members begin in the term of the first snapshot. At the manual pace, they begin
     /// in term 0 as in etcd's tests, unless a leader of term 1 could not extend that snapshot.

@@ -83,6 +83,8 @@ extension Simulation {
         case .loop(.persisted(_, let last, _, _)) where last >= entry.index:
             guard nodes[node.arrayIndex].peer.raft.log.entries.matches(entry) else { return nil }
             return isOwnNode ? .persisted : .copied
+        case .loop(.persisted) where isOwnNode && follows(.commitSynced):
+            return isSavedButUnapplied(entry, at: node) ? .commitSaved : nil
         case .network(.sent(_, .append, _)) where isOwnNode:
             // With asynchronous writes, the entry has left before it is on the disk.
             guard stages.requests.passed.last == .persisted else { return nil }
@@ -98,6 +100,14 @@ extension Simulation {
             return followers.subtracting(appliers(of: entry)).isEmpty ? .appliedByFollowers : nil
         default: return nil
         }
+    }
+
+    /// Whether a running node has yet to apply an entry whose commit is on its disk.
+    package func isSavedButUnapplied(_ entry: Position, at node: NodeID) -> Bool {
+        let server: Int = node.arrayIndex
+        return nodes[server].isUp && nodes[server].peer.raft.log.entries.matches(entry)
+            && nodes[server].peer.disk.raft.durable.local.hardState.commit >= entry.index
+            && nodes[server].peer.machine.position.index < entry.index
     }
 
     /// The running nodes whose data includes an entry.

@@ -5,6 +5,8 @@ package enum Milestone: UInt8, Hashable, Sendable {
     case probeSent, rejectedAsMissing, rejectedForTerm, retrySent, matchSent, repaired
     case proposed, persisted, entrySent, copied, committed, replied, commitLearned
     case appliedByFollowers
+    /// The leader has synced the commit index, and applies the entry next.
+    case commitSaved
     /// An attached leader's commitIndex has grown, whether or not its reports show why.
     case commitReported
     case compactionProposed, compactionCommitted, truncated, deleted, deletedEverywhere
@@ -16,7 +18,7 @@ package enum Milestone: UInt8, Hashable, Sendable {
     package var isStory: Bool {
         switch self {
         case .proposed, .persisted, .entrySent, .copied, .commitLearned, .appliedByFollowers,
-            .deletedEverywhere:
+            .commitSaved, .deletedEverywhere:
             false
         default: true
         }
@@ -27,7 +29,8 @@ package enum Milestone: UInt8, Hashable, Sendable {
     package var holdsPlayback: Bool {
         switch self {
         case .voteGranted, .voteCounted, .leaderAnnounced, .probeSent, .rejectedAsMissing,
-            .rejectedForTerm, .retrySent, .matchSent, .repaired, .commitLearned, .commitReported:
+            .rejectedForTerm, .retrySent, .matchSent, .repaired, .commitLearned, .commitReported,
+            .commitSaved:
             false
         default: true
         }

@@ -19,6 +19,9 @@ extension Simulation {
         case .loop(.installed(let position)):
             _ = advanceAttempt(at: node, position.index, to: .halfInstalled)
         case .loop(.persisted): return noteReplacedLog(at: node) ? .installed : nil
+        case .order(.restarted) where follows(.loopAwaitsLoad):
+            // No load follows the repair of an installation that already had its data.
+            _ = noteReplacedLog(at: node)
         case .network(.delivered(let message, .snapshot, _)):
             return noteArrival(ofMessage: message, at: node)
         case .network(.lost(let message, .snapshot, _, _, _)):
@@ -50,6 +53,11 @@ extension Simulation {
         case .snapshotRestored(let leader, let position, _):
             let isNew: Bool = stages.transfers.advance(
                 node, index: position.index, from: leader, to: .installing, at: now, event: number)
+            // The options may have changed while the snapshot was on its way.
+            let isLoadedFirst: Bool = loadsFirst(node)
+            stages.transfers.update(where: { $0.receiver == node && $0.stage == .installing }) {
+                $0.loadsFirst = isLoadedFirst
+            }
             return isNew ? .received : nil
         case .snapshotIgnored(let leader, let position, _, let reason):
             return failAttempt(.refused(reason), number: number) {
@@ -66,6 +74,7 @@ extension Simulation {
         let known = stages.transfers.unsent(from: sender, to: receiver, term: attempt.term)
         guard known.stage != .generating else { return }
         attempt.neededIndex = next
+        attempt.loadsFirst = loadsFirst(receiver)
         // The snapshot that is being generated for another follower serves this one too.
         let node: Node = nodes[sender.arrayIndex]
         if case .generate(let machine) = node.peer.regionWorker.current {
@@ -103,11 +112,16 @@ extension Simulation {
             }
             return isWanted ? .generated : nil
         case .snapshotReceived: return .received
+        case .takeoverStarted(let position)
+        where nodes[node.arrayIndex].peer.awaitedLoad == position:
+            return nil
         case .takeoverStarted(let position):
             // After a crash, this is the first sign that the installation has survived.
             return advanceAttempt(at: node, position.index, to: .installed) ? .installed : nil
         case .snapshotApplied(let position, _):
-            return advanceAttempt(at: node, position.index, to: .loaded) ? .loaded : nil
+            let stage: SnapshotAttempt.Stage =
+                loadsFirst(node, position.index) ? .halfInstalled : .loaded
+            return advanceAttempt(at: node, position.index, to: stage) ? .loaded : nil
         default: return nil
         }
     }
@@ -123,6 +137,7 @@ extension Simulation {
         var attempt = stages.transfers.unsent(from: sender, to: receiver, term: term ?? 0)
         if attempt.position != position { attempt.times = SnapshotAttempt.Times() }
         attempt.position = position
+        attempt.loadsFirst = loadsFirst(receiver)
         attempt.data = position.flatMap { nodes[sender.arrayIndex].peer.disk.file(at: $0)?.data }
         return attempt
     }
@@ -249,8 +264,9 @@ extension Simulation {
     /// The writes that install a snapshot may survive a crash without events of their own.
     private mutating func noteSurvivingInstallation(at node: NodeID) {
         let records = nodes[node.arrayIndex].peer.disk.keyValue.durable
-        guard records.region.status == .applying else { return }
-        _ = advanceAttempt(at: node, records.apply.applied.index, to: .halfInstalled)
+        let applied: LogIndex = records.apply.applied.index
+        guard records.region.status == .applying || loadsFirst(node, applied) else { return }
+        _ = advanceAttempt(at: node, applied, to: .halfInstalled)
         _ = noteReplacedLog(at: node)
     }
 
@@ -260,7 +276,19 @@ extension Simulation {
         let isReplaced: Bool = stages.transfers.attempts.contains {
             $0.receiver == node && $0.stage == .halfInstalled && $0.position?.index == base
         }
-        return isReplaced && advanceAttempt(at: node, base, to: .installed)
+        return isReplaced
+            && advanceAttempt(at: node, base, to: loadsFirst(node, base) ? .loaded : .installed)
+    }
+
+    /// Whether a node would load a snapshot's data with its first write.
+    private func loadsFirst(_ node: NodeID) -> Bool {
+        follows(.loopAwaitsLoad) && self.node(node)?.simulatedPeer?.waitsForData == true
+    }
+
+    private func loadsFirst(_ node: NodeID, _ index: LogIndex) -> Bool {
+        stages.transfers.attempts.contains {
+            $0.receiver == node && $0.position?.index == index && $0.hasReplacedLog && $0.loadsFirst
+        }
     }
 
     mutating func advanceAttempt(

@@ -16,6 +16,7 @@ package struct SnapshotAttempt: Sendable {
         case halfInstalled
         /// It is installed on the receiver's disk, but the data is still the old one.
         case installed
+        /// It is both installed and loaded.
         case loaded
     }
 
@@ -88,11 +89,14 @@ package struct SnapshotAttempt: Sendable {
     package internal(set) var formerData: KeyValueMap?
     /// The number of the event that it was last news for.
     package internal(set) var lastEvent = 0
+    /// Whether the receiver loads the data with its first write, and so skips `installed`.
+    package internal(set) var loadsFirst = false
     var carrier: Carrier?
     var isPastHalf = false
 
     package var isSent: Bool { stage >= .sending }
     package var hasReplacedLog: Bool { stage >= .installing }
+    package var hasReplacedData: Bool { stage >= (loadsFirst ? .halfInstalled : .loaded) }
     package var isOver: Bool { failure != nil || stage == .loaded }
 
     /// Moves on to a stage. A chunk that arrives late can revive an attempt that had failed.
@@ -107,7 +111,7 @@ package struct SnapshotAttempt: Sendable {
         // Attached code may pass several stages in one step.
         if new >= .received { times.received = times.received ?? time }
         if new >= .installed { times.installed = times.installed ?? time }
-        if new == .loaded { times.loaded = time }
+        if hasReplacedData { times.loaded = times.loaded ?? time }
     }
 
     mutating func fail(_ reason: Failure, at time: VirtualTime, event: Int) {

@@ -12,7 +12,8 @@ package enum ImplementationDifference: String, CaseIterable {
     case heartbeat, refusedAppend, belowCommit, slowFollower, newCommit, messageOrder, sizeLimits
     case leaderWrite, ownMatch, snapshotOnWire, snapshotToSilent, nextDuringSnapshot
     // Storage
-    case duringRound, ticks, takeover, snapshotCrash, logGC, commitAfterCrash, stateAfterCrash
+    case duringRound, ticks, takeover, snapshotCrash, logGC, repeatedCompaction
+    case commitWrite, commitAfterCrash, stateAfterCrash
     // Members
     case changeCounts, firstChange, severalChanges, removedLeader, removedNode, emptyDisk
     // Requests
@@ -51,6 +52,9 @@ extension RuleSwitch {
         case .nextAfterSnapshot: .nextDuringSnapshot
         case .chunksResetTimer: .snapshotOnWire
         case .firstChangeAtOnce: .firstChange
+        case .commitSynced: .commitWrite
+        case .answersAtApply: .lostPlace
+        case .loopAwaitsLoad: .takeover
         }
     }
 }

@@ -15,6 +15,16 @@ package struct SnapshotFormatter: Localizing {
     private var sender: NodeID { progress.attempt.sender }
     private var receiver: NodeID { progress.attempt.receiver }
 
+    /// The stage that is named for what has happened last. If the data is loaded first, that is
+    /// the first write, and the installation comes after it.
+    private var namedStage: SnapshotAttempt.Stage {
+        switch attempt.stage {
+        case .halfInstalled where attempt.loadsFirst: .loaded
+        case .loaded where attempt.loadsFirst: .installed
+        default: attempt.stage
+        }
+    }
+
     // MARK: Labels, each with its longest form first
 
     /// `snapshot 1–44`.
@@ -27,7 +37,8 @@ package struct SnapshotFormatter: Localizing {
     package var labels: [String] {
         if let failure = attempt.failure { return labels(failure) }
         if attempt.stage == .sending, let stall = progress.stall { return labels(stall) }
-        return switch attempt.stage {
+        return switch namedStage {
+        case .installing where attempt.loadsFirst: forms("snapshot.label.loading", ["name": name])
         case .received: forms("snapshot.label.received", ["name": name])
         case .installing: forms("snapshot.label.installing", ["name": name])
         case .halfInstalled: forms("snapshot.label.halfInstalled", ["name": name])
@@ -35,6 +46,13 @@ package struct SnapshotFormatter: Localizing {
         case .loaded: forms("snapshot.label.loaded", ["name": name])
         default: forms("snapshot.label.from", ["name": name, "sender": sender])
         }
+    }
+
+    /// Where a snapshot that has replaced the log goes, to continue one of `labels`.
+    package var destinations: [String] {
+        let isLoading: Bool = attempt.loadsFirst && attempt.stage == .installing
+        return isLoading || namedStage == .loaded
+            ? forms("snapshot.label.intoData") : forms("snapshot.label.inPlaceOfLog")
     }
 
     /// How many chunks have arrived; empty if it travels as one message.
@@ -89,7 +107,7 @@ package struct SnapshotFormatter: Localizing {
         if progress.stall != nil {
             return say("snapshot.stalled", ["sender": sender, "receiver": receiver, "at": tally])
         }
-        return switch attempt.stage {
+        return switch namedStage {
         case .wanted: say("snapshot.wanted", ["sender": sender, "receiver": receiver])
         case .generating: say("snapshot.generating", ["sender": sender, "receiver": receiver])
         case .generated: say("snapshot.generated", ["sender": sender, "receiver": receiver])
@@ -99,6 +117,8 @@ package struct SnapshotFormatter: Localizing {
         case .sending:
             say("snapshot.receiving", ["sender": sender, "receiver": receiver, "at": tally])
         case .received: say("snapshot.received", ["sender": sender, "receiver": receiver])
+        case .installing where attempt.loadsFirst:
+            say("snapshot.loading", ["sender": sender, "receiver": receiver])
         case .installing: say("snapshot.installing", ["sender": sender, "receiver": receiver])
         case .halfInstalled:
             say("snapshot.halfInstalled", ["sender": sender, "receiver": receiver])
@@ -133,11 +153,18 @@ package struct SnapshotFormatter: Localizing {
         case .sending:
             restart ?? attempt.position.map { say("snapshot.unusable", ["index": $0.index]) }
         case .received: nil
+        case .installing where attempt.loadsFirst: say("snapshot.loopWaits")
+        case .halfInstalled where attempt.loadsFirst: newData(data)
+        case .loaded where attempt.loadsFirst: nil
         case .installing: attempt.position.map { say("snapshot.replacesLog", ["index": $0.index]) }
         case .halfInstalled: say("snapshot.logIsOld")
         case .installed: attempt.formerData.map { _ in say("snapshot.dataIsOld") }
-        case .loaded: attempt.data.map { say("snapshot.brought", ["data": data.phrase($0)]) }
+        case .loaded: newData(data)
         }
+    }
+
+    private func newData(_ data: DataFormatter) -> String? {
+        attempt.data.map { say("snapshot.brought", ["data": data.phrase($0)]) }
     }
 
     private func reason(_ failure: SnapshotAttempt.Failure, sender: NodeID) -> String {

@@ -5,6 +5,7 @@ package enum StageClaim: Sendable {
     /// - Parameter appliedBy: the nodes that have applied the request's entry.
     case ending(UserRequest, appliedBy: NodeSet)
     case commitLearned(UserRequest, by: NodeID, from: NodeID, in: MessageKind)
+    case commitSaved(NodeID, entry: LogIndex)
     case appliedByFollowers(UserRequest, NodeSet)
     case announcement(Announcement)
     case repair(RepairClaim)
@@ -40,6 +41,7 @@ package enum StageClaim: Sendable {
             switch event.milestone {
             case .leaderAnnounced: Announcement(event, in: world).map { .announcement($0) }
             case .commitLearned: Self.commit(learnedIn: event, world)
+            case .commitSaved: Self.commit(savedIn: event, world)
             case .probeSent, .retrySent, .matchSent, .repaired:
                 RepairClaim(event, in: world).map { .repair($0) }
             default:
@@ -64,6 +66,13 @@ package enum StageClaim: Sendable {
         self = .snapshot(newest, tellingKeys: [])
     }
 
+    private static func commit(savedIn event: Event, _ world: Simulation) -> StageClaim? {
+        guard let record = world.latestUserRequest, record.node == event.node,
+            let entry = record.position, world.isSavedButUnapplied(entry, at: record.node)
+        else { return nil }
+        return .commitSaved(record.node, entry: entry.index)
+    }
+
     private static func commit(learnedIn event: Event, _ world: Simulation) -> StageClaim? {
         guard case .fact(.follower(.commitLearned(_, let to, _, _, let from, let by))) = event.kind,
             let record = world.latestUserRequest, let entry = record.position, entry.index <= to,
@@ -74,7 +83,7 @@ package enum StageClaim: Sendable {
 
     private static func snapshot(after event: Event, _ world: Simulation) -> StageClaim? {
         world.snapshotAttempts.first { $0.attempt.lastEvent == event.number }.map {
-            .snapshot($0, tellingKeys: $0.attempt.stage == .loaded ? world.tellingKeys : [])
+            .snapshot($0, tellingKeys: $0.attempt.hasReplacedData ? world.tellingKeys : [])
         }
     }
 

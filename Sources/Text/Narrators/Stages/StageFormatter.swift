@@ -27,6 +27,9 @@ package struct StageFormatter: Localizing {
             return Headline(
                 text: say("ending.learnsOfCommit", ["node": node, "command": command]),
                 more: say("ending.carriedCommit", ["leader": leader, "kind": l10n.name(kind)]))
+        case .commitSaved(let node, let index):
+            return Headline(
+                text: say("ending.savedCommit", ["node": node, "index": index]))
         case .announcement(let announcement): return headline(announcement)
         case .repair(let repair): return RepairFormatter(l10n).headline(repair)
         case .compactionProposed(let compaction):

@@ -112,22 +112,27 @@ struct EntryCell {
 
     /// Draws several entries as one block, or one entry that has a single column. Its label never
     /// ends in a digit, which would run into the next block's.
+    /// - Parameter isTermKnown: whether the block before it has named the same term.
+    /// - Returns: whether it has named its term.
     func drawFold(
-        _ x: Int, _ end: Int, _ y: Int, height: Int, on canvas: inout Canvas
-    ) {
+        _ x: Int, _ end: Int, _ y: Int, height: Int, isTermKnown: Bool, on canvas: inout Canvas
+    ) -> Bool {
         canvas.symbols.formUnion([.term, LegendSymbol(state)])
         let name = "t" + number
         let labels: [String] = height > 1 ? captions : captions.map { "\(name) \($0)" }
         let room: Int = end - x
         if room > name.count, !canvas.fitting(labels, room).isEmpty {
             canvas.symbols.insert(.folded)
-            return draw(x, end, y, height: height, on: &canvas)
+            draw(x, end, y, height: height, on: &canvas)
+            return true
         }
         canvas.symbols.insert(.narrowFold)
         for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
         let mark: Character = state == .conflicting ? "!" : canvas.glyphs.ellipsis
-        let label: String = canvas.fitting([name, number, ""].map { $0 + String(mark) }, end - x)
+        let names: [String] = isTermKnown ? [""] : [name, number, ""]
+        let label: String = canvas.fitting(names.map { $0 + String(mark) }, end - x)
         canvas.center(label, x, end, y, style, attributes)
+        return label.count > 1
     }
 
     /// Draws a cell two or three columns wide. Half blocks keep it apart from its neighbors.

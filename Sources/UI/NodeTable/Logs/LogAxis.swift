@@ -119,3 +119,15 @@ package struct LogAxis {
         return column.indices.lowerBound + max(0, (x - column.x + 1) * count / column.width - 1)
     }
 }
+
+extension LogAxis {
+    /// A page with this many columns draws its logs as the paper's figures do, if it is tight.
+    private static let columnsOfFigure = 8
+
+    /// Whether a cell has its term without the `t`. That is avoided where it can be, because a bare
+    /// term beside a range of compacted indexes reads as an index.
+    func hasBareTerm(in column: Column, onPage: Bool) -> Bool {
+        let isFigure: Bool = onPage && columns.count(where: \.isCell) >= Self.columnsOfFigure
+        return column.width <= (isFigure ? ColumnWidth.cell : ColumnWidth.narrowCell)
+    }
+}

@@ -50,6 +50,8 @@ struct LogGrid {
         guard let held = log.knownRange else { return }
         let columns = axis.columns.filter { $0.indices.overlaps(held) }
         var position = 0
+        // The term that the folds since the last cell have named.
+        var namedTerm: Term?
         while position < columns.count {
             let column = columns[position]
             position += 1
@@ -61,11 +63,12 @@ struct LogGrid {
             let first = column.indices.lowerBound
             var cell = cell(at: first, log, on: &canvas)
             guard !column.isCell else {
+                namedTerm = nil
                 let mayFitCommand =
                     column.width >= (height > 1 ? ColumnWidth.cell : ColumnWidth.tallCell)
                 if mayFitCommand { cell.captions = command(at: first, log, &commands) }
                 // On a page, a cell with brackets looks like its neighbors without them.
-                cell.isNarrow = column.width <= (scene.isFocused ? 4 : 3)
+                cell.isNarrow = axis.hasBareTerm(in: column, onPage: scene.isFocused)
                 if column.width > 3 {
                     cell.draw(column.x, column.end, y, height: height, on: &canvas)
                 } else {
@@ -92,7 +95,9 @@ struct LogGrid {
                     l10n.say("grid.foldedEntries", ["count": indices.count]),
                     "\(canvas.glyphs.times)\(indices.count)",
                 ]
-            cell.drawFold(column.x, end, y, height: height, on: &canvas)
+            let hasNamed: Bool = cell.drawFold(
+                column.x, end, y, height: height, isTermKnown: namedTerm == cell.term, on: &canvas)
+            if hasNamed { namedTerm = cell.term }
         }
     }
 

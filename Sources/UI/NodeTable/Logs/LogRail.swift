@@ -59,7 +59,8 @@ struct LogRail {
         canvas.put(label, axis.right(of: dropped.upperBound), y, .noticeError, .bold)
         for column in axis.columns where column.isCell && dropped.overlaps(column.indices) {
             let entry = formerLog[column.indices.lowerBound]
-            let name = column.width > 4 ? "t\(entry.term)" : "\(entry.term)"
+            let isBare: Bool = axis.hasBareTerm(in: column, onPage: true)
+            let name = isBare ? "\(entry.term)" : "t\(entry.term)"
             let text = canvas.fitting(
                 ["\(name) \(CommandFormatter(l10n).cell(entry))", name], column.end - column.x)
             canvas.center(text, column.x, column.end, y, .term(entry.term), .bold)

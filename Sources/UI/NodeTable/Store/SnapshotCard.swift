@@ -87,13 +87,8 @@ struct SnapshotCard {
         let tile = Tile(
             columns: axis.start..<max(axis.start, axis.rangeEnd(at: index)), isSolid: true)
         tile.draw(format.labels, y, isBold: true, on: &canvas)
-        let isLoaded: Bool = progress.attempt.stage == .loaded
-        if lines > 2 {
-            tile.draw(
-                l10n.forms(isLoaded ? "snapshot.label.intoData" : "snapshot.label.inPlaceOfLog"),
-                y + 1, on: &canvas)
-        }
-        if lines > 1, !isLoaded, progress.attempt.formerData != nil {
+        if lines > 2 { tile.draw(format.destinations, y + 1, on: &canvas) }
+        if lines > 1, !progress.attempt.hasReplacedData, progress.attempt.formerData != nil {
             let start: Int = axis.left(of: (progress.attempt.formerState?.applied ?? 0) + 1)
             let end: Int = min(limit, max(tile.columns.upperBound, start + Self.minWidth))
             Tile(columns: start..<max(start, end)).draw(

@@ -114,9 +114,11 @@ struct Wiring {
         }
     }
 
-    /// For the heading: the name that all requests without room for one have in common.
+    /// For the heading: the name that all requests without room for one have in common. Above
+    /// a snapshot's tile, the name of its message would read as the title of the tile's data.
     var missingName: String? {
         let unnamed = wires.flatMap(\.placed).filter { $0.name.isEmpty && $0.packet.isOutbound }
+        if unnamed.contains(where: { $0.packet.symbol == .installSnapshot }) { return nil }
         let names = Set(unnamed.compactMap(\.packet.names.last))
         return names.count == 1 ? names.first : nil
     }

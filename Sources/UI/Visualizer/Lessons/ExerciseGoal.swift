@@ -48,6 +48,11 @@ struct ExerciseGoal: Sendable {
             : l10n.say("exercise.done", ["cost": result.cost(l10n)])
     }
 
+    /// Whether the cursor has passed the place at which the goal was set.
+    func counts(in history: History) -> Bool {
+        history.moves >= place.moves && history.isPast(place, of: history.branch)
+    }
+
     /// The last moment at which reaching the goal still counts; nil if there is no time limit.
     var deadline: VirtualTime? { within.map { time + $0 } }
 
@@ -74,8 +79,7 @@ struct ExerciseGoal: Sendable {
     /// The first unchecked move up to the cursor; nil if there is nothing to check.
     func firstUncheckedMove(in history: History) -> Int? {
         let here = history.place
-        guard here.moves >= place.moves, history.isPast(place, of: history.branch),
-            result(in: history) == nil
+        guard counts(in: history), result(in: history) == nil
         else { return nil }
         let first = checked.flatMap { $0.branch == here.branch ? $0.moves + 1 : nil } ?? place.moves
         return first <= here.moves ? first : nil

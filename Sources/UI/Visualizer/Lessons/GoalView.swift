@@ -1,7 +1,8 @@
 import RaftSim
 import TerminalUI
 
-/// An exercise's first open goal, or else its last one, with its limits.
+/// An exercise's first open goal, or else its last one, with its limits. A goal that doesn't count
+/// yet is not shown.
 struct GoalView: View, ModelLocalizing {
     @Shared var model: Model
 
@@ -11,7 +12,10 @@ struct GoalView: View, ModelLocalizing {
     /// A condition shares one row with its limits. A task wraps, and has them below it.
     static func rows(_ model: Model, in size: Size) -> Int {
         let needed: [Int] = model.lessonState.goals.map { goal in
-            goal.task.map { wrap($0, width: size.width).count + 1 } ?? 1
+            guard let task = goal.task else { return 1 }
+            let limits: String = GoalView(model: model).limits(of: goal)
+            return wrap(task, width: size.width).count
+                + max(1, wrap(limits, width: size.width).count)
         }
         return min(needed.max() ?? 0, max(1, size.height / 5))
     }
@@ -21,7 +25,7 @@ struct GoalView: View, ModelLocalizing {
     }
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        let goals = model.lessonState.goals
+        let goals = model.lessonState.goals.filter { $0.counts(in: model.history) }
         let open = goals.first { $0.result(in: model.history) == nil }
         guard let goal = open ?? goals.last else { return }
         let cost: String? = goal.result(in: model.history)?.cost(l10n)
@@ -34,13 +38,17 @@ struct GoalView: View, ModelLocalizing {
             return line.render(in: rect, on: &buffer)
         }
         line.render(in: rect.row(0), on: &buffer)
+        let lines: [StyledLine] = Self.wrap(task, width: rect.width).map { StyledLine($0) }
+        let details: [String] = Self.wrap(cost ?? limits(of: goal), width: rect.width)
+        buffer.write(
+            lines + details.map { StyledLine($0, .textDim) },
+            in: rect.dropFirst(columns: line.width(buffer.glyphs)))
+    }
+
+    private func limits(of goal: ExerciseGoal) -> String {
         let time: String? = goal.within.map { say("caption.within", ["time": $0]) }
         let banned: String? = forbidden.map { say("caption.notAllowed", ["commands": $0]) }
-        let limits: String = [time, banned].compactMap(\.self).joined(separator: "; ")
-        let lines: [StyledLine] = Self.wrap(task, width: rect.width).map { StyledLine($0) }
-        buffer.write(
-            lines + [StyledLine(cost ?? limits, .textDim)],
-            in: rect.dropFirst(columns: line.width(buffer.glyphs)))
+        return [time, banned].compactMap(\.self).joined(separator: "; ")
     }
 
     private func status(of goal: ExerciseGoal, _ glyphs: Glyphs) -> StyledLine {

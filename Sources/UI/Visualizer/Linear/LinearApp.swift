@@ -78,6 +78,7 @@ package struct LinearApp: Sendable {
             lines.append(format.line(.why, misstep.says + line))
         }
         lines += LinearHistoryPresenter(model).goals()
+        _ = changes.newGoals(of: model)
         lines += changes.captions(of: model)
         return speakable(lines)
     }

@@ -9,6 +9,8 @@ struct LinearChangeTracker: Sendable {
     private var last: EventRow?
     private var captions: [CaptionView.Piece] = []
     private var late: [Bool] = []
+    /// How many goals counted at the last report.
+    private var goalCount = 0
     /// Whether the cursor last moved by a jump rather than by going forward.
     private var hasJumped = false
 
@@ -22,9 +24,9 @@ struct LinearChangeTracker: Sendable {
     }
 
     /// Reports what happened since the last call, one line per row at the current level of detail,
-    /// then new captions and missed goals.
+    /// then new captions, and new and missed goals.
     mutating func report(of model: Model) -> [String] {
-        rows(of: model) + captions(of: model) + lateGoals(of: model)
+        rows(of: model) + captions(of: model) + newGoals(of: model) + lateGoals(of: model)
     }
 
     /// Whether the cursor has jumped since the last call.
@@ -94,6 +96,14 @@ struct LinearChangeTracker: Sendable {
         return (new.isEmpty ? visible : new).map {
             LinearFormatter(model.l10n).caption($0, model.glyphs)
         }
+    }
+
+    /// The goals that have begun to count since the last call.
+    mutating func newGoals(of model: Model) -> [String] {
+        let goals = model.lessonState.goals.filter { $0.counts(in: model.history) }
+        defer { goalCount = goals.count }
+        return goals.dropFirst(goalCount).filter { $0.result(in: model.history) == nil }
+            .map(LinearHistoryPresenter(model).status)
     }
 
     private mutating func lateGoals(of model: Model) -> [String] {

@@ -98,7 +98,7 @@ struct LinearHistoryPresenter: ModelLocalizing {
     }
 
     func goals() -> [String] {
-        let lines = model.lessonState.goals.map(status)
+        let lines = model.lessonState.goals.filter { $0.counts(in: model.history) }.map(status)
         guard !model.runner.forbidden.isEmpty else { return lines }
         let forbidden = model.runner.forbidden.joined(separator: ", ")
         return lines + [format.line(.goal, say("linear.without", ["separator": forbidden]))]

@@ -87,7 +87,14 @@ struct LinearPresenter: ModelLocalizing {
                 (say("linear.recorded"), say(model.runner.isRecorded ? "linear.yes" : "linear.no")),
                 (say("linear.rules"), world.ruleSet?.rawValue ?? ""),
             ]),
-        ] + [world.earlierEngineNotice(l10n)].compactMap { $0.map { format.line(.now, $0) } }
+        ] + engineNotices
+    }
+
+    /// A lesson's engine is its author's business.
+    private var engineNotices: [String] {
+        guard model.lessonState.lesson == nil, let notice = model.world.earlierEngineNotice(l10n)
+        else { return [] }
+        return [format.line(.now, notice)]
     }
 
     func playback() -> String {

@@ -187,6 +187,7 @@ extension Model {
         } catch {
             return showError(ErrorFormatter(l10n).message(error))
         }
+        if plan.options.engine == nil { plan.run(on: .newest) }
         restart(plan)
     }
 
@@ -304,7 +305,7 @@ extension Model {
             return true
         }
         preferences.rules = rules
-        let options = preferences.newClusterOptions.under(rules)
+        let options = preferences.newClusterOptions.onNewestEngine(under: rules)
         restart(ClusterPlan(nodes: world.setup.nodeCount, seed: world.setup.seed, options: options))
         return true
     }

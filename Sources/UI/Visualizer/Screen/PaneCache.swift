@@ -97,15 +97,17 @@ struct ScreenCacheKey: Equatable {
 /// The part of the selection that one pane shows, without the cursors drawn on top of it.
 struct PaneCacheKey: Equatable {
     private var selection: Selection
+    /// While any node is selected, those that are catching up have more markers.
+    private var hasSelectedNode = false
 
     init(of pane: PaneName, _ layout: ScreenLayout, in model: Model) {
         selection = model.selection
         switch pane {
         case .nodes:
-            // The selected node matters for its markers, the log's cursor, and which nodes fit.
+            hasSelectedNode = model.selectedNode != nil
+            // Which node is selected matters only for the log's cursor, and for which nodes fit.
             let hasAll = layout.metrics.shown >= model.world.nodes.count
-            let hasMarkers = model.selectedNode.map { model.overview.isCatchingUp($0) } ?? false
-            if hasAll, !hasMarkers, selection.focus != .log { selection.node = nil }
+            if hasAll, selection.focus != .log { selection.node = nil }
             (selection.row, selection.rowKey, selection.sideOffset) = (nil, nil, 0)
             selection.entry = nil
         // With the focus, the timeline scrolls to the lane of the selected node.

@@ -183,10 +183,11 @@ struct PauseBadge: View, ModelLocalizing {
 }
 
 extension Simulation {
-    /// A notice that the cluster runs on an earlier engine; nil for the newest engine.
+    /// A notice that the cluster runs on an earlier engine; nil if the newest would do the same.
     package func earlierEngineNotice(_ l10n: Localizer) -> String? {
-        let engine = setup.engine
-        return engine == .newest
-            ? nil : l10n.say("notice.earlierEngine", ["engine": engine.rawValue])
+        guard setup.isOnEarlierEngine else { return nil }
+        return setup.engine == .tenth
+            ? l10n.say("notice.tenthEngine")
+            : l10n.say("notice.earlierEngine", ["engine": setup.engine.rawValue])
     }
 }

@@ -30,7 +30,7 @@ extension VerifyCommand {
                 let source = try ScriptSource.load(file)
                 let engine = source.session.engine
                 if let expected, exercises[engine] == nil {
-                    exercises[engine] = try VerifyCommand.identity(of: expected.running(on: engine))
+                    exercises[engine] = try Exercise(expected.running(on: engine))
                 }
                 rows += grades(of: source, exercises[engine])
             } catch {
@@ -47,16 +47,8 @@ extension VerifyCommand {
         if rows.contains(where: { !$0.isReached }) { throw ExitCode(1) }
     }
 
-    /// What identifies an exercise.
-    private struct Exercise {
-        /// Its cluster, goals and forbidden actions.
-        var lines: [String]
-        /// Digests of the worlds in which its goals are set. A solution must not act before then.
-        var starts: [WorldDigest?]
-    }
-
     private func grades(of source: ScriptSource, _ expected: Exercise?) -> [Row] {
-        if let expected, VerifyCommand.identity(of: source.session) != expected.lines {
+        if expected?.mayBeSolved(by: source.session) == false {
             return [Row(file: source.name, note: say("cli.grade.otherExercise"))]
         }
         let walkthrough: Walkthrough
@@ -65,15 +57,18 @@ extension VerifyCommand {
         } catch {
             return [Row(file: source.name, note: ErrorFormatter(l10n).message(error))]
         }
-        let goals = walkthrough.goals
+        let goals = walkthrough.goals(setBy: expected?.walkthrough)
         guard !goals.isEmpty else { return [Row(file: source.name, note: say("cli.grade.noGoal"))] }
-        if let expected, goals.map(\.start) != expected.starts {
+        if expected?.startsLike(walkthrough) == false {
             return [Row(file: source.name, note: say("cli.grade.otherWorld"))]
         }
         return goals.map { report in
             let within = report.within.map { " within \($0)" } ?? ""
             var row = Row(file: source.name, note: "\(report.goal)\(within)")
-            guard let reached = report.reached else { return row }
+            guard let reached = report.reached else {
+                row.note = reason(for: report.objection, goal: row.note)
+                return row
+            }
             row.isReached = true
             row.steps = "\(reached.steps)"
             row.actions = "\(reached.inputs)"
@@ -85,20 +80,11 @@ extension VerifyCommand {
         }
     }
 
-    private static func identity(of source: ScriptSource) throws -> Exercise {
-        Exercise(lines: identity(of: source.session), starts: try source.run().goals.map(\.start))
-    }
-
-    /// The lines that identify an exercise: its cluster, goals and forbidden actions.
-    private static func identity(of session: Session) -> [String] {
-        session.lines.compactMap { line in
-            switch line.command {
-            case .cluster(let plan):
-                // A recording names its seed even if the exercise did not.
-                "\(ClusterPlan(plan.setup(defaultSeed: ClusterSetup.defaultSeed)))"
-            case .narration(.goal), .narration(.forbid): "\(line.command)"
-            default: nil
-            }
+    private func reason(for objection: GoalReport.Objection?, goal: String) -> String {
+        switch objection {
+        case nil: say("cli.grade.never", ["goal": goal])
+        case .late(let time): say("cli.grade.late", ["goal": goal, "time": "\(time)"])
+        case .forbidden(let name): say("cli.grade.forbidden", ["goal": goal, "command": name])
         }
     }
 }

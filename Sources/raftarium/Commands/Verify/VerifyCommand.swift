@@ -111,8 +111,8 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
         }
         count("expect") { say("cli.verify.expectations", count: $0) }
         count("check") { say("cli.verify.digests", count: $0) }
-        if let engine = walkthrough.runner.history?.world.setup.engine, engine != .newest {
-            parts.append(say("cli.verify.engine", ["engine": engine.rawValue]))
+        if let setup = walkthrough.runner.history?.world.setup, setup.isOnEarlierEngine {
+            parts.append(say("cli.verify.engine", ["engine": setup.engine.rawValue]))
         }
         let marks = walkthrough.runner.marks.count
         if marks > 0 { parts.append(say("cli.verify.marks", count: marks)) }

@@ -134,6 +134,12 @@ def knows_of_the_commit(s: Sentence, truth: Truth) -> bool:
     )
 
 
+@claim("ending.savedCommit")
+def has_saved_the_commit(s: Sentence, truth: Truth) -> bool:
+    node = truth.nodes[s["node"]]
+    return node.applied < s["index"] <= node.disk["raft"]["commit"]
+
+
 @claim("ending.carriedCommit")
 def message_carried_the_commit(s: Sentence, truth: Truth) -> bool:
     follower = s.context("ending.learnsOfCommit")["node"]

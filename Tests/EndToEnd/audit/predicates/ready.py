@@ -123,7 +123,7 @@ def sends_before_the_write(s: Sentence, truth: Truth) -> bool:
     return any(sent["event"] < write["event"] for sent in sendings for write in writes)
 
 
-@claim("loop.installs", "loop.labInstalls")
+@claim("loop.installs", "loop.labInstalls", "loop.labAwaitsLoad")
 def is_installing(s: Sentence, truth: Truth) -> bool:
     node = shown_node(s, truth)
     return node.memory["phase"] == "install" and bool(node.disk["kv"]["unsynced"])

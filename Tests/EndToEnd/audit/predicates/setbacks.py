@@ -14,7 +14,7 @@ def is_stalled(s: Sentence, attempt: Attempt) -> bool:
     ends = {attempt.sender.id, attempt.receiver.id}
     obstacles = (disk_is_full, link_is_cut, message_is_held, nothing_is_in_flight)
     is_blocked = any(obstacle(s, attempt) for obstacle in obstacles)
-    return not attempt.is_loaded and (is_blocked or not ends <= attempt.truth.now.running)
+    return not attempt.is_complete and (is_blocked or not ends <= attempt.truth.now.running)
 
 
 @claim("snapshot.reason.down", "snapshot.label.down")

@@ -30,7 +30,7 @@ STATUSES = (
     "chart.snapshot",
     *(f"snapshot.{stage}" for stage in ("wanted", "generating", "generated", "chosen", "sending")),
     *(f"snapshot.{stage}" for stage in ("receiving", "received", "installing", "installed")),
-    *(f"snapshot.{ending}" for ending in ("loaded", "ignored", "failed", "stalled")),
+    *(f"snapshot.{ending}" for ending in ("loading", "loaded", "ignored", "failed", "stalled")),
 )
 SENDER_LABELS = tuple(f"snapshot.label.{name}" for name in ("generating", "generated", "addressed"))
 
@@ -226,12 +226,27 @@ def write_has_replaced_the_log(s: Sentence, truth: Truth) -> bool:
     return False
 
 
+@attempt_claim("snapshot.loading", "snapshot.label.loading")
+def is_being_loaded(s: Sentence, attempt: Attempt) -> bool:
+    return bool(attempt.outcomes("takeoverStarted")) and not attempt.is_loaded
+
+
+@attempt_claim("snapshot.loopWaits")
+def loop_waits_for_the_data(s: Sentence, attempt: Attempt) -> bool:
+    return is_being_loaded(s, attempt) and attempt.receiver.memory["phase"] == "install"
+
+
+@attempt_claim("snapshot.label.intoData")
+def goes_into_the_data(s: Sentence, attempt: Attempt) -> bool:
+    return attempt.is_loaded or is_being_loaded(s, attempt)
+
+
 @attempt_claim("snapshot.dataIsOld", "data.notLoaded")
 def is_not_loaded(s: Sentence, attempt: Attempt) -> bool:
     return attempt.has_replaced_log and not attempt.is_loaded
 
 
-@attempt_claim("snapshot.loaded", "snapshot.label.loaded", "snapshot.label.intoData")
+@attempt_claim("snapshot.loaded", "snapshot.label.loaded")
 def is_loaded(s: Sentence, attempt: Attempt) -> bool:
     return attempt.is_loaded
 

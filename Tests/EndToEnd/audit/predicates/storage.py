@@ -21,7 +21,7 @@ ORDER = ["install", "persist", "send", "apply", "advance", "idle"]
 STORES = {"Raft batch": "raft", "raftWB": "raft", "KV batch": "kv", "kvWB": "kv"}
 PLAIN_NAMES = {
     "RaftLocalState Commit": "commit",
-    "RaftLocalState Term, Vote": "term, vote",
+    "RaftLocalState Term": "term",
     "RaftLocalState LastIndex": "last index",
     "RaftApplyState AppliedIndex": "applied",
     "RaftApplyState TruncatedState": "compacted",
@@ -47,10 +47,22 @@ def is_idle(s: Sentence, truth: Truth) -> bool:
     return not shown_node(s, truth).is_busy
 
 
+def _written_since_advance(id: int, truth: Truth) -> int:
+    """TinyKV's `stabled` doesn't count these entries yet. Asynchronous storage is not TinyKV's."""
+    writes = truth.past("persisted", node=id)
+    if not writes or truth.history.is_asynchronous:
+        return 0
+    is_over = any(truth.since(writes[-1], kind, node=id) for kind in ("advanced", "crashed"))
+    return 0 if is_over else writes[-1]["entries"]
+
+
 @claim("loop.indexes", "loop.labIndexes")
 def has_indexes(s: Sentence, truth: Truth) -> bool:
     memory = shown_node(s, truth).memory
-    true = [memory["applied"], memory["commit"], memory["stable"], memory["last"][0]]
+    stable = memory["stable"]
+    if s.key == "loop.labIndexes":
+        stable -= _written_since_advance(shown_node(s, truth).id, truth)
+    true = [memory["applied"], memory["commit"], stable, memory["last"][0]]
     return [s["applied"], s["committed"], s["stable"], s["last"]] == true
 
 
@@ -176,7 +188,7 @@ def is_on_disk(s: Sentence, truth: Truth) -> bool:
     true = {
         "entries": bounds(raft["firstOnDisk"], raft["last"][0]),
         "commit": [raft["commit"]],
-        "term, vote": [raft["term"], raft["vote"]],
+        "term": [raft["term"], raft["vote"]],
         "last index": raft["last"][:1],
         "applied": kv["applied"][:1],
         "compacted": kv["truncated"][:1],
@@ -189,7 +201,7 @@ def memory_rows(node: Node) -> dict[str, list[int]]:
     return {
         "entries": bounds(memory["dummy"][0] + 1, memory["last"][0]),
         "commit": [memory["commit"]],
-        "term, vote": [memory["term"], memory["vote"]],
+        "term": [memory["term"], memory["vote"]],
         "last index": memory["last"][:1],
         "applied": [max(memory["applied"], memory["machine"][0])],
         "compacted": memory["dummy"][:1],

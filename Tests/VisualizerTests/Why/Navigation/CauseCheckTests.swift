@@ -129,7 +129,8 @@ struct CauseCheckTests {
         var model = modelAfter(
             WhyAnswerTests.lines(
                 """
-                cluster nodes=5 seed=346 rules=tinykv ordered=on; run until leader; run 60ms
+                cluster nodes=5 seed=346 rules=tinykv engine=10 ordered=on
+                run until leader; run 60ms
                 \(String(repeating: "propose leader put x 1; ", count: 6))run 5ms
                 isolate n1; run 400ms; heal; run 100ms; partition n2 n5; run 100ms; set loss=20%
                 run 5ms; propose leader put x 7; propose leader put x 8; run 100ms

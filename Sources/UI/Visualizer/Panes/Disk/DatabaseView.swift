@@ -6,8 +6,8 @@ import TerminalUI
 ///     ┌ raftdb ──────── on disk ┐ memory
 ///     │ entries             6-8 │ 6-9
 ///     │ RaftLocalState Commit 7 │ 8
-///     │        Term, Vote 6, n1 │ 6, n1
-///     │             LastIndex 8 │ 9
+///     │         Term 6, Vote n1 │ 6, n1
+///     │             LastIndex 8*│ 9
 ///     └─────────────────────────┘
 struct DatabaseView: View, Localizing {
     let l10n: Localizer
@@ -15,6 +15,7 @@ struct DatabaseView: View, Localizing {
     private let rows: [DiskViewModel.Row]
 
     static let height = 6
+    private static let changeMark: Character = "*"
     /// The borders of the box, and a blank inside each.
     private static let margin = 4
     /// The share of the width that memory gets, unless the box needs it.
@@ -52,11 +53,20 @@ struct DatabaseView: View, Localizing {
         let label = label(ofRow: index)
         let labelWidth = TextMetrics.width(label) + 1
         let room = rect.width - TextMetrics.width(row.name) - 1
-        var value = StyledLine(row.record == nil ? "" : row.name + " ", .textDim)
-        value.append(TextMetrics.fitting(row.disk, columns: max(0, room), glyphs: buffer.glyphs))
+        let text = TextMetrics.fitting(row.disk, columns: max(0, room), glyphs: buffer.glyphs)
+        let value = field(named: row.record == nil ? "" : row.name + " ", text, of: row)
         let valueWidth = value.width(buffer.glyphs)
         if labelWidth + valueWidth <= rect.width { buffer.write(label, .text, in: rect) }
         value.render(in: rect.suffix(columns: valueWidth), on: &buffer)
+        if row.isChanged { buffer.put(Self.changeMark, x: rect.maxX, y: rect.y, style: .eventMark) }
+    }
+
+    private func field(named name: String, _ value: String, of row: DiskViewModel.Row) -> StyledLine
+    {
+        if row.isChanged || row.isNamed { return StyledLine(name + value, .eventMark, .bold) }
+        var line = StyledLine(name, .textDim)
+        line.append(value)
+        return line
     }
 
     /// A record is named in its first row.
@@ -84,8 +94,8 @@ struct DatabaseView: View, Localizing {
         var lines: [StyledLine] = []
         var line = StyledLine(name, .title)
         for row in rows {
-            var item = StyledLine("  \(row.name) ", .textDim)
-            item.append(row.disk.last ?? "")
+            let mark: String = row.isChanged ? String(Self.changeMark) : ""
+            var item = field(named: "  \(row.name) ", (row.disk.last ?? "") + mark, of: row)
             if row.differs, let value = row.memory.last {
                 item.append(" " + say("disk.inMemory", ["value": value]), .messageDelayed)
             }

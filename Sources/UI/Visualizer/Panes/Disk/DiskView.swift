@@ -21,7 +21,14 @@ struct DiskView: View, ModelLocalizing {
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard var disk = DiskViewModel(model.target, in: model.world, l10n) else { return }
-        disk.omitsEmptyFiles = model.focusedPage != nil
+        if model.focusedPage != nil {
+            disk.omitsEmptyFiles = true
+            disk.namedFields = Set(model.captions.flatMap { $0.text.split { !$0.isLetter } })
+        }
+        // Batches are newer than the last finished write.
+        if disk.batches.isEmpty {
+            disk.formerDisk = model.history.diskBeforeLastWrite(of: model.target)
+        }
         let overview = rect.prefix(rows: overviewHeight(in: rect))
         renderOverview(of: disk, in: overview.dropFirst(columns: 1), on: &buffer)
         guard model.selection.isZoomed else { return }
@@ -73,7 +80,8 @@ struct DiskView: View, ModelLocalizing {
 
     /// The notes share a row if they fit, which leaves more rows for the batches.
     private func noteLines(of disk: DiskViewModel, columns: Int) -> [String] {
-        let dummyEntry = model.selection.isZoomed ? disk.dummyEntry : nil
+        let isWanted: Bool = model.selection.isZoomed || disk.namedFields.contains("dummy")
+        let dummyEntry = isWanted ? disk.dummyEntry : nil
         let notes = disk.notes + [dummyEntry].compactMap(\.self)
         let joined = notes.joined(separator: "   ")
         return notes.count > 1 && TextMetrics.width(joined) <= columns ? [joined] : notes
@@ -81,7 +89,11 @@ struct DiskView: View, ModelLocalizing {
 
     private func remarks(on disk: DiskViewModel) -> [String] {
         let offersZoom = model.preferences.showsKeys && !model.selection.isZoomed
-        return disk.remarks + (offersZoom ? [say("disk.zoomHint", ["key": l10n.key(.zoom)])] : [])
+        let hasChanges: Bool = Database.allCases.flatMap(disk.rows).contains(where: \.isChanged)
+        let legend: [String] = hasChanges ? [say("disk.lastWritten")] : []
+        guard model.focusedPage == nil else { return legend }
+        return legend + disk.remarks
+            + (offersZoom ? [say("disk.zoomHint", ["key": l10n.key(.zoom)])] : [])
     }
 }
 

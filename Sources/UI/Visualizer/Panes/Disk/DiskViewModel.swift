@@ -33,12 +33,20 @@ struct DiskViewModel: Localizing {
         var memory: [String] = []
         /// Whether the node is up, and has a different value in memory.
         var differs = false
+        /// Whether the node's last write has changed the value on disk.
+        var isChanged = false
+        /// Whether the caption names the field.
+        var isNamed = false
     }
 
     let l10n: Localizer
     let batches: [WriteBatch]
     /// Whether to leave out the empty snapshot that a cluster starts from, which TinyKV lacks.
     var omitsEmptyFiles = false
+    /// The disk before the node's last write; nil if that write is not to be emphasized.
+    var formerDisk: Disk?
+    /// The words of the page's caption.
+    var namedFields: Set<Substring> = []
     private let isUp: Bool
     private let isFull: Bool
     private let undeletedEntries: ClosedRange<LogIndex>?
@@ -63,26 +71,38 @@ struct DiskViewModel: Localizing {
     // MARK: The databases
 
     func rows(of database: Database) -> [Row] {
+        var rows: [Row] = rows(of: database, on: peer.disk)
+        let former: [Row] = formerDisk.map { self.rows(of: database, on: $0) } ?? rows
+        for index in rows.indices {
+            rows[index].isChanged = rows[index].disk != former[index].disk
+            // Only TinyKV's names can't be mistaken for ordinary words.
+            rows[index].isNamed =
+                rows[index].record != nil && namedFields.contains(rows[index].name[...])
+        }
+        return rows
+    }
+
+    private func rows(of database: Database, on disk: Disk) -> [Row] {
         let format = StateFormatter(l10n: l10n)
         let log = peer.raft.log
         switch database {
         case .raft:
-            let stored = peer.disk.raft.durable
+            let stored = disk.raft.durable
             let (local, record) = (stored.local, "RaftLocalState")
             return [
                 row(format.entries, stored.entries.range, log.entries.range),
-                commitRow(in: record),
-                row(format.termAndVote, local.hardState, peer.raft.hardState, in: record),
+                commitRow(local.hardState.commit, in: record),
+                termRow(local.hardState, in: record),
                 row(format.last, local.last.index, log.entries.lastIndex, in: record),
             ]
         case .keyValue:
-            let stored = peer.disk.keyValue.durable
+            let stored = disk.keyValue.durable
             let (apply, record) = (stored.apply, "RaftApplyState")
             let status = format.status(stored.region.status)
             // Raft is ahead until a snapshot is loaded, and the state machine until Advance.
             let applied: LogIndex = max(log.applied, peer.machine.position.index)
             return [
-                dataRow,
+                dataRow(stored.data),
                 row(format.applied, apply.applied.index, applied, in: record),
                 row(format.truncated, apply.truncated.index, log.entries.base.index, in: record),
                 Row(name: status.name, disk: [status.value]),
@@ -103,15 +123,22 @@ struct DiskViewModel: Localizing {
     private var isCommitVolatile: Bool { peer.raft.options.switches.contains(.volatileCommit) }
     private var storedCommit: LogIndex { peer.disk.raft.durable.local.hardState.commit }
 
-    private func commitRow(in record: String) -> Row {
+    private func termRow(_ stored: HardState, in record: String) -> Row {
+        let format = StateFormatter(l10n: l10n)
+        var row: Row = row(format.termAndVote, stored, peer.raft.hardState, in: record)
+        if isUp { row.memory += ["\(peer.raft.term), \(format.vote(peer.raft.vote).value)"] }
+        return row
+    }
+
+    private func commitRow(_ storedCommit: LogIndex, in record: String) -> Row {
         let format = StateFormatter(l10n: l10n)
         var row: Row = row(format.commit, storedCommit, peer.raft.log.committed, in: record)
         if isCommitVolatile, storedCommit == 0 { row.disk = [say("disk.none")] }
         return row
     }
 
-    private var dataRow: Row {
-        let (disk, memory) = (peer.disk.keyValue.durable.data, peer.machine.data)
+    private func dataRow(_ disk: KeyValueMap) -> Row {
+        let memory: KeyValueMap = peer.machine.data
         var row = Row(name: say("disk.dataRow"), disk: describe(disk), memory: [say("disk.gone")])
         guard isUp else { return row }
         row.differs = disk.pairSum != memory.pairSum

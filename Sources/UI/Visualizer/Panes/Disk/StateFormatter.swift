@@ -29,9 +29,10 @@ struct StateFormatter: Localizing {
         ]
     }
 
+    /// `Term 6, Vote n1`.
     func termAndVote(of state: HardState) -> Field {
-        let (term, vote) = (term(state.term), vote(state.vote))
-        return Field(name: "\(term.name), \(vote.name)", value: "\(term.value), \(vote.value)")
+        let term = term(state.term)
+        return Field(name: term.name, value: "\(term.value), \(vote(state.vote).text)")
     }
 
     func term(_ term: Term) -> Field {

@@ -70,7 +70,10 @@ struct LoopLines: Localizing {
     private var takenCount: Int? {
         guard loop.phase != .idle else { return nil }
         for event in events.reversed() where event.node == loop.node.id {
-            if case .store(.stepped(let count)) = event.kind { return count }
+            if case .store(.stepped(let count)) = event.kind {
+                // Otherwise they caused no work, and a later input has started this round.
+                return count == loop.batches.stepped ? count : nil
+            }
             if case .loop(.advanced) = event.kind { return nil }
             if case .order(.restarted) = event.kind { return nil }
         }
@@ -79,10 +82,11 @@ struct LoopLines: Localizing {
 
     private var log: Line {
         let log = loop.peer.raft.log
+        let stable: LogIndex = format.usesLabNames ? loop.peer.stabled : log.stable
         let text = forms(
             format.usesLabNames ? "loop.labIndexes" : "loop.indexes",
             [
-                "applied": log.applied, "committed": log.committed, "stable": log.stable,
+                "applied": log.applied, "committed": log.committed, "stable": stable,
                 "last": log.entries.lastIndex,
             ])
         return Line(
@@ -116,6 +120,12 @@ struct LoopLines: Localizing {
     }
 
     private var regionWorker: Line? {
+        if let position = loop.peer.awaitedLoad {
+            return Line(
+                label: format.name(LoopPhase.region),
+                forms: [say("loop.task.takesOver", ["position": position])],
+                importance: .backgroundWork)
+        }
         let worker = loop.peer.regionWorker
         guard let task = format.task(worker) else { return nil }
         return Line(
@@ -146,7 +156,8 @@ struct LoopLines: Localizing {
             return Line(forms: loop.waiting, style: .invariantBroken, importance: .problem)
         }
         let hidesRounds = loop.isIdle && loop.isInstant
-        guard hidesRounds || loop.phase == .apply else { return nil }
+        let isAtomic = !loop.peer.raft.bugs.contains(.dataAndAppliedIndexInTwoBatches)
+        guard hidesRounds || loop.phase == .apply && isAtomic else { return nil }
         return Line(forms: loop.waiting, style: .textDim, importance: .remark)
     }
 }

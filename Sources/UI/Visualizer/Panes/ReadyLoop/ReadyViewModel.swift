@@ -80,6 +80,8 @@ struct ReadyViewModel: Localizing {
 
     private var destination: [String] {
         switch loop.phase {
+        case .install where loop.peer.installsWithData:
+            forms(format.usesLabNames ? "loop.labAwaitsLoad" : "loop.awaitsLoad")
         case .install: forms(format.usesLabNames ? "loop.labInstalls" : "loop.installs")
         case .persist: forms("loop.into", ["database": Database.raft.name(l10n)])
         case .idle, .send, .apply, .advance: []

@@ -46,18 +46,31 @@ struct SnapshotChart: Localizing {
             .receive, from: .sending, isDone: attempt.stage >= .received, arrival, times.received)
         // The chunks of a snapshot that wasn't needed may have come from another sender.
         if attempt.failure != .refused(.notNewer) { receive.details = format.chunkCounts }
+        return [generate, send, receive] + stagesOnDisk(contents)
+    }
+
+    /// Installing and loading, in the receiver's order.
+    private func stagesOnDisk(_ contents: [String]) -> [StageChart.Stage] {
+        let times: SnapshotAttempt.Times = attempt.times
+        let loadsFirst: Bool = attempt.loadsFirst
         var install = stage(
-            .install, from: .received, isDone: attempt.stage >= .installed, times.received,
+            .install, from: loadsFirst ? .halfInstalled : .received,
+            isDone: attempt.stage >= .installed, loadsFirst ? times.loaded : times.received,
             times.installed)
-        if attempt.hasReplacedLog { install.details = forms("snapshot.label.inPlaceOfLog") }
-        if attempt.failure?.isIgnored == true { install.details = forms("snapshot.label.ignored") }
+        if attempt.hasReplacedLog, install.progress != .ahead {
+            install.details = forms("snapshot.label.inPlaceOfLog")
+        }
         var load = stage(
-            .load, from: .installed, isDone: attempt.stage == .loaded, times.installed, times.loaded
-        )
-        if attempt.stage == .loaded {
+            .load, from: loadsFirst ? .received : .installed, isDone: attempt.hasReplacedData,
+            loadsFirst ? times.received : times.installed, times.loaded)
+        if attempt.hasReplacedData {
             load.details = contents.map { say("chart.loaded", ["data": $0]) }
         }
-        return [generate, send, receive, install, load]
+        var stages: [StageChart.Stage] = loadsFirst ? [load, install] : [install, load]
+        if attempt.failure?.isIgnored == true {
+            stages[0].details = forms("snapshot.label.ignored")
+        }
+        return stages
     }
 
     /// - Parameter first: the attempt's stage from which this one is under way.

@@ -11,14 +11,15 @@ struct SnapshotsView: View, ModelLocalizing {
     /// A title, the current stage, and the one before it or the reason for a stall.
     private static let minChartRows = 3
 
-    /// What is under way comes first, because a small pane has room for only one chart.
+    /// What is under way comes first, and then the newest result, because a small pane has room
+    /// for only one chart.
     var charts: [StageChart] {
         let world: Simulation = model.world
         let data = DataFormatter(l10n, naming: world.tellingKeys)
         let attempts: [SnapshotProgress] = world.snapshotAttempts.sorted {
-            ($0.attempt.isOver ? 1 : 0, $0.attempt.receiver) < (
-                $1.attempt.isOver ? 1 : 0, $1.attempt.receiver
-            )
+            let (one, other) = ($0.attempt, $1.attempt)
+            guard one.isOver == other.isOver else { return other.isOver }
+            return one.isOver ? one.lastEvent > other.lastEvent : one.receiver < other.receiver
         }
         let snapshots: [StageChart] = attempts.map {
             SnapshotChart(progress: $0, now: world.now, data: data, l10n: l10n).chart

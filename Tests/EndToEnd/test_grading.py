@@ -1,0 +1,83 @@
+"""`verify --grade` passes honest solutions of our exercises, and says why it fails others."""
+
+import re
+from pathlib import Path
+
+import pytest
+from support import write
+
+SOLUTIONS = Path(__file__).parent / "solutions"
+
+# The steps and actions that each recording was graded with when it was made. Never edit them.
+GRADES = {
+    "exercise-a-leader-of-your-choice": (73, 3),
+    "exercise-a-split-vote": (8, 3),
+    "exercise-two-leaders": (82, 2),
+    "exercise-a-cluster-that-stands-still": (77, 1),
+    "exercise-old-entry": (22, 1),
+    "exercise-snapshot": (303, 13),
+}
+
+# A solution, and the obvious attempt that is none.
+ATTEMPTS = {
+    "exercise-old-entry": ("propose n1 put x 4; run 1s", "heal; run 1s"),
+    "exercise-rescue-an-entry": (
+        "restart n1; restart n3; run 15s; restart n2; run 5s",
+        "restart n1; restart n2; restart n3; run 20s",
+    ),
+    "exercise-waiting-callbacks": ("campaign n3; run 1s; campaign n2; run 1s", "run 20s"),
+    "exercise-avoid-a-snapshot": (
+        "crash n1; restart n2; restart n3; run 15s",
+        "restart n2; restart n3; run 15s",
+    ),
+}
+
+LEADER = "exercise-a-leader-of-your-choice"
+HONEST = "run 200ms; crash n2; freeze n1; run 400ms; thaw n1; run 1s"
+
+
+@pytest.fixture
+def grade(program, tmp_path):
+    def run(exercise, commands, edit=lambda text: text):
+        text = edit(program.run("scenarios", "--text", exercise).stdout)
+        write(tmp_path / "a.raft", text + commands.replace("; ", "\n") + "\n")
+        return program.run("verify", "--grade", "--exercise", exercise, tmp_path / "a.raft")
+
+    return run
+
+
+def without_restrictions(text):
+    return re.sub(r"(?m)^forbid .*", "", text)
+
+
+@pytest.mark.parametrize("exercise", GRADES)
+def test_an_earlier_solution_keeps_its_grade(program, exercise):
+    result = program.run("verify", "--grade", "--exercise", exercise, SOLUTIONS / f"{exercise}.raft")
+    assert result.code == 0 and re.search(r"yes +{} +{} ".format(*GRADES[exercise]), result.stdout)
+
+
+@pytest.mark.parametrize("exercise", ATTEMPTS)
+def test_an_exercise_takes_more_than_the_obvious(grade, exercise):
+    solution, attempt = ATTEMPTS[exercise]
+    assert grade(exercise, solution).code == 0
+    missed = grade(exercise, attempt)
+    assert missed.code == 1 and "never held" in missed.stdout
+
+
+def test_todays_restrictions_apply(grade):
+    result = grade(LEADER, "run 200ms; transfer n2 n3; run 1s", without_restrictions)
+    assert result.code == 1 and "transfer, which the exercise forbids" in result.stdout
+
+
+def test_what_follows_the_goal_is_not_judged(grade):
+    assert grade(LEADER, f"{HONEST}; transfer n3 n1", without_restrictions).code == 0
+
+
+def test_an_edited_goal_does_not_count(grade):
+    result = grade(LEADER, "run 1s", lambda text: text.replace("goal leader == n3", "goal leader"))
+    assert result.code == 1 and "leader == n3" in result.stdout
+
+
+def test_a_late_solution_is_told_so(grade):
+    result = grade(LEADER, f"run 11s; {HONEST}")
+    assert result.code == 1 and "first held after 11." in result.stdout
