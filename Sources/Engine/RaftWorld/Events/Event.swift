@@ -21,8 +21,8 @@ public struct Event: Hashable, Sendable {
     package internal(set) var isRepeat = false
     /// Whether it ends a move in which a simulated node's `NodeOutline` has changed.
     package internal(set) var endsChange = false
-    /// Whether its message is the reply to an InstallSnapshot. Only observed code has those, and
-    /// `MessageKind` has no case for them.
+    /// Whether its message is the reply to an InstallSnapshot of observed code, or a lost reply to
+    /// a chunk. `MessageKind` has no case for those.
     package internal(set) var isAboutSnapshotReply = false
     /// prevLogIndex and prevLogTerm, if it sends an AppendEntries that is a stage of a repair.
     package internal(set) var probed = Position.zero

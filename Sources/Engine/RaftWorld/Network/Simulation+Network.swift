@@ -258,6 +258,9 @@ extension Simulation {
             .lost(
                 message: flight.number, kind: flight.message.kind, from: from, to: to,
                 reason: reason), at: .none, because: cause, into: &trace)
+        if recordsEvents, case .reply = flight.cargo {
+            trace[trace.endIndex - 1].isAboutSnapshotReply = true
+        }
     }
 
     /// Drops the messages in flight on a link that was cut.

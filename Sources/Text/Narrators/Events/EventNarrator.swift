@@ -22,7 +22,8 @@ package struct EventNarrator: Localizing {
         }
         guard event.isAboutSnapshotReply else { return plainSentence(event.kind, at: event.node) }
         return sentence(
-            event.kind.descriptor, at: event.node, [("kind", say("message.snapshotReply"))])
+            event.kind.descriptor, at: event.node,
+            [("kind", MessageFormatter(l10n).name(.chunkReply))])
     }
 
     private func naming(_ message: @autoclosure () -> LocalMessage?, in sentence: String) -> String

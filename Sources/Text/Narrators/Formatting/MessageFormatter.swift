@@ -101,7 +101,9 @@ package struct MessageFormatter: Localizing {
         switch kind {
         case .message(let kind): l10n.name(kind)
         case .chunk: l10n.name(MessageKind.snapshot)
-        case .chunkReply: say("network.chunkReply")
+        // Observed code sends a snapshot in one piece.
+        case .chunkReply:
+            say(l10n.source == .simulated ? "network.chunkReply" : "message.snapshotReply")
         }
     }
 
@@ -113,7 +115,7 @@ package struct MessageFormatter: Localizing {
         switch kind {
         case .message(let kind): l10n.shortName(kind)
         case .chunk: l10n.shortName(.snapshot)
-        case .chunkReply: say("network.chunkReply")
+        case .chunkReply: name(kind)
         }
     }
 

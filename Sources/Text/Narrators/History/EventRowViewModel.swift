@@ -59,9 +59,8 @@ package struct EventRowViewModel: Sendable {
                 return arrow.named(l10n.say("message.short.voteRefused"), .messageReplyNo)
             }
             // A reply that no candidate counts may say yes or no.
-            guard case .network(.delivered(_, .voteResponse, _)) = first.kind, !isCounted,
-                l10n.source != .simulated
-            else { return arrow }
+            let readsAsGrant: Bool = l10n.wording == .paper || l10n.source != .simulated
+            guard first.kind.endsVoteReply, !isCounted, readsAsGrant else { return arrow }
             return arrow.named(l10n.say("wire.reply"), .messageReply)
         }
         call =
@@ -111,14 +110,18 @@ package struct EventRowViewModel: Sendable {
 extension EventRowViewModel.Arrow {
     /// The arrow for the message that an event is about; nil for other events.
     package init?(_ event: Event, _ l10n: Localizer) {
+        func name(_ kind: MessageKind) -> String {
+            MessageFormatter(l10n).shortName(
+                event.isAboutSnapshotReply ? .chunkReply : .message(kind))
+        }
         switch event.kind {
         case .network(.delivered(let message, let kind, let from)):
             self.init(
-                message: message, label: l10n.shortName(kind), from: from, to: event.node,
+                message: message, label: name(kind), from: from, to: event.node,
                 arrives: true, kindStyle: kind.style)
         case .network(.lost(let message, let kind, let from, let to, _)):
             self.init(
-                message: message, label: l10n.shortName(kind), from: from, to: to,
+                message: message, label: name(kind), from: from, to: to,
                 arrives: false, kindStyle: kind.style)
         case .transfer(.chunkDelivered(let message, _, _, let from)):
             self.init(
@@ -190,6 +193,14 @@ extension Event.Kind {
     /// Whether a candidate counted a denied vote. The delivery event does not show the answer.
     fileprivate var isDeniedVote: Bool {
         if case .fact(.election(.voteCounted(_, false, _, _, _, _))) = self { true } else { false }
+    }
+
+    fileprivate var endsVoteReply: Bool {
+        switch self {
+        case .network(.delivered(_, .voteResponse, _)), .network(.lost(_, .voteResponse, _, _, _)):
+            true
+        default: false
+        }
     }
 
     fileprivate var isCountedVote: Bool {

@@ -54,7 +54,7 @@ struct Wiring {
             }
             trunks += own
             for (node, y) in layout.nodes where group.contains(node) {
-                let lost = messages.lost.filter { ($0.kind.isOutbound ? $0.to : $0.from) == node }
+                let lost = messages.lost.filter { ($0.isOutbound ? $0.to : $0.from) == node }
                 addWires(byPeer[node] ?? [], lost, own, y, scene.glyphs)
             }
         }
@@ -99,7 +99,7 @@ struct Wiring {
             packets[line(hub, isOutbound: isOutbound)].append(packet)
         }
         for lost in losses.prefix(1) {
-            let isOutbound = lost.kind.isOutbound
+            let isOutbound = lost.isOutbound
             packets[line(isOutbound ? lost.from : lost.to, isOutbound: isOutbound)]
                 .append(messages.packet(of: lost))
         }

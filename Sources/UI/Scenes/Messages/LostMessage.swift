@@ -7,6 +7,10 @@ package struct LostMessage: Hashable {
     package let from: NodeID
     package let to: NodeID
     package let reason: LossReason
+    let isSnapshotReply: Bool
+
+    package var cargoKind: CargoKind { isSnapshotReply ? .chunkReply : .message(kind) }
+    package var isOutbound: Bool { !isSnapshotReply && kind.isOutbound }
 
     /// How long it stays visible, in virtual time.
     package static let span = Duration.milliseconds(50)
@@ -26,7 +30,9 @@ package struct LostMessage: Hashable {
                 .kind
             {
                 found.append(
-                    LostMessage(number: message, kind: kind, from: from, to: to, reason: reason))
+                    LostMessage(
+                        number: message, kind: kind, from: from, to: to, reason: reason,
+                        isSnapshotReply: event.isAboutSnapshotReply))
             }
         }
         return found

@@ -63,11 +63,11 @@ package struct Packet {
     }
 
     init(_ lost: LostMessage, _ l10n: Localizer) {
-        (number, isOutbound) = (lost.number, lost.kind.isOutbound)
+        (number, isOutbound) = (lost.number, lost.isOutbound)
         (progress, state, style, rank) = (.halfWay, .lost, .messageLost, .emptyAppend)
         kindName = l10n.say("network.lost")
         names =
-            Self.wireNames(of: .message(lost.kind), l10n).map {
+            Self.wireNames(of: lost.cargoKind, l10n).map {
                 "\($0) \(l10n.say("network.lost"))"
             } + [l10n.say("network.lost")]
     }

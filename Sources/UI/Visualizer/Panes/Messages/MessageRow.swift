@@ -80,8 +80,8 @@ struct MessageRow {
         from = lost.from
         to = lost.to
         ends = (l10n.name(from), l10n.name(to))
-        shortName = l10n.shortName(lost.kind)
-        name = l10n.name(lost.kind)
+        shortName = MessageFormatter(l10n).shortName(lost.cargoKind)
+        name = MessageFormatter(l10n).name(lost.cargoKind)
         payload = MessageFormatter(l10n).lossReason(lost.reason)
         shortPayloads = [MessageFormatter(l10n).shortLossReason(lost.reason)]
         style = .messageLost
