@@ -133,7 +133,8 @@ struct StaticExportTests {
         let arrow = try #require(layout.arrows.first { !$0.viewModel.arrives })
         let line = ArrowLine(from: (size.lane(NodeID(3)), 0), to: (size.lane(NodeID(2)), 20), arrow)
         var labels = LadderLabels()
-        let end = labels.place(arrow.viewModel.label, on: line) + 7 * arrow.viewModel.label.count
+        let distance: Int? = labels.place(arrow.viewModel.label, on: line, mayOverlap: true)
+        let end = try #require(distance) + 7 * arrow.viewModel.label.count
         #expect(line.pointAbove(distance: end).x <= size.lane(NodeID(3)))
     }
 

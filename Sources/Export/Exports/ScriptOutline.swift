@@ -46,7 +46,18 @@ struct ScriptOutline {
         let term: Term
         /// Its label in the article's picture; nil if it carries no news.
         let label: PageMessageLabel?
-        var departure: Departure
+        let departure: Departure
+        let kind: CargoKind
+        let isRefusal: Bool
+
+        init(_ flight: Flight, _ departure: Departure, _ l10n: Localizer) {
+            label = PageMessageLabeler(l10n).label(of: flight)
+            contents = flight.fields == nil ? label?.text : MessageFormatter(l10n).contents(flight)
+            term = flight.message.term
+            kind = flight.kind
+            isRefusal = flight.message.reject
+            self.departure = departure
+        }
     }
 
     enum Departure {
@@ -61,7 +72,8 @@ struct ScriptOutline {
     /// Sent messages, keyed by message number. Different branches reuse the same numbers.
     private var departures: [Int: SentMessage] = [:]
     private var jumpCount = 0
-    private var lastJump = 0
+    /// The messages in flight when the part begins.
+    let firstFlights: [Flight]
     /// The messages other than heartbeats that are still in flight when the part ends.
     private(set) var undelivered = 0
     /// Roles when the part begins.
@@ -80,6 +92,7 @@ struct ScriptOutline {
         nodeCount = world.nodes.count
         firstRoles = world.nodes.map { $0.isUp ? NodeState($0).role ?? .follower : nil }
         place = span.start
+        firstFlights = Array(world.network.flights)
         observe(.start(world), self)
         while let stop = playhead.next(skippingIdle: skippingIdle) {
             let world = playhead.history.world
@@ -92,8 +105,11 @@ struct ScriptOutline {
             case .input(let input): add(.command(input.readable(l10n)), world, observe)
             case .skip(let steps, let time): add(.skip(steps: steps, time), world, observe)
             case .jump:
+                departures = [:]
+                for flight in world.network.flights {
+                    departures[flight.number] = SentMessage(flight, .jump(jumpCount), l10n)
+                }
                 jumpCount += 1
-                lastJump = events.endIndex
                 add(.jump(branch: playhead.history.branch.name), world, observe)
             case .move(let new):
                 let (start, row) = (events.endIndex, eventList.rows.endIndex)
@@ -117,21 +133,11 @@ struct ScriptOutline {
     }
 
     private mutating func add(_ event: Event, _ world: Simulation) {
-        if let message = EventRowViewModel.Arrow(event, l10n)?.message,
-            var sent = departures[message]
-        {
-            if case .event(let index) = sent.departure, index < lastJump {
-                sent.departure = .jump(jumpCount - 1)
-            }
-            arrivals[events.endIndex] = sent
+        if let message = EventRowViewModel.Arrow(event, l10n)?.message {
+            arrivals[events.endIndex] = departures[message]
         }
         if let message = event.sentMessage, let flight = world.network.flight(message) {
-            let label = PageMessageLabeler(l10n).label(of: flight)
-            departures[message] = SentMessage(
-                contents: flight.fields == nil
-                    ? label?.text : MessageFormatter(l10n).contents(flight),
-                term: flight.message.term, label: label,
-                departure: .event(events.endIndex))
+            departures[message] = SentMessage(flight, .event(events.endIndex), l10n)
         }
         events.append(event)
     }

@@ -57,7 +57,7 @@ struct ChunkRuns {
     private static func key(of events: Slice<Window<Event>>) -> Key? {
         guard let first = events.first else { return nil }
         switch first.kind {
-        case .network(.lost(_, .snapshot, let from, let to, _)):
+        case .network(.lost(_, .snapshot, let from, let to, _)) where !first.isAboutSnapshotReply:
             return Key(from: from, to: to, fate: .lost)
         case .transfer(.chunkDelivered(_, _, _, let from)):
             for case .transfer(.chunkRefused(_, _, let reason)) in events.map(\.kind) {

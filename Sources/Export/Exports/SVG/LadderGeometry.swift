@@ -22,7 +22,7 @@ struct LadderGeometry {
         // A figure has no title, and must be narrow.
         top = isFigure ? 76 : 128
         // Even an arrow between neighboring lanes has room for its message's name.
-        let longest = layout.arrows.map(\.viewModel.label.count).max() ?? 0
+        let longest = layout.arrows.map(\.shortLabel.count).max() ?? 0
         laneGap = max(layout.nodes.count <= 5 && !isFigure ? 150 : 104, 7 * longest + 48)
         firstLane = LadderGeometry.margin + LadderGeometry.time + LadderGeometry.gap
         textX = firstLane + (layout.nodes.count - 1) * laneGap + LadderGeometry.gap
@@ -127,16 +127,20 @@ struct LadderLabels {
     }
 
     /// Places a label and returns its distance from the arrowhead.
-    mutating func place(_ label: String, on line: ArrowLine) -> Int {
+    /// - Parameter mayOverlap: if false, returns nil where it would cover something.
+    mutating func place(_ label: String, on line: ArrowLine, mayOverlap: Bool) -> Int? {
         let width = TextMetrics.width(label) * LadderLabels.columnWidth
         // A label never reaches past its sender, where the rows' text may be.
         let last = line.drawn - width - LadderLabels.spacing
         var best = (covered: Int.max, distance: last)
-        for distance in stride(from: LadderLabels.gap, through: last, by: LadderLabels.spacing) {
+        for distance in stride(
+            from: min(LadderLabels.gap, last), through: last, by: LadderLabels.spacing)
+        {
             let covered = points(of: line, from: distance, width).count(where: isTaken)
             if covered < best.covered { best = (covered, distance) }
             if covered == 0 { break }
         }
+        guard best.covered == 0 || mayOverlap else { return nil }
         for point in points(of: line, from: best.distance, width) { reserve(point) }
         return best.distance
     }

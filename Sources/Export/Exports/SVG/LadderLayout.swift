@@ -16,6 +16,8 @@ struct LadderLayout {
         let isStory: Bool
         /// Its sentence, wrapped.
         let lines: [String]
+        /// How many of the last lines report a violation.
+        let violationLineCount: Int
     }
 
     struct Arrow {
@@ -25,6 +27,10 @@ struct LadderLayout {
         let start: Int
         let end: Int
         var label: String
+        /// The label where room is short. It still tells a refusal from a grant.
+        let shortLabel: String
+        /// For a reply, its outcome alone, in case its name would cover another label.
+        let outcome: String?
         /// Whether there is a marker at the end of the arrow.
         let hasMarker: Bool
         var style: StyleRole
@@ -79,6 +85,7 @@ struct LadderLayout {
         var position = 0
         let breaks: Set<Int> = Set(items.filter { name(of: $0) != nil }.map(\.event))
         let chunks: ChunkRuns? = detail == .phases ? nil : ChunkRuns(timeline, breaks: breaks)
+        let rows = LadderRows(timeline, detail: detail)
         for row in timeline.eventList.rows {
             while let item = items.first, item.event <= row.events.lowerBound {
                 items.removeFirst()
@@ -92,7 +99,7 @@ struct LadderLayout {
                 if row == run.rows.first { position += 1 }
                 continue
             }
-            guard run != nil || isShown(row, of: timeline, at: detail) else { continue }
+            guard run != nil || rows.shows(row) else { continue }
             let viewModel = EventRowViewModel(row, of: timeline.events, l10n)
             guard detail == .phases || viewModel.arrow?.isLostHeartbeat != true else { continue }
             var sentence: String = viewModel.sentence
@@ -100,14 +107,19 @@ struct LadderLayout {
                 sentence = l10n.say(
                     "export.lastOf", ["sentence": sentence, "count": run.rows.count])
             }
-            let lines: [String] = TextMetrics.wrap(sentence, columns: textColumns)
+            if let apply = rows.unmentionedApply(in: row, timeline.events) {
+                sentence = EventNarrator(l10n).sentence(apply) + "\n" + sentence
+            }
+            let violation: [String] = violationLines(of: row, timeline)
+            let lines: [String] = TextMetrics.wrap(sentence, columns: textColumns) + violation
             position += 2
             slots.append(
                 Slot(
                     position: position, time: l10n.time(row.time), viewModel: viewModel,
-                    isStory: row.level == .story, lines: lines))
+                    isStory: row.level == .story, lines: lines, violationLineCount: violation.count)
+            )
             for index in row.events { positions[index] = position }
-            connect(viewModel, timeline.arrivals[row.events.lowerBound], at: position)
+            connect(viewModel, event: row.events.lowerBound, of: timeline, at: position)
             if let run { widenLastArrow(for: run, timeline) }
             // A row has room for two lines.
             position += max(0, lines.count - 2)
@@ -116,17 +128,20 @@ struct LadderLayout {
         end = position + 2
     }
 
-    /// Each node's deletion is a worker's task, which a ladder shows like those for a snapshot.
-    private func isShown(_ row: EventRow, of timeline: ScriptOutline, at detail: Detail) -> Bool {
-        if case .store(.logDeleted) = timeline.events[row.headline].kind { return true }
-        return row.level <= detail
+    /// The screen reports a violation in its headline, so a row's sentence may leave it out.
+    private func violationLines(of row: EventRow, _ timeline: ScriptOutline) -> [String] {
+        row.events.filter { $0 != row.headline && timeline.events[$0].kind.isViolation }.flatMap {
+            TextMetrics.wrap(
+                EventNarrator(l10n).sentence(timeline.events[$0]), columns: textColumns)
+        }
     }
 
     private mutating func widenLastArrow(for run: ChunkRuns.Run, _ timeline: ScriptOutline) {
         guard let index = arrows.indices.last else { return }
         if case .rejected = run.fate { arrows[index].style = .messageReplyNo }
         guard run.rows.count > 1, let first = run.rows.first?.events.lowerBound else { return }
-        let start: Int = timeline.arrivals[first].map { position(of: $0.departure) } ?? 0
+        let start: Int =
+            timeline.arrivals[first].map { position(of: $0.departure) } ?? positions[first] - 1
         arrows[index].band = (min(start, arrows[index].start), positions[first])
         arrows[index].label = l10n.say(
             run.fate == .lost ? "export.lostCount" : "export.chunkCount", ["count": run.rows.count])
@@ -150,14 +165,31 @@ struct LadderLayout {
 
     /// Adds the arrow of a row in which a message arrives or gets lost.
     private mutating func connect(
-        _ row: EventRowViewModel, _ message: ScriptOutline.SentMessage?, at end: Int
+        _ row: EventRowViewModel, event: Int, of timeline: ScriptOutline, at end: Int
     ) {
         guard let arrow = row.arrow else { return }
-        let start = message.map { min(position(of: $0.departure), end) } ?? end - 1
+        var message: ScriptOutline.SentMessage? = timeline.arrivals[event]
+        var start: Int = message.map { min(position(of: $0.departure), end) } ?? end - 1
+        if message == nil, jumps.isEmpty,
+            let flight = timeline.firstFlights.first(where: { $0.number == arrow.message })
+        {
+            message = ScriptOutline.SentMessage(flight, .event(0), l10n)
+            start = 0
+        }
+        let isRefusal: Bool = message?.isRefusal == true
+        let refusal: String = message?.label?.text ?? l10n.say("export.no", ["reply": arrow.label])
         arrows.append(
             Arrow(
                 viewModel: arrow, start: start, end: end, label: message?.contents ?? arrow.label,
-                hasMarker: row.marker != nil, style: arrow.style))
+                shortLabel: isRefusal ? refusal : arrow.label,
+                outcome: message.flatMap(outcome(of:)), hasMarker: row.marker != nil,
+                style: isRefusal && arrow.arrives ? .messageReplyNo : arrow.style))
+    }
+
+    private func outcome(of message: ScriptOutline.SentMessage) -> String? {
+        guard case .message(let kind) = message.kind, kind.isResponse else { return nil }
+        if message.isRefusal { return l10n.say("rows.no") }
+        return l10n.say(message.label?.kind == .yes ? "rows.yes" : "export.reply")
     }
 
     private func position(of departure: ScriptOutline.Departure) -> Int {

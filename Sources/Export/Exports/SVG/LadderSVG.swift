@@ -54,7 +54,12 @@ package struct LadderSVG {
             for slot in layout.slots where slot.viewModel.marker != nil {
                 labels.reserve((size.lane(slot.viewModel.node), size.y(slot.position)))
             }
-            for arrow in layout.arrows { label(arrow, size, &labels, in: &svg) }
+            var lastLabels: [NodeID: String] = [:]
+            for arrow in layout.arrows {
+                let previous = lastLabels.updateValue(
+                    arrow.shortLabel, forKey: arrow.viewModel.from)
+                label(arrow, isRepeat: previous == arrow.shortLabel, size, &labels, in: &svg)
+            }
             for slot in layout.slots { row(slot, size, in: &svg) }
             legend(layout, size, in: &svg)
         }
@@ -141,20 +146,36 @@ package struct LadderSVG {
         }
     }
 
+    /// - Parameter isRepeat: whether its sender's previous arrow has the same name. In a fan of
+    ///   such arrows, a label that has no room is left out.
     private func label(
-        _ arrow: LadderLayout.Arrow, _ size: LadderGeometry, _ labels: inout LadderLabels,
-        in svg: inout SVGWriter
+        _ arrow: LadderLayout.Arrow, isRepeat: Bool, _ size: LadderGeometry,
+        _ labels: inout LadderLabels, in svg: inout SVGWriter
     ) {
         let line = line(of: arrow, size)
-        let words =
-            TextMetrics.width(arrow.label) <= line.drawn / 8 ? arrow.label : arrow.viewModel.label
+        let fits: Bool = TextMetrics.width(arrow.label) <= line.drawn / 8
+        var forms: [String] = [fits ? arrow.label : arrow.shortLabel]
+        if arrow.band == nil { forms += [arrow.shortLabel, arrow.outcome].compactMap(\.self) }
+        let isNeeded: Bool = !isRepeat || arrow.band != nil
+        for words in forms {
+            let isLastResort: Bool = isNeeded && words == forms.last
+            if let distance = labels.place(words, on: line, mayOverlap: isLastResort) {
+                return write(words, along: line, at: distance, arrow.style, in: &svg)
+            }
+        }
+    }
+
+    private func write(
+        _ words: String, along line: ArrowLine, at distance: Int, _ style: StyleRole,
+        in svg: inout SVGWriter
+    ) {
         svg.element(
             "text",
             [
-                "transform": line.labelTransform(distance: labels.place(words, on: line)),
+                "transform": line.labelTransform(distance: distance),
                 "font-size": "12.5",
                 "text-anchor": line.goesRight ? "end" : "start",
-                "fill": theme.hexColor(arrow.style), "stroke": theme.hexBackground,
+                "fill": theme.hexColor(style), "stroke": theme.hexBackground,
                 "stroke-width": "6", "stroke-linejoin": "round", "paint-order": "stroke",
             ], words: words)
     }
@@ -168,7 +189,7 @@ package struct LadderSVG {
             ["text-anchor": "end", "font-size": "13", "fill": theme.hexColor(.textDim)])
         if let marker = slot.viewModel.marker {
             let x = size.lane(slot.viewModel.node)
-            let paint = theme.hexColor(marker.style)
+            let paint = ink(marker.style)
             svg.element(
                 "circle",
                 [
@@ -186,12 +207,19 @@ package struct LadderSVG {
                     "fill": theme.hexColor(.textDim),
                 ])
         }
-        let paint = theme.hexColor(slot.isStory ? slot.viewModel.style : .textDim)
+        let style: StyleRole = slot.isStory ? slot.viewModel.style : .textDim
         let top = y + (slot.lines.count > 1 ? -3 : 5)
         for (number, text) in slot.lines.enumerated() {
+            let isViolation: Bool = number >= slot.lines.count - slot.violationLineCount
+            let paint: String = ink(isViolation ? .invariantBroken : style)
             svg.words(
                 text, at: (size.textX, top + number * 17), ["fill": paint, "font-size": "14"])
         }
+    }
+
+    /// A violation's text color needs its background, which a diagram doesn't draw.
+    private func ink(_ style: StyleRole) -> String {
+        theme.hexColor(style == .invariantBroken ? .roleDown : style)
     }
 
     /// Draws a legend of the markers that appear in this diagram.
@@ -206,7 +234,7 @@ package struct LadderSVG {
                 ["font-size": "13", "fill": theme.hexColor(.textDim)])
         }
         svg.words(
-            parts.joined(separator: "    "),
+            parts.joined(separator: " · "),
             at: (LadderGeometry.margin, size.height - LadderGeometry.margin),
             ["font-size": "13", "fill": theme.hexColor(.textDim)])
     }
