@@ -22,6 +22,7 @@ struct HardCodedTextTests {
     static let allowed: [(path: String, start: String, reason: String)] = [
         ("Exports/SVG/LadderSVG.swift", "system-ui", "names of fonts"),
         ("Exports/Markdown/MarkdownArticle.swift", "<details>", "tags"),
+        ("RaftSim/Runner/SessionRunner+Recording.swift", "# end", "a comment that `last` reads"),
         ("raftarium/IO/SignedText.swift", "<!--", "a comment that later exports read"),
         ("Exports/HTML/HTMLPage.swift", "", "style sheets"),
         ("Exports/SVG/ScreenSVG.swift", "ui-monospace", "names of fonts"),

@@ -38,7 +38,7 @@ package struct Scenario: Hashable, Sendable {
 
     private static func lastLine(after prefix: StaticString, in text: String) -> String? {
         let start = prefix.description.utf8
-        return text.utf8.split(separator: UInt8(ascii: "\n")).last { $0.starts(with: start) }
+        return text.utf8.split(whereSeparator: "\r\n".utf8.contains).last { $0.starts(with: start) }
             .flatMap { String($0.dropFirst(start.count)) }
     }
 

@@ -30,7 +30,7 @@ struct AuthoringTests {
 
     private mutating func recording() throws -> Walkthrough {
         model.runner.noteProgress(now: true)
-        var lines = model.runner.takeRecord()
+        var lines = model.takeRecord()
         lines.insert("# recorded by raftarium 0.6", at: 1)
         let text = lines.map { $0 + "\n" }.joined()
         return try Walkthrough(script: text)
@@ -173,6 +173,63 @@ struct AuthoringTests {
         #expect(model.input.hasError && model.runner.narration.isEmpty)
         type("layout hall", "focus \"日志已修复\"", "say Done.")
         #expect(screen(of: model).text.contains("日志已修复"))
+    }
+
+    @Test(
+        "a caption records the open pane or inspector, and its reader can turn the page",
+        arguments: ["w", "ww", "dsw", "2\n", "2W", ":inspect m1\n", ":entry 1\n", "l\n"])
+    mutating func openPane(keys: String) throws {
+        press(":run until leader\n" + keys, on: &model)
+        while model.isSearching { model.advanceSearch() }
+        let seen: Model = model
+        type("say Look.", "run 9ms", "say Next.")
+        var reader = Model(walkthrough: try recording(), startsPresentation: true)
+        press("⇟", on: &reader)
+        #expect(reader.selection.focus == seen.selection.focus)
+        #expect(reader.input.overlay?.subject == seen.input.overlay?.subject)
+        #expect(reader.explainedRow.map(reader.headline) == seen.explainedRow.map(seen.headline))
+        #expect(reader.pictured.world.steps == seen.pictured.world.steps)
+        #expect(PageFigure(sideViewOf: reader) != nil)
+        press("⇟⇟", on: &reader)
+        #expect(reader.captions.map(\.text) == ["Next."] && reader.input.overlay == nil)
+    }
+
+    @Test("a caption moves to the present moment, and one undo moves it back")
+    mutating func moving() throws {
+        type("step 3", "say one", "step 6", "say two", "step 3", "move o")
+        #expect(model.input.hasError)
+        press("⇞:goto 5\n:move\n:goto 7\n:move ONE\n:goto 8\n:move\nu", on: &model)
+        #expect(try published() == [#"5 say "two""#, #"7 say "one""#])
+    }
+
+    @Test("the page keys still turn pages after an edit, and home stays in the list")
+    mutating func revising() {
+        press(":step 3\n:say one\n:step 3\nr:say two\n:step 3\n⎋⇞;\n⇞", on: &model)
+        #expect(model.captions.map(\.text) == ["one"])
+        press("G=", on: &model)
+        model.handle(.home)
+        #expect(model.history.stepCount == 9 && model.selectedEntry.map(model.text) == "one")
+    }
+
+    @Test("an inserted action marks only the pages whose scene it changes")
+    mutating func inserting() throws {
+        type("campaign n1", "run 80ms", "say one", "run 50ms", "say two", "run 250ms", "say three")
+        func insert(_ action: String, after caption: String) throws -> [Bool] {
+            model.select(try #require(model.pastEntries().first { model.text(of: $0) == caption }))
+            model.change(nil, to: action)
+            while model.isSearching { model.advanceSearch() }
+            return model.runner.narrationHere.filter(\.narration.isCaption).map(\.isUnchecked)
+        }
+        #expect(try insert("crash n3", after: "one") == [false, true, true])
+        #expect(try insert("restart n3", after: "two") == [false, true, false])
+        let recorded: [Narrated] = try recording().presentedItems.filter(\.isUnchecked)
+        #expect(recorded.map(\.narration) == [.say("two")])
+    }
+
+    @Test("several operations without batch get an error that names it")
+    mutating func batch() {
+        type("propose n1 put a 1; put b 2")
+        #expect(model.input.notice?.text.contains("batch put") == true)
     }
 
     @Test("a second title replaces the first")

@@ -24,6 +24,7 @@ func press(_ keys: String, on model: inout Model) {
         case "\n": model.handle(.enter)
         case "⎋": model.handle(.escape)
         case "⇞": model.handle(.pageUp)
+        case "⇟": model.handle(.pageDown)
         default: model.handle(.character(key))
         }
     }

@@ -129,7 +129,12 @@ extension TokenReader {
 
     mutating func proposedCommand() throws(ParseError) -> ProposedCommand {
         if take("raw") { return .raw(try data(.bytes)) }
-        guard take("batch") else { return .operation(try operation(also: ["batch", "raw"])) }
+        guard take("batch") else {
+            let single: ProposedOperation = try operation(also: ["batch", "raw"])
+            var ahead: TokenReader = self
+            if ahead.take(.semicolon) { throw fail(.oneTooMany, expected: .a(.batch)) }
+            return .operation(single)
+        }
         var operations = [try operation(also: [])]
         while take(.semicolon) { operations.append(try operation(also: [])) }
         return .batch(operations)

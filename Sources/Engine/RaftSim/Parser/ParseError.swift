@@ -173,6 +173,7 @@ extension ParseError {
         case bug, bytes, client, clockRate, command, commandName, comparison, digest, duration
         case durationOrUntil, endOfLine, epoch, key, keyOrEnd, keys, message, messageKind
         case option, optionValue, range, rate, seed, share, size, speed, start, unsynced, value
+        case batch
 
         // Nodes
         case eachNodeOnce, node, nodeItems, nodeList, nodeOrNone, nodeOrNoLeader, nodes

@@ -48,6 +48,14 @@ extension SessionRunner {
         recordCluster()
     }
 
+    /// The comment that separates an opened script from what the user has added to it.
+    package static let endOfOpenedScript = "# end of the opened script"
+
+    package mutating func recordEndOfOpenedScript() {
+        recordViolation()
+        record?.lines.append(SessionRunner.endOfOpenedScript)
+    }
+
     /// Whether the session is being recorded.
     public var isRecorded: Bool { record != nil }
 

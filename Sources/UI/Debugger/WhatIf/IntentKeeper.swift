@@ -13,7 +13,7 @@ package struct IntentKeeper: Localizing, Sendable {
     private var skipped: (first: String, count: Int, problem: String?)?
     /// The index of the note about dropped `expect` and `goal` lines, and how many there are.
     private var dropped: (note: Int, count: Int)?
-    /// Whether the edit changed nothing, so that all narration still holds.
+    /// Whether the edit changed nothing.
     private var isUnchanged = false
 
     package var l10n: Localizer { commands.l10n }
@@ -38,9 +38,7 @@ package struct IntentKeeper: Localizing, Sendable {
         skipped = nil
         switch item.narration {
         case .say, .mark, .ask, .wait, .look:
-            var line = SessionLine(repeating: item)
-            line.isUnchecked = item.narration.isCaption && (item.isUnchecked || !isUnchanged)
-            _ = session.run(line)
+            _ = session.run(SessionLine(repeating: item))
         // The recorder writes `expect violation` itself.
         case .expect(.violation) where session.history?.world.verdict.isStopped == true: break
         case .expect, .goal: noteDropped(item.narration, at: time)

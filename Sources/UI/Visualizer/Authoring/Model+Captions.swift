@@ -27,7 +27,7 @@ extension Model {
         }
         if narration.isCaption, line.moment == nil, line.view == nil {
             alignFocus()
-            line.view = viewToRecord
+            line.view = ShownView(of: self)
         }
         let count: Int = runner.narration.count
         perform(ParsedLine(line), echo: text)
@@ -52,27 +52,45 @@ extension Model {
         }
     }
 
-    /// What is on the screen; nil if a reader sees the same without being told.
-    private var viewToRecord: ShownView? {
-        let hasLooks: Bool = runner.narration.contains {
-            if case .look = $0.narration { true } else { false }
+    /// `:move [WORDS]`: moves a caption to the present moment, where it gets the present view.
+    mutating func moveCaption(containing words: [String]) -> Bool {
+        do throws(Notice) {
+            let old: Narrated = try captionToMove(containing: words.joined(separator: " "))
+            try replace(old, with: nil)
+            alignFocus()
+            var line = SessionLine(.narration(old.narration))
+            line.view = ShownView(of: self)
+            if let failure = runner.run(line).failure {
+                revert(nil, to: old)
+                throw .error(ErrorFormatter(l10n).message(failure))
+            }
+            let new: Narrated? = runner.narration.last
+            playback.jumps.noteChange(from: old, to: new)
+            visitPage(with: new)
+            showNotice(l10n.say("whatIf.moved"), of: "\(old.narration)")
+        } catch {
+            showNotice(error)
         }
-        var view = ShownView()
-        view.node = selectedNode
-        let showsSide: Bool =
-            selection.focus == .messages
-            || selection.side != .messages && layout?.rect(of: .messages) != nil
-        // The selected row or entry is not recorded, so those panes count only after a `look`.
-        if showsSide || hasLooks || selection.focus == .snapshots {
-            view.pane =
-                LookPane(rawValue: showsSide ? selection.side.rawValue : selection.focus.rawValue)
-                ?? .nodes
-            view.isZoomed = selection.isZoomed
-            view.number =
-                view.pane == .messages
-                ? selection.message : view.pane == .request ? selection.request : nil
+        return true
+    }
+
+    /// Without a text, that is the selected caption, the one last turned to, or the one shown.
+    private func captionToMove(containing text: String) throws(Notice) -> Narrated {
+        let all: [Narrated] = runner.narrationHere.filter(\.narration.isCaption)
+        guard !text.isEmpty else {
+            let meant: Narrated? =
+                selection.entry?.narrated ?? lessonState.visitedPage?.captions.last
+                ?? entryToEdit?.narrated
+            if let caption = all.first(where: { $0.order == meant?.order }) { return caption }
+            throw .error(l10n.say("whatIf.moveWhich"))
         }
-        return hasLooks || view != ShownView() ? view : nil
+        let found: [Narrated] = all.filter {
+            $0.narration.removableText?.lowercased().containsSubstring(text.lowercased()) == true
+        }
+        guard found.count == 1 else {
+            throw .error(l10n.say("whatIf.moveNeedsOne", ["count": found.count, "text": text]))
+        }
+        return found[0]
     }
 
     private mutating func unsay(_ quoted: String?) {
@@ -145,7 +163,9 @@ extension Model {
         do { try runner.replace(old, with: new) } catch {
             throw .error(ErrorFormatter(l10n).message(error))
         }
+        let visited: Narrated? = visitedPage?.captions.last
         lessonState.followEdit(in: runner.narration)
+        visitPage(with: visited)
         guard let old, selection.entry?.narrated?.order == old.order else { return }
         if let new { selection.entry?.narrated = new } else { selection.entry = nil }
     }

@@ -6,14 +6,38 @@ extension Model {
     /// Applies a page's focus and view. The cursor must be at the page's moment.
     package mutating func enter(_ page: ScriptPage) {
         if let focus = page.focus { look(at: .focus(focus)) }
-        if let view = page.view { selection.show(view, in: world) }
+        show(page.view)
+    }
+
+    mutating func show(_ view: ShownView?) {
+        guard let view else { return }
+        selection.show(view, in: world)
+        showDetails(of: view)
     }
 
     /// Undoes what was only for the page that was shown last.
     package mutating func leavePage() {
         if selection.focus == .why { why.forgetPath() }
         selection.leavePage()
+        if isInspectorOfPageOpen { close(.overlay) }
+        lessonState.exportedPage = nil
         lessonState.lastFocus?.place = nil
+    }
+
+    package var isInspectorOfPageOpen: Bool { input.overlay is CaptionedOverlay }
+
+    /// The pages on the path to the tip of a branch.
+    func pages(on branch: Branch) -> [ScriptPage] {
+        let items: [Narrated] = history.itemsOnPath(runner.narration, on: branch)
+        return ScriptPage.pages(of: items.filter(\.narration.isPresented), end: nil)
+    }
+
+    /// Counts a caption's page as turned to, after a change has rebuilt the pages.
+    mutating func visitPage(with caption: Narrated?) {
+        guard let caption else { return }
+        lessonState.visitedPage = pages(on: history.branch).first { page in
+            page.captions.contains { $0.order == caption.order }
+        }
     }
 
     /// The page that the author has turned to, while the cursor is still there.
@@ -24,7 +48,10 @@ extension Model {
     /// Whether the page keys are free to go from caption to caption, as no list needs them.
     var pageKeysTurnPages: Bool {
         if selection.focus == .nodes { return true }
-        if visitedPage != nil, selection.focus != .history { return true }
+        if selection.focus == .history {
+            return visitedPage?.view?.pane == .history && !input.isActionListOpen
+        }
+        if visitedPage != nil || selection.isPageView { return true }
         guard selection.focus == .messages, let area = inside(of: .messages) else { return false }
         switch selection.side {
         case .messages, .request: return false
@@ -35,8 +62,7 @@ extension Model {
     /// Goes to the next or the previous page that has a caption.
     /// - Returns: false if the branch has none.
     mutating func turnPage(forward: Bool) -> Bool {
-        let items: [Narrated] = history.itemsOnPath(runner.narrationHere, on: history.branch)
-        let pages = ScriptPage.pages(of: items.filter(\.narration.isPresented), end: nil)
+        let pages: [ScriptPage] = pages(on: history.branch)
         let captioned: [Int] = pages.indices.filter { !pages[$0].captions.isEmpty }
         guard !captioned.isEmpty else { return false }
         // Several pages may share a moment. The screen shows the last, unless one was turned to.

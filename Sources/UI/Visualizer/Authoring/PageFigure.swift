@@ -3,41 +3,51 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// The screen as a figure in an article: without captions, key hints, History and empty rows.
+/// The screen as a figure in an article: without captions, key hints and empty rows.
 package struct PageFigure {
     package let picture: ScreenBuffer
     /// What the picture shows, for readers who can't see it.
     package let description: String
 
     /// At 700 pixels, this many columns give letters of about 13 pixels.
-    private static let columns = 88
+    private static let usualColumns = 88
+    /// A narrower screen can't show the nodes together with their logs.
+    private static let fewestColumns = Arrangement.rows.smallest.width
     /// A side view appears beside the text, and needs no more.
     private static let sideViewColumns = 80
     /// Enough rows for every node to have all its lines, and for the pane below them.
     private static let rowsPerNode = 5
     private static let otherRows = 30
+    /// A reader can't scroll, so an inspector gets more rows than it needs.
+    private static let inspectorRows = 200
 
-    /// The nodes, the legend and the page's side view.
-    package init(of model: Model) {
-        let model: Model = PageFigure.framing(model, columns: PageFigure.columns)
+    /// The headline of this step, the nodes, the legend, and the page's pane and inspector.
+    package init(of original: Model, columns: Int? = nil) {
+        let width: Int = max(columns ?? Self.usualColumns, Self.fewestColumns)
+        let model: Model = Self.framing(original, columns: width)
         let layout: ScreenLayout? = model.layout
-        let pane: Rect? = model.paneInFigure.flatMap { layout?.rect(of: $0) }
+        let pane: PaneName? = model.paneInFigure
         var areas: [Rect?] = [
-            layout?.status, layout?.table, layout?.legend, pane, layout?.rect(of: .time),
+            layout?.status, layout?.table, layout?.legend, pane.flatMap { layout?.rect(of: $0) },
+            pane == .time ? nil : layout?.rect(of: .time),
         ]
         if model.input.overlay != nil { areas = [Rect(model.size).dropLast(rows: 1)] }
-        picture = PageFigure.render(model).compacting(areas.compactMap(\.self))
-        description = (model.nodesInWords + [model.paneInWords].compactMap(\.self)).joined(
-            separator: " ")
+        let headline: Headline? = model.pictured.headlineInFigure
+        picture = Self.draw(areas.compactMap(\.self), of: model, headline, original.pageInspector)
+        let sentences: [String?] =
+            [headline.map { $0.text + "." }] + model.pictured.nodesInWords + [original.paneInWords]
+        description = sentences.compactMap(\.self).joined(separator: " ")
     }
 
-    /// The page's side view alone; nil if it has none.
-    package init?(sideViewOf model: Model) {
-        guard let pane = model.paneInFigure, model.input.overlay == nil else { return nil }
-        let model: Model = PageFigure.framing(model, columns: PageFigure.sideViewColumns)
-        guard let area = model.layout?.rect(of: pane) else { return nil }
-        picture = PageFigure.render(model).compacting([area])
-        description = model.paneInWords ?? ""
+    /// The page's pane and inspector alone; nil if it has neither.
+    package init?(sideViewOf original: Model) {
+        guard let words = original.paneInWords else { return nil }
+        let model: Model = Self.framing(original, columns: Self.sideViewColumns)
+        guard model.input.overlay == nil else { return nil }
+        let pane: Rect? = model.paneInFigure.flatMap { model.layout?.rect(of: $0) }
+        picture = Self.draw(pane.map { [$0] } ?? [], of: model, nil, original.pageInspector)
+        description = words
+        guard picture.size.height > 0 else { return nil }
     }
 
     private static func framing(_ original: Model, columns: Int) -> Model {
@@ -45,45 +55,107 @@ package struct PageFigure {
         model.size = Size(width: columns, height: model.world.nodes.count * rowsPerNode + otherRows)
         model.preferences.isFigure = true
         model.playback.isPlaying = false
-        if model.selection.focus == .history { _ = model.selection.stepOut() }
+        if model.isInspectorOfPageOpen { model.close(.overlay) }
+        if model.selection.focus == .history, model.paneInFigure == nil {
+            _ = model.selection.stepOut()
+        }
         // Zooming the table saves drawing History, which is cut off anyway.
         if model.selection.focus == .nodes { model.selection.isZoomed = true }
-        if model.selection.focus == .why || model.focusedPage != nil { model.scanWholeBranch() }
+        // Why zooms by itself on a small screen, but a figure has room for the nodes too.
+        if model.selection.focus == .why { model.selection.isZoomed = false }
+        let showsPast: Bool = [.why, .time].contains(model.selection.focus)
+        if showsPast || model.focusedPage != nil { model.scanWholeBranch() }
         return model
     }
 
-    private static func render(_ model: Model) -> ScreenBuffer {
-        var screen = ScreenBuffer(size: model.size, glyphs: model.glyphs)
-        RootView(model).render(in: screen.bounds, on: &screen)
-        return screen
+    /// Stacks a headline, some areas of the screen, and an inspector.
+    private static func draw(
+        _ areas: [Rect], of model: Model, _ headline: Headline?, _ inspector: (any Overlay)?
+    ) -> ScreenBuffer {
+        let lines: [StyledLine] = headline.map { wrap($0, in: model) } ?? []
+        let extraRows: Int = lines.count + (inspector == nil ? 0 : inspectorRows)
+        let size = Size(width: model.size.width, height: model.size.height + extraRows)
+        var sheet = ScreenBuffer(size: size, glyphs: model.glyphs)
+        RootView(model).render(in: Rect(model.size), on: &sheet)
+
+        let rest: Rect = sheet.bounds.suffix(rows: extraRows)
+        let (top, bottom) = (rest.prefix(rows: lines.count), rest.dropFirst(rows: lines.count))
+        sheet.write(lines, in: top.inset(columns: 1))
+        sheet.overlay(top, style: .row, replacing: false)
+        inspector?.render(model, in: bottom, on: &sheet)
+        return sheet.compacting([top] + areas + [bottom])
+    }
+
+    private static func wrap(_ headline: Headline, in model: Model) -> [StyledLine] {
+        let style: StyleRole = headline.isViolation ? .invariantBroken : .text
+        func lines(_ text: String, _ modifiers: Modifiers) -> [StyledLine] {
+            TextMetrics.wrap(text, columns: model.size.width - 2, glyphs: model.glyphs).map {
+                StyledLine($0, style, modifiers)
+            }
+        }
+        return lines(headline.text, .bold) + lines(headline.more, [])
     }
 }
 
 extension Model {
-    fileprivate var paneInFigure: PaneName? {
-        [.messages, .why].contains(selection.focus) ? selection.focus : nil
+    fileprivate var pageInspector: (any Overlay)? {
+        (input.overlay as? CaptionedOverlay)?.inspector
     }
 
-    fileprivate var paneInWords: String? {
-        paneInFigure.map {
-            l10n.say("export.figureView", ["view": $0.title(side: selection.side, l10n)])
+    fileprivate var headlineInFigure: Headline? {
+        let hasOwnHeadline: Bool = focusedPage?.focus.headline != nil || input.overlay != nil
+        guard !hasOpenQuestion, !hasOwnHeadline,
+            HeadlineSubject(of: world, history.events) == .thisStep
+        else { return nil }
+        return HeadlineFormatter(l10n).headline(of: world, history.events, tellsNext: false)
+    }
+
+    /// A `look` at History or at the log lasts for many pages, so only a page's own view counts.
+    fileprivate var paneInFigure: PaneName? {
+        switch selection.focus {
+        case .nodes: nil
+        case .messages, .why, .snapshots, .invariants, .time: selection.focus
+        case .history: selection.isPageView ? .history : nil
+        // The card about the selected entry or ballot takes the place of History.
+        case .log: selection.isPageView && CardView(in: self) != nil ? .history : nil
         }
     }
 
-    fileprivate var nodesInWords: [String] {
-        let cluster = ClusterOverview(world)
-        return world.nodes.map { node in
-            let facts = NodeFacts(node.id, in: cluster, l10n, glyphs)
+    fileprivate var paneInWords: String? {
+        let inspected: String? =
+            (pageInspector as? PageOverlay)?.page.title
+            ?? (pageInspector as? MessageOverlay)?.page.title
+        guard inspected != nil || paneInFigure != nil else { return nil }
+        let title: String = inspected ?? selection.focus.title(side: selection.side, l10n)
+        return l10n.say("export.figureView", ["view": title])
+    }
+
+    fileprivate var nodesInWords: [String?] {
+        let (cluster, snapshots) = (ClusterOverview(world), world.incomingSnapshots)
+        return cluster.logs.flatMap { log -> [String?] in
+            let node: NodeID = log.status.id
+            let facts = NodeFacts(node, in: cluster, l10n, glyphs)
             func text(_ field: NodeField) -> String { facts.value(of: field).text(l10n) }
             let state: String = l10n.say(
                 "export.figureNode",
                 [
-                    "node": node.id, "role": facts.role.spoken, "term": text(.term),
+                    "node": node, "role": facts.role.spoken, "term": text(.term),
                     "commit": text(.commit), "applied": text(.applied),
                 ])
             let links: String = text(.links)
-            guard !links.isEmpty else { return state }
-            return state + " " + l10n.say("export.figureLinks", ["node": node.id, "links": links])
+            let snapshot: String? = snapshots[node].map {
+                let format = SnapshotFormatter($0, l10n)
+                return (format.labels.prefix(1) + format.chunkCounts.prefix(1)).joined(
+                    separator: ", ")
+            }
+            return [
+                state,
+                links.isEmpty
+                    ? nil : l10n.say("export.figureLinks", ["node": node, "links": links]),
+                log.compacted == 0
+                    ? nil : l10n.say("export.figureCompacted", ["index": log.compacted]),
+                snapshot.map { l10n.say("export.figureSnapshot", ["node": node, "snapshot": $0]) },
+            ]
         }
     }
 }

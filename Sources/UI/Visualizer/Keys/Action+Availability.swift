@@ -50,6 +50,8 @@ private struct Availability: ModelLocalizing {
         let world = model.world
         switch action {
         case .tickBack: return world.now == .start ? say("disabled.thisIsTheStart") : nil
+        case .goStart where model.input.isActionListOpen, .goTip where model.input.isActionListOpen:
+            return nil
         case .goStart where hasTimePassedWithoutSteps: return nil
         case .stepBack, .storyBack, .nodeBack, .goStart:
             return model.player.isAtStart ? say("disabled.thisIsTheStart") : nil

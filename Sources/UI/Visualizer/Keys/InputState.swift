@@ -17,6 +17,8 @@ package struct InputState: Sendable {
     var chosenNode: NodeID?
     /// Text that goes to the clipboard with the next frame.
     package internal(set) var clipboard: String?
+    /// The page that was open before the prompt closed it, for a caption that is typed there.
+    private(set) var inspected: (subject: ShownView.Inspected, place: Place)?
     private var noticeCount = 0
 
     package var prompt: Prompt? { modes.top(of: .prompt).flatMap { $0 as? Prompt } }
@@ -32,6 +34,10 @@ package struct InputState: Sendable {
         hasReceivedKey = true
         notice = nil
         clipboard = nil
+    }
+
+    mutating func noteOverlay(at place: Place) {
+        if prompt == nil { inspected = overlay?.subject.map { ($0, place) } }
     }
 
     mutating func show(_ notice: Notice) {

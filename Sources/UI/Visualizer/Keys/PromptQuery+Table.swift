@@ -32,6 +32,7 @@ extension PromptQuery {
             return true
         },
         PromptQuery("retake", example: "retake") { $0.retake($1.words) },
+        PromptQuery("move [WORDS]", example: "move") { $0.moveCaption(containing: $1.words) },
         PromptQuery.withEffects("branches", example: "branches") { model, words in
             words.isEmpty ? [.open(BranchTree(in: model))] : nil
         },

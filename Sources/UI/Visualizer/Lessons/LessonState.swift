@@ -6,6 +6,10 @@ import TerminalUI
 
 /// Everything that teaches: the presented script, lessons, exercises and the tour.
 package struct LessonState: Sendable {
+    package enum ExportedPage: Sendable { case caption, question }
+
+    /// What an export has put beside the screen; nil between its pages.
+    package var exportedPage: ExportedPage?
     /// The script that the model was opened from, prepared for presenting.
     private(set) var script: PresentedScript?
     /// How far that script ran on each branch.

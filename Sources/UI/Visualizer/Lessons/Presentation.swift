@@ -14,6 +14,8 @@ struct Presentation: Sendable {
         /// Undo what was only for the previous page.
         case leavePage
         case show(ShownView)
+        /// Complete a view, once the cursor is at its page.
+        case showDetails(ShownView)
         case travel(to: ExactPlace)
         /// Pause at a stop, where the cursor may already be.
         case arrive(at: ExactPlace)
@@ -171,8 +173,9 @@ struct Presentation: Sendable {
         let leaving: [Cue] = isAtStop ? [.leavePage] : []
         (stop, place) = (index, script.stops[index].place)
         (isConcluded, isPlaying, isAtStop, isAnswered) = (false, false, true, false)
+        let details: [Cue] = script.stops[index].view.map { [.showDetails($0)] } ?? []
         return [.arrive(at: script.stops[index].moment)] + leaving
-            + present(upTo: script.stops[index].items.upperBound)
+            + present(upTo: script.stops[index].items.upperBound) + details
     }
 
     /// Counts the stops up to the cursor as reached, when the user steps through by hand.

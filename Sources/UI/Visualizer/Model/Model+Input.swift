@@ -14,6 +14,8 @@ extension Model {
         default:
             let onlyDismissesNotice = isOnNotice(key)
             input.noteKey()
+            let place: Place = history.place
+            input.noteOverlay(at: place)
             if !onlyDismissesNotice { route(key) }
         }
         // Any input may have moved the cursor or paused playback.

@@ -122,6 +122,7 @@ extension Model {
             case .look(let target): look(at: target)
             case .leavePage: leavePage()
             case .show(let view): selection.show(view, in: world)
+            case .showDetails(let view): showDetails(of: view)
             case .arrive(let place) where place == history.exactPlace: player.halt(l10n)
             case .arrive(let place), .travel(let place): travel(to: place)
             case .play:
@@ -267,6 +268,7 @@ extension Model {
             var walkthrough = try? Walkthrough(session, isRecorded: isRecorded)
         else { return nil }
         walkthrough.runner.liftLimits()
+        walkthrough.runner.recordEndOfOpenedScript()
         self.init(walkthrough: walkthrough, size: size, startsPresentation: true)
     }
 }

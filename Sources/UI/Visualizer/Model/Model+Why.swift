@@ -14,14 +14,14 @@ extension Model {
     /// - Returns: false if the words are not a question.
     mutating func askWhy(_ words: [String]) -> Bool {
         guard let question = WhyQuestion(words, among: world.nodes.map(\.id)) else { return false }
-        answer(question)
+        answer(question, about: .why(words.joined(separator: " ")))
         return true
     }
 
     /// Jumps to the event that answers a question, or opens a page if there is no such event.
-    mutating func answer(_ question: WhyQuestion) {
+    mutating func answer(_ question: WhyQuestion, about subject: ShownView.Inspected? = nil) {
         let answer = WhyResolver(history: history, l10n: l10n).answer(question)
-        show(answer)
+        show(answer, about: subject)
         guard case .message = question, case .event(let found, _) = answer else { return }
         if case .network(.lost) = found.event.kind { return }
         // Select the cause of the send: it matters more than the send itself.
@@ -34,12 +34,13 @@ extension Model {
     mutating func whyNot() {
         let answer = WhyResolver(history: history, l10n: l10n)
             .whyNot(WhyQuestion.missing(in: self), following: followedRequest)
-        show(answer)
+        show(answer, about: .whyNot)
     }
 
-    private mutating func show(_ answer: WhyResolver.Answer) {
+    private mutating func show(_ answer: WhyResolver.Answer, about inspected: ShownView.Inspected?)
+    {
         switch answer {
-        case .page(let page): open(page)
+        case .page(let page): apply(PageOverlay.pausing(for: page, about: inspected))
         case .notice(let notice): showNotice(notice)
         case .event(let found, let subject): show(found, subject)
         }
@@ -111,6 +112,21 @@ extension Model {
         } else {
             showNotice(WhyExplainer(l10n).noCause)
         }
+    }
+
+    /// Follows the causes that a caption's author followed, as far as the cursor can stay.
+    mutating func retraceCauses(_ count: Int) {
+        let detail: Detail = playback.detail
+        // During playback, only a selected row gets the replay that finds its true cause.
+        if count > 0 { selectedRow = explainedRowNumber }
+        for _ in 0..<count {
+            guard let row = explainedRowNumber, let step = explain(row: row).nextStep(),
+                step.row(in: player, comingFrom: row) != nil
+            else { break }
+            take(step)
+            while isCheckingCause { advanceCauseCheck() }
+        }
+        playback.detail = detail
     }
 
     /// Selects the next row of a chain, and starts the check if the chain ends there.

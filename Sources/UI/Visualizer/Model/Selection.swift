@@ -53,7 +53,11 @@ package struct Selection: Equatable, Sendable {
         let focus: PaneName
         let side: SideView
         let isZoomed: Bool
+        let logCursor: LogIndex?
     }
+
+    /// Whether a page has chosen the view.
+    var isPageView: Bool { covered != nil }
 
     init(request: Int? = nil) { self.request = request }
 
@@ -140,11 +144,20 @@ package struct Selection: Equatable, Sendable {
             covered
             ?? CoveredView(
                 node: node, isNodeLookedAt: isNodeLookedAt, focus: focus, side: side,
-                isZoomed: isZoomed)
+                isZoomed: isZoomed, logCursor: logCursor)
         if node != view.node { (node, isLeaderChosen) = (view.node, false) }
-        look(at: view.isZoomed ? .zoom(view.pane) : .pane(view.pane), in: world)
-        if view.pane == .messages { message = view.number }
-        if view.pane == .request { request = view.number }
+        isZoomed = view.isZoomed
+        focus(onPaneNamed: view.pane.rawValue, in: world)
+        switch (view.pane, view.number) {
+        case (.messages, _): message = view.number
+        case (.request, _): request = view.number
+        case (.log, let index?): logCursor = max(1, index)
+        case (.ballots, let column):
+            let shown: Campaign? = world.campaigns.inOrder.prefix(column ?? .max).last
+            if let shown { select(campaign: shown.id) }
+        default: break
+        }
+        isLogLookedAt = focus == .log
     }
 
     /// Undoes `show`, and closes Why, whose explanation was about the page's moment.
@@ -152,7 +165,9 @@ package struct Selection: Equatable, Sendable {
         if let old = covered.take() {
             (node, focus, side, isZoomed) = (old.node, old.focus, old.side, old.isZoomed)
             isNodeLookedAt = old.isNodeLookedAt
-            (message, request) = (nil, nil)
+            (message, request, row, rowKey, campaign) = (nil, nil, nil, nil, nil)
+            logCursor = old.logCursor
+            isLogLookedAt = focus == .log
         }
         if focus == .why { _ = stepOut() }
     }

@@ -25,7 +25,8 @@ extension Model {
     func shows(_ field: PageFocus.Field) -> Bool { focusedPage?.shows(field) ?? true }
 
     var hasOpenQuestion: Bool {
-        lessonState.presentation.map { $0.question != nil && !$0.isAnswered } ?? false
+        lessonState.presentation.map { $0.question != nil && !$0.isAnswered }
+            ?? (lessonState.exportedPage == .question)
     }
 
     /// The part of the viewpoint that the lesson decides. Unlike the cursor, it affects the layout.

@@ -44,13 +44,39 @@ struct Inspector: ModelLocalizing {
         return node.map { open(entry: index, on: $0) }
     }
 
+    /// The page that a caption has recorded; nil if this moment has no such page.
+    func overlay(about subject: ShownView.Inspected) -> (any Overlay)? {
+        for case .open(let mode) in open(subject) { return mode as? any Overlay }
+        return nil
+    }
+
+    private func open(_ subject: ShownView.Inspected) -> [Effect] {
+        let resolver = WhyResolver(history: history, l10n: l10n)
+        let answer: WhyResolver.Answer?
+        switch subject {
+        case .node(let node): return world.node(node) == nil ? [] : open(node: node)
+        case .message(let number): return open(message: number)
+        case .entry(let index, let node): return open(entryNamed: ["\(index)", "\(node)"]) ?? []
+        case .ballot: return model.selectedCampaign == nil ? [] : openSelection()
+        case .why(let question):
+            let words: [String] = question.split(separator: " ").map(String.init)
+            answer = WhyQuestion(words, among: world.nodes.map(\.id)).map { resolver.answer($0) }
+        case .whyNot:
+            answer = resolver.whyNot(
+                WhyQuestion.missing(in: model), following: model.followedRequest)
+        }
+        guard case .page(let page)? = answer else { return [] }
+        return PageOverlay.pausing(for: page, about: subject)
+    }
+
     func open(message: Int) -> [Effect] {
         do {
             let events = try MessageHistory(of: message, in: history)
             guard events.flight != nil || world.source != .log else {
                 return [.show(.error(say("seen.messageIsGone")))]
             }
-            return [.open(MessageOverlay(model.withOwnFields(MessageInspection(events, l10n))))]
+            let page: MessageInspection = model.withOwnFields(MessageInspection(events, l10n))
+            return [.open(MessageOverlay(page, about: .message(message)))]
         } catch {
             return [.show(.error(error.message(message, l10n)))]
         }
@@ -64,7 +90,7 @@ struct Inspector: ModelLocalizing {
         var page = NodeDetailFormatter(l10n).page(of: model.facts(of: node))
         page.lines = ObservedNarrator(l10n).caveats(on: node, in: world) + page.lines
         for field in model.ownFields(of: node) { page.add(field, under: say("source.ownFields")) }
-        return [.setSelection(model.selection)] + PageOverlay.pausing(for: page)
+        return [.setSelection(model.selection)] + PageOverlay.pausing(for: page, about: .node(node))
     }
 
     /// Opens a vote request and its reply on one page. A cell without messages opens its column.
@@ -75,14 +101,15 @@ struct Inspector: ModelLocalizing {
         let format = BallotFormatter(campaign, in: world, l10n)
         guard var page = pages.first else {
             let lines: [String] = world.nodes.map { format.line(of: $0.id) }
-            return PageOverlay.pausing(for: TextPage(title: format.summary, lines: lines))
+            return PageOverlay.pausing(
+                for: TextPage(title: format.summary, lines: lines), about: .ballot)
         }
         page.rows.insert(.note(format.line(of: voter)), at: 0)
         for reply in pages.dropFirst() {
             page.title = say("ballot.withReply", ["request": page.title, "number": reply.number])
             page.rows += [.heading(reply.title)] + reply.rows
         }
-        return [.pause, .open(MessageOverlay(page))]
+        return [.pause, .open(MessageOverlay(page, about: .ballot))]
     }
 
     /// Opens the story of an entry. Events that are no longer in memory are recreated by replay.
@@ -91,7 +118,8 @@ struct Inspector: ModelLocalizing {
             let lines = ObservedNarrator(l10n).entries(index, in: world)
             guard !lines.isEmpty else { return [.show(.error(say("seen.noEntry")))] }
             let title = say("story.theStoryOfEntry", ["index": index])
-            return PageOverlay.pausing(for: TextPage(title: title, lines: lines))
+            return PageOverlay.pausing(
+                for: TextPage(title: title, lines: lines), about: .entry(index, node))
         }
         guard var story = EntryLifecycle(index, on: node, in: history) else {
             return [.show(.error(CommitExplainer(l10n).noEntry(index, in: world)))]
@@ -103,6 +131,7 @@ struct Inspector: ModelLocalizing {
         {
             story = whole
         }
-        return PageOverlay.pausing(for: EntryNarrator(l10n, story: story).page(in: world))
+        return PageOverlay.pausing(
+            for: EntryNarrator(l10n, story: story).page(in: world), about: .entry(index, node))
     }
 }

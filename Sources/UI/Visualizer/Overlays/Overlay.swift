@@ -1,14 +1,18 @@
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A page or a list that covers the panes and takes the keys.
 protocol Overlay: Mode {
     /// What linear mode prints instead of drawing it. The overlay is already closed by then.
     func spoken(in app: inout LinearApp) -> [String]
+    /// What a caption records in order to open it again; nil if it is not about the cluster.
+    var subject: ShownView.Inspected? { get }
 }
 
 extension Overlay {
     var layer: ModeLayer { .overlay }
+    var subject: ShownView.Inspected? { nil }
 
     mutating func handle(mouse event: MouseEvent, in model: Model) -> [Effect]? {
         scroll(by: event, in: model)

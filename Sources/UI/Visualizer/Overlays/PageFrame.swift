@@ -109,9 +109,11 @@ struct PageView: ScrollingPage {
     let page: TextPage
     let offset: Int
     let l10n: Localizer
+    var namesKeys = true
 
     func frame(on size: Size) -> PageFrame {
-        PageFrame(title: page.title, note: l10n.say("help.page.arrowsScrollEscCloses"))
+        PageFrame(
+            title: page.title, note: namesKeys ? l10n.say("help.page.arrowsScrollEscCloses") : "")
     }
 
     func lines(columns: Int, _ glyphs: Glyphs) -> [StyledLine] {

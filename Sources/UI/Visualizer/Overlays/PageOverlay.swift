@@ -1,15 +1,22 @@
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A page of text that scrolls.
 struct PageOverlay: Overlay {
     let page: TextPage
+    let subject: ShownView.Inspected?
     private var offset = 0
 
-    init(_ page: TextPage) { self.page = page }
+    init(_ page: TextPage, about subject: ShownView.Inspected? = nil) {
+        self.page = page
+        self.subject = subject
+    }
 
     /// Opens a page about the current moment, and pauses so that the page stays true.
-    static func pausing(for page: TextPage) -> [Effect] { [.pause, .open(PageOverlay(page))] }
+    static func pausing(for page: TextPage, about subject: ShownView.Inspected? = nil) -> [Effect] {
+        [.pause, .open(PageOverlay(page, about: subject))]
+    }
 
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
         let last = view(model).lastOffset(on: model.size, model.glyphs)
@@ -31,7 +38,8 @@ struct PageOverlay: Overlay {
     func spoken(in app: inout LinearApp) -> [String] { app.format.page(page) }
 
     private func view(_ model: Model) -> PageView {
-        PageView(page: page, offset: offset, l10n: model.l10n)
+        PageView(
+            page: page, offset: offset, l10n: model.l10n, namesKeys: !model.preferences.isExport)
     }
 }
 

@@ -21,6 +21,11 @@ struct HeadlineView: View {
         guard model.world.verdict.isStopped && !explainsViolation || !hasCurrentCaptions else {
             return CaptionView(model: model).render(in: rect, on: &buffer)
         }
+        // A page with its own headline may end with actions that only prepare the next one.
+        if model.lessonState.exportedPage != nil, let own = model.focusedPage?.focus.headline {
+            return buffer.write(" \(own)", .text, .bold, in: rect.row(0))
+        }
+        guard !misleadsReader else { return }
         // Leave room for the badge at the end of the first row.
         let badge =
             model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1
@@ -54,6 +59,16 @@ struct HeadlineView: View {
             GoalView(model: model).render(in: rect.suffix(rows: rows), on: &buffer)
         }
         buffer.overlay(rect, style: .row, replacing: false)
+    }
+
+    /// Below an exported caption, old news would seem to be about it. Below a question, any
+    /// headline may give away the answer.
+    private var misleadsReader: Bool {
+        switch model.lessonState.exportedPage {
+        case nil: false
+        case .question: true
+        case .caption: HeadlineSubject(of: model.world, model.history.events) == .earlierStep
+        }
     }
 
     /// Whether a caption was written for this very moment. The status line still names the

@@ -315,7 +315,7 @@ package struct ScreenLayout: Sendable {
                 Slot(pane: pane == .snapshots ? pane : .messages, rect: columns[1]),
                 Slot(pane: .why, rect: right[0]), Slot(pane: .invariants, rect: right[1]),
             ]
-        } else if Self.hasWhyBesideHistory(arrangement, columns: rect.width) {
+        } else if Self.hasWhyBesideHistory(arrangement, columns: rect.width), !needs.isFigure {
             var columns = rect.columns(twoColumns, gap: 1)
             if pane == .messages, columns[0].width < diagramWidth {
                 let rest = rect.width - diagramWidth - 1

@@ -17,6 +17,10 @@ struct ActionList: Mode {
         switch action {
         case .searchNext: find(forward: true, in: model)
         case .searchPrevious: find(forward: false, in: model)
+        case .goStart: model.pastEntries().prefix(1).map(Effect.selectEntry)
+        // The list ends at the cursor, so only going to the tip brings the later entries into it.
+        case .goTip where !model.hasLaterEntries:
+            model.pastEntries().suffix(1).map(Effect.selectEntry)
         default: model.rowsMoved(by: action).map { move(by: $0, in: model) }
         }
     }

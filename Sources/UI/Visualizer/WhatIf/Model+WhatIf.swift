@@ -118,6 +118,11 @@ extension Model {
         while stepOutOfCause() {}
         if let origin = why.origin(in: history) { playback.detail = origin.detail }
         runner = whatIf.session
+        for (old, new) in CaptionReview(of: self).changes {
+            // This fails only if the recording is full, which the next action reports.
+            try? runner.replace(old, with: new)
+        }
+        lessonState.visitedPage = nil
         let unchecked = runner.narrationHere.count(where: \.isUnchecked)
         if unchecked > 0 {
             edit.notes.insert(

@@ -7,10 +7,12 @@ struct InspectorView: ScrollingPage {
     let inspection: MessageInspection
     let offset: Int
     let l10n: Localizer
+    var namesKeys = true
 
     func frame(on size: Size) -> PageFrame {
         PageFrame(
-            title: inspection.title, note: l10n.say("inspect.otherMessagesEscCloses"),
+            title: inspection.title,
+            note: namesKeys ? l10n.say("inspect.otherMessagesEscCloses") : "",
             maxColumns: 110)
     }
 

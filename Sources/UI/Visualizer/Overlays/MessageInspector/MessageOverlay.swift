@@ -1,12 +1,17 @@
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// The page of one message, from which keys lead to the other messages.
 struct MessageOverlay: Overlay {
     let page: MessageInspection
+    let subject: ShownView.Inspected?
     private var offset = 0
 
-    init(_ page: MessageInspection) { self.page = page }
+    init(_ page: MessageInspection, about subject: ShownView.Inspected) {
+        self.page = page
+        self.subject = subject
+    }
 
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
         let inspector = Inspector(model: model)
@@ -40,6 +45,8 @@ struct MessageOverlay: Overlay {
     func spoken(in app: inout LinearApp) -> [String] { app.format.inspection(page) }
 
     private func view(_ model: Model) -> InspectorView {
-        InspectorView(inspection: page, offset: offset, l10n: model.l10n)
+        InspectorView(
+            inspection: page, offset: offset, l10n: model.l10n,
+            namesKeys: !model.preferences.isExport)
     }
 }

@@ -91,6 +91,12 @@ struct WhyPath: Sendable {
         return steps.popLast()
     }
 
+    /// The steps that have led to `row` since the cursor came to `place`.
+    func steps(to row: Int?, at place: Place) -> [Step] {
+        guard leads(to: row) else { return [] }
+        return steps.reversed().prefix { $0.picture != nil && $0.place == place }.reversed()
+    }
+
     /// Whether the last step led to `row` without a jump.
     func leads(to row: Int?) -> Bool { last?.picture != nil && last?.to == row }
 }

@@ -1,0 +1,92 @@
+import Debugger
+import Narrators
+import RaftSim
+import Scenes
+
+/// Finds the captions that a what-if may have made false, or true again.
+///
+/// It compares each page with the last branch on which its author accepted it. So a crash and its
+/// restart, inserted one after the other, leave no mark on the pages that they don't affect.
+struct CaptionReview {
+    private(set) var changes: [(old: Narrated, new: Narrated)] = []
+
+    /// Reviews the captions that were copied to the model's current branch.
+    init(of model: Model) {
+        let branch: Branch = model.history.branch
+        let own: [Narrated] = model.runner.narration.filter {
+            $0.place.branch == branch.id && $0.narration.isCaption
+        }
+        guard !own.isEmpty else { return }
+        let lineage = sequence(first: branch) { $0.parent.flatMap(model.history.branch) }
+        let versions: [[ScriptPage]] = lineage.map { model.pages(on: $0) }
+        let session = SessionRunner(history: model.history.unlimited(on: branch.id))
+        var before = Model(showing: session, size: model.size, glyphs: model.glyphs)
+        var after: Model = before
+        for page in versions[0] {
+            for caption in own where page.captions.contains(where: { $0.order == caption.order }) {
+                guard let accepted = Self.acceptedPage(of: caption, on: page, among: versions)
+                else { continue }
+                before.go(to: accepted)
+                after.go(to: page)
+                var new: Narrated = caption
+                new.view = accepted.view?.renumbered(from: before.history, to: after.history)
+                before.show(accepted.view)
+                after.show(new.view)
+                new.isUnchecked = PageOutline(of: before) != PageOutline(of: after)
+                if new != caption { changes.append((caption, new)) }
+            }
+        }
+    }
+
+    /// - Parameter versions: the pages of the caption's branch, and then those of each ancestor.
+    private static func acceptedPage(
+        of caption: Narrated, on page: ScriptPage, among versions: [[ScriptPage]]
+    ) -> ScriptPage? {
+        func copy(on page: ScriptPage) -> Narrated? {
+            page.captions.first { $0.narration == caption.narration }
+        }
+        // Several pages may say the same.
+        let rank: Int = versions[0].prefix { $0 != page }.count { copy(on: $0) != nil }
+        let earlier: [ScriptPage] = versions.dropFirst().compactMap { pages in
+            pages.filter { copy(on: $0) != nil }.dropFirst(rank).first
+        }
+        return earlier.first { copy(on: $0)?.isUnchecked == false }
+    }
+}
+
+extension Model {
+    fileprivate mutating func go(to page: ScriptPage) {
+        leavePage()
+        travel(to: page.moment)
+        synchronize()
+        if let focus = page.focus { look(at: .focus(focus)) }
+    }
+}
+
+extension ShownView {
+    /// How far from its expected number a message is looked for. Each try may take a replay.
+    private static let searchedMessages = 16
+
+    /// The view with the numbers that its messages have on another branch.
+    fileprivate func renumbered(from old: History, to new: History) -> ShownView {
+        func counterpart(_ number: Int) -> Int {
+            let shift: Int = new.world.network.sentCount - old.world.network.sentCount
+            let shifted: Int = max(1, number + shift)
+            guard let flight = try? MessageHistory(of: number, in: old).flight else {
+                return shifted
+            }
+            let nearby: [Int] = (0...Self.searchedMessages).flatMap {
+                [shifted - $0, shifted + $0]
+            }
+            return (nearby + [number]).first { candidate in
+                let other: Flight? = try? MessageHistory(of: candidate, in: new).flight
+                return other?.isAlike(flight) == true
+                    && other?.message.position == flight.message.position
+            } ?? shifted
+        }
+        var view: ShownView = self
+        if pane == .messages { view.number = number.map(counterpart) }
+        if case .message(let number) = inspected { view.inspected = .message(counterpart(number)) }
+        return view
+    }
+}

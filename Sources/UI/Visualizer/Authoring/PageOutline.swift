@@ -1,0 +1,87 @@
+import Narrators
+import RaftSim
+import Scenes
+
+/// What a page shows, without times, timers, heartbeats and the numbers of messages. Any change to
+/// the past shifts those, even if the story stays the same.
+struct PageOutline: Equatable {
+    private struct NodeRow: Equatable {
+        let role: String
+        let fields: [String?]
+        let links: String
+        let configuration: Configuration
+        let logDigest: UInt64?
+        let logBounds: [LogIndex?]
+        let progress: FollowerIndexes?
+        let snapshots: [[String]]
+        let request: String?
+    }
+
+    private struct Election: Equatable {
+        let candidate: NodeID
+        let term: Term
+        let votes: ReceivedVotes
+        let answers: [Ballot.Answer?]
+    }
+
+    private let nodes: [NodeRow]
+    private let elections: [Election]
+    private let messages: [String]
+    private let isStopped: Bool
+    private let pane: String?
+    private let inspectedMessage: String?
+
+    init(of model: Model) {
+        let scene = Scene(model.history, model.viewpoint, model.l10n, model.glyphs)
+        nodes = scene.nodes.map { Self.row(of: $0, in: model) }
+        elections = (scene.ballots?.campaigns ?? []).map(\.campaign).map { campaign in
+            Election(
+                candidate: campaign.candidate, term: campaign.term, votes: campaign.votes,
+                answers: scene.nodes.map { campaign[$0.id].answer })
+        }
+        let flights: [Flight] = scene.messages?.inFlight.map(\.flight) ?? []
+        messages = flights.filter { !$0.isHeartbeat }.map { Self.text(of: $0, model.l10n) }.sorted()
+        isStopped = model.world.verdict.isStopped
+        pane = Self.subjectOfPane(in: model)
+        if case .message(let number) = model.input.overlay?.subject {
+            let flight: Flight? = try? MessageHistory(of: number, in: model.history).flight
+            inspectedMessage = flight.map { Self.text(of: $0, model.l10n) }
+        } else {
+            inspectedMessage = nil
+        }
+    }
+
+    private static func row(of node: SceneNode, in model: Model) -> NodeRow {
+        let l10n: Localizer = model.l10n
+        let fields: [NodeField] = [.term, .vote, .commit, .applied]
+        let snapshots: [SnapshotProgress] =
+            node.sentSnapshots + [node.incomingSnapshot].compactMap(\.self)
+        return NodeRow(
+            role: node.role.spoken, fields: fields.map { node.values[$0]?.text(l10n) },
+            links: model.facts(of: node.id).value(of: .links).text(l10n),
+            configuration: node.status.configuration, logDigest: node.status.log?.lastDigest,
+            logBounds: [
+                node.undeletedEntries?.lowerBound, node.log.compacted, node.dataIndex,
+                node.log.lastWritten, node.log.last,
+            ],
+            progress: node.progress?.indexes,
+            snapshots: snapshots.map { SnapshotFormatter($0, l10n) }.map {
+                $0.labels + $0.chunkCounts
+            },
+            request: node.request.flatMap { UserRequestFormatter($0, l10n).labels.first })
+    }
+
+    private static func text(of flight: Flight, _ l10n: Localizer) -> String {
+        "\(flight.message.from) \(flight.message.to) \(MessageFormatter(l10n).contents(flight))"
+    }
+
+    /// What the open pane is about, if the scene doesn't tell.
+    private static func subjectOfPane(in model: Model) -> String? {
+        switch (model.selection.focus, model.selection.side) {
+        case (.why, _): model.explainedRow.map(model.headline(of:))
+        case (.messages, .loop), (.messages, .disk):
+            model.world.node(model.target)?.simulatedPeer.map { String(describing: $0.phase) }
+        default: nil
+        }
+    }
+}
