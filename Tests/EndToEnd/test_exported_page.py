@@ -15,7 +15,7 @@ NO_LEADER = "No leader"
 N3_LEADS = "n3 leads term 1"
 N3_STATE = "n3, leader, term 1"
 PLAYER_HEADING = "Messages"
-THIRD_OF_FIVE = "3 of 5"
+THIRD_OF_SIX = "3 of 6"
 MESSAGE_NAMES = {"RequestVote", "AppendEntries", "reply"}
 TRANSCRIPT_NODE = re.compile(
     r"^node: (n\d+): role (\w+); term (\d+); vote (\w+); leader \w+; commit (\d+); "
@@ -385,13 +385,13 @@ def test_article_steps_through_its_captions_and_hands_over_to_the_player(page):
     page.until("!article.isMoving")
     page.until("document.querySelectorAll('#drawing .wall').length === 1")
     page.press("ArrowLeft")
-    assert page.text("#count") == THIRD_OF_FIVE
+    assert page.text("#count") == THIRD_OF_SIX
     page.click("#to-player")
     page.until("player.isOpen")
     assert page.run("player.stop") == page.run("stopOf(2)")
     page.click("#to-article")
     page.until("!player.isOpen")
-    assert page.text("#count") == THIRD_OF_FIVE
+    assert page.text("#count") == THIRD_OF_SIX
 
 
 def test_article_shows_tallies_and_refusals(page, program, module_folder):

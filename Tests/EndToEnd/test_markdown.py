@@ -1,4 +1,4 @@
-"""The article from `export --markdown`, as GitHub's parser reads it, and its files."""
+"""The article from `export --markdown`, as GitHub's parser reads it, and what the export says."""
 
 import html
 import json
@@ -7,7 +7,7 @@ import subprocess
 import urllib.parse
 
 import pytest
-from support import require, write
+from support import require
 
 PLAIN = [
     "<script>alert(1)</script> &amp; <b>x</b>",
@@ -21,6 +21,7 @@ PLAIN = [
 ]
 MARKED = {
     "`a<b>` and **bold**": "<code>a&lt;b&gt;</code> and <strong>bold</strong>",
+    "`[]Entry{{1}}` {%v}": "<code>[]Entry{{1}}</code> {%v}",
     "已**提交。**然后": "已<strong>提交。</strong>然后",
     "![`x`](https://example.org/a_(b))": '!<a href="https://example.org/a_(b)"><code>x</code></a>',
     "见http://example.org。": '见<a href="http://example.org">http://example.org</a>。',
@@ -55,7 +56,7 @@ def test_it_has_figures_ladders_headings_and_folded_answers(program, folder):
     page = rendered(file)
     sources = re.findall(r'<img src="([^"]+)" alt="[^"]{40,}"', page)
     figures = [(folder / urllib.parse.unquote(source)).read_text() for source in sources]
-    assert len(figures) == 5 and not any("History" in figure for figure in figures)
+    assert len(figures) == 6 and not any("History" in figure for figure in figures)
     assert re.search(r"<details>.*nobody.*</details>.*<h2>silent</h2>", page, re.S)
 
 
@@ -71,24 +72,56 @@ def test_a_missing_folder_is_reported_with_the_name_that_was_given(program, fold
     assert result.code == 2 and "missing/a.md" in result.stderr
 
 
-def test_exporting_again_replaces_only_what_it_wrote(program, folder):
-    file, figures = folder / "a.md", folder / "a-figures"
-    program.output("export", "-", "--markdown", file, input=script("old", "older"))
-    file.write_text(f"My preface\n\n{file.read_text()}\nMy notes\n", newline="\r\n")
-    write(figures / "page-09.svg", "mine")
-    program.output("export", "-", "--markdown", file, input=script("new"))
-    assert re.findall(r"^(?:My.*|old.*|new)$", file.read_text(), re.M) == [
-        "My preface",
-        "new",
-        "My notes",
-    ]
-    assert sorted(path.name for path in figures.iterdir()) == ["page-01.svg", "page-09.svg"]
+def test_its_source_has_no_template_and_no_needless_escape(program, folder):
+    text = script("raft.go:75 takes ~150ms", *MARKED) + 'ask "Who?" answer "`n2` in log[3]"\n'
+    text += "# Remember: Votes decide.\n"
+    program.output("export", "-", "--markdown", folder / "a.md", input=text.replace("\n", "\r\n"))
+    source = (folder / "a.md").read_text()
+    assert not re.search(r"\{[{%]|<strong>", source)
+    assert "raft.go:75 takes ~150ms\n" in source and "> Votes decide.\n" in source
+    assert "<code>n2</code> in log&#91;3&#93;" in source
 
 
-@pytest.mark.parametrize("edited", ["a.md", "a-figures/page-01.svg"])
-def test_an_edited_file_stops_the_export(program, folder, edited):
-    program.output("export", "-", "--markdown", folder / "a.md", input=script("old"))
-    write(folder / edited, (folder / edited).read_text().replace("follower", "member"))
-    result = program.run("export", "-", "--markdown", folder / "a.md", input=script("new"))
-    assert result.code == 2 and edited in result.stderr
-    assert "member" in (folder / edited).read_text() and "old" in (folder / "a.md").read_text()
+@pytest.mark.parametrize(
+    ("lines", "has_headline"),
+    [("say a\nsay b", True), ('say a\nask "Who?" answer n1', False), ("run 9ms\nsay a", False)],
+)
+def test_one_figure_has_only_the_headline_of_its_step(program, folder, lines, has_headline):
+    text = f"{script()}campaign n1\nrun 49ms\npropose n1 put x 1\ncrash n3\n{lines}\n"
+    program.output("export", "-", "--markdown", folder / "a.md", "--size", "100x20", input=text)
+    [figure] = [file.read_text() for file in (folder / "a-figures").iterdir()]
+    assert ("<title>n3 crashes" in figure) == has_headline
+    assert 'viewBox="0 0 1248 ' in figure
+
+
+def test_an_article_and_a_page_end_with_the_session(program, folder):
+    article, page = folder / "a.md", folder / "a.html"
+    text = script("a") + "crash n2\n"
+    program.output("export", "-", "--markdown", article, "--html", page, input=text)
+    for file in (article, page):
+        assert "crashed" in file.read_text().split("session ends.")[1].split("</table>")[0]
+
+
+def test_an_export_says_what_it_took_and_left_out(program, folder):
+    file = folder / "r.raft"
+    keys = ":title Mine\n:say Alpha\nrun 400ms\n:say Beta\n:goto 2\n:crash n3\n"
+    assert f"export {file} " in program.output("--linear", "--record", file, input=keys)
+    said = program.run("export", file, "--markdown", folder / "a.md").stderr
+    assert "--branch main exports it:\n  Beta\n" in said and '"Mine": 2 pages' in said
+
+
+@pytest.mark.parametrize("opened", [[], ["split-vote"]])
+def test_an_unused_session_is_not_the_last(program, folder, opened):
+    program.output("--linear", input=":say Mine\n", XDG_STATE_HOME=folder)
+    program.output("--linear", *opened, XDG_STATE_HOME=folder)
+    assert "Mine" in program.output("tidy", "last", XDG_STATE_HOME=folder)
+    program.output("--linear", *opened, input=":say Newer\n", XDG_STATE_HOME=folder)
+    assert "Newer" in program.output("tidy", "last", XDG_STATE_HOME=folder)
+
+
+def test_a_figure_follows_the_cause_that_the_author_followed(program, folder):
+    text = script() + "campaign n1\nrun 49ms\ncrash n1\nrun until n2.term == 2 or n3.term == 2\n"
+    text += "showing why cause 1 say a\nshowing nodes inspect message 999 say b\n"
+    result = program.run("export", "-", "--markdown", folder / "a.md", input=text)
+    assert "a\n\n![n1 crashes" in (folder / "a.md").read_text()
+    assert ":9: warning" in result.stderr

@@ -112,9 +112,12 @@ struct AuthoredPageTests {
 
     private func checkMarkdown(_ script: ExportSource, _ pages: [Page]) {
         let article = MarkdownArticle(
-            script, span: script.whole, settings: settings, theme: .plain, folder: "f")
-        #expect(article.figures.count == pages.count)
-        for (written, page) in zip(article.figures, pages) {
+            script, span: script.whole, settings: settings, options: .init(theme: .plain))
+        let figures = article.figures.flatMap { figure in
+            figure.pages.filter { !$0.caption.isEmpty }.map { _ in figure }
+        }
+        #expect(figures.count == pages.count)
+        for (written, page) in zip(figures, pages) {
             #expect(
                 FilmPlayer.texts(ofStill: written.svg)
                     == FilmPlayer.texts(ofStill: svg(PageFigure(of: published(page.seen)))))
@@ -164,7 +167,7 @@ struct AuthoredPageTests {
         let stops = try #require(data?["stops"] as? [[Any]])
         let moments: [String] = Array(
             (article ?? "").components(separatedBy: "data-stop=\"").dropFirst())
-        #expect(moments.count == pages.count)
+        #expect(moments.count == script.pages.count)
         for (moment, page) in zip(moments, pages) {
             let stop: [Any] = stops[try #require(Int(moment.prefix { $0.isNumber }))]
             #expect(stop[0] as? Int == page.seen.world.steps)

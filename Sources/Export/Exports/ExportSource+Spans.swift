@@ -24,6 +24,21 @@ extension ExportSource {
             legs.compactMap { if case .item(let item) = $0, item.isUnchecked { item } else { nil } }
         }
 
+        package var pageCount: Int { legs.count { $0.page != nil } }
+
+        /// Its parts before and after the middle one of the pages that have moves on both sides.
+        var halves: [Span]? {
+            let cuts: [[Span]] = legs.indices.compactMap { index in
+                guard let page = legs[index].page else { return nil }
+                var (first, second) = (self, dropping(index, at: page.place))
+                first.legs.removeSubrange((index + 1)...)
+                second.legs.removeFirst()
+                second.firstLeg += 1
+                return first.moveCount > 0 && second.moveCount > 0 ? [first, second] : nil
+            }
+            return cuts.isEmpty ? nil : cuts[cuts.count / 2]
+        }
+
         /// The rest of it after `count` legs, which lead to `place`.
         func dropping(_ count: Int, at place: Place) -> Span {
             let later: Duration? = legs[count].item?.later ?? legs[count].page?.moment.later

@@ -18,6 +18,8 @@ package struct ExportSource: Sendable {
     /// The history may be at any position; each export first moves to its own starting point.
     let history: History
     let legs: [Leg]
+    /// The narration of all branches.
+    private let items: [Narrated]
     /// The branch that a page compares with the one on which the route ends.
     private(set) var compared: BranchID?
 
@@ -48,6 +50,7 @@ package struct ExportSource: Sendable {
         history.limits = nil
         self.history = history
         title = walkthrough.title
+        self.items = walkthrough.items
         guard name != nil || walkthrough.isLinear else {
             let route: [Leg] = RouteBuilder(history, through: walkthrough.items).legs
             legs = ExportSource.addingPages(to: route, end: history.exactTip)
@@ -88,6 +91,35 @@ package struct ExportSource: Sendable {
 }
 
 extension ExportSource {
+    /// What a page says. The end of a captioned session is a page even without a caption.
+    func sentences(of page: ScriptPage, _ l10n: Localizer) -> [String] {
+        guard page.captions.isEmpty else { return page.sentences }
+        let all: [ScriptPage] = pages
+        let endsStory: Bool = page == all.last && all.contains { !$0.captions.isEmpty }
+        return endsStory ? [l10n.say("export.ending")] : []
+    }
+
+    /// The captions that the route leaves out, each with the newest branch that has it. The copies
+    /// that a what-if makes count as one.
+    package var captionsOnOtherBranches: [(branch: String, captions: [String])] {
+        let captions: [Narrated] = items.filter(\.narration.isCaption)
+        var known: [Narration: Int] = [:]
+        for item in pages.flatMap(\.captions) { known[item.narration, default: 0] += 1 }
+        let captioned: Set<BranchID> = Set(captions.map(\.place.branch))
+        return history.branches.reversed().filter { captioned.contains($0.id) }.compactMap {
+            branch in
+            var seen: [Narration: Int] = [:]
+            let missing: [Narrated] = captions.filter { item in
+                guard history.isPast(item.place, of: branch) else { return false }
+                seen[item.narration, default: 0] += 1
+                return seen[item.narration, default: 0] > known[item.narration, default: 0]
+            }
+            known.merge(seen, uniquingKeysWith: max)
+            let texts: [String] = missing.compactMap(\.narration.removableText)
+            return texts.isEmpty ? nil : (branch.name, texts)
+        }
+    }
+
     package mutating func compare(with name: String) throws(ExportError) {
         compared = history.branch(named: name)?.id
         guard compared == nil else { return }

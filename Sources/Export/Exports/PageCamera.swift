@@ -5,10 +5,12 @@ import Visualizer
 /// The program's own screen as it follows a script's `look` lines and pages, for an export.
 struct PageCamera {
     var model: Model
+    private let pages: [ScriptPage]
     private var isOnPage = false
 
     /// Starts with the `look` lines that are still in effect when a span begins.
     init(_ script: ExportSource, _ span: ExportSource.Span, settings: ScreenAnimation.Settings) {
+        pages = script.pages
         var history: History = script.history
         history.go(to: ExactPlace(span.start, later: span.later))
         model = Model(
@@ -34,9 +36,20 @@ struct PageCamera {
     mutating func show(_ page: ScriptPage) {
         leavePage()
         go(to: page.moment)
-        model.enter(page)
         model.highlightChanges()
+        model.enter(page)
+        if !page.captions.isEmpty {
+            model.lessonState.exportedPage = leadsToQuestion(page) ? .question : .caption
+        }
         isOnPage = true
+    }
+
+    /// Whether this page or a later one with its picture asks something.
+    private func leadsToQuestion(_ page: ScriptPage) -> Bool {
+        let index: Int = pages.partitioningIndex { $0.items.lowerBound >= page.items.lowerBound }
+        return pages[index...].lazy
+            .prefix { $0.moment == page.moment && $0.view == page.view && $0.focus == page.focus }
+            .contains { $0.question != nil }
     }
 
     mutating func leavePage() {

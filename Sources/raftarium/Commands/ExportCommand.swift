@@ -75,7 +75,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     var rules: RuleSet?
 
     @Option(help: .say("cli.export.size"), transform: ExportCommand.size)
-    var size = TerminalUI.Size(width: 120, height: 40)
+    var size: TerminalUI.Size?
+
+    private var screenSize: TerminalUI.Size { size ?? ScreenAnimation.Settings().size }
 
     @Option(help: .say("cli.export.theme"), completion: ArgumentCompletions.themes)
     var theme: String?
@@ -191,7 +193,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             if let compare { try script.compare(with: compare) }
             script.progress = { progress.report(percent: $0) }
             let span = try script.span(from: from, to: to)
-            source.warnOfUncheckedCaptions(in: span)
+            source.warnOfCaptions(of: script, in: span)
             try progress.showing(source.name) {
                 for output in outputs { try checkSize(output.kind, script, span) }
             }
@@ -200,9 +202,9 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
                     make(kind, script, span, named: source.publicName, page, theme)
                 }
                 try save(product, to: target, as: kind)
-                confirm(target, as: kind)
                 if kind == .film || kind == .svg { warnIfMisnamed(svg: target) }
             }
+            summarize(span, titled: script.title ?? source.publicName)
         } catch let error as ExportError {
             throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
         }
@@ -216,7 +218,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
 
     private func check(_ target: String, for kind: Kind) throws {
         guard kind == .markdown else { return try OutputFile.check(target, for: format(of: kind)) }
-        try MarkdownFiles(path: target).checkArticle()
+        _ = try MarkdownFiles(path: target)
     }
 
     private func warnIfMisnamed(svg target: String) {
@@ -231,21 +233,47 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
         guard target != "-", isatty(STDERR_FILENO) == 1 else { return }
         printError(
             kind == .cast
-                ? say("cli.export.wroteCast", ["file": target, "size": size])
+                ? say("cli.export.wroteCast", ["file": target, "size": screenSize])
                 : say("cli.export.wrote", ["file": target]))
+    }
+
+    /// Says what was exported, unless that is one picture or goes into a pipe.
+    private func summarize(_ span: ExportSource.Span, titled title: String) {
+        let hasPages: Bool = outputs.contains {
+            $0.target != "-" && ![.svg, .frame].contains($0.kind)
+        }
+        guard hasPages, file != nil else { return }
+        printError(say("cli.export.took", count: span.pageCount, ["title": title]))
     }
 
     private func save(_ product: Product, to target: String, as kind: Kind) throws {
         switch product {
         case .text(let text): try OutputFile.write(text, to: target, as: format(of: kind))
-        case .article(let article): try MarkdownFiles(path: target).write(article)
+        case .article(let article): return try save(article, to: target)
         case .film(let film):
             try OutputFile.write(film.svg, to: target, as: format(of: kind))
-            guard film.droppedFrames > 0 else { return }
+            guard film.droppedFrames > 0 else { break }
             let all: Int = film.droppedFrames + film.frameCount
             printError(
                 say("cli.export.droppedFrames", ["dropped": film.droppedFrames, "all": all]))
         }
+        confirm(target, as: kind)
+    }
+
+    private func save(_ article: MarkdownArticle, to target: String) throws {
+        let files = try MarkdownFiles(path: target)
+        let report: MarkdownFiles.Report = try files.write(article)
+        if !files.isEdited { confirm(target, as: .markdown) }
+        for line in article.linesWithoutInspector {
+            printError(say("cli.export.noInspector", ["file": file ?? "", "line": line]))
+        }
+        report.notes.forEach(printError)
+        guard !report.additions.isEmpty else { return }
+        printError(say("cli.export.newPages", ["file": target]))
+        // The blank lines let the author append the output to the article.
+        let markdown = "\n\(report.additions)\n"
+        let isOutputTaken: Bool = outputs.contains { $0.target == "-" }
+        if isOutputTaken { printError(markdown) } else { printExport(markdown + "\n") }
     }
 
     private func checkSize(_ kind: Kind, _ script: ExportSource, _ span: ExportSource.Span) throws {
@@ -263,7 +291,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private func format(of kind: Kind) -> OutputFile.Format {
         switch kind {
         case .film, .svg, .html, .live: .markup
-        case .frame: .frame(rows: size.height)
+        case .frame: .frame(rows: screenSize.height)
         case .cast, .vtt, .text, .ndjson, .markdown: .other
         }
     }
@@ -285,7 +313,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     ) -> Product {
         let theme = chosen ?? Theme.builtIn("default-dark")
         var settings = ScreenAnimation.Settings()
-        settings.size = size
+        settings.size = screenSize
         settings.glyphs = ascii ? .ascii : .unicode
         // An animated SVG contains every frame, so it has fewer by default.
         settings.framesPerSecond = fps ?? (kind == .film ? 4 : 10)
@@ -306,11 +334,11 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             return .film(
                 AnimatedSVG(script, span: story, settings: settings, theme: theme, title: title))
         case .markdown:
-            let folder: String = MarkdownFiles(path: markdown ?? "").folderName
+            var options = MarkdownArticle.Options(theme: theme)
+            options.columns = size?.width
+            if ladder { options.ladders = detail.map { [$0] } ?? [.messages, .story] }
             return .article(
-                MarkdownArticle(
-                    script, span: story, settings: settings, theme: theme, folder: folder,
-                    ladders: ladder ? detail.map { [$0] } ?? [.messages, .story] : []))
+                MarkdownArticle(script, span: story, settings: settings, options: options))
         case .svg where ladder:
             return .text(
                 LadderSVG(theme: theme, detail: detail ?? .messages).svg(script, span: span))

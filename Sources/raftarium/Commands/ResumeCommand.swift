@@ -15,9 +15,8 @@ struct ResumeCommand: ParsableCommand {
     func run() throws {
         let folder = StateFolder()
         let named = file.map { URL(fileURLWithPath: ScriptSource.path(of: $0)) }
-        let recordings = named.map { [$0] } ?? folder.recordingsByAge()
-        let empty = file == nil ? Array(recordings.prefix(while: \.isEmptyFile)) : []
-        guard let url = recordings.dropFirst(empty.count).first else {
+        let empty = file == nil ? Array(folder.recordingsByAge().prefix(while: \.isEmptyFile)) : []
+        guard let url = named ?? folder.latestRecording() else {
             throw reportError(say("cli.resume.none", ["folder": folder.recordings.path]))
         }
         try appearance.checkTerminal()

@@ -61,7 +61,7 @@ struct SiteExport {
             let script: ExportSource = try source.export(source.run())
             try script.checkSize(
                 of: script.whole, limit: ExportCommand.pageStepLimit, skipsIdle: true)
-            source.warnOfUncheckedCaptions(in: script.whole)
+            source.warnOfCaptions(of: script, in: script.whole)
             let name = source.publicName.dropLast(
                 source.name.hasSuffix(".raft") ? ".raft".count : 0)
             let summary: String? =

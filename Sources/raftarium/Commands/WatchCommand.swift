@@ -107,6 +107,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         let end = script.firstFailure(in: &runner)
         try script.checkCluster(runner)
         runner.liftLimits()
+        runner.recordEndOfOpenedScript()
         var model = Model(runner: runner, otherwise: ClusterSetup())
         if runner.history != nil {
             model.lessonState.scriptExtent = ScriptExtent(of: model.history)
@@ -146,6 +147,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         guard var walkthrough = completed else { return try modelBeforeFailure(of: script) }
         try script.checkCluster(walkthrough.runner)
         walkthrough.runner.liftLimits()
+        walkthrough.runner.recordEndOfOpenedScript()
         let end = self.end || present && from == nil && walkthrough.isSavedFailure
         var model = Model(walkthrough: walkthrough, startsPresentation: present && !end)
         model.lessonState.lessonName = script.lessonName

@@ -117,7 +117,11 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         for problem in appearance.problems { printError(problem) }
         if stats { printOut(FrameCostFormatter(l10n).summary(app.stats)) }
         for move in recorder?.renameNotices ?? [] { printError(move) }
-        if let (lesson, page) = app.model.lessonState.bookmark {
+        printWaysToContinue(app.model, recorder)
+    }
+
+    private func printWaysToContinue(_ model: Model, _ recorder: Recorder?) {
+        if let (lesson, page) = model.lessonState.bookmark {
             printOut(say("cli.look.bookmark", ["lesson": lesson, "page": page]))
         }
         if let warning = recorder?.exitWarning {
@@ -125,10 +129,12 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         } else if let recorder, recorder.hasWritten {
             let file = recorder.url.path.shellQuoted
             printOut(
-                app.model.backend.nodes == nil
+                model.backend.nodes == nil
                     ? say("cli.look.resume", ["file": file])
                     : say("cli.look.replay", ["file": file]))
-            if app.model.hasUserCaptions { printOut(say("cli.look.publish", ["file": file])) }
+            for line in recorder.exportAdvice(hasCaptions: model.hasUserCaptions) {
+                printOut(line)
+            }
         }
     }
 }

@@ -103,6 +103,7 @@ struct LinearOptions: ParsableArguments {
             printError(warning)
         } else if let recorder, model.runner.isRecorded, access(recorder.url.path, F_OK) == 0 {
             printOut(say("cli.linear.recorded", ["file": recorder.url.path]))
+            for line in recorder.exportAdvice(hasCaptions: false) { printOut(line) }
         }
     }
 }

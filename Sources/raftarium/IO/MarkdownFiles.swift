@@ -1,51 +1,186 @@
 import Exports
 import Platform
 
-/// An article and the folder of figures beside it. Writing them again replaces only what an earlier
-/// export wrote and nobody has changed.
+/// An article and its folder of figures, as they are on disk.
+///
+/// An untouched article is rewritten. An edited one is its author's, and only its figures change.
 struct MarkdownFiles {
-    let path: String
-
-    /// `notes-figures` for `notes.md`.
-    var folderName: String {
-        let name: String = URL(fileURLWithPath: path).lastPathComponent
-        return name.dropLast(name.hasSuffix(".md") ? ".md".count : 0) + "-figures"
+    /// What the author has to know about an export.
+    struct Report {
+        var notes: [String] = []
+        /// The Markdown of the pages that an edited article lacks.
+        var additions = ""
     }
 
+    private let path: String
     /// With its closing slash; empty for the current folder.
-    private var parent: String { path.lastIndex(of: "/").map { String(path[...$0]) } ?? "" }
+    private let parent: String
+    private let text: String
+    private let links: [FigureLink]
+    /// The author's text around an untouched or new article; nil if it has been edited.
+    private let surroundings: (before: String, after: String)?
 
-    private var folder: String { parent + folderName }
+    var isEdited: Bool { surroundings == nil }
 
-    /// - Returns: the user's own text before and after the article.
-    /// - Throws: `ExitCode(2)` after printing why the file must stay as it is.
-    @discardableResult
-    func checkArticle() throws -> (before: String, after: String) {
+    /// A file that marks a folder whose article was moved away, and may still link to it.
+    private static let sharedMarker = ".shared"
+
+    /// - Throws: `ExitCode(2)` after printing why nothing can be exported to this file.
+    init(path: String) throws {
+        self.path = path
+        parent = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
         guard SignedFiles.exists(parent + ".") else {
             let reason = SystemError(code: errno)
             throw reportError(say("cli.file.unwritable", ["file": path, "reason": reason]))
         }
-        guard SignedFiles.exists(path), SignedFiles.contents(of: path) != "" else {
-            return ("", "")
+        let exact: String? = SignedFiles.exists(path) ? SignedFiles.contents(of: path) : ""
+        text = exact ?? Self.text(of: path)
+        links = FigureLink.all(in: text)
+        surroundings = exact == "" ? ("", "") : exact.flatMap(SignedText.surroundings)
+        let articleCount: Int = SignedText.count(in: text)
+        guard articleCount <= 1 else {
+            throw reportError(say("cli.export.twoArticles", ["file": path]))
         }
-        guard let own = SignedFiles.contents(of: path).flatMap(SignedText.surroundings) else {
+        guard exact == "" || articleCount == 1 || !linkedFolders.isEmpty else {
             throw reportError(say("cli.export.notOurs", ["file": path]))
         }
-        return own
     }
 
     /// - Throws: `ExitCode(2)`. If a file of the user's is in the way, nothing is written.
-    func write(_ article: MarkdownArticle) throws {
-        let own = try checkArticle()
-        let figures: [String] = article.figures.map { "\(folder)/\($0.name)" }
-        try SignedFiles.save(Array(zip(figures, article.figures.map(\.svg))), creating: folder)
-        try TextFile.replace(path, with: own.before + SignedText.signing(article.text) + own.after)
-        for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
-            // A figure that the user has renamed is theirs.
-            let hasOurName: Bool = ["page-.svg", "ladder-.svg"].contains(
-                name.filter { !$0.isNumber })
-            let file = "\(folder)/\(name)"
-            if hasOurName, !figures.contains(file), SignedFiles.isOurs(file) { unlink(file) }
+    func write(_ article: MarkdownArticle) throws -> Report {
+        guard let (before, after) = surroundings else { return try refreshFigures(of: article) }
+        let folder: String = ownFolder
+        let stored: [FigureName: String] = figures(in: folder)
+        let marker = "\(parent)\(folder)/\(Self.sharedMarker)"
+        let otherLinks: [FigureLink] =
+            FigureLink.all(in: before + after).filter { $0.isIn(folder) }
+            + neighborsLinks(to: folder)
+        let isOrphaned: Bool =
+            !links.contains { $0.isIn(folder) }
+            && stored.values.contains { SignedText.count(in: $0) > 0 }
+        let isShared: Bool = isOrphaned || !otherLinks.isEmpty || SignedFiles.exists(marker)
+
+        let plan = FigurePlan(
+            article, folder: folder, keeping: isShared ? stored : [:], links: otherLinks,
+            rewritesText: true)
+        if isOrphaned {
+            guard plan.hasMatches else {
+                throw reportError(
+                    say("cli.export.otherStory", ["folder": parent + folder, "file": path]))
+            }
+            try TextFile.replace(marker, with: "")
         }
+        try save(plan.files, in: folder)
+        try TextFile.replace(path, with: before + SignedText.signing(plan.text) + after)
+        if !isShared {
+            for name in Set(stored.keys).subtracting(plan.files.map(\.name)) {
+                if SignedFiles.isOurs(file(name, in: folder)) { unlink(file(name, in: folder)) }
+            }
+        }
+        return Report(notes: notes(on: folder, unmatched: plan.unmatched))
+    }
+
+    private func refreshFigures(of article: MarkdownArticle) throws -> Report {
+        func makePlan(for folder: String) -> FigurePlan {
+            FigurePlan(
+                article, folder: folder, keeping: figures(in: folder),
+                links: links.filter { $0.isIn(folder) } + neighborsLinks(to: folder),
+                rewritesText: false)
+        }
+        // A renamed article still links to the folder with its former name.
+        let folder: String = linkedFolders.first { makePlan(for: $0).hasMatches } ?? ownFolder
+        let plan: FigurePlan = makePlan(for: folder)
+        let existing: [FigureName] = plan.files.map(\.name).filter {
+            SignedFiles.exists(file($0, in: folder))
+        }
+        let edited: [FigureName] = existing.filter { !SignedFiles.isOurs(file($0, in: folder)) }
+        try save(plan.files.filter { !edited.contains($0.name) }, in: folder)
+
+        let linked: [FigureName] = links.filter { $0.isIn(folder) }.map(\.name)
+        var report = Report(additions: plan.additions(to: text))
+        report.notes = [
+            say("cli.export.keptText", count: existing.count - edited.count, ["file": path])
+        ]
+        report.notes += notes(
+            on: folder, unmatched: plan.unmatched, edited: edited,
+            unlinked: existing.filter { !linked.contains($0) })
+        for other in linkedFolders where other != folder {
+            report.notes += notes(on: other, unmatched: makePlan(for: other).unmatched)
+        }
+        return report
+    }
+
+    private func notes(
+        on folder: String, unmatched: [FigureName], edited: [FigureName] = [],
+        unlinked: [FigureName] = []
+    ) -> [String] {
+        func list(_ names: [FigureName]) -> String? {
+            names.isEmpty ? nil : names.map(\.description).joined(separator: ", ")
+        }
+        let folder: String = parent + folder
+        return [
+            list(unmatched).map {
+                say("cli.export.unmatchedFigures", ["folder": folder, "names": $0])
+            },
+            list(edited).map { say("cli.export.editedFigures", ["folder": folder, "names": $0]) },
+            list(unlinked).map {
+                say("cli.export.unlinkedFigures", ["folder": folder, "names": $0])
+            },
+        ].compactMap(\.self)
+    }
+
+    // MARK: Folders
+
+    /// `notes-figures` for `notes.md`.
+    private var ownFolder: String {
+        let name: String = URL(fileURLWithPath: path).lastPathComponent
+        return name.dropLast(name.hasSuffix(".md") ? ".md".count : 0) + "-figures"
+    }
+
+    /// The folders of the exported figures that the article links to.
+    private var linkedFolders: [String] {
+        var folders: [String] = []
+        for link in links {
+            let isThere: Bool = SignedFiles.exists(parent + link.decodedFolder)
+            let folder: String = !isThere && link.isIn(ownFolder) ? ownFolder : link.decodedFolder
+            if !folders.contains(folder), SignedFiles.isOurs(file(link.name, in: folder)) {
+                folders.append(folder)
+            }
+        }
+        return folders
+    }
+
+    /// The links in the articles beside this one, such as its copies.
+    private func neighborsLinks(to folder: String) -> [FigureLink] {
+        let articles: [String] = entries(of: ".").filter {
+            $0.hasSuffix(".md") || $0.hasSuffix(".markdown")
+        }
+        return articles.map { parent + $0 }.filter { !TextFile.isSame($0, asAnyOf: [path]) }
+            .flatMap { FigureLink.all(in: Self.text(of: $0)) }.filter { $0.isIn(folder) }
+    }
+
+    private func figures(in folder: String) -> [FigureName: String] {
+        let names: [FigureName] = entries(of: folder).compactMap { FigureName($0) }
+        return Dictionary(
+            uniqueKeysWithValues: names.map { ($0, Self.text(of: file($0, in: folder))) })
+    }
+
+    private func save(_ figures: [(name: FigureName, svg: String)], in folder: String) throws {
+        try SignedFiles.save(
+            figures.map { (file($0.name, in: folder), $0.svg) }, creating: parent + folder)
+    }
+
+    private func entries(of folder: String) -> [String] {
+        (try? FileManager.default.contentsOfDirectory(atPath: parent + folder)) ?? []
+    }
+
+    private func file(_ name: FigureName, in folder: String) -> String {
+        "\(parent)\(folder)/\(name)"
+    }
+
+    /// Enough of a file's text to find its links, in whatever encoding an editor has saved it.
+    private static func text(of file: String) -> String {
+        guard TextFile.isRegular(file) else { return "" }
+        return TextEncoding.settings(in: URL(fileURLWithPath: file)) ?? ""
     }
 }

@@ -6,6 +6,8 @@ import Visualizer
 final class Recorder {
     private let folder: StateFolder
     private var file: RecordingFile
+    /// The recording that the user has named or resumed.
+    private let chosen: RecordingFile?
     /// Recordings of earlier clusters that are not completely written yet.
     private var earlier: [RecordingFile] = []
     /// Suspended recordings that will continue later. A lesson that is opened on top of a cluster
@@ -57,12 +59,14 @@ final class Recorder {
     init(folder: StateFolder, url: URL? = nil) {
         self.folder = folder
         file = RecordingFile(new: url ?? folder.newRecording())
+        chosen = url == nil ? nil : file
     }
 
     /// Continues an existing recording.
     init(continuing file: RecordingFile, folder: StateFolder) {
         self.folder = folder
         self.file = file
+        chosen = file
         hasBegun = true
     }
 
@@ -78,6 +82,15 @@ final class Recorder {
     var exitWarning: String? {
         writeError.map {
             say(hasWritten ? "cli.look.notRecorded" : "cli.look.nothingRecorded", ["problem": $0])
+        }
+    }
+
+    /// The export commands to print on exit: for the chosen file, and for the current one if the
+    /// user has captioned it.
+    func exportAdvice(hasCaptions: Bool) -> [String] {
+        let captioned: RecordingFile? = hasCaptions && file !== chosen ? file : nil
+        return [chosen, captioned].compactMap(\.self).map {
+            say("cli.look.publish", ["file": $0.url.path.shellQuoted])
         }
     }
 

@@ -18,7 +18,15 @@ extension ScriptSource {
         return script
     }
 
-    func warnOfUncheckedCaptions(in span: ExportSource.Span) {
+    /// Names the captions that an export leaves out, and those that may be false.
+    func warnOfCaptions(of script: ExportSource, in span: ExportSource.Span) {
+        for (branch, captions) in script.captionsOnOtherBranches {
+            let option: String = branch.shellQuoted
+            printError(
+                "\(name): "
+                    + say("cli.export.otherBranch", count: captions.count, ["branch": option]))
+            for caption in captions { printError("  " + caption) }
+        }
         for item in span.uncheckedCaptions {
             printError(
                 say(

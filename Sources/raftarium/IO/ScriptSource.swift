@@ -24,7 +24,7 @@ struct ScriptSource {
     /// Resolves the alias `last` to a path.
     static func path(of name: String) -> String {
         guard name == newest, !FileManager.default.fileExists(atPath: name) else { return name }
-        return StateFolder().recordingsByAge().first { !$0.isEmptyFile }?.path ?? name
+        return StateFolder().latestRecording()?.path ?? name
     }
 
     /// Reads and parses a script.

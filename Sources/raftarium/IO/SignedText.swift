@@ -22,6 +22,9 @@ enum SignedText {
         )
     }
 
+    /// How many signed texts a file holds, whether or not they have been edited.
+    static func count(in file: String) -> Int { lines(of: file).count { $0.hasPrefix(opening) } }
+
     private static let opening = "<!-- raftarium-export lines="
 
     /// Git and editors may change the line endings, or add a byte order mark.

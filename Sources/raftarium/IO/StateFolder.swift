@@ -1,4 +1,5 @@
 import Platform
+import RaftSim
 
 /// Where recordings are stored: `raftarium/recordings` in the XDG state folder.
 struct StateFolder {
@@ -37,6 +38,35 @@ struct StateFolder {
         }
         return dated.sorted { ($0.1, $0.0.path) > ($1.1, $1.0.path) }.map(\.0)
     }
+
+    /// The newest recording in which the user did something, or else the newest that can be read.
+    func latestRecording() -> URL? {
+        let readable: [URL] = recordingsByAge().filter { !$0.isEmptyFile }
+        return readable.first { !StateFolder.isUnused($0) } ?? readable.first
+    }
+
+    /// Whether a recording has only a new cluster, or a script that was only read.
+    private static func isUnused(_ recording: URL) -> Bool {
+        guard let data = try? Data(contentsOf: recording, options: .mappedIfSafe) else {
+            return false
+        }
+        let lines: [Substring] = String(decoding: data.suffix(examinedBytes), as: UTF8.self)
+            .split(whereSeparator: \.isNewline)
+        if lines.last?.hasPrefix("cluster ") == true { return true }
+        guard let end = lines.lastIndex(of: SessionRunner.endOfOpenedScript[...]) else {
+            return false
+        }
+        // Turning pages records which branches were visited.
+        return lines[(end + 1)...].allSatisfy { line in
+            switch (try? SessionParser().parseLine(String(line)))?.command {
+            case .narration(.check), .narration(.expect(.violation)), .branch(.switchBranch): true
+            default: false
+            }
+        }
+    }
+
+    /// Reading a script adds far less than this to the end of its recording.
+    private static let examinedBytes = 1 << 14
 
     /// The local date and time, in a format that sorts by age: `2026-11-26-143000`.
     private static func timeOfDay() -> String {

@@ -155,7 +155,7 @@ struct PageData {
     {
         article.sideView = sideViews.html(of: page)
         defer { article.sideView = nil }
-        for text in page.sentences {
+        for text in script.sentences(of: page, l10n) {
             // Narration right after a mark shares the mark's stop.
             if let lastTextStop, lastTextStop == (place, world.now), let last = rows.last,
                 last.kind == .mark

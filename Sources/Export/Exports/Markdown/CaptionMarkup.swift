@@ -110,16 +110,17 @@ extension CaptionMarkup {
         }.joined()
     }
 
-    var html: String { CaptionMarkup.html(parts) }
+    var html: String { html { $0.escapingMarkup(quotes: true) } }
 
-    private static func html(_ parts: [Part]) -> String {
+    func html(escaping escape: (String) -> String) -> String { CaptionMarkup.html(parts, escape) }
+
+    private static func html(_ parts: [Part], _ escape: (String) -> String) -> String {
         parts.map { part -> String in
             switch part {
-            case .text(let text): text.escapingMarkup(quotes: true)
-            case .code(let code): "<code>\(code.escapingMarkup(quotes: true))</code>"
-            case .bold(let inside): "<strong>\(html(inside))</strong>"
-            case .link(let label, let url):
-                "<a href=\"\(url.escapingMarkup(quotes: true))\">\(html(label))</a>"
+            case .text(let text): escape(text)
+            case .code(let code): "<code>\(escape(code))</code>"
+            case .bold(let inside): "<strong>\(html(inside, escape))</strong>"
+            case .link(let label, let url): "<a href=\"\(escape(url))\">\(html(label, escape))</a>"
             }
         }.joined()
     }

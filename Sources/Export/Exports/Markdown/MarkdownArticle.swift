@@ -3,47 +3,98 @@ import RaftSim
 import TerminalUI
 import Visualizer
 
-/// A walkthrough as a Markdown article, with a figure for each page.
+/// A walkthrough as a Markdown article, with a figure for each picture. `FigurePlan` decides which
+/// files the figures go to.
 package struct MarkdownArticle {
-    package private(set) var figures: [(name: String, svg: String)] = []
-    private var blocks: [String] = []
-    private let folder: String
+    package struct Options {
+        package var theme: Theme
+        /// The width of a page's figure; nil for the usual one.
+        package var columns: Int?
+        /// The levels of detail to try for each section's ladder diagram, until one is short
+        /// enough; empty for no diagrams.
+        package var ladders: [Detail] = []
+
+        package init(theme: Theme) { self.theme = theme }
+    }
+
+    struct Figure {
+        /// Its name in a new article.
+        let name: FigureName
+        let svg: String
+        let description: String
+        var pages: [Page]
+    }
+
+    /// A caption that a figure belongs to.
+    struct Page {
+        /// What a `FigureStamp` records of it.
+        let key: String
+        let number: Int
+        let caption: String
+    }
+
+    enum Block {
+        case heading(String)
+        /// - Parameter page: the key of its page, if it has one.
+        case text(String, page: String?)
+        /// An index into `figures`.
+        case figure(Int)
+    }
+
+    let story: String
+    private(set) var figures: [Figure] = []
+    private(set) var blocks: [Block] = []
+    /// The lines of the captions whose inspector is about something that doesn't exist.
+    package private(set) var linesWithoutInspector: [Int] = []
+    private let options: Options
     private let l10n: Localizer
+    /// The captions of each page of the script.
+    private let captions: [ScriptPage: [Page]]
 
-    package var text: String { blocks.joined(separator: "\n\n") + "\n\n" }
-
-    /// - Parameters:
-    ///   - folder: the name of the folder for the figures, which is beside the article.
-    ///   - ladders: the levels of detail to try for each section's ladder diagram, until one is
-    ///     short enough; empty for no diagrams.
     package init(
         _ script: ExportSource, span: ExportSource.Span, settings: ScreenAnimation.Settings,
-        theme: Theme, folder: String, ladders: [Detail] = []
+        options: Options
     ) {
-        self.folder = folder
+        self.options = options
+        story = FigureStamp.story(of: script)
         l10n = Localizer(of: script.history.world, catalog: script.catalog)
-        if let title = script.title { blocks.append("# " + MarkdownText.paragraph(title)) }
+        captions = Self.captions(of: script.pages)
+        if let title = script.title { add("# " + MarkdownText.paragraph(title)) }
         var camera = PageCamera(script, span, settings: settings)
-        var pageNumber: Int = script.legs[..<span.firstLeg].count { $0.page != nil }
-        let hasCaptions: Bool = span.legs.contains { $0.page?.captions.isEmpty == false }
-        for (index, section) in MarkdownArticle.sections(of: span).enumerated() {
+        let sections = Self.sections(of: span)
+        let sectionKeys: [String] = FigureStamp.keys(for: sections.map { [$0.heading ?? ""] })
+        for (index, section) in sections.enumerated() {
             if let heading = section.heading {
-                blocks.append("## " + MarkdownText.paragraph(heading))
+                blocks.append(.heading("## " + MarkdownText.paragraph(heading)))
             }
             for leg in section.span.legs {
                 if let item = leg.item { camera.note(item) }
                 if let item = leg.item, let task = ExportedGoal(item, of: script)?.request(l10n) {
-                    blocks.append("> " + MarkdownText.plain(task))
+                    add("> " + MarkdownText.plain(task))
                 }
                 guard let page = leg.page else { continue }
-                pageNumber += 1
                 camera.show(page)
-                if page.captions.isEmpty, hasCaptions { continue }
-                add(page, number: pageNumber, PageFigure(of: camera.model), theme)
+                add(page, of: script, camera.model)
             }
-            addLadder(of: section.span, number: index, script, ladders, theme)
+            addLadders(of: section.span, in: (index, sectionKeys[index]), script)
         }
-        if let point = script.takeaway { blocks.append("> " + MarkdownText.paragraph(point)) }
+        if let point = script.takeaway { add("> " + MarkdownText.paragraph(point)) }
+    }
+
+    private static func captions(of pages: [ScriptPage]) -> [ScriptPage: [Page]] {
+        var all: [(index: Int, text: String, previous: String)] = []
+        for (index, page) in pages.enumerated() {
+            let texts: [String] = page.captions.compactMap(\.narration.removableText)
+            // A page without a caption is known by the caption before it.
+            if texts.isEmpty { all.append((index, "", all.last?.text ?? "")) }
+            for text in texts { all.append((index, text, "")) }
+        }
+        let keys: [String] = FigureStamp.keys(for: all.map { [$0.text, $0.previous] })
+        return zip(all, keys).reduce(into: [:]) { result, pair in
+            let (caption, key) = pair
+            result[pages[caption.index], default: []].append(
+                Page(key: key, number: caption.index + 1, caption: caption.text))
+        }
     }
 
     /// What comes before the first mark, and then the part after each mark.
@@ -65,48 +116,75 @@ package struct MarkdownArticle {
         return sections
     }
 
-    private mutating func add(_ page: ScriptPage, number: Int, _ figure: PageFigure, _ theme: Theme)
-    {
-        if let headline = page.focus?.headline {
-            blocks.append("### " + MarkdownText.paragraph(headline))
-        }
-        blocks += page.captions.compactMap(\.narration.removableText).map(MarkdownText.paragraph)
-        addFigure(
-            "page-\(number.zeroPadded(to: 2))",
-            ScreenSVG(theme: theme, title: figure.description).svg(figure.picture),
-            description: figure.description)
-        guard let question = page.question else { return }
-        blocks += [
-            "<details>\n<summary>\(SVGWriter.escaped(l10n.say("page.showAnswer")))</summary>",
-            MarkdownText.paragraph(question.answer), "</details>",
-        ]
+    private mutating func add(_ text: String, on page: Page? = nil) {
+        blocks.append(.text(text, page: page?.key))
     }
 
-    /// This many rows fill a tall screen.
-    private static let longestLadder = 36
+    private mutating func add(_ figure: Figure) {
+        blocks.append(.figure(figures.count))
+        figures.append(figure)
+    }
 
-    private mutating func addLadder(
-        of span: ExportSource.Span, number: Int, _ script: ExportSource, _ details: [Detail],
-        _ theme: Theme
+    private mutating func add(_ page: ScriptPage, of script: ExportSource, _ screen: Model) {
+        guard let own = captions[page], let first = own.first else { return }
+        if let headline = page.focus?.headline {
+            add("### " + MarkdownText.paragraph(headline), on: first)
+        }
+        let texts: [String] =
+            page.captions.isEmpty ? script.sentences(of: page, l10n) : own.map(\.caption)
+        for (text, caption) in zip(texts, own) { add(MarkdownText.paragraph(text), on: caption) }
+        if page.view?.inspected != nil, !screen.isInspectorOfPageOpen {
+            linesWithoutInspector += page.captions.suffix(1).map(\.line)
+        }
+
+        let figure = PageFigure(of: screen, columns: options.columns)
+        let svg = ScreenSVG(theme: options.theme, title: figure.description).svg(figure.picture)
+        if let last = figures.lastIndex(where: { $0.name.kind == .page }), figures[last].svg == svg
+        {
+            figures[last].pages += own
+        } else {
+            let name = FigureName(.page, first.number)
+            add(Figure(name: name, svg: svg, description: figure.description, pages: own))
+        }
+
+        guard let question = page.question else { return }
+        let summary: String = SVGWriter.escaped(l10n.say("page.showAnswer"))
+        let answer: String = MarkdownText.html(l10n.say("page.answer", ["answer": question.answer]))
+        add("<details>\n<summary>\(summary)</summary>\n\n\(answer)\n\n</details>", on: own.last)
+    }
+
+    /// This many pixels fit on a printed page.
+    private static let tallestLadder = 1_100
+
+    /// Adds a section's ladder. One that is too tall even with the least detail is cut at a page.
+    private mutating func addLadders(
+        of span: ExportSource.Span, in section: (number: Int, key: String), _ script: ExportSource
     ) {
-        for detail in details {
-            var diagram = LadderSVG(theme: theme, detail: detail)
+        for detail in options.ladders {
+            var diagram = LadderSVG(theme: options.theme, detail: detail)
             diagram.isFigure = true
             let layout: LadderLayout = diagram.layout(script, span: span)
             guard let first = layout.slots.first, let last = layout.slots.last else { return }
-            if layout.slots.count > MarkdownArticle.longestLadder, detail != details.last {
-                continue
+            if LadderGeometry(layout, isFigure: true).height > Self.tallestLadder {
+                guard detail == options.ladders.last else { continue }
+                if let halves = span.halves {
+                    for half in halves { addLadders(of: half, in: section, script) }
+                    return
+                }
             }
-            return addFigure(
-                "ladder-\(number.zeroPadded(to: 2))", diagram.svg(script, layout),
-                description: l10n.say(
-                    "export.ladderFigure", ["start": first.time, "end": last.time]))
+            let description: String = l10n.say(
+                "export.ladderFigure", ["start": first.time, "end": last.time])
+            let keys: [String] = span.legs.compactMap(\.page).flatMap { captions[$0] ?? [] }.map(
+                \.key)
+            let pages: [Page] = (keys.isEmpty ? [""] : keys).map {
+                Page(
+                    key: FigureStamp.digest([section.key, $0]), number: section.number,
+                    caption: description)
+            }
+            let previous: Int = figures.last { $0.name.kind == .ladder }?.name.number ?? -1
+            let name = FigureName(.ladder, max(section.number, previous + 1))
+            let svg: String = diagram.svg(script, layout)
+            return add(Figure(name: name, svg: svg, description: description, pages: pages))
         }
-    }
-
-    private mutating func addFigure(_ name: String, _ svg: String, description: String) {
-        figures.append((name + ".svg", svg))
-        let target: String = MarkdownText.target("\(folder)/\(name).svg")
-        blocks.append("![\(MarkdownText.plain(description))](\(target))")
     }
 }
