@@ -51,6 +51,8 @@ class LiveBrowser(Browser):
         self.click(f"#actions [value='{command}']")
 
     def enter(self, command):
+        # A lesson has no command line until the reader takes over.
+        self.run("if (!$('command').checkVisibility()) $('take').click()")
         self.run("$('command').focus(); $('command').select()")
         self.call("Input.insertText", text=command)
         self.press("Enter")

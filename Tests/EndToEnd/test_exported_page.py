@@ -89,14 +89,13 @@ def test_the_animation_jumps_over_an_omitted_idle_stretch(page, program, module_
     file = module_folder / "idle.html"
     program.output("export", "-", "--html", file, input=text)
     page.open(f"file://{file}")
-    times = page.run("""(() => {
-      const way = new Way(data.stops.length - 1, 0);
-      const times = [way.start];
-      while (times.at(-1) < way.end) times.push(way.after(times.at(-1), 16));
-      return times;
+    frames = page.run("""(() => {
+      const transition = new Transition([...scenes]);
+      let frames = 0;
+      for (; !transition.isOver; frames += 1) transition.play(1000 / 60);
+      return frames;
     })()""")
-    assert times[-1] == 30_000
-    assert not [moment for moment in times if 3_000 < moment < 27_000]
+    assert 1 < frames / 60 < 8
 
 
 def test_a_comparison_states_the_outcome_and_shows_both_sides(page, program, module_folder):
@@ -203,10 +202,10 @@ def test_next_shows_the_answer_before_it_leaves_a_question(page):
     assert page.run("article.at") == 4
 
 
-def test_a_mark_without_a_caption_keeps_its_heading(program):
+def test_a_mark_without_a_caption_shares_the_next_heading(program):
     script = 'raftarium 1\ncluster nodes=3\nmark one\nrun 9ms\nmark two\nsay "Look."\n'
     html = program.output("export", "-", "--html", "-", input=script)
-    assert re.findall(r"<h2>(one|two)</h2>", html) == ["one", "two"]
+    assert re.findall(r"<h2>(.*)</h2>", html) == ["one · two"]
 
 
 def test_compaction_alone_is_not_called_a_snapshot(page, program, module_folder):
@@ -216,7 +215,7 @@ def test_compaction_alone_is_not_called_a_snapshot(page, program, module_folder)
     program.output("export", "-", "--html", file, input=text)
     page.open(f"file://{file}#at=1")
     labels = "[...document.querySelectorAll('svg text')].map((text) => text.textContent).join()"
-    page.until(f"{labels}.includes('1–1')")
+    page.until(f"{labels}.includes('1 compacted')")
     assert "snapshot" not in page.run(labels) + page.text("#said")
 
 
@@ -238,7 +237,7 @@ def test_log_grid_shows_the_stale_leaders_conflict(page):
 def test_messages_have_full_names(page):
     page.visit("#mark=healed")
     labels = page.run(
-        "rows.flatMap(({ arrow }) => (arrow ? [arrow.label, arrow.name, arrow.news] : []))"
+        "rows.flatMap(({ arrow }) => (arrow ? [arrow.label, arrow.name] : []))"
     )
     names = {label.split(" ")[0] for label in labels}
     assert names >= MESSAGE_NAMES
@@ -399,8 +398,8 @@ def test_article_shows_tallies_and_refusals(page, program, module_folder):
     program.output("export", "split-vote", "--html", file)
     page.open(f"file://{file}#at=6")
     page.until("$('drawing').textContent.includes('2 votes, cannot win')")
-    assert "no to n4: voted n1" in page.text("#drawing")
-    assert "no to n1: voted n4" in page.text("#states")
+    assert "no: voted n1" in page.text("#drawing")
+    assert "n1? no: voted n4" in page.text("#states")
 
 
 def test_article_shows_a_side_view_only_on_its_page(page, program, module_folder):
@@ -422,6 +421,42 @@ def test_the_end_of_joint_consensus_is_not_drawn_as_a_no_op(page, program, modul
     program.output("export", "-", "--html", file, input=script + "mark end\n")
     page.open(f"file://{file}#mark=end")
     assert "C-new" in page.text("#log tbody")
+
+
+def test_address_follows_the_page_and_keeps_its_options(page):
+    page.visit("#light")
+    page.press("ArrowRight", "ArrowRight")
+    page.until_fragment("#light&at=3")
+    page.visit(page.run(FRAGMENT))
+    assert page.text("#count") == THIRD_OF_FIVE
+
+
+def test_diagram_tells_a_one_way_cut_from_a_mutual_one(page, program, module_folder):
+    file = module_folder / "cuts.html"
+    script = "raftarium 1\ncluster nodes=5\ncampaign n1\nrun 60ms\ncut n3 -> n1\ncut n4 n5\n"
+    program.output("export", "-", "--html", file, input=script + 'say "Cut."\n')
+    page.open(f"file://{file}")
+    assert "n3 → n1 cut, n1 → n3 works" in page.text("#drawing")
+    assert "n4 ↔ n5 cut both ways" in page.text("#drawing")
+    arrowhead, receiver = page.bounds(".cutOneWay path"), page.bounds(".node[data-node='1']")
+    assert receiver["top"] < arrowhead["top"] < receiver["bottom"]
+
+
+def test_diagram_names_a_violation_and_marks_its_node(page, program, module_folder):
+    file = module_folder / "violation.html"
+    program.output("export", "stories/double-vote", "--html", file)
+    page.open(f"file://{file}#at=99")
+    assert "violated" in page.text(".broken #said").lower()
+    assert page.text("#drawing .violator .disc") in page.text("#said")
+
+
+def test_translated_letters_change_no_color(page, program, module_folder):
+    words = write(module_folder / "de.toml", '[role.letter]\nleader = "A"\ncandidate = "K"\n')
+    file = module_folder / "translated.html"
+    program.output("export", "-", "--html", file, "--language", words, input=SCRIPT)
+    for fragment, leader in (("#at=2", ".disc.leader"), ("#mark=healed", "#nodes .word.solid")):
+        page.open(f"file://{file}{fragment}")
+        page.until(f"document.querySelector('{leader}')")
 
 
 def test_scrolling_visits_every_caption(page):

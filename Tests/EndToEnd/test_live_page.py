@@ -4,7 +4,7 @@ import re
 
 import pytest
 from live_browser import LiveBrowser
-from support import write
+from support import wait_for, write
 
 pytestmark = pytest.mark.usefixtures("page_engine")
 
@@ -15,7 +15,6 @@ NEW_LEADER = "leader, term 2"
 N1_FOLLOWER = "n1, follower"
 CRASHES = "{} crashes"
 CLIENT_WAITS = "c1 waits"
-ALL_APPLIED = "commit 2, applied 2"
 TIME_IS_UP = "Time is up"
 GOAL_REACHED = "Goal reached"
 TOUR_BUTTONS = ["Start the clock", "Send it x=1", "Crash n3"]
@@ -32,6 +31,7 @@ say "A client asks."
 """
 CATCH_UP = """raftarium 1
 cluster nodes=3 seed=30
+say "Before."
 crash n3
 campaign n1
 run 50ms
@@ -40,6 +40,7 @@ run 50ms
 compact n1 2
 restart n3
 run 200ms
+say "After."
 """
 ELECTION = """raftarium 1
 cluster nodes=3 seed=30
@@ -127,16 +128,16 @@ def test_next_stops_where_the_terminal_does(page, program, folder):
     assert "idle" in rest
 
 
-def test_taking_over_at_any_step_keeps_the_picture(page):
+def test_taking_over_at_any_scene_keeps_the_picture(page):
     page.export("-", script=CATCH_UP)
     page.visit()
-    frames = page.run("""data.stops.map((_, stop) => [
-        frameOf(stateAt(stop)).nodes,
-        touching.engine.follow(data, stop) && new Live(touching.engine).frame().nodes,
+    pairs = page.run("""scenes.map((scene) => [
+        { ...scene, stop: 0 }, clusterAt({ stop: scene.stop, rules: data.ruleSet }).scene,
     ])""")
-    for recorded, live in frames:
+    assert len(pairs) > 10
+    for recorded, live in pairs:
         assert live == recorded
-    assert [node["indexes"] for node in frames[-1][1]] == [ALL_APPLIED] * 3
+    assert [node["log"]["applied"] for node in pairs[-1][1]["nodes"]] == [2] * 3
 
 
 def test_every_action_on_a_node_records_its_command(story):
@@ -167,7 +168,7 @@ def test_message_in_the_story_can_be_examined_and_dropped(page):
     page.until_text("#fields", "lastLogIndex 0")
     page.click("#actions [value^=drop]")
     page.until_text("#subject", "not in flight")
-    assert page.run("article.live.view.flights.length") == 1
+    assert page.run("newsInFlight(article.live.scene).length") == 1
 
 
 def test_sessions_survive_the_story_a_second_attempt_and_a_reload(story):
@@ -186,6 +187,64 @@ def test_sessions_survive_the_story_a_second_attempt_and_a_reload(story):
     assert story.copied_script() == first
     story.run("while (article.live.view.kept) turn(-1)")
     story.until_text("#states", "n3, leader")
+
+
+def test_examining_a_moving_picture_stays_in_the_lesson(page):
+    page.emulate({})
+    page.export("-", script=CATCH_UP)
+    page.visit()
+    assert page.run("turn(1); const moves = article.isMoving; examine({ node: 1 }); moves")
+    assert page.text("#count") == "2 of 2"
+
+
+def test_solution_survives_a_new_caption_and_can_be_downloaded_after_a_new_seed(page):
+    page.export("-", script=EXERCISE)
+    page.visit()
+    for command in ("isolate n3", "run 1s"):
+        page.enter(command)
+    solution = page.copied_script()
+    page.export("-", script=EXERCISE.replace("run 1s", 'run 500ms\nsay "A hint."\nrun 500ms'))
+    page.reload()
+    page.until_text("#goal", GOAL_REACHED)
+    page.run("takeOrLeave()")
+    page.enter("crash n1")
+    page.export("-", script=EXERCISE.replace("seed=30", "seed=31"))
+    page.reload()
+    page.until_text("#notice", "can't be resumed")
+    assert page.copied_script() == solution
+
+
+def test_sessions_of_version_0_9_are_resumed_or_else_downloaded(story, folder):
+    story.visit()
+    story.run("""(() => {
+        const { cluster, lines, places } = data.live;
+        const [step, time] = data.stops[stopOf(0)];
+        const prefixes = { 'crash n1': storagePrefix(cluster, lines, places), 'crash n2': 'raftarium/0/' };
+        for (const [id, prefix] of Object.entries(prefixes)) {
+          localStorage.setItem(prefix + id, JSON.stringify({
+            id, at: 0, stop: stopOf(0), rules: data.ruleSet, journal: [{ step, time, line: id }],
+            position: { step, time, page: null }, trail: [], kept: 1, savedAt: 1,
+          }));
+        }
+    })()""")
+    story.reload()
+    story.click("#resume")
+    story.until_text("#states", "n1, crashed")
+    story.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
+    story.click("#sessions summary")
+    story.click("#sessions button")
+    file = folder / "my-page.raft"
+    wait_for(lambda: file.exists() and "crash n2" in file.read_text(), "nothing was downloaded")
+
+
+def test_prompt_has_shorthands_and_says_what_needs_the_terminal(story):
+    story.visit()
+    story.enter("look why")
+    story.until_text("#notice", "in a terminal")
+    for command in ("put x 7", "crash n1", "undo", "crash n3", "run 1s"):
+        story.enter(command)
+    assert story.commands() == ["propose leader put x 7", "crash n3"]
+    story.until_text("#trail", "starts an election")
 
 
 def test_every_example_in_the_help_runs(story):
@@ -242,13 +301,18 @@ def test_exercise_enforces_its_rules_and_can_be_solved(page):
     page.until_text("#sessions", GOAL_REACHED)
 
 
-def test_playground_has_a_tour(page):
+def test_playground_has_a_tour_that_goes_on_to_a_snapshot(page):
     page.export()
     page.visit()
     for label in TOUR_BUTTONS:
         page.until_text("#minute button", label)
         page.click("#minute button")
     page.until_text("#minute", TOUR_END)
+    for label in ("snapshot", "Compact", "Restart n3"):
+        page.until_text("#minute button", label)
+        page.click("#minute button")
+    page.until_text("#minute", "The snapshot has replaced")
+    page.until_text(".node[data-node='3']", "loaded")
 
 
 def test_playground_runs_every_rule_set(page):
@@ -287,7 +351,7 @@ def test_comparison_shows_both_sides_in_the_chosen_theme(page):
 def test_page_reports_an_engine_that_diverges_from_its_story(story):
     story.resize(760, 480)
     story.visit("#embed")
-    story.run("data.live.digests[article.way.stop] = 'of another engine'")
+    story.run("data.live.digests[article.transition.scene.stop] = 'of another engine'")
     story.examine(1)
     story.until_text("#notice", WRONG_ENGINE)
 

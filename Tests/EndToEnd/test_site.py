@@ -5,6 +5,7 @@ import http.server
 import re
 import shutil
 import threading
+from pathlib import Path
 
 import pytest
 from live_browser import LiveBrowser
@@ -14,7 +15,9 @@ pytestmark = pytest.mark.usefixtures("page_engine")
 
 LAPTOP, PHONE = (1280, 800), (390, 800)
 LESSONS, EXERCISES = 16, 6
-SIZE_LIMIT = 15_000_000
+SIZE_LIMIT = 10_000_000
+# What is left of these screens inside a browser.
+SMALL_LAPTOP, SMALL_PHONE = (1366, 650), (390, 664)
 OWN = '# Summary: Mine <b>only\nraftarium 1\ncluster nodes=3\nrun 1s\nsay "A leader."\n'
 SOLUTIONS = {
     "two-leaders": ["isolate n3", "run 1s", "client c2 put x 2", "run 5s"],
@@ -70,9 +73,10 @@ def test_links_lead_through_every_page_and_each_cluster_is_live(page, site, host
     page.resize(*size)
     index = (host if place == "server" else f"file://{site}/") + "index.html"
     page.open(index)
-    listed = page.run("[...document.links].map((link) => link.href)")
+    listed = page.run("[...document.querySelectorAll('li a')].map((link) => link.href)")
     assert len(listed) == LESSONS + EXERCISES + 1
-    page.follow("li a")
+    page.until("document.querySelector('#picture .node')")
+    page.follow("#start")
     for address in listed:
         page.until_ready()
         assert page.run("location.href") == address
@@ -140,16 +144,19 @@ def test_language_file_sets_the_title_and_gives_the_engine_a_new_address(program
     assert old != new
 
 
-def test_no_label_is_cut_off_on_a_phone(page, site):
-    page.resize(*PHONE)
-    page.open(f"file://{site}/one-request.html")
-    page.until_ready()
-    page.run("read(4, { isJump: true })")
-    page.until_text("#drawing", "client waits")
-    edges = page.run(
-        "[...$('drawing').querySelectorAll('svg, text')].map((e) => e.getBoundingClientRect().right)"
-    )
-    assert max(edges) <= edges[0] + 1
+def test_every_page_of_both_courses_shows_its_scene_legibly(page, site):
+    checks = Path(__file__).with_name("diagram_checks.js").read_text()
+    lessons = re.findall(r'<li>\s*<a href="(.*?)"', (site / "index.html").read_text())[:LESSONS]
+    assert len(lessons) == LESSONS
+    problems = []
+    for lesson in lessons:
+        page.open(f"file://{site}/{lesson}")
+        page.until_ready()
+        page.run(checks)
+        for size in (SMALL_LAPTOP, SMALL_PHONE):
+            page.resize(*size)
+            problems += [f"{lesson} {size} {one}" for one in page.run("problemsOfAllPages()")]
+    assert problems == []
 
 
 def test_export_replaces_its_own_pages_but_not_an_edited_one(program, folder):

@@ -44,6 +44,7 @@ struct ArticleTests {
         let article = try #require(try article(exercise))
         #expect(article.contains("Your task: Get n3 elected."))
         #expect(!article.contains("leader == n3"))
+        #expect(!article.contains("<h2>"))
     }
 
     @Test("it has the commit and applied indexes, and a snapshot's progress")
@@ -63,7 +64,7 @@ struct ArticleTests {
             """)
         let page = PageData.make(script, span: script.whole, name: "")
         for words in [
-            "<th>commit</th>", "<th>applied</th>", "<td>4</td>", "snapshot from n1, 0/4",
+            "commitIndex 4, lastApplied 4", "snapshot 1–4 from n1", "0 of 4 chunks",
         ] {
             #expect(page.article?.contains(words) == true, "\(words)")
         }
@@ -74,8 +75,9 @@ struct ArticleTests {
         let script = try ExportSourceTests.script(
             "cluster nodes=2 rules=paper\ncampaign n1\ncampaign n2\nrun 30ms\nsay \"split\"")
         let page = PageData.make(script, span: script.whole, name: "")
-        let note = "1 vote, cannot win; no to n2: voted n1"
-        #expect(page.json.contains(note) && page.article?.contains(note) == true)
+        for words in ["1 vote, cannot win", "no: voted n1"] {
+            #expect(page.json.contains(words) && page.article?.contains(words) == true)
+        }
     }
 
     @Test("a table shows the state at its step, and is omitted if nothing has changed")
@@ -220,7 +222,8 @@ struct ArticleTests {
         let folder = Repository.url("Sources/Export")
         var used: Set<String> = []
         let page = folder.appendingPathComponent("Page")
-        for file in try FileManager.default.contentsOfDirectory(atPath: page.path) {
+        for file in try FileManager.default.subpathsOfDirectory(atPath: page.path)
+        where file.contains(".") {
             let text = try String(contentsOf: page.appendingPathComponent(file), encoding: .utf8)
             let calls = text.matches(of: /say\('([a-zA-Z]+)'/).map { String($0.output.1) }
             let places = text.matches(of: /\{\{([a-zA-Z]+)\}\}/).map { String($0.output.1) }
@@ -229,26 +232,34 @@ struct ArticleTests {
         let parts: Set = [
             "language", "title", "colors", "articleStyle", "articleMedia", "playerStyle",
             "playerMedia", "article", "data", "script", "engineAllowed", "authorLanguage",
-            "navigation", "contents",
+            "navigation", "contents", "introduction", "diagramStyle",
         ]
-        let inTables: Set = [
-            "node", "log", "cell", "answer", "task", "taskWithin", "compactedThrough",
+        let inSwift: Set = [
+            "node", "log", "cell", "answer", "task", "taskWithin", "fields", "timeoutIn",
+            "leadsToo",
             "moreEntries", "wordedTask", "wordedTaskWithin",
         ]
-        let throughNames: Set = ["above", "below"]
         let family = MessageCatalog.english.keys.map(\.key).filter { $0.hasPrefix("page.") }
             .map { String($0.dropFirst("page.".count)) }
-        #expect(used.subtracting(parts).union(inTables).union(throughNames) == Set(family))
+        #expect(used.subtracting(parts).union(inSwift) == Set(family))
+    }
+
+    @Test("a table has what its page is about, and nothing that the page hides")
+    func focus() throws {
+        let script = "cluster nodes=3\ncampaign n1\nrun 99ms\nfocus n2 progress\nsay \"a\""
+        let html = try #require(try article(script))
+        #expect(html.ranges(of: "matchIndex 1").count == 1)
+        #expect(!html.contains("commitIndex") && !html.contains("voted"))
     }
 
     @Test("a table accounts for the entries that it leaves out")
     func longLogs() throws {
-        let writes = String(repeating: "propose n3 put x 1\n", count: 11)
+        let writes = String(repeating: "propose n3 put x 1\n", count: 19)
         let html = try #require(
             try article(
                 "cluster nodes=3 seed=30\nrun 1s\n\(writes)run 1s\ncompact n3 3\nrun 9ms\nsay \"a\""
             ))
-        for text in ["compacted through 3", "1 more entry", "4 more entries", ">5: t1 x=1"] {
+        for text in ["1–3 compacted", "1 more entry", "4 more entries", ">5: t1 x=1"] {
             #expect(html.contains(text))
         }
     }
@@ -260,7 +271,7 @@ struct ArticleTests {
             + "run 100ms;compact n1 2;restart n3;run until transfers == 1;say \"a\";cut n3 -> n1;"
             + "run 100ms;say \"b\""
         let html = try #require(try article(script.replacing(";", with: "\n")))
-        #expect(html.contains(", 0/2") && !html.contains(", 2/2"))
+        #expect(html.contains("0 of 2 chunks") && !html.contains("2 of 2 chunks"))
     }
 
     @Test("a page keeps a conflict after the committed entry is compacted everywhere")
@@ -270,6 +281,6 @@ struct ArticleTests {
             + "propose n1 put x 0;run until leaders == 2;propose leader put a 1;"
             + "propose leader put b 2;propose leader put c 3;run 400ms;say \"a\""
         let html = try #require(try article(script.replacing(";", with: "\n")))
-        #expect(html.contains("compacted through 3") && html.contains("class=\"clash\""))
+        #expect(html.contains("1–3 compacted") && html.contains("class=\"clash\""))
     }
 }

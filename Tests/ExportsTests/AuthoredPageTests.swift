@@ -162,6 +162,7 @@ struct AuthoredPageTests {
             script, span: script.whole, name: "", sideViews: sideViews)
         let data = try JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any]
         let stops = try #require(data?["stops"] as? [[Any]])
+        let scenes = try #require(data?["scenes"] as? [[String: Any]])
         let moments: [String] = Array(
             (article ?? "").components(separatedBy: "data-stop=\"").dropFirst())
         #expect(moments.count == pages.count)
@@ -169,10 +170,9 @@ struct AuthoredPageTests {
             let stop: [Any] = stops[try #require(Int(moment.prefix { $0.isNumber }))]
             #expect(stop[0] as? Int == page.seen.world.steps)
             #expect(stop[1] as? Int == page.seen.world.now.microseconds)
-            var own = PageArticle(l10n: page.seen.l10n)
-            own.add(sentence: "", stop: 0, page.seen.world)
-            let rows: [String] = own.html.components(separatedBy: "tbody>")
-            #expect(!moment.contains("<tbody>") || moment.contains(rows[1]))
+            let number = try #require(moment.firstMatch(of: /data-scene="(\d+)"/)?.output.1)
+            let scene: [String: Any] = scenes[try #require(Int(number))]
+            #expect(scene["time"] as? Int == page.seen.world.now.microseconds)
             let side: String = PageFigure(sideViewOf: published(page.seen)).map(svg) ?? ""
             #expect(Set(FilmPlayer.texts(ofStill: moment)) == Set(FilmPlayer.texts(ofStill: side)))
         }

@@ -3,27 +3,21 @@
 
 const root = document.documentElement;
 const moments = [...document.querySelectorAll('.moment')];
+// The place of an exercise's task among the moments; -1 in a lesson.
+const firstTask = moments.findIndex((moment) => moment.querySelector('.task'));
+const stage = new Stage(data.words);
 const stillness = window.matchMedia('(prefers-reduced-motion: reduce)');
 const article = {
-  at: 0, way: null, time: 0, isMoving: false, isPlaying: false, timer: null, last: 0, layout: null,
+  at: 0, transition: null, isMoving: false, isPlaying: false, timer: null, last: 0,
   // The two branches that the sentence compares, and the live cluster once the reader takes over.
   sides: null, live: null,
-  // The messages in the picture.
-  flights: [],
   // Programmatic scrolling must not change the current sentence.
   isScrolledByHand: false,
 };
 const isEmbedded = () => root.classList.contains('embed');
 const isNarrow = () => window.innerWidth < 820;
 const stopOf = (place) => Number(moments[place].dataset.stop);
-
-function comparedAt(place) {
-  return JSON.parse(moments[place].dataset.sides ?? 'null')?.map(([name, time, ...change]) => {
-    const state = emptyState();
-    apply(state, ...change);
-    return { name, time: time / 1000, frame: frameOf(state) };
-  });
-}
+const sceneNumberOf = (place) => Number(moments[place].dataset.scene);
 
 function closeComparison() {
   article.sides = null;
@@ -43,6 +37,7 @@ function veilWhatFollows() {
     const isVeiled = place >= 0 && other > place;
     part.classList.toggle('veiled', isVeiled);
     part.ariaHidden = isVeiled ? 'true' : null;
+    for (const control of part.querySelectorAll('a, summary')) control.tabIndex = isVeiled ? -1 : 0;
   });
 }
 
@@ -54,20 +49,39 @@ function read(place, { isJump = false, hasScroll = false } = {}) {
   leaveCluster();
   const next = Math.max(0, Math.min(moments.length - 1, place));
   const isNext = next === article.at + 1 && !isJump && !stillness.matches;
-  article.way = isNext ? new Way(stopOf(next), stopOf(article.at)) : new Way(stopOf(next));
+  const last = sceneNumberOf(next);
+  const first = isNext ? Math.min(last, sceneNumberOf(article.at) + 1) : last;
+  const { sides } = moments[next].dataset;
+  article.transition = new Transition(scenes.slice(first, last + 1));
   article.at = next;
-  article.sides = comparedAt(next);
-  article.time = article.way.start;
-  article.isMoving = article.way.end > article.way.start;
+  article.sides = sides && decodeComparison(JSON.parse(sides));
+  article.isMoving = !article.transition.isOver;
+  noteAddress();
   clearTimeout(article.timer);
   moments.forEach((moment, other) => moment.classList.toggle('now', other === next));
   veilWhatFollows();
   if (!article.isMoving) arrive();
   showControls();
-  // Draw first, because the scroll position depends on the picture's height.
-  draw(0);
+  // The whole animation gets the size at which its last scene fits.
+  stage.diagram?.reset();
+  draw({ scene: scenes[last] });
   if (hasScroll && !isEmbedded()) scrollToMoment();
   wake();
+}
+
+// Puts the page into the address, and keeps its other options, such as `embed`.
+function noteAddress() {
+  const parts = window.location.hash.slice(1).split('&').filter(Boolean);
+  const options = parts.filter((part) => !part.startsWith('at='));
+  const isImplied = article.at === 0 && options.length === parts.length;
+  if (!isImplied) replaceAddress(`#${[...options, `at=${article.at + 1}`].join('&')}`);
+}
+
+// Stops an animation where it is.
+function holdPicture() {
+  clearTimeout(article.timer);
+  Object.assign(article, { isPlaying: false, isMoving: false });
+  showControls();
 }
 
 function scrollToMoment() {
@@ -83,6 +97,7 @@ function scrollToMoment() {
 // Called when the animation reaches the current sentence's state.
 function arrive() {
   article.isMoving = false;
+  stage.diagram?.reset();
   const moment = moments[article.at];
   if (isAsking() || article.at === moments.length - 1) article.isPlaying = false;
   if (article.isPlaying) {
@@ -115,7 +130,7 @@ function turn(change) {
   if (change > 0 && revealAnswer()) return;
   read(article.at + change, { isJump: change < 0, hasScroll: true });
   const said = moments[article.at].querySelector('p, summary').textContent;
-  $('news').textContent = `${said} ${headlineOf(frameOf(stateAt(article.way.last))).join('. ')}`;
+  $('news').textContent = `${said} ${headlineOf(scenes[sceneNumberOf(article.at)]).join('. ')}`;
 }
 
 function playOrStop() {
@@ -158,134 +173,28 @@ function showControls() {
   $('later').disabled = !live && article.at === moments.length - 1 && !isAsking();
 }
 
-// The headline says who leads. Explaining the picture is left to the author.
-function newsOf(frame) {
-  const [leader, stale] = [frame.leader, frame.stale[0]].map(
-    (id) => frame.nodes.find((node) => node.id === id));
-  if (!leader && stale) return say('noCurrentLeader');
-  if (!leader) return say('nobody');
-  if (stale) return say('leadsToo', { node: leader.name, other: stale.name });
-  return [leadership(frame), ...troublesOf(frame)].join('; ');
-}
-
-// What the picture shows besides the leader: a snapshot in flight, crashes and partitions.
-function troublesOf(frame) {
-  const [snapshot] = frame.snapshots;
-  const down = frame.nodes.filter((node) => node.tone === 'broken').map((node) => node.name);
-  return [
-    snapshot && say('sendsSnapshot', { node: nameOf(snapshot.from), other: nameOf(snapshot.to) }),
-    down.length && say('isDown', { nodes: down.join(', ') }),
-    sidesOf(frame).length > 1 && say('isApart'),
-  ].filter(Boolean);
-}
-
-function headlineOf(frame) {
+function headlineOf(scene) {
   if (article.live) return [article.live.view.headline, article.live.view.more];
-  if (isAsking()) return [isComparing() ? say('sideBySide') : newsOf(frame), say('asking')];
-  if (!isComparing()) return [newsOf(frame), ''];
-  return [say('sideBySide'),
-    article.sides.map((side) => `${side.name}: ${newsOf(side.frame)}.`).join(' ')];
+  const [headline, detail] = !isComparing() ? [scene.headline, scene.detail] : [
+    say('sideBySide'), article.sides.map((side) => `${side.name}: ${side.scene.headline}.`).join(' ')];
+  return [headline, isAsking() ? say('asking') : detail];
 }
 
-// A side view was drawn for its sentence's moment, so it waits until the picture has arrived.
-function showSideView() {
-  const figure = article.isMoving || article.live ? null : moments[article.at].querySelector('.side');
-  if (figure === article.sideView) return;
-  article.sideView = figure;
-  $('side').replaceChildren(figure?.cloneNode(true) ?? '');
+// An embedded page has no text beside the picture, so its caption takes the headline's place.
+function showSaid(scene) {
+  if (!isEmbedded() || article.live) stage.showHeadline(...headlineOf(scene));
+  else stage.fill('said', moments[article.at].querySelector('p, details').outerHTML);
 }
 
-function showSaid(frame) {
-  const isAuthors = isEmbedded() && !article.live;
-  const [headline, reason] = headlineOf(frame);
-  const key = isAuthors ? article.at : `${headline}\n${reason}`;
-  if (key === article.said) return;
-  article.said = key;
-  if (isAuthors) {
-    $('said').replaceChildren(moments[article.at].querySelector('p, details').cloneNode(true));
-    return;
-  }
-  $('said').replaceChildren(
-    element('div', {}, element('b', {}, headline), element('small', {}, reason)));
-}
-
-// The text alternative to the drawing, for screen readers.
-const stateOf = (node) => say('state', {
-  node: node.name, role: node.spoken, term: node.term, committed: node.commit, entries: node.last,
-}) + [node.ballots, node.clients, node.card?.label, node.data].filter(Boolean)
-  .map((text) => `, ${text}`).join('');
-
-function showStates(frame) {
-  const states = !isComparing() ? frame.nodes.map(stateOf) : article.sides.flatMap(
-    (side) => side.frame.nodes.map((node) => `${side.name}: ${stateOf(node)}`));
-  if (states.join() === article.states) return;
-  article.states = states.join();
-  $('states').replaceChildren(...states.map((state) => element('li', {}, state)));
-}
-
-// Small clusters get taller rows, which leaves more room for their messages.
-function highestRow() {
-  const isFew = data.nodes <= 3;
-  if (isNarrow() && !isEmbedded()) return isFew ? 68 : 56;
-  return isFew ? 116 : 88;
-}
-
-// The largest ratio of height to width among the side views.
-const sideViewShape = Math.max(0, ...[...document.querySelectorAll('.side svg')].map(
-  (svg) => svg.getAttribute('height') / svg.getAttribute('width')));
-const sideViewHeight = () => (isNarrow() ? 0 : sideViewShape * $('board').clientWidth);
-
-// The height does not depend on partitions or logs, so the buttons below stay in place.
-function boardHeight(frame) {
-  if (isEmbedded()) return $('board').clientHeight;
-  const room = window.innerHeight * (isNarrow() ? 0.5 : 1) - (isNarrow() ? 90 : data.live ? 420 : 200);
-  const count = Math.max(data.nodes, frame.nodes.length);
-  // Closer rows would touch, so a tall side view may reach below the window instead.
-  const aboveSideView = Math.max(room - sideViewHeight(), 28 + 66 * count);
-  return Math.min(room, aboveSideView, 28 + highestRow() * count);
-}
-
-function rowHeight(frame) {
-  const sides = sidesOf(frame);
-  const room = boardHeight(frame) - 28 - (sides.length - 1) * wallHeight(sides);
-  return Math.max(isEmbedded() ? 24 : 40, Math.min(highestRow(), room / frame.nodes.length));
-}
-
-// Animates the rows when a partition appears or heals. Returns whether they are still moving.
-function glide(layout, passed) {
-  const old = article.layout;
-  article.layout = layout;
-  if (!old || stillness.matches || old.width !== layout.width) return false;
-  const share = 1 - Math.exp(-passed / 90);
-  let isGliding = false;
-  const near = (from, to) => {
-    if (from === undefined || Math.abs(from - to) < 0.5) return to;
-    isGliding = true;
-    return from + (to - from) * share;
-  };
-  layout.x = near(old.x, layout.x);
-  for (const id of Object.keys(layout.y)) layout.y[id] = near(old.y[id], layout.y[id]);
-  return isGliding;
-}
-
-function draw(passed) {
-  const source = article.live ?? article.way;
-  const time = article.live?.view.time ?? article.time;
-  const frame = source.frame(time);
-  article.flights = source.flights(time);
+function draw(moment = article.live ?? article.transition) {
+  const { live, transition } = article;
+  root.classList.toggle('broken', moment.scene.isBroken);
   showInspector();
-  showSaid(frame);
-  showSideView();
-  showStates(frame);
-  $('board').style.minHeight = isEmbedded() ? '' : `${boardHeight(frame)}px`;
-  // On a live page the reader can write at any time, and the headlines also mention no-op entries.
-  const layout = layoutOf(frame, $('board').clientWidth, rowHeight(frame), Boolean(data.live));
-  const isGliding = glide(layout, passed);
-  $('drawing').innerHTML = isComparing()
-    ? comparisonOf(article.sides, layout.width, Math.min(64, layout.row - 6))
-    : pictureOf(frame, article.flights, time, layout);
-  showTouches(frame, layout);
-  return isGliding;
+  showSaid(moment.scene);
+  stage.showSideView(live ? null : moments[article.at].querySelector('.side'), transition.isOver);
+  if (isComparing()) stage.showComparison(article.sides, data.legend);
+  else stage.showScene(moment, live?.legend ?? data.legend);
+  showTouches(moment.scene);
 }
 
 function tick(now) {
@@ -293,12 +202,12 @@ function tick(now) {
   article.last = now;
   const played = passed * Number($('speed').value);
   if (article.isMoving) {
-    const { way } = article;
-    article.time = way.after(article.time, played);
-    if (article.time >= way.end) arrive();
+    article.transition.play(played);
+    if (article.transition.isOver) arrive();
   }
   if (article.live?.isRunning) steer((live) => live.play(played));
-  if (draw(passed) || article.isMoving || article.live?.isRunning) requestAnimationFrame(tick);
+  if (isArticle()) draw();
+  if (article.isMoving || article.live?.isRunning) requestAnimationFrame(tick);
   else article.last = 0;
 }
 
@@ -313,8 +222,8 @@ function wake() {
 // The sentence at the reading line is the current one. The line starts at the first sentence and
 // moves down as fast as the text scrolls up, so that no sentence is skipped.
 function lowestLine() {
-  const top = isNarrow() ? $('stage').offsetHeight : 0;
-  return top + (window.innerHeight - top) * 0.4;
+  // A phone has room for little more than one caption below the picture.
+  return isNarrow() ? $('stage').offsetHeight + 44 : window.innerHeight * 0.3;
 }
 const topOf = (moment) => moment.getBoundingClientRect().top + window.scrollY;
 const readingLine = () => Math.min(lowestLine(), topOf(moments[0]) + window.scrollY + 1);
@@ -358,7 +267,6 @@ function openAddress() {
   root.classList.toggle('embed', /\bembed\b/.test(hash));
   root.classList.toggle('light', /\blight\b/.test(hash));
   const place = /\bat=(\d+)/.exec(hash);
-  article.said = null;
   read(place ? place[1] - 1 : article.at, { isJump: true, hasScroll: Boolean(place) });
   if (data.live?.isPlayground) steer();
 }
@@ -372,6 +280,10 @@ function noteManualScrolling(event) {
 
 function beginArticle() {
   root.classList.add('live');
+  // The address says where the reader is. The browser's own guess would contradict it.
+  window.history.scrollRestoration = 'manual';
+  root.classList.toggle('with-figures', Boolean(document.querySelector('.side, [data-sides]')));
+  root.style.setProperty('--nodes', data.nodes);
   $('stage').hidden = false;
   $('to-article').hidden = false;
   if (data.ruleSet && !data.live?.isPlayground) {

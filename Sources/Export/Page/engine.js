@@ -11,6 +11,12 @@ function loadSharedEngine(src) {
   });
 }
 
+// The point in the author's run that a stop shows. Unlike a stop's number, it survives new captions.
+function pointOfStop({ live, stops }, stop) {
+  const [branch, moves, steps] = live.places[stop];
+  return { branch, moves, steps, time: stops[stop][1] };
+}
+
 class Engine {
   // `live` is what LivePage.swift writes.
   static async open(live) {
@@ -45,17 +51,23 @@ class Engine {
     return !this.ask('run', cluster).problem;
   }
 
-  // Replays the author's inputs up to a stop. Returns whether the result matches the recorded
-  // state.
-  follow({ live, stops }, stop) {
-    const [branch, moves, steps] = live.places[stop];
+  // Goes to a stop. Returns whether the result matches the recorded state.
+  follow(page, stop) {
+    const digest = page.live.digests[stop];
+    return this.replay(page.live, pointOfStop(page, stop)) && (!digest || digest === this.digest);
+  }
+
+  get digest() { return this.ask('digest').digest; }
+
+  // Replays the author's inputs up to a point. Returns whether the cluster has started.
+  replay(live, point) {
     if (!this.start(live.cluster)) return false;
-    for (const [from, step, time, line] of live.lines[branch]) {
-      if (from > moves) break;
+    for (const [from, step, time, line] of live.lines[point.branch] ?? []) {
+      if (from > point.moves) break;
       this.ask('reach', step, time);
       this.ask('run', line);
     }
-    this.ask('reach', steps, stops[stop][1]);
-    return !live.digests[stop] || live.digests[stop] === this.ask('digest').digest;
+    this.ask('reach', point.steps, point.time);
+    return true;
   }
 }

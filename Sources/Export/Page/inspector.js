@@ -20,12 +20,12 @@ function refill(box, items, make) {
   box.children[focused]?.focus({ preventScroll: true });
 }
 
-const detailsOf = (live) => ({ ...live.engine.ask('examine'), frame: live.shown, view: live.view });
+const detailsOf = (live) => ({ ...live.engine.ask('examine'), scene: live.scene, view: live.view });
 
 // The cluster in the picture; null if the engine can't reproduce it.
 function examined() {
   if (article.live) return detailsOf(article.live);
-  const { stop } = article.way;
+  const { stop } = article.transition.scene;
   if (inspector.pictured?.stop !== stop) {
     const live = clusterAt({ stop, rules: data.ruleSet });
     inspector.pictured = live && { ...detailsOf(live), stop };
@@ -33,31 +33,25 @@ function examined() {
   return inspector.pictured;
 }
 
-// Stops the picture, and opens the panel on what `choose` finds in the cluster.
-function examine(choose) {
+// Stops the picture, and opens the panel. A lesson goes on to its caption's moment, unless the
+// subject is a message, which may have arrived by then.
+function examine(subject) {
   if (!touching.engine) return;
   notice();
-  if (article.live || article.isMoving) steer((live) => { live.isRunning = false; });
-  else if (article.isPlaying) playOrStop();
-  const cluster = examined();
-  if (!cluster) return;
-  inspector.subject = choose(cluster);
-  draw(0);
+  if (article.live) steer((live) => { live.isRunning = false; });
+  else if (subject.message) holdPicture();
+  else if (article.isPlaying || article.isMoving) playOrStop();
+  if (!examined()) return;
+  inspector.subject = subject;
+  draw();
   $('inspector').focus({ preventScroll: true });
-}
-
-// A recorded message has no number, so it is known by its link, its label and its time.
-function examineFlight({ number, from, to, sent, word: label }) {
-  examine(({ view }) => {
-    const match = view.flights.find((one) => one.from === from && one.to === to
-      && (one.word ?? '') === label && Math.abs(one.sent - sent) < 0.002);
-    return { message: number ?? match?.number ?? null };
-  });
+  if (isNarrow()) $('actions').scrollIntoView({ block: 'nearest' });
 }
 
 function closeInspector() {
   const opener = $('touches').querySelector('.chosen');
   inspector.subject = null;
+  article.isMoving = !article.live && !article.transition.isOver;
   opener?.focus({ preventScroll: true });
   wake();
 }
@@ -65,77 +59,82 @@ function closeInspector() {
 // MARK: Nodes
 
 // A write whose value is new. It keeps away from x if an exercise's goal is about x.
-function newWrite(frame) {
+function newWrite(scene) {
   const script = Object.values(data.live.lines).flat().map((input) => input.at(-1));
   const key = script.some((line) => /^goal .*\bx\b/.test(line)) ? 'y' : 'x';
   const texts = [
-    ...frame.nodes.flatMap((node) => [node.data, ...node.entries.map((entry) => entry.text)]),
+    ...scene.nodes.flatMap((node) => node.notes.map(({ text }) => text)),
+    ...scene.nodes.flatMap((node) => node.log.entries.map(({ command }) => command)),
     ...(article.live?.actions ?? []).map(({ line }) => line),
   ];
   const written = new RegExp(`\\b${key}[= ](\\d{1,9})\\b`);
   return { key, value: 1 + Math.max(0, ...texts.map((text) => Number(written.exec(text)?.[1] ?? 0))) };
 }
 
-function nodeActions(node, { isFrozen }, frame) {
+// A compaction stops short of the last applied entry.
+const compaction = (id, log) => `compact n${id} ${log.applied - 1}`;
+
+function nodeActions(node, scene) {
+  const { isFrozen, log } = node;
   const id = `n${node.id}`;
-  const isAlone = node.away.length === frame.nodes.length - 1;
+  const isAlone = node.unreachable.length === scene.nodes.length - 1;
   const network = isAlone ? [say('connect'), `heal ${id}`] : [say('isolate'), `isolate ${id}`];
-  if (node.tone === 'broken' && !isFrozen) return [[say('restart'), `restart ${id}`], network];
+  if (node.role === 'down') return [[say('restart'), `restart ${id}`], network];
   const crash = [say('crash'), `crash ${id}`];
   if (isFrozen) return [crash, network, [say('thaw'), `thaw ${id}`]];
-  const { key, value } = newWrite(frame);
-  const isLeader = node.tone === 'leads' || node.tone === 'old';
+  const { key, value } = newWrite(scene);
   return [
     crash, network, [say('freeze'), `freeze ${id}`],
     [say('writeValue', { key, value }), `propose ${id} put ${key} ${value}`],
-    !isLeader && [say('timeOut'), `campaign ${id}`],
+    log.applied - 1 > log.compacted && [say('compact'), compaction(node.id, log)],
+    node.role !== 'leader' && [say('timeOut'), `campaign ${id}`],
   ].filter(Boolean);
 }
 
 function linkAction(node, other) {
   const [ends, values] = [`n${node.id} n${other.id}`, { node: other.name }];
-  return node.away.includes(other.id) || other.away.includes(node.id)
+  return node.unreachable.includes(other.id) || other.unreachable.includes(node.id)
     ? [say('healLink', values), `heal ${ends}`] : [say('cutLink', values), `cut ${ends}`];
 }
 
-function nodePanel(id, { frame, view, nodes, messages }) {
-  const node = frame.nodes.find((one) => one.id === id);
+function nodePanel(id, { scene, nodes: details, messages, compactionLimit }) {
+  const nodes = scene.nodes.map((shown, place) => ({ ...shown, ...details[place] }));
+  const node = nodes[id - 1];
   if (!node) return null;
-  const { vote, applied, followers } = nodes[id - 1];
+  const { vote, applied, followers, timer } = node;
   const each = (field) => followers.map((one) => `${nameOf(one.id)}:${one[field]}`).join(' ');
-  const left = Math.max(0, Math.round(node.timer - view.time));
   // The names are the paper's variables, so they are not translated.
   const fields = [
     ['currentTerm', node.term], ['votedFor', vote ? nameOf(vote) : say('noVote')],
     ['commitIndex', node.commit], ['lastApplied', applied],
-    node.timer !== null && [say('timesOutIn'), `${left} ms`],
+    timer && [say('timesOutIn'), `${Math.ceil((timer.endsAt - scene.time) / 1000)} ms`],
     followers.length && ['nextIndex', each('next')],
     followers.length && ['matchIndex', each('match')],
+    followers.length && compactionLimit
+      && [say('compactsAfter'), say('appliedEntries', { limit: compactionLimit })],
   ];
-  const links = frame.nodes.filter((one) => one !== node).map((other) => linkAction(node, other));
+  const links = nodes.filter((one) => one !== node).map((other) => linkAction(node, other));
   return {
-    title: `${node.name}, ${node.spoken}`,
+    title: `${node.name}, ${node.spokenRole}`,
     fields: fields.filter(Boolean),
-    actions: [...nodeActions(node, nodes[id - 1], frame), ...links],
-    messages: view.flights.filter(({ to }) => to === id)
-      .map((flight) => [flight.number, titleOfFlight(flight, messages)]),
+    actions: [...nodeActions(node, scene), ...links],
+    messages: messages.filter(({ to }) => to === id).map((one) => [one.number, titleOfFlight(one)]),
   };
 }
 
 // MARK: Messages
 
-function titleOfFlight({ number, from, to }, messages) {
-  const { name } = messages.find((one) => one.number === number);
+function titleOfFlight({ name, from, to }) {
   return say('messageTitle', { name, from: nameOf(from), to: nameOf(to) });
 }
 
-function messagePanel(number, { view, messages }) {
-  const flight = view.flights.find((one) => one.number === number);
+function messagePanel(number, { messages }) {
+  const flight = messages.find((one) => one.number === number);
   if (!flight) return { title: say('notInFlight'), fields: [], actions: [], messages: [] };
-  const { fields, contents, isHeld } = messages.find((one) => one.number === number);
+  const { fields, contents, isHeld } = flight;
   const id = `m${number}`;
   return {
-    title: titleOfFlight(flight, messages),
+    title: titleOfFlight(flight),
     fields: fields.length ? fields : [['', contents]],
     actions: [
       [say('drop'), `drop ${id}`], [say('deliver'), `deliver ${id}`],
@@ -172,34 +171,32 @@ function showInspector() {
   // A list that changed with every heartbeat would move everything below it.
   const isStill = !article.isMoving && !article.live?.isRunning;
   refill($('incoming'), isStill ? panel.messages : [],
-    ([message, title]) => button(title, () => examine(() => ({ message }))));
+    ([message, title]) => button(title, () => examine({ message })));
 }
 
 // Places a button over each node. The buttons survive redraws, so they keep the focus.
-function showTouches(frame, place) {
+function showTouches(scene) {
   const box = $('touches');
   box.hidden = !touching.engine || isComparing();
   $('states').hidden = !box.hidden;
   if (box.hidden) return;
-  while (box.children.length > frame.nodes.length) box.lastChild.remove();
-  frame.nodes.forEach((node, number) => {
+  while (box.children.length > scene.nodes.length) box.lastChild.remove();
+  scene.nodes.forEach((node, number) => {
     const touch = box.children[number] ?? box.appendChild(element('button'));
-    const size = Math.min(place.row, place.ring * 2 + 8);
+    const { x, y, size } = stage.diagram.discOf(node.id);
     touch.value = node.id;
     touch.className = node.id === inspector.subject?.node ? 'chosen' : '';
-    touch.setAttribute('aria-label', stateOf(node));
-    touch.style.cssText =
-      `left:${place.x}px;top:${place.y[node.id]}px;width:${size}px;height:${size}px`;
+    touch.setAttribute('aria-label', describeNode(scene, node, say('lastIndex')));
+    touch.style.cssText = `left:${x}px;top:${y}px;width:${size}px;height:${size}px`;
   });
 }
 
 function beginInspecting() {
   $('close').addEventListener('click', closeInspector);
-  $('touches').addEventListener(
-    'click', ({ target }) => examine(() => ({ node: Number(target.value) })));
+  $('touches').addEventListener('click', ({ target }) => examine({ node: Number(target.value) }));
   // A moving message is redrawn between press and release, so it never gets a click.
   $('drawing').addEventListener('pointerdown', ({ target }) => {
-    const flight = article.flights[target.closest('[data-flight]')?.dataset.flight];
-    if (flight) examineFlight(flight);
+    const message = Number(target.closest('[data-flight]')?.dataset.flight);
+    if (message && !isComparing()) examine({ message });
   });
 }

@@ -97,7 +97,7 @@ class Ladder {
     const isNow = row.stop === this.stop;
     const names = ['row', row.kind];
     if (row.kind === 'event' && row.level === 0) names.push('story');
-    if (row.sign === 'L' || row.sign === 'C') names.push('turn', this.colorAt(row));
+    if (row.code === 'L' || row.code === 'C') names.push('turn', this.colorAt(row));
     if (TROUBLE.includes(row.sign) || row.arrow?.arrives === false) names.push('trouble');
     if (row.stop > this.stop) names.push('later');
     const prefix = { mark: '◆ ', leap: '↪ ', skip: '… ', command: ':' }[row.kind] || '';
@@ -248,7 +248,7 @@ class Ladder {
       if (!row.arrow) all.append(shape('circle', { cx: x, cy: y, r: 3.5, fill: 'var(--dim)' }));
       return;
     }
-    const tone = TROUBLE.includes(row.sign) ? 'no' : `${BLOCKS[row.sign] ?? ''} ${this.colorAt(row)}`;
+    const tone = TROUBLE.includes(row.sign) ? 'no' : `${BLOCKS[row.code] ?? ''} ${this.colorAt(row)}`;
     const group = shape('g', { class: `sign ${tone}` });
     group.append(shape('circle', { cx: x, cy: y, r: 9.5 }));
     group.append(shape('text', { x, y: y + 4.2 }, row.sign));

@@ -1,5 +1,4 @@
-// The live cluster of a reader who has taken over. It gives the picture the same interface as a
-// Way.
+// The live cluster of a reader who has taken over.
 
 // How long the clock pauses at a new headline, in real milliseconds, so that it can be read.
 const READING = 1100;
@@ -18,7 +17,9 @@ class Live {
     this.journal = [];
     // The headlines so far.
     this.trail = [];
-    this.lookAnew();
+    this.legend = engine.ask('legend');
+    this.look();
+    this.noteNews();
     // While paused, the reader can run several commands before the clock resumes. An exercise
     // always waits for play, because its time is limited.
     this.isPaused = this.view.goals.length > 0;
@@ -38,7 +39,8 @@ class Live {
     };
   }
 
-  restore({ journal, trail, position, kept }) {
+  // Returns whether the cluster is as it was. Version 0.9 saved no digest to tell that by.
+  restore({ journal, trail, position, kept, digest }) {
     journal.forEach(({ step, time, line }, number) => {
       this.engine.ask('reach', step, time);
       if (number >= journal.length - kept) this.engine.ask('keep');
@@ -48,47 +50,18 @@ class Live {
     Object.assign(this, { journal: [...journal], trail: [...trail], page: position.page });
     this.look();
     this.noteNews();
-  }
-
-  lookAnew() {
-    this.state = emptyState();
-    this.book = { texts: [], entries: [] };
-    this.swallowed = new Map();
-    this.longestTimer = longestTimer;
-    this.look();
-    this.noteNews();
+    return !digest || digest === this.engine.digest;
   }
 
   look() {
-    const view = this.engine.ask('look');
-    this.view = view;
-    for (const text of view.texts) this.book.texts.push(text);
-    for (const entry of view.entries) this.book.entries.push(entry);
-    apply(this.state, view.change, view.facts);
-    for (const { e: timer } of this.state.nodes) {
-      if (timer?.[2] === 0) this.longestTimer = Math.max(this.longestTimer, timer[1]);
-    }
-    this.shown = { ...frameOf(this.state, this.book), longestTimer: this.longestTimer };
-    for (const flight of view.swallowed) {
-      this.swallowed.set(flight.number, { ...flight, isLost: true, end: flight.sent + SEEN });
-    }
-    for (const [number, { end }] of this.swallowed) {
-      if (end < view.time) this.swallowed.delete(number);
-    }
+    this.view = this.engine.ask('look');
+    this.scene = decodeScene(this.view.scene);
   }
 
-  frame() { return this.shown; }
-
-  flights() {
-    return [...this.view.flights, ...this.swallowed.values()].map(
-      (flight) => ({ word: '', ...flight, kind: KINDS[flight.kind] ?? 'quiet' }));
-  }
-
-  // Slow while a labeled message is in flight, but no message takes longer than a second to arrive.
+  // Slow while a message with news is in flight, but none takes longer than a second to arrive.
   pace() {
-    const fast = FAST * Math.max(1, this.longestTimer / 300);
-    const spans = this.flights().filter(({ word, end }) => word && end > this.view.time)
-      .map(({ sent, end }) => (end - sent) / 1000);
+    const fast = FAST * Math.max(1, this.view.longestTimeout / 300);
+    const spans = newsInFlight(this.scene).map(({ duration }) => duration / 1e6);
     return Math.min(fast, Math.max(SLOW, Math.min(...spans)));
   }
 
@@ -103,8 +76,8 @@ class Live {
     this.rest = null;
   }
 
-  addToTrail() {
-    const { headline, more, kept } = this.view;
+  addToTrail({ headline, more } = this.view) {
+    const { kept } = this.view;
     if (headline !== this.trail.at(-1)?.headline) this.trail.push({ headline, more, kept });
   }
 
@@ -142,7 +115,7 @@ class Live {
   }
 
   // After two election timeouts without a new headline, playback asks whether any is to come.
-  get isQuiet() { return this.view.time >= this.newsAt + 2 * this.longestTimer; }
+  get isQuiet() { return this.view.time >= this.newsAt + 2 * this.view.longestTimeout; }
 
   // Stops the clock if there is nothing to step to. Returns whether it did.
   restIfIdle() {
@@ -155,7 +128,7 @@ class Live {
   }
 
   passToNews() {
-    while (!this.isQuiet && !this.pass(this.longestTimer / 20));
+    while (!this.isQuiet && !this.pass(this.view.longestTimeout / 20));
   }
 
   play(passed) {
@@ -187,13 +160,20 @@ class Live {
     this.isRunning = false;
     this.engine.ask('back');
     this.page = this.journal.pop().page;
-    this.lookAnew();
+    this.look();
+    this.noteNews();
     this.trail = this.trail.filter(({ kept }) => kept <= this.view.kept);
+  }
+
+  // Goes back to before the last command.
+  undo() {
+    const count = this.actions.length;
+    while (count > 0 && this.actions.length === count && this.view.kept) this.back();
   }
 
   // Runs a line of script. Returns an error message, or null.
   act(line) {
-    const { goalsReached } = this;
+    const { goalsReached, view: { moves } } = this;
     this.keep(line);
     const { problem } = this.engine.ask('run', line);
     this.look();
@@ -203,6 +183,7 @@ class Live {
     }
     this.page = null;
     this.noteNews();
+    for (const passed of this.engine.ask('headlines', moves).headlines) this.addToTrail(passed);
     this.addToTrail();
     this.isRunning = !this.isPaused && this.goalsReached === goalsReached;
     return null;

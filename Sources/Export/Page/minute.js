@@ -1,25 +1,47 @@
-// The playground's tour, with the same steps as the start of the terminal's tour. It ends when the
-// reader does something else to the cluster.
+// The playground's tour: the same steps as the start of the terminal's tour, and then a snapshot.
+// It ends when the reader does something else to the cluster.
 
-const hasLeader = (live) => Boolean(live.shown.leader);
-function isEverywhere({ shown: { nodes } }) {
-  return nodes.every((node) => node.entries.some((entry) => !entry.isEmpty && entry.isCommitted));
+const hasLeader = (live) => Boolean(live.view.leader);
+const leadersLog = ({ scene, view }) => scene.nodes[view.leader - 1]?.log;
+const crashedNode = ({ scene }) => scene.nodes.find(({ role }) => role === 'down')?.id;
+
+// Whether all running nodes have applied a command that the leader has.
+function isApplied(live, command) {
+  const entry = leadersLog(live)?.entries.find((one) => one.command === command);
+  return entry && live.scene.nodes.every(({ role, log }) => role === 'down' || log.applied >= entry.index);
 }
 
-// A page ends when its button runs `line`, or when `isOver` becomes true.
+// A page ends when its button runs its `lines`, or when `isOver` becomes true.
 const MINUTE = [
   { text: say('minutePatience'), button: say('minuteStart'), isOver: () => true, goesOn: true },
   { text: say('minuteElection'), isOver: hasLeader },
-  { name: 'leader', button: say('minuteWrite'), line: 'propose leader put x 1' },
-  { name: 'copying', isOver: isEverywhere },
-  { name: 'committed', button: say('minuteCrash'), line: 'crash leader' },
+  { name: 'leader', button: say('minuteWrite'), lines: () => ['propose leader put x 1'] },
+  { name: 'copying', isOver: (live) => isApplied(live, 'x=1') },
+  { name: 'committed', button: say('minuteCrash'), lines: () => ['crash leader'] },
   { name: 'secondElection', isOver: hasLeader },
-  { name: 'yours' },
+  {
+    name: 'yours', button: say('snapshotStart'),
+    lines: () => ['propose leader put y 2', 'propose leader put z 3'],
+  },
+];
+const TOUR = [
+  ...MINUTE,
+  { text: say('snapshotWriting'), isOver: (live) => isApplied(live, 'z=3') },
+  {
+    text: say('snapshotBehind'), button: say('snapshotCompact'),
+    lines: (live) => [compaction(live.view.leader, leadersLog(live))],
+  },
+  {
+    text: say('snapshotNeeded'), button: say('snapshotRestart'),
+    lines: (live) => [`restart n${crashedNode(live)}`],
+  },
+  { text: say('snapshotSending'), isOver: (live) => isApplied(live, 'z=3') },
+  { text: say('snapshotDone') },
 ];
 
 // Turns the page if it is finished. Returns whether the clock should stop.
 function followMinute(live) {
-  const page = MINUTE[live.page];
+  const page = TOUR[live.page];
   if (!page?.isOver?.(live)) return false;
   live.page += 1;
   return !page.goesOn;
@@ -27,8 +49,8 @@ function followMinute(live) {
 
 function pressInMinute(live) {
   const { page } = live;
-  if (MINUTE[page].line) {
-    live.act(MINUTE[page].line);
+  if (TOUR[page].lines) {
+    for (const line of TOUR[page].lines(live)) live.act(line);
     live.page = page + 1;
   }
   if (!live.isRunning) live.playOrPause();
@@ -41,15 +63,16 @@ function showMinute(live) {
   if (box.dataset.page === `${live.page}`) return;
   box.dataset.page = live.page;
   const hadFocus = box.contains(document.activeElement);
-  const page = MINUTE[live.page] ?? { text: say('minuteLeft') };
+  const page = TOUR[live.page] ?? { text: say('minuteLeft') };
   const textOf = (name) => data.words[`firstMinute.${name}`];
-  const { voters: count, needed, spare } = live.shown.quorum;
-  const values = { count, needed, spare, leader: nameOf(live.shown.leader) };
+  const values = {
+    ...live.view.quorum, leader: nameOf(live.view.leader), absent: nameOf(crashedNode(live)),
+  };
   const lines = filled(page.text ?? textOf(`page.${page.name}`), values).split('\n');
   box.replaceChildren(element('div', {}, ...lines.map((line) => element('p', {}, line))));
   if (live.page !== null) {
     const title = filled(textOf('title'), { place: live.page + 1, count: MINUTE.length });
-    box.prepend(element('h2', {}, title));
+    box.prepend(element('h2', {}, live.page < MINUTE.length ? title : say('snapshotTitle')));
   }
   if (page.button) {
     box.append(element('button', {}, filled(page.button, values)));

@@ -43,9 +43,12 @@ function go(stop, hash = `#step=${encodeURI(names[stop])}`) {
 
 function writeAddress() {
   // The reader may have switched to the article, which has its own URL.
-  if (!player.isOpen) return;
+  if (player.isOpen) replaceAddress(player.hash);
+}
+
+function replaceAddress(hash) {
   try {
-    if (window.location.hash !== player.hash) window.history.replaceState(null, '', player.hash);
+    if (window.location.hash !== hash) window.history.replaceState(null, '', hash);
   } catch {
     // An iframe may not have a URL of its own to update.
   }

@@ -1,10 +1,10 @@
-'use strict';
 // The page's data: the stops, the cluster's state at each, and their rows in the ladder diagram.
 
 const data = JSON.parse(document.getElementById('data').textContent);
+const scenes = decodeScenes(data.scenes);
 const ROW_KINDS = ['event', 'mark', 'narration', 'question', 'answer', 'command', 'leap', 'skip'];
 
-const rows = data.rows.map(([stop, kind, text, level, time, node, rule, reasons, sign, arrow]) => ({
+const rows = data.rows.map(([stop, kind, text, level, time, node, rule, reasons, sign, code, arrow]) => ({
   stop,
   kind: ROW_KINDS[kind],
   text: data.texts[text],
@@ -14,10 +14,11 @@ const rows = data.rows.map(([stop, kind, text, level, time, node, rule, reasons,
   rule: rule >= 0 ? data.rules[rule] : null,
   reasons: (reasons || []).map((number) => data.texts[number]),
   sign: sign || '',
+  code,
   arrow: arrow && {
     from: arrow[0], to: arrow[1], arrives: arrow[2] === 1, label: data.texts[arrow[3]],
     sent: arrow[4], tone: data.texts[arrow[5]],
-    name: data.texts[arrow[6]], term: arrow[7], news: data.texts[arrow[8]] || '', newsKind: arrow[9],
+    name: data.texts[arrow[6]], term: arrow[7],
   },
 }));
 
@@ -41,8 +42,8 @@ const say = (name, values = {}) => filled(data.words[name], values);
 // A node's name: `n1`, or its name in the log that the page was made from.
 const nameOf = (id) => (data.names && data.names[id - 1]) || `n${id}`;
 // Decodes a cell: -1 is a value that was not logged, and texts are numbered down from -2.
-function told(value, texts = data.texts) {
-  return value < -1 ? texts[-2 - value] : value < 0 ? '?' : `${value}`;
+function told(value) {
+  return value < -1 ? data.texts[-2 - value] : value < 0 ? '?' : `${value}`;
 }
 
 const marks = rows.filter((row) => row.kind === 'mark');
@@ -111,8 +112,8 @@ const leadership = ({ current, term }) => current.map(
 
 function lastIndex(node) { return Math.max(node.b[0], node.log.length - 1); }
 
-// The CSS class that gives an element a term's color: eight in turn, and gray for term 0.
-const termClass = (term) => `term-${term > 0 ? ((term - 1) % 8) + 1 : 0}`;
+// The CSS class that gives an element a term's color.
+const termClass = (term) => termColor(term).replace('term', 'term-');
 
 // How an entry of a node's log is drawn.
 function fillOf(node, index) {

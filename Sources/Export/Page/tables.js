@@ -121,7 +121,7 @@ function showSource(lines = []) {
 function showWhy(shown) {
   const parts = [];
   for (const row of shown) {
-    const isBroken = row.text.includes(' is VIOLATED') || (data.seen && row.sign === '!');
+    const isBroken = row.code === 'V' || (data.seen && row.sign === '!');
     parts.push(element('p', { class: isBroken ? 'headline broken' : 'headline' }, row.text));
     if (row.rule) {
       parts.push(element('p', { class: 'rule' }, `${row.rule[2]} (${row.rule[1]})`));

@@ -27,47 +27,65 @@ function steer(deed = () => {}) {
 }
 
 function saveSession() {
-  if (!article.live) return;
+  if (!article.live || !touching.engine) return;
   touching.sessions.save(article.live);
   touching.sessions.noteOpen(article.live.origin.id);
 }
 
-// The cluster at a stop of the story, or a new one under other rules; null if the engine disagrees.
-function clusterAt(origin) {
+// Takes the engine to where a session starts: a new cluster under other rules, a saved point of the
+// story, or one of its stops. Returns false if the engine disagrees with the page.
+function reach({ rules, point, stop }) {
   const { engine } = touching;
-  const isReady = origin.rules === data.ruleSet ? engine.follow(data, origin.stop)
-    : engine.start(data.live.clusters[origin.rules]);
-  if (isReady) return new Live(engine, origin);
+  if (rules !== data.ruleSet) return engine.start(data.live.clusters[rules]);
+  return point ? engine.replay(data.live, point) : engine.follow(data, stop);
+}
+
+// The cluster at a stop of the story; null if the engine disagrees.
+function clusterAt(origin) {
+  if (reach(origin)) return new Live(touching.engine, { ...origin, point: pointOfStop(data, origin.stop) });
   giveUp(say('otherEngine'));
   return null;
 }
 
 function takeOver() {
   // Whatever a reader does on an exercise's page must count, and obey its rules.
-  const task = moments.findIndex((moment) => moment.querySelector('.task'));
-  const isEarly = article.at < task || (article.at === task && article.isMoving);
-  if (isEarly) read(task, { isJump: true, hasScroll: true });
+  const isEarly = article.at < firstTask || (article.at === firstTask && !article.transition.isOver);
+  if (isEarly) read(firstTask, { isJump: true, hasScroll: true });
   const rules = $('rule-sets').value || data.ruleSet;
-  return enter({ id: newSessionID(), at: article.at, stop: article.way.stop, rules });
+  const live = clusterAt({ id: newSessionID(), at: article.at, stop: article.transition.scene.stop, rules });
+  if (live) enter(live);
+  return Boolean(live);
 }
 
-function enter(origin) {
-  const live = clusterAt(origin);
-  if (!live) return false;
+function enter(live) {
+  stage.diagram?.reset();
   clearTimeout(article.timer);
   Object.assign(article, { live, isPlaying: false, isMoving: false });
   root.classList.add('taken');
+  // On a phone, the stage now stops following the text.
+  if (isNarrow() && !isEmbedded() && !data.live.isPlayground) $('stage').scrollIntoView();
   $('trail').open = !isNarrow() && !isEmbedded();
   $('take').textContent = data.live.isPlayground ? say('startAgain') : say('toStory');
   notice();
-  return true;
+}
+
+// The caption at a session's point. Captions may have been added since it was saved.
+function captionOf(point, savedPlace) {
+  const places = [...moments.keys()].filter((place) => place >= firstTask
+    && JSON.stringify(pointOfStop(data, stopOf(place))) === JSON.stringify(point));
+  return places.includes(savedPlace) ? savedPlace : places[0] ?? savedPlace;
 }
 
 function resume(session) {
-  const { at, stop, rules, id } = session;
-  read(at, { isJump: true, hasScroll: true });
+  const { id, rules, point = pointOfStop(data, session.stop) } = session;
+  const origin = { id, rules, point, at: captionOf(point, session.at) };
+  read(origin.at, { isJump: true, hasScroll: true });
   if (data.live.isPlayground) $('rule-sets').value = rules;
-  if (enter({ id, at, stop, rules })) steer((live) => live.restore(session));
+  const live = reach(origin) && new Live(touching.engine, origin);
+  session.isOutdated = !live || !live.restore(session);
+  if (!session.isOutdated) enter(live);
+  if (article.live || data.live.isPlayground) steer();
+  if (session.isOutdated) reportOutdatedSessions();
 }
 
 function leaveCluster() {
@@ -75,19 +93,21 @@ function leaveCluster() {
   saveSession();
   touching.sessions.noteOpen();
   article.live = null;
-  root.classList.remove('taken', 'broken');
+  root.classList.remove('taken', 'solved');
   $('take').textContent = invitation();
   $('goal').hidden = true;
   showSessions();
   notice();
 }
 
-const invitation = () => (document.querySelector('.task') ? say('startExercise') : say('takeOver'));
+const invitation = () => (firstTask >= 0 ? say('startExercise') : say('takeOver'));
 
 function giveUp(why) {
   touching.engine = null;
-  read(article.at, { isJump: true });
-  for (const id of ['tools', 'take', 'sessions']) $(id).hidden = true;
+  if (isArticle()) read(article.at, { isJump: true });
+  for (const id of ['tools', 'take']) $(id).hidden = true;
+  for (const session of touching.sessions.resumable) session.isOutdated = true;
+  showSessions();
   notice(why, true);
 }
 
@@ -118,7 +138,7 @@ function showCluster(live) {
   showControls();
   showTrail(live);
   showSessions();
-  root.classList.toggle('broken', view.isBroken);
+  root.classList.toggle('solved', live.isSolved);
   $('goal').hidden = !goal;
   $('goal').textContent = goal;
   $('goal').classList.toggle('reached', live.isSolved);
@@ -136,17 +156,28 @@ function runLine(live, line, startsClock) {
   const { isRunning } = live;
   const problem = live.act(line);
   if (!startsClock) live.isRunning &&= isRunning;
+  if (!isNarrow()) stage.diagram?.reset();
   saveSession();
   notice(problem ?? (touching.sessions.hasStorage ? '' : say('notStored')), Boolean(problem));
   return !problem;
 }
 
+// The commands that open a view or run a search of the terminal's.
+const TERMINAL_ONLY = /^(look|focus|why|can|explore|shortest|compare|retake|branches|breakpoint|filter|disk|loop)\b/;
+
 // A typed command leaves the clock as it is: `run 1s` means one second.
 function runTyped() {
-  const line = $('command').value.replace(/^\s*:/, '').trim();
+  const typed = $('command').value.replace(/^\s*:/, '').trim();
+  const line = /^(put|get|delete) /.test(typed) ? `propose leader ${typed}` : typed;
   if (/^(help\b|\?)/i.test(line)) {
     $('command').value = '';
     $('help').showModal();
+  } else if (line === 'undo') {
+    $('command').value = '';
+    notice();
+    steer((live) => live.undo());
+  } else if (TERMINAL_ONLY.test(line)) {
+    notice(say('terminalOnly', { command: line }), true);
   } else if (line) {
     steer((live) => { if (runLine(live, line, false)) $('command').value = ''; });
   }
@@ -158,8 +189,6 @@ function offerHelp() {
   for (const [example, meaning] of say('examples').split('\n').map((line) => line.split(': '))) {
     const choose = button(example, () => {
       $('help').close();
-      // A phone shows the field only after the reader has taken over.
-      steer();
       $('command').value = example;
       $('command').focus();
     });
@@ -193,15 +222,16 @@ function offerRuleSets() {
 }
 
 async function beginTouching() {
+  touching.sessions = new Sessions(data.live);
   try {
     touching.engine = await Engine.open(data.live);
   } catch {
-    notice(say('noEngine'), true);
+    giveUp(say('noEngine'));
     return;
   }
-  touching.sessions = new Sessions(data.live);
   root.classList.add('touchable');
   root.classList.toggle('playground', data.live.isPlayground);
+  root.classList.toggle('exercise', firstTask >= 0);
   if (data.live.isPlayground) offerRuleSets();
   offerHelp();
   beginInspecting();
@@ -209,7 +239,7 @@ async function beginTouching() {
   $('take').textContent = invitation();
   for (const id of ['tools', 'take']) $(id).hidden = false;
   $('take').addEventListener('click', takeOrLeave);
-  $('resume').addEventListener('click', () => resume(touching.sessions.newestFirst[0]));
+  $('resume').addEventListener('click', () => resume(touching.sessions.resumable[0]));
   $('copy').addEventListener('click', () => withRecording(copyRecording));
   $('download').addEventListener('click', () => withRecording(downloadRecording));
   $('ask').addEventListener('click', () => $('help').showModal());
@@ -223,8 +253,16 @@ async function beginTouching() {
     runTyped();
   });
   window.addEventListener('pagehide', saveSession);
-  if (!isArticle()) return;
-  if (touching.sessions.interrupted) resume(touching.sessions.interrupted);
+  if (isArticle()) returnToSession();
+}
+
+// After a reload, goes on with the session that was open, unless the address names another page.
+function returnToSession() {
+  const { interrupted, newestFirst } = touching.sessions;
+  const isAtItsPage = interrupted && (!/\bat=/.test(window.location.hash)
+    || [interrupted.at, captionOf(interrupted.point, interrupted.at)].includes(article.at));
+  if (isAtItsPage) resume(interrupted);
   else if (data.live.isPlayground) steer();
+  if (newestFirst.find(({ path }) => path)?.isOutdated) reportOutdatedSessions();
   wake();
 }

@@ -14,8 +14,6 @@ struct LiveCluster {
 
     private(set) var runner: SessionRunner
     private(set) var goals: [Goal] = []
-    /// The messages lost on cut links during the last `pass`.
-    private(set) var droppedMessages: [Flight] = []
 
     init() {
         runner = SessionRunner(keepsEvents: false, limits: nil)
@@ -74,9 +72,7 @@ struct LiveCluster {
             checkGoals()
         }
         var end = max(time, history.world.now)
-        droppedMessages = []
         while let due = history.nextStepTime(), due <= end, history.stepForward() {
-            droppedMessages += history.world.network.droppedAtCut
             let topics = history.lastMove.compactMap { HeadlineTopic(history.events[$0]) }
             // The winner's first message may leave at the same instant, and replace this headline.
             if topics.contains(.leads) { return }
@@ -89,10 +85,7 @@ struct LiveCluster {
     mutating func step() {
         guard let stop = try? runner.history?.nextStop(.stages), var history = runner.history.take()
         else { return }
-        droppedMessages = []
-        while history.moves < stop.moves, history.stepForward() {
-            droppedMessages += history.world.network.droppedAtCut
-        }
+        while history.moves < stop.moves, history.stepForward() {}
         runner.history = history
         checkGoals()
     }

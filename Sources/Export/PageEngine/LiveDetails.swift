@@ -4,6 +4,7 @@ struct LiveDetails {
     let l10n: Localizer
 
     func write(to json: inout JSONText) {
+        if world.options.gcTick > .zero { json.field("compactionLimit", world.options.gcLimit) }
         json.array("nodes", of: world.nodes) { json, node in json.object { write(node, to: &$0) } }
         json.array("messages", of: world.network.flights) { json, flight in
             json.object { write(flight, to: &$0) }
@@ -14,6 +15,9 @@ struct LiveDetails {
         let state = NodeState(node)
         json.field("isFrozen", node.isFrozen)
         json.field("vote", Int(state.vote?.rawValue ?? 0))
+        let unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }
+        json.field("unreachable", unreachable)
+        json.field("commit", state.commit ?? 0)
         json.field("applied", state.applied ?? 0)
         json.array("followers") { json in
             guard state.role == .leader, let raft = node.simulatedPeer?.raft else { return }
@@ -31,6 +35,8 @@ struct LiveDetails {
     private func write(_ flight: Flight, to json: inout JSONText) {
         let (names, fields) = (MessageFormatter(l10n), MessageFieldFormatter(l10n))
         json.field("number", flight.number)
+        json.node("from", flight.message.from)
+        json.node("to", flight.message.to)
         json.field("name", TextMetrics.escaped(names.name(flight)))
         json.field("contents", TextMetrics.escaped(names.contents(flight)))
         json.field("isHeld", flight.isHeld)

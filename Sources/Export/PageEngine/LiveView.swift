@@ -1,31 +1,31 @@
-/// Describes a live cluster to the page. As in a recording, only changes to nodes are written.
+/// Describes a live cluster to the page.
 struct LiveView {
-    private var state = PageState()
-    private var texts: PageStringTable
+    let cluster: LiveCluster
+    let l10n: Localizer
 
-    init(l10n: Localizer) { texts = PageStringTable(l10n: l10n) }
+    /// How far back `writeHeadlines` replays. The page lists only the latest headlines anyway.
+    private static let maxReplayedMoves = 5_000
 
-    mutating func write(_ cluster: LiveCluster, to json: inout JSONText) {
+    func write(to json: inout JSONText) {
         guard let history = cluster.runner.history else { return }
         let world = history.world
-        let l10n = Localizer(of: world, catalog: texts.l10n.catalog)
-        let known = (texts.sentences.count, texts.entries.count)
         json.field("time", world.now)
         json.field("step", history.stepCount)
-        let change = state.difference(to: world, &texts)
-        json.field("change", raw: change.nodes ?? "{}")
-        json.field("facts", raw: change.facts ?? "{}")
-        texts.write(since: known, to: &json)
-        json.array("flights", of: world.network.flights) { write($1, l10n, to: &$0) }
-        json.array("swallowed", of: cluster.droppedMessages) { write($1, l10n, to: &$0) }
-
-        let headline = HeadlineFormatter(l10n).headline(of: world, history.events)
-        json.field("headline", TextMetrics.escaped(headline.text))
-        json.field("more", TextMetrics.escaped(headline.more))
-        json.field("isBroken", headline.isViolation)
-        let news = access(to: world).flatMap {
-            HeadlineTopic.newest(in: history.events, of: world, $0)
+        json.field("moves", history.moves)
+        json.node("leader", world.currentLeader ?? NodeID.none)
+        let longestTimeout = world.options.tick * (2 * world.options.election)
+        json.field("longestTimeout", VirtualTime.start + longestTimeout)
+        json.object("quorum") { json in
+            json.field("count", world.clusterQuorum.voters.count)
+            json.field("needed", world.clusterQuorum.needed)
+            json.field("spare", world.clusterQuorum.spare)
         }
+        var writer = DiagramWriter()
+        let scene = Scene(history, DiagramWriter.viewpoint, l10n, .unicode)
+        json.object("scene") { writer.write(scene, of: world, to: &$0) }
+
+        writeHeadline(of: history, to: &json)
+        let news = news(in: history)
         json.field("news", news?.event.number ?? 0)
         json.field("isPassing", news?.isPassing ?? false)
         json.array("forbidden", of: cluster.runner.forbidden) { $0.value($1) }
@@ -38,39 +38,33 @@ struct LiveView {
         }
     }
 
-    /// Swift 6.3's optimizer crashes if it inlines this into `write`.
-    @inline(never) private func access(to world: Simulation) -> SimulatorAccess? { world.access }
-
-    private func write(_ flight: Flight, _ l10n: Localizer, to json: inout JSONText) {
-        json.object { json in
-            json.field("number", flight.number)
-            json.field("from", Int(flight.message.from.rawValue))
-            json.field("to", Int(flight.message.to.rawValue))
-            json.field("term", flight.message.term)
-            json.field("sent", flight.sentAt)
-            json.field("end", flight.arrivesAt)
-            json.field("isLost", flight.willBeLost)
-            guard let label = PageMessageLabeler(l10n).label(of: flight) else { return }
-            json.field("word", TextMetrics.escaped(label.text))
-            json.field("kind", label.kind.rawValue)
+    /// Writes the headlines that a command such as `run 1s` has passed.
+    func writeHeadlines(since moves: Int, to json: inout JSONText) {
+        guard var history = cluster.runner.history else { return }
+        let end = history.moves
+        history.go(toMove: max(moves, end - Self.maxReplayedMoves))
+        json.array("headlines") { json in
+            while history.moves < end, history.stepForward() {
+                let isNews = history.lastMove.contains { HeadlineTopic(history.events[$0]) != nil }
+                guard isNews, news(in: history)?.isPassing == false else { continue }
+                json.object { writeHeadline(of: history, to: &$0) }
+            }
         }
     }
-}
 
-extension PageState {
-    /// The columns that the page draws.
-    static func cells(of node: Node, in table: ClusterOverview, _ texts: inout PageStringTable)
-        -> [Cell]
-    {
-        let (status, l10n) = (table.status(of: node.id), texts.l10n)
-        let vote = status.vote ?? NodeID.none
-        return [
-            Cell(
-                name: "role", value: texts.cell(RoleLabel(node, in: table, l10n, .unicode).text)),
-            Cell(name: "term", value: status.term ?? 0),
-            Cell(name: "vote", value: texts.cell(vote == .none ? "-" : "\(vote)")),
-            Cell(name: "commit", value: status.commit ?? 0),
-            Cell(name: "applied", value: table.logs[node.id.arrayIndex].applied ?? 0),
-        ]
+    private func writeHeadline(of history: History, to json: inout JSONText) {
+        let headline = HeadlineFormatter(l10n).headline(of: history.world, history.events)
+        json.field("headline", TextMetrics.escaped(headline.text))
+        json.field("more", TextMetrics.escaped(headline.more))
+        json.field("isBroken", headline.isViolation)
     }
+
+    private func news(in history: History) -> HeadlineEvent? {
+        access(to: history.world).flatMap {
+            HeadlineTopic.newest(in: history.events, of: history.world, $0)
+        }
+    }
+
+    /// Swift 6.3's optimizer crashes if it inlines this.
+    @inline(never) private func access(to world: Simulation) -> SimulatorAccess? { world.access }
 }

@@ -7,9 +7,14 @@ struct PageEngine {
     private var l10n = Localizer()
     private var cluster = LiveCluster()
     private var undoStack: [LiveCluster] = []
-    private var view = LiveView(l10n: Localizer())
     /// Runs the scripts that the tests use to compare this engine with the program.
     private var testRunner = SessionRunner()
+
+    /// In the cluster's own wording.
+    private var view: LiveView {
+        let own = cluster.runner.history.map { Localizer(of: $0.world, catalog: l10n.catalog) }
+        return LiveView(cluster: cluster, l10n: own ?? l10n)
+    }
 
     mutating func answer(_ request: [String], to json: inout JSONText) {
         func number(_ index: Int) -> Microseconds { Microseconds(request[index]) ?? 0 }
@@ -17,7 +22,7 @@ struct PageEngine {
         case "learn": rows.append(Array(request[1...]))
         case "speak": l10n.catalog = MessageCatalog(code: "", rows: rows)
         case "begin":
-            (cluster, undoStack, view) = (LiveCluster(), [], LiveView(l10n: l10n))
+            (cluster, undoStack) = (LiveCluster(), [])
             testRunner = SessionRunner()
         case "run":
             if let problem = cluster.run(request[1], l10n) {
@@ -31,14 +36,15 @@ struct PageEngine {
             json.field("isAtRest", rest != nil)
             if case .unchanged(let span) = rest { json.field("span", span.roundedDown.description) }
         case "keep": undoStack = undoStack.suffix(PageEngine.undoLimit - 1) + [cluster]
-        case "back": (cluster, view) = (undoStack.popLast() ?? cluster, LiveView(l10n: l10n))
+        case "back": cluster = undoStack.popLast() ?? cluster
         case "look":
-            view.write(cluster, to: &json)
+            view.write(to: &json)
             json.field("kept", undoStack.count)
+        case "headlines": view.writeHeadlines(since: Int(number(1)), to: &json)
+        case "legend": DiagramWriter.writeLegend(view.l10n, to: &json)
         case "examine":
             guard let world = cluster.runner.history?.world else { break }
-            LiveDetails(world: world, l10n: Localizer(of: world, catalog: l10n.catalog)).write(
-                to: &json)
+            LiveDetails(world: world, l10n: view.l10n).write(to: &json)
         case "digest": json.field("digest", cluster.runner.history?.world.digest.description ?? "")
         case "recording": json.field("text", cluster.recording)
         case "events": writeEvents(of: request[1], to: &json)

@@ -29,7 +29,15 @@ package struct Scene: Localizing {
 
     /// The scene at a history's cursor.
     package init(_ history: History, _ viewpoint: Viewpoint, _ l10n: Localizer, _ glyphs: Glyphs) {
-        let cluster = ClusterOverview(history.world, since: viewpoint.changes)
+        self.init(history.world, lost: LostMessage.recent(in: history), viewpoint, l10n, glyphs)
+    }
+
+    /// - Parameter lost: the messages that were lost a moment ago, which a world doesn't remember.
+    package init(
+        _ world: Simulation, lost: [LostMessage], _ viewpoint: Viewpoint, _ l10n: Localizer,
+        _ glyphs: Glyphs
+    ) {
+        let cluster = ClusterOverview(world, since: viewpoint.changes)
         self.cluster = cluster
         self.viewpoint = viewpoint
         self.l10n = l10n
@@ -38,7 +46,7 @@ package struct Scene: Localizing {
         rowGroups = viewpoint.rowGroups(in: cluster.world)
         reservation = Reservation(viewpoint, cluster)
         ballots = SceneBallots(cluster, viewpoint, l10n)
-        messages = viewpoint.shows(.messages) ? SceneMessages(history, cluster, l10n, glyphs) : nil
+        messages = viewpoint.shows(.messages) ? SceneMessages(cluster, lost, l10n, glyphs) : nil
         let builder = SceneNodeBuilder(cluster, viewpoint, hasBallots: ballots != nil, l10n, glyphs)
         nodes = cluster.logs.map(builder.node)
     }
@@ -62,6 +70,9 @@ package struct Scene: Localizing {
     package var leaders: [NodeID] { cluster.leaders }
     /// The sides of a partition; one if there is none.
     package var sides: [NodeSet] { cluster.groups }
+
+    /// What makes a majority; nil if the page hides that.
+    package var quorum: Quorum? { viewpoint.shows(.quorum) ? cluster.quorum : nil }
 
     /// How many voters each side of a partition has; nil if the page hides that.
     package var votersOnSides: String? {

@@ -71,6 +71,8 @@ struct SiteExport {
             return Site.Page(
                 script, name: String(name), summary: summary ?? "", section: section,
                 isPlayground: isPlayground)
+        } catch ExportError.tooLong(let limit) {
+            throw reportError("\(source.name): \(say("site.tooLong", ["limit": limit]))")
         } catch let error as ExportError {
             throw reportError("\(source.name): \(ExportErrorFormatter(l10n).message(error))")
         }

@@ -12,7 +12,7 @@ from .sentence import Answer, Line, Sentence
 
 KEYS = re.compile(
     r"(snapshot|ending)\.label\..*|data\.(labeled|notLoaded)|grid\.(chunks|onDisk|undeleted)"
-    r"|export\.(generating|waiting)|snapshot\.startedOver|page\.interrupted"
+    r"|export\.generating|snapshot\.startedOver|page\.interrupted"
 )
 # What a placeholder can stand for, unless it is a number or a node.
 VALUES = {

@@ -7,14 +7,13 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from . import predicates
-from .attempts import current_attempts
 from .catalog import Catalog
 from .cluster import Node, Record, majority_of, required_part
 from .labels import LabelReader
 from .program import Program
 from .report import Statement
 from .sentence import counts
-from .session import Session
+from .session import HEADER, Session
 from .truth import Truth
 
 FRAMES_PER_SESSION = 2
@@ -24,7 +23,6 @@ NODE_BLOCK = re.compile(r"^. n(\d) (.* commit.*(?:\n  (?!n\d ).*)*)", re.M)
 BALLOT_HEADING = re.compile(r"^(.*?)(?:would )?(?:vote )?(?:for )?n\d\?", re.M)
 DATA_LINE = re.compile(r"━ (\d+ keys?[^━\n]*|k\d+=[^━\n]*) ━")
 LABEL_BORDER = re.compile(r"  +|[\n\[\]\u2500-\u259f]")
-CARD_SEPARATOR = re.compile(r", (?=\d+/|not loaded)")
 TITLE = re.compile(r"^─ term (\d+) ─.*?(?:majority|joint consensus): ([^─]*)", re.M)
 LETTERS = {"follower": "F", "candidate": "C", "precandidate": "P", "leader": "L", "down": "X"}
 
@@ -75,6 +73,11 @@ def _current_term(truth: Truth) -> int:
     return truth.leader.term if truth.leader else truth.highest_term
 
 
+def _majority_sizes(truth: Truth) -> list[int]:
+    old_then_new = reversed(truth.configuration.halves)
+    return [size for half in old_then_new for size in (majority_of(half), len(half))]
+
+
 # The screen
 
 
@@ -93,9 +96,7 @@ def _frames(
 def _frame(frame: str, truth: Truth) -> Iterator[Comparison]:
     title = TITLE.search(frame)
     yield Comparison("term", title and int(title[1]), _current_term(truth))
-    old_then_new = reversed(truth.configuration.halves)
-    sizes = [size for half in old_then_new for size in (majority_of(half), len(half))]
-    yield Comparison("majority", title and counts(title[2]), sizes)
+    yield Comparison("majority", title and counts(title[2]), _majority_sizes(truth))
     if title:
         is_leaderless = re.search(r"no (current )?leader", title[0]) is not None
         yield Comparison("leaderless", is_leaderless, truth.leader is None)
@@ -133,54 +134,65 @@ def _frame_labels(frame: str) -> Iterator[Label]:
 def _page(
     program: Program, session: Session, truths: list[Truth]
 ) -> Iterator[tuple[Truth, Finding]]:
-    html = program.output("export", "-", "--html", "-", input=session.script(session.moments[-1]))
+    # Only a caption has a scene of its exact moment.
+    script = "".join(f'{moment.command}\nsay "Look."\n' for moment in session.moments)
+    html = program.output("export", "-", "--html", "-", input=f"{HEADER}\n{script}")
     data = json.loads(html.partition('id="data">')[2].partition("</script>")[0])
-    # Several commands can share a step, so compare the state after the last of them.
-    states = dict(_states(data))
-    for step, truth in {truth.now.step: truth for truth in truths}.items():
-        if step not in states:
-            continue
-        rows, facts = states[step]
-        findings: list[Finding] = list(_cluster_facts(facts, truth))
-        senders = {arrow["to"]: arrow["from"] for arrow in facts["snapshots"]}
+    states, scenes = list(_states(data)), list(_scenes(data))
+    captions = re.findall(r'data-stop="(\d+)" data-scene="(\d+)"', html)
+    for truth in truths:
+        stop, number = map(int, captions[truth.now.number])
+        (rows, facts), scene = states[stop], scenes[number]
+        findings: list[Finding] = [*_cluster_facts(facts, truth), *_scene(scene, truth)]
         for id, node in truth.nodes.items():
             findings += _row(rows[id], node, truth)
-            findings += _notes(rows[id], data["texts"], node, senders.get(id), truth)
+            findings += _notes(scene["nodes"][id - 1], node, truth)
         for finding in findings:
             yield truth, finding
 
 
-def _states(data: Record) -> Iterator[tuple[int, tuple[dict[int, Record], Record]]]:
-    """Each stop's step, with the nodes' rows and the cluster's facts. A stop holds only changes."""
+def _states(data: Record) -> Iterator[tuple[dict[int, Record], Record]]:
+    """The player's rows and facts at each stop. A stop holds only changes."""
     rows: dict[int, Record] = {}
     facts: Record = {}
-    for step, _time, _branch, *changes in data["stops"]:
+    for _step, _time, _branch, *changes in data["stops"]:
         changed_rows, changed_facts, *_ = [*changes, {}, {}]
         rows = rows | {int(id): rows.get(int(id), {}) | row for id, row in changed_rows.items()}
         facts = facts | changed_facts
-        yield step, (rows, facts)
+        yield rows, facts
+
+
+def _scenes(data: Record) -> Iterator[Record]:
+    """A node that has not changed since the previous scene is null."""
+    nodes: list[Record] = []
+    for scene in data["scenes"]:
+        nodes = [node or nodes[place] for place, node in enumerate(scene["nodes"])]
+        yield scene | {"nodes": nodes}
+
+
+def _scene(scene: Record, truth: Truth) -> Iterator[Comparison]:
+    if not scene.get("isBroken"):
+        yield Comparison("majority", counts(scene["detail"]), _majority_sizes(truth))
+    if len(scene["sides"]) == 2:
+        voters = truth.configuration.voters
+        above, below = (len(voters & set(side)) for side in scene["sides"])
+        yield Comparison("side", counts(scene["wall"]), [above, len(voters), below])
+    for wire in scene["wires"]:
+        if wire.get("state") in ("cut", "cutOneWay"):
+            ends = (wire["from"], wire["to"])
+            true = (truth.now.is_cut(*ends), truth.now.is_cut(*reversed(ends)))
+            yield Comparison("links", (True, wire["state"] == "cut"), true, wire["from"])
+    for campaign in scene.get("campaigns", []):
+        if match := re.search(r"(\d+) votes?, needs (\d+) more", campaign["tally"]):
+            (has, lacks), id = map(int, match.groups()), campaign["candidate"]
+            yield Comparison("ballot", [(has, has + lacks)], truth.vote_tally(id), id)
 
 
 def _cluster_facts(facts: Record, truth: Truth) -> Iterator[Comparison]:
-    configuration = truth.configuration
     yield Comparison("leader", facts["leader"], truth.leader.id if truth.leader else 0)
     yield Comparison("stale", set(facts["stale"]), truth.deposed)
     yield Comparison("term", facts["term"], _current_term(truth))
     yield Comparison("committed", facts["committed"], truth.last_committed.index)
-    quorum = facts["quorum"]
-    yield Comparison("joint", quorum["isJoint"], configuration.is_joint)
-    if not configuration.is_joint:
-        sizes = (majority_of(configuration.voters), len(configuration.voters))
-        yield Comparison("majority", (quorum["needed"], quorum["voters"]), sizes)
-    for side in facts["sides"]:
-        voters = set(side["nodes"]) & configuration.voters
-        running = voters & truth.now.running
-        shown = (side["voters"], side["running"], side["hasQuorum"])
-        true = (len(voters), len(running), configuration.is_quorum(running))
-        yield Comparison("side", shown, true, min(side["nodes"]))
-    for arrow in facts["snapshots"]:
-        transfer = truth.incoming_transfer(arrow["to"], arrow["from"])
-        yield Comparison("sender", arrow["from"], transfer and transfer["node"], arrow["to"])
     if truth.leader:
         yield from _copies(facts["copies"] or [], truth.leader, truth)
 
@@ -198,8 +210,6 @@ def _copies(runs: list[list[int]], leader: Node, truth: Truth) -> Iterator[Compa
 def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
     id = node.id
     yield Comparison("role", row["r"], _letter(node, truth), id)
-    cut = {other for other in truth.nodes if truth.now.is_cut(id, other)}
-    yield Comparison("links", set(row.get("x", [])), cut, id)
     conflicts = [
         entry.index
         for entry in node.log
@@ -209,9 +219,6 @@ def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
     if node.is_up or not node.is_loading:
         yield Comparison("conflict", row.get("k", 0), min(conflicts, default=0), id)
     if node.is_up:
-        has_leader = any(leader.term == node.term for leader in truth.now.leaders)
-        awaits_leader = id in truth.configuration.voters and not has_leader
-        yield Comparison("waiting", bool(row.get("v")), awaits_leader, id)
         shown = (row["term"], row["commit"], row["last"])
         yield Comparison("state", shown, (node.term, node.commit, node.last.index), id)
         marked = [entry.index for entry in node.log if entry.index > row["s"]]
@@ -219,44 +226,31 @@ def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
         yield Comparison("unwritten", marked, unwritten, id)
 
 
-def _notes(
-    row: Record, texts: list[str], node: Node, sender: int | None, truth: Truth
-) -> Iterator[Finding]:
-    def text(field: str) -> str:
-        """A row refers to texts by numbers that count down from -2."""
-        return texts[-2 - row[field]] if row.get(field) else ""
-
-    yield Label(text("d") or "data: empty", node.id)
-    # A burst has a single stop, which shows the client after its first write.
-    if text("c") and len(truth.history.at(truth.now.step, kind="proposed")) < 2:
-        yield Label(text("c"), node.id)
-    if row.get("n"):
-        label, tone, percent = row["n"]
-        yield from _card(texts[-2 - label], texts[-2 - tone], percent, node.id, truth)
+def _notes(shown: Record, node: Node, truth: Truth) -> Iterator[Finding]:
+    notes = shown["notes"]
+    for note in notes:
+        if note.get("kind") in ("data", "client", "snapshot"):
+            yield Label(note["text"], node.id)
+    if not any(note.get("kind") == "data" for note in notes):
+        yield Label("data: empty", node.id)
+    if card := next((note for note in notes if "percent" in note), None):
+        for chunks in (note["text"] for note in notes if note.get("kind") == "chunks"):
+            yield from _chunks(card, counts(chunks), node.id, truth)
     else:
         incoming = truth.incoming_transfer(node.id)
         is_due = incoming is not None and node.commit < incoming["snapshot"][0]
         yield Comparison("card", False, is_due and node.id in truth.configuration.members, node.id)
-    if progress := counts(text("p")):
-        transfer = truth.incoming_transfer(node.id, sender)
-        true = transfer and [truth.chunks_received(transfer), transfer["chunks"]]
-        yield Comparison("chunks", progress, true, node.id)
-    if votes := counts(text("w")):
+    if shown["role"] == "candidate" and (votes := counts(shown["spokenRole"])):
         tally = required_part(list(zip(votes[::2], votes[1::2])))
         yield Comparison("votes", tally, required_part(truth.vote_tally(node.id)), node.id)
-    if match := re.search(r"(\d+) votes?, needs (\d+) more", text("o")):
-        has, lacks = map(int, match.groups())
-        yield Comparison("ballot", [(has, has + lacks)], truth.vote_tally(node.id), node.id)
 
 
-def _card(label: str, tone: str, percent: int, id: int, truth: Truth) -> Iterator[Finding]:
-    yield from (Label(part, id) for part in CARD_SEPARATOR.split(label))
-    if "/" in label:
-        received, count = counts(label)[-2:]
-        yield Comparison("percent", percent, 100 * received // count, id)
-    if tone == "whole":
-        is_whole = any(attempt.has_replaced_log for attempt in current_attempts(id, truth))
-        yield Comparison("whole", (True, percent), (is_whole, 100), id)
+def _chunks(card: Record, progress: list[int], id: int, truth: Truth) -> Iterator[Comparison]:
+    sender = re.search(r"from n(\d+)", card["text"])
+    transfer = truth.incoming_transfer(id, sender and int(sender[1]))
+    true = transfer and [truth.chunks_received(transfer), transfer["chunks"]]
+    yield Comparison("chunks", progress, true, id)
+    yield Comparison("percent", card["percent"], 100 * progress[0] // progress[1], id)
 
 
 def _letter(node: Node, truth: Truth) -> str:

@@ -137,10 +137,10 @@ struct ViewAudit {
     }
 
     private mutating func checkSnapshot(at id: NodeID, _ model: Model) {
-        let inGrid = Scene(model.history, Viewpoint(), model.l10n, .unicode)[id].incomingSnapshot
-        let cell = pageValue("p", of: id)
+        let scene = Scene(model.history, Viewpoint(), model.l10n, .unicode)
+        let inGrid = scene[id].incomingSnapshot
         expect(
-            cell == 0 ? nil : texts.sentences[-2 - cell],
+            DiagramLabeler(scene).notes(on: scene[id]).first { $0.kind == .chunks }?.text,
             inGrid.flatMap {
                 $0.isOnItsWay && !$0.chunks.isEmpty
                     ? "snapshot: \($0.receivedChunks) of \($0.chunks.count) chunks" : nil

@@ -30,7 +30,7 @@ package enum HTMLPage {
             ("engineAllowed", live.map(scriptSources) ?? ""), ("navigation", navigation),
             ("title", SVGWriter.escaped(script.title ?? name)),
             ("colors", colors(dark: dark, light: light, chosen: chosen)),
-            ("articleStyle", file("article.css")),
+            ("articleStyle", file("diagram.css") + file("article.css")),
             ("articleMedia", article == nil ? hidden : shown),
             ("playerStyle", file("player.css")),
             ("playerMedia", article == nil ? shown : hidden),
@@ -58,12 +58,19 @@ package enum HTMLPage {
         }?.key
     }
 
+    /// The scripts that draw a scene. They need no others, and `.ci/lint` checks their types.
+    static var diagramScript: String {
+        ["scene.js", "shapes.js", "logs.js", "wires.js", "ballots.js", "layout.js", "diagram.js"]
+            .map { file("Diagram/\($0)") }.joined(separator: "\n")
+    }
+
     private static var script: String {
-        [
-            "state.js", "tables.js", "ladder.js", "player.js", "recording.js", "picture.js",
-            "engine.js", "live.js", "minute.js", "sessions.js", "inspector.js", "touch.js",
+        let others: [String] = [
+            "state.js", "tables.js", "ladder.js", "player.js", "transition.js", "engine.js",
+            "live.js", "minute.js", "sessions.js", "inspector.js", "touch.js", "stage.js",
             "article.js",
-        ].map(file).joined(separator: "\n")
+        ]
+        return ([diagramScript] + others.map(file)).joined(separator: "\n")
     }
 
     static func file(_ name: String) -> String {
@@ -89,7 +96,7 @@ package enum HTMLPage {
     }
 
     /// Escapes `<` in JSON, so that it cannot close the script element that holds it.
-    private static func inScript(_ json: String) -> String {
+    static func inScript(_ json: String) -> String {
         json.utf8.split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
             .map(Substring.init).joined(separator: "\\u003c")
     }

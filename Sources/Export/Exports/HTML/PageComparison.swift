@@ -1,33 +1,61 @@
 import Narrators
 import RaftSim
-import TerminalUI
+import Scenes
 import Visualizer
 
 /// Two branches side by side on a page.
 struct PageComparison {
-    struct Side {
+    private struct Side {
         let name: String
         @Shared var world: Simulation
     }
 
-    let sides: [Side]
+    /// The name and the scene of each side, and the nodes that don't differ.
+    let json: String
+    /// The same for print.
+    let tables: String
 
-    init(_ compared: ComparisonViewModel) {
-        sides = [compared.other, compared.one].map { Side(name: $0.name, world: $0.world) }
+    init(_ compared: ComparisonViewModel, _ l10n: Localizer) {
+        let sides = [compared.other, compared.one].map { Side(name: $0.name, world: $0.world) }
+        self.init(sides, l10n)
     }
 
     /// What `look branches` shows: a branch and its parent, at the latest time that both reach.
     /// - Returns: nil for the first branch, which has no parent.
-    init?(_ id: BranchID, in history: History) {
+    init?(_ id: BranchID, in history: History, _ l10n: Localizer) {
         guard let branch = history.branch(id), let parent = branch.parent.flatMap(history.branch)
         else { return nil }
         let time = min(branch.tip.time, parent.tip.time)
-        sides = [parent, branch].compactMap { branch in
+        let sides: [Side] = [parent, branch].compactMap { branch in
             history.world(of: branch.id, at: time).map { Side(name: branch.name, world: $0) }
         }
+        self.init(sides, l10n)
     }
 
-    static func isSame(_ id: NodeID, on sides: [Side]) -> Bool {
+    private init(_ sides: [Side], _ l10n: Localizer) {
+        // Half of the width has no room for ballots, or for what a leader knows of each log.
+        var viewpoint = Viewpoint()
+        viewpoint.hasBallots = false
+        viewpoint.lesson = LessonExtent(fields: [])
+        var objects: [String] = []
+        var tables = ""
+        for side in sides {
+            let scene = Scene(side.world, lost: [], viewpoint, l10n, .unicode)
+            let same = NodeSet(scene.nodes.map(\.id).filter { Self.isSame($0, on: sides) })
+            tables += SceneTable(scene, of: side.world).html(caption: side.name, receding: same)
+            var writer = DiagramWriter()
+            objects.append(
+                JSONText.object { json in
+                    json.label("name", side.name)
+                    json.array("same", of: same) { $0.value(Int($1.rawValue)) }
+                    json.object("scene") { writer.write(scene, of: side.world, to: &$0) }
+                })
+        }
+        self.tables = tables
+        json = "[\(objects.joined(separator: ","))]"
+    }
+
+    private static func isSame(_ id: NodeID, on sides: [Side]) -> Bool {
         let nodes = sides.compactMap { $0.world.node(id) }
         return nodes.count == 2 && BranchComparison.differences(nodes[0], nodes[1]).isEmpty
             && NodeState(nodes[0]).log?.base == NodeState(nodes[1]).log?.base
@@ -65,23 +93,5 @@ struct PageComparison {
                 put(l10n.time(timeline.time(ofColumn: x)), 5, x..<x + 25, "tick")
             }
         }
-    }
-
-    /// Name, time, nodes and facts of each side.
-    func json(_ texts: inout PageStringTable) -> String {
-        var json = JSONText()
-        json.array { json in
-            for side in sides {
-                var state = PageState()
-                json.array { json in
-                    json.value(TextMetrics.escaped(side.name))
-                    json.value(side.world.now.microseconds)
-                    let change = state.difference(to: side.world, &texts)
-                    json.value(raw: change.nodes ?? "{}")
-                    json.value(raw: change.facts ?? "{}")
-                }
-            }
-        }
-        return json.text
     }
 }

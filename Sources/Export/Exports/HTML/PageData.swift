@@ -29,6 +29,7 @@ struct PageData {
     private var texts: PageStringTable
     /// The same run as an article, in its author's words.
     private var article: PageArticle
+    private var scenes: PageScenes
     private var state = PageState()
     /// The nodes that have changed since the last stop; nil if anything may have.
     private var changed: NodeSet?
@@ -47,40 +48,42 @@ struct PageData {
     private var place: Place
     private var live: LivePage?
     private var sideViews = PageSideViews()
-    private var closingMark: Narrated?
+    /// An exercise's marks only tell the program where its task is, so they are no headings.
+    private let isExercise: Bool
 
     /// - Returns: the data and the article. The article is nil if there is no narration.
     static func make(
         _ script: ExportSource, span: ExportSource.Span, name: String, live: LivePage? = nil,
         sideViews: PageSideViews = PageSideViews()
     ) -> (json: String, article: String?) {
-        var data = PageData(script, from: span.start, live: live)
+        var data = PageData(script, span, live: live)
         data.sideViews = sideViews
-        data.closingMark = span.closingMark
         let timeline = ScriptOutline(script, span) { update, timeline in
             data.note(update, timeline)
         }
         data.addComparison()
         data.addInvitation()
         if let point = script.takeaway { data.article.add(point: point) }
-        // A real cluster's log gets no article: it is for looking things up, not for reading.
-        let isArticle =
-            script.compared != nil
-            || data.article.hasNarration && script.history.world.source != .log
+        let isArticle: Bool = data.article.hasNarration && data.mayBeArticle
         return (
             data.text(timeline, title: script.title, name: name),
             isArticle ? data.article.html : nil
         )
     }
 
-    private init(_ script: ExportSource, from start: Place, live: LivePage?) {
+    private init(_ script: ExportSource, _ span: ExportSource.Span, live: LivePage?) {
         _script = Shared(wrappedValue: script)
         self.live = live
-        place = start
-        branches = [script.history.branch(start.branch)?.name ?? History.firstName]
+        place = span.start
+        branches = [script.history.branch(span.start.branch)?.name ?? History.firstName]
         l10n = Localizer(of: script.history.world, catalog: script.catalog)
         texts = PageStringTable(l10n: l10n)
         article = PageArticle(l10n: l10n)
+        let previous: ScriptPage? = script.legs[..<span.firstLeg].compactMap(\.page).last
+        scenes = PageScenes(script.history, after: previous, l10n)
+        isExercise = script.legs.compactMap(\.item).contains {
+            ExportedGoal($0, of: script)?.task != nil
+        }
     }
 
     // MARK: Gathering
@@ -110,6 +113,10 @@ struct PageData {
             }
             commands = []
             rows += new.map { Row(kind: .event, stop: stops.count, eventRow: $0) }
+            let rules = world.options.rules
+            let isIdle: Bool = timeline.events[events].allSatisfy { $0.kind.isIdle(under: rules) }
+            scenes.note(
+                PageScenes.Move(stop: stops.count, place: place, time: world.now, isIdle: isIdle))
             addStop(step: timeline.events[events.lowerBound].step, world, isRead: false)
             lastTextStop = nil
         }
@@ -127,6 +134,7 @@ struct PageData {
             addTextStop(
                 .skip, l10n.say("export.skipped", ["steps": steps, "time": seconds]), item, world)
         case .jump(let name):
+            scenes.jump()
             stopOfJump.append(stops.count)
             branch = branches.firstIndex(of: name) ?? branches.count
             if branch == branches.count { branches.append(name) }
@@ -138,16 +146,16 @@ struct PageData {
     private mutating func note(_ line: Narrated, _ item: ScriptOutline.Item, _ world: Simulation) {
         switch line.narration {
         case .mark(let name):
-            if line != closingMark { article.add(heading: name) }
+            if !isExercise { article.add(heading: name) }
             addTextStop(.mark, name, item, world)
         case .look(let target):
-            let found = target == .branches ? PageComparison(place.branch, in: script.history) : nil
-            let comparison = found.map { ($0.sides, $0.json(&texts)) }
-            article.comparison = comparison
+            article.comparison =
+                target == .branches ? PageComparison(place.branch, in: script.history, l10n) : nil
         default:
             guard let task = ExportedGoal(line, of: script)?.request(l10n) else { return }
-            article.add(task: task, stop: stops.count, world)
             addTextStop(.narration, task, item, world)
+            addScene(world)
+            article.add(task: task, stop: stops.count - 1)
         }
     }
 
@@ -155,7 +163,7 @@ struct PageData {
     {
         article.sideView = sideViews.html(of: page)
         defer { article.sideView = nil }
-        for text in page.sentences {
+        for (number, text) in page.sentences.enumerated() {
             // Narration right after a mark shares the mark's stop.
             if let lastTextStop, lastTextStop == (place, world.now), let last = rows.last,
                 last.kind == .mark
@@ -164,12 +172,26 @@ struct PageData {
             } else {
                 addTextStop(.narration, text, item, world)
             }
-            article.add(sentence: text, stop: stops.count - 1, world)
+            if number == 0 { addScene(world, page: page) }
+            article.add(sentence: text, stop: stops.count - 1)
         }
         guard let question = page.question else { return }
-        article.add(question: question.text, answer: question.answer, stop: stops.count, world)
         addTextStop(.question, question.text, item, world)
+        if page.sentences.isEmpty { addScene(world, page: page) }
+        article.add(question: question.text, answer: question.answer, stop: stops.count - 1)
         addTextStop(.answer, question.answer, item, world)
+    }
+
+    /// Makes the scene at the last stop that of the article's next sentences.
+    private mutating func addScene(_ world: Simulation, page: ScriptPage? = nil) {
+        guard mayBeArticle else { return }
+        let scene: Scene = scenes.add(world, page: page, stop: stops.count - 1)
+        article.scene = (scenes.json.count - 1, SceneTable(scene, of: world).html())
+    }
+
+    /// A real cluster's log gets no article: it is for looking things up, not for reading.
+    private var mayBeArticle: Bool {
+        script.compared != nil || script.history.world.source != .log
     }
 
     private mutating func addTextStop(
@@ -204,13 +226,13 @@ struct PageData {
         else { return }
         let (formatter, outcome) = (ComparisonFormatter(l10n), OutcomeFormatter(sides, l10n))
         addStop(step: world.steps, world, isRead: true)
+        addScene(world)
         article.add(
             heading: l10n.say(
                 "comparison.beside", ["one": sides.one.name, "other": sides.other.name]))
         func add(_ sentences: [String], then figure: (inout SVGWriter) -> Void = { _ in }) {
-            let comparison = PageComparison(sides)
-            article.comparison = (comparison.sides, comparison.json(&texts))
-            article.addMoment(stops.count - 1, world) {
+            article.comparison = PageComparison(sides, l10n)
+            article.addMoment(stops.count - 1) {
                 $0.element("p", words: sentences.joined(separator: " "))
                 figure(&$0)
             }
@@ -244,7 +266,8 @@ struct PageData {
         }
         addStop(step: world.steps, world, isRead: true)
         let sentence = l10n.say(live.isPlayground ? "export.playgroundNeeds" : "export.takeOver")
-        article.add(sentence: sentence, stop: stops.count - 1, world)
+        addScene(world)
+        article.add(sentence: sentence, stop: stops.count - 1)
     }
 
     // MARK: Writing
@@ -273,6 +296,8 @@ struct PageData {
                 write(row, timeline, &rules, to: &json)
             }
             json.array("stops", of: stops) { $0.value(raw: $1) }
+            json.array("scenes", of: scenes.json) { $0.value(raw: $1) }
+            json.object("legend") { DiagramWriter.writeLegend(l10n, to: &$0) }
             json.array("rules", of: rules) { json, rule in
                 json.array { json in
                     json.value(rule.name)
@@ -308,6 +333,16 @@ struct PageData {
             } else if phrase.key.hasPrefix("firstMinute."), live?.isPlayground == true {
                 json.field(phrase.key, l10n.say(.member(name, of: "firstMinute")))
             }
+        }
+    }
+
+    /// What a row is about, whatever its language: a violation, or a node's new role.
+    private static func code(of row: EventRowViewModel, _ headline: Event) -> String {
+        if case .violated = headline.kind { return "V" }
+        return switch row.marker?.style {
+        case .roleLeader: "L"
+        case .roleCandidate: "C"
+        default: ""
         }
     }
 
@@ -350,6 +385,7 @@ struct PageData {
             json.value(rule ?? -1)
             json.array { json in reasons.forEach { json.value($0) } }
             json.value(viewModel.marker?.text ?? "")
+            json.value(Self.code(of: viewModel, timeline.events[eventRow.headline]))
             guard let arrow, let label else { return }
             json.array { json in
                 json.value(Int(arrow.from.rawValue))
@@ -360,47 +396,7 @@ struct PageData {
                 json.value(texts.number(of: arrow.style.name))
                 json.value(texts.number(of: arrow.label))
                 json.value(message?.term ?? 0)
-                guard let news = message?.label else { return }
-                json.value(texts.number(of: news.text))
-                json.value(news.kind.rawValue)
             }
-        }
-    }
-}
-
-/// The columns of a recorded node row: all that the player shows. The live engine supplies fewer.
-extension PageState {
-    /// The columns of a node's row, except messages, which are drawn on the ladder.
-    static let columns = NodeField.rowFields.filter { $0 != .messages }
-    /// The columns that are stored as cells. The page works out the timer from its deadline.
-    private static let fields = columns.filter { $0 != .timer }
-
-    /// The nodes whose rows a move with these events can change; nil if that is not known.
-    static func nodes(changedBy events: Slice<Window<Event>>) -> NodeSet? {
-        var nodes: NodeSet = []
-        for event in events {
-            switch event.kind {
-            case .network(.sent), .network(.delivered), .network(.lost), .timer, .loop, .store,
-                .transfer, .fact:
-                if event.node != .none { nodes.insert(event.node) }
-            default: return nil
-            }
-        }
-        return events.isEmpty ? nil : nodes
-    }
-
-    static func cells(of node: Node, in cluster: ClusterOverview, _ texts: inout PageStringTable)
-        -> [Cell]
-    {
-        let facts = NodeFacts(node.id, in: cluster, texts.l10n, .unicode)
-        return fields.map { field in
-            let value: Int =
-                switch facts.value(of: field) {
-                case .number(let number): number
-                case .unknown: -1
-                case let value: texts.cell(value.text(texts.l10n))
-                }
-            return Cell(name: field.rawValue, value: value)
         }
     }
 }

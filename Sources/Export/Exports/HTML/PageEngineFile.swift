@@ -8,7 +8,7 @@ package struct PageEngineFile {
     /// The largest families of messages, which are omitted because the engine never uses them.
     private static let unusedFamilies: Set<Substring> = [
         "action", "bug", "cli", "difference", "explain", "firstMinute", "help", "incident",
-        "inspect", "linear", "notice", "page", "rule", "ruleSource", "screen",
+        "inspect", "notice", "rule", "ruleSource", "screen",
     ]
 
     private let module: String

@@ -4,7 +4,7 @@ import Scenes
 import TerminalUI
 import Visualizer
 
-/// The nodes as a page shows them, written as what changed since the last time.
+/// The nodes as a page's step-by-step player shows them, written as what changed since the last time.
 struct PageState {
     /// One column of a node's row: a number, -1 for what is not known, or a text
     /// (`PageStringTable.cell`).
@@ -29,28 +29,19 @@ struct PageState {
     private struct Row: Equatable {
         var role = ""
         var cells: [Cell] = []
-        /// The text that names the clients waiting for this node; 0 if there are none.
-        var clients = 0
         /// The text with its tally and its refusals; 0 if it has neither.
         var ballots = 0
-        /// The text on the snapshot that it is receiving; 0 if there is none.
-        var snapshot = 0
-        /// The label, tone and percentage of its `PageStoreNotes.Card`; empty if it has none.
-        var card: [Int] = []
-        /// The text with its keys and values; 0 if it has none.
-        var data = 0
-        /// The text with a candidate's role and votes in words; 0 for other nodes.
-        var spoken = 0
         /// The first conflicting entry; 0 if there is none.
         var conflict = 0
         var stable = -1
         var base = Position(index: -1, term: -1)
         var deadline: [Microseconds] = []
-        /// The nodes that this node's messages cannot reach.
-        var unreachable: NodeSet = []
-        /// Whether it is a voter whose term has no leader that is up.
-        var awaitsLeader = false
     }
+
+    /// The columns of a node's row, except messages, which are drawn on the ladder.
+    static let columns = NodeField.rowFields.filter { $0 != .messages }
+    /// The columns that are stored as cells. The page works out the timer from its deadline.
+    private static let fields = columns.filter { $0 != .timer }
 
     private var rows: [Row] = []
     private var logs: [EntryLog] = []
@@ -62,7 +53,6 @@ struct PageState {
     private var holding: NodeSet = []
 
     private var ballots = BallotNotes()
-    private var store = PageStoreNotes()
     private var committed = Position.zero
     private var facts: PageFacts?
 
@@ -76,10 +66,6 @@ struct PageState {
             logs.append(EntryLog())
         }
         var nodes = frozen.union(changed ?? []).union(ballots.update(to: world, texts.l10n))
-
-        nodes = nodes.union(
-            store.update(
-                to: world, changedAt: changed ?? NodeSet(first: world.nodes.count), texts.l10n))
         if world.lastCommitted != committed {
             committed = world.lastCommitted
             for (id, standing) in zip(NodeSet(first: world.nodes.count), world.standings)
@@ -119,10 +105,7 @@ struct PageState {
             // Clear the nodes that were added on another branch and do not exist on this one.
             for index in world.nodes.count..<rows.count where rows[index] != Row() {
                 (rows[index], logs[index]) = (Row(), EntryLog())
-                json.field(
-                    "\(index + 1)",
-                    raw: #"{"r":"","e":[],"l":[0],"x":[],"v":0,"c":0,"o":0,"p":0,"k":0,"w":0,"#
-                        + #""n":[],"d":0}"#)
+                json.field("\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"o":0,"k":0}"#)
             }
         }
         return json.text == "{}" ? nil : json.text
@@ -150,22 +133,13 @@ struct PageState {
             for cell in new.cells where !old.cells.contains(cell) {
                 json.field(cell.name, cell.value)
             }
-            if new.clients != old.clients { json.field("c", new.clients) }
             if new.ballots != old.ballots { json.field("o", new.ballots) }
-            if new.snapshot != old.snapshot { json.field("p", new.snapshot) }
-            if new.card != old.card { json.array("n", of: new.card) { $0.value($1) } }
-            if new.data != old.data { json.field("d", new.data) }
-            if new.spoken != old.spoken { json.field("w", new.spoken) }
             if new.conflict != old.conflict { json.field("k", new.conflict) }
             if new.stable != old.stable { json.field("s", new.stable) }
             if new.base != old.base {
                 json.array("b", of: [new.base.index, new.base.term]) { $0.value($1) }
             }
             if new.deadline != old.deadline { json.array("e", of: new.deadline) { $0.value($1) } }
-            if new.unreachable != old.unreachable {
-                json.array("x", of: new.unreachable) { $0.value(Int($1.rawValue)) }
-            }
-            if new.awaitsLeader != old.awaitsLeader { json.field("v", new.awaitsLeader ? 1 : 0) }
             if let log { json.array("l", of: log) { $0.value($1) } }
         }
     }
@@ -175,31 +149,46 @@ struct PageState {
         _ texts: inout PageStringTable
     ) -> Row {
         var row = Row()
-        row.role = PageState.letter(node, status, texts.l10n)
+        row.role = PageState.letter(node, status)
         row.cells = PageState.cells(of: node, in: cluster, &texts)
-        let notes: PageStoreNotes.Notes = store.notes[node.id.arrayIndex]
-        row.clients =
-            (notes.activity ?? Self.waitingClients(at: node.id, in: world, texts.l10n)).map {
-                texts.cell($0)
-            } ?? 0
         row.ballots = ballots.texts[node.id].map { texts.cell($0) } ?? 0
-        row.card =
-            notes.card.map { [texts.cell($0.label), texts.cell($0.tone.rawValue), $0.percent] }
-            ?? []
-        row.data = notes.data.map { texts.cell($0) } ?? 0
-        row.snapshot = notes.chunks.map { texts.cell($0) } ?? 0
-        if status.role == .candidate || status.role == .preCandidate {
-            row.spoken = texts.cell(RoleLabel(node, in: cluster, texts.l10n, .unicode).spoken)
-        }
         let standing = cluster.standing(of: node.id)
         row.conflict = standing?.conflict?.entries.lowerBound ?? 0
         row.stable = standing?.unwritten.map { $0.lowerBound - 1 } ?? status.lastIndex ?? 0
         row.base = cluster.compacted(at: node.id)
-        row.unreachable = world.network.peers(of: node.id) { outbound, _ in outbound.isCut }
-        row.awaitsLeader =
-            cluster.members.electors.contains(node.id) && cluster.leader(ofTerm: status.term) == nil
         row.deadline = deadline(of: node.id, in: world)
         return row
+    }
+
+    /// The nodes whose rows a move with these events can change; nil if that is not known.
+    static func nodes(changedBy events: Slice<Window<Event>>) -> NodeSet? {
+        var nodes: NodeSet = []
+        for event in events {
+            switch event.kind {
+            case .network(.sent), .network(.delivered), .network(.lost), .timer, .loop, .store,
+                .transfer, .fact:
+                if event.node != .none { nodes.insert(event.node) }
+            default: return nil
+            }
+        }
+        return events.isEmpty ? nil : nodes
+    }
+
+    private static func cells(
+        of node: Node, in cluster: ClusterOverview, _ texts: inout PageStringTable
+    )
+        -> [Cell]
+    {
+        let facts = NodeFacts(node.id, in: cluster, texts.l10n, .unicode)
+        return fields.map { field in
+            let value: Int =
+                switch facts.value(of: field) {
+                case .number(let number): number
+                case .unknown: -1
+                case let value: texts.cell(value.text(texts.l10n))
+                }
+            return Cell(name: field.rawValue, value: value)
+        }
     }
 
     /// A timer's end, length and kind. Unlike the time left, its end stays the same as time passes.
@@ -211,12 +200,17 @@ struct PageState {
         ]
     }
 
-    /// The role's letter as on the screen, or `X` for down and `=` for frozen.
-    private static func letter(_ node: Node, _ status: NodeState, _ l10n: Localizer) -> String {
+    /// The code of a role, which no language changes. `X` is for down, and `=` for frozen.
+    private static func letter(_ node: Node, _ status: NodeState) -> String {
         guard let role = status.role else { return status.isUp ? "?" : "X" }
         if node.isFrozen { return "=" }
         if role == .follower, status.configuration.learners.contains(status.id) { return "N" }
-        return l10n.letter(role)
+        return switch role {
+        case .follower: "F"
+        case .preCandidate: "P"
+        case .candidate: "C"
+        case .leader: "L"
+        }
     }
 
     /// The first index that differs, then the entries from there on; nil if the logs are the same.
@@ -262,15 +256,13 @@ struct PageStringTable {
     /// Encodes a text for a cell that could also hold a number. Texts count down from -2.
     mutating func cell(_ text: String) -> Int { -2 - number(of: text) }
 
-    /// Writes the sentences and entries that were added after the first `known` ones.
-    func write(since known: (sentences: Int, entries: Int) = (0, 0), to json: inout JSONText) {
-        json.array("texts", of: sentences[known.sentences...]) { $0.value(TextMetrics.escaped($1)) }
-        json.array("entries", of: entries[known.entries...]) { json, entry in
+    func write(to json: inout JSONText) {
+        json.array("texts", of: sentences) { $0.value(TextMetrics.escaped($1)) }
+        json.array("entries", of: entries) { json, entry in
             json.array { json in
                 json.value(entry.term)
                 json.value(TextMetrics.escaped(CommandFormatter(l10n).cell(entry)))
                 json.value(TextMetrics.escaped(CommandFormatter(l10n).full(entry.displayPayload)))
-                if entry.isNoOp { json.value(1) }
             }
         }
     }
@@ -281,19 +273,5 @@ struct PageStringTable {
         entryNumbers[key] = entries.count
         entries.append(entry)
         return entries.count - 1
-    }
-}
-
-extension PageState {
-    /// A phrase about the clients that are waiting for a node's answer; nil if there are none.
-    private static func waitingClients(at node: NodeID, in world: Simulation, _ l10n: Localizer)
-        -> String?
-    {
-        let waiting = world.clients.filter { client in
-            if case .waiting(_, node, _) = client.state { true } else { false }
-        }
-        return waiting.first.map {
-            l10n.say("export.waiting", count: waiting.count, ["client": $0.id])
-        }
     }
 }

@@ -1,4 +1,5 @@
 import Localization
+import Narrators
 import RaftSim
 import TerminalUI
 
@@ -92,8 +93,6 @@ package struct Site {
 
     private var index: String {
         var html = SVGWriter()
-        html.element(
-            "p", words: engine == nil ? catalog.say("site.forReading") : catalog.say("site.live"))
         var rest: Range<Int> = pages.indices
         while let first = rest.first {
             let section: Range<Int> = rest.prefix { pages[$0].section == pages[first].section }
@@ -104,9 +103,36 @@ package struct Site {
             ("language", SVGWriter.escaped(catalog.code.replacing("_", with: "-"))),
             ("title", SVGWriter.escaped(catalog.say("site.title"))),
             ("colors", HTMLPage.colors(dark: dark, light: light, chosen: theme)),
-            ("contents", html.text),
+            ("introduction", introduction), ("contents", html.text),
+            ("diagramStyle", HTMLPage.file("diagram.css")), ("script", HTMLPage.diagramScript),
+            ("data", HTMLPage.inScript(picture)),
         ]
         return HTMLPage.fill(HTMLPage.file("index.html"), parts, catalog)
+    }
+
+    private var introduction: String {
+        var html = SVGWriter()
+        html.element(
+            "p", words: engine == nil ? catalog.say("site.forReading") : catalog.say("site.live"))
+        guard let first = pages.first else { return html.text }
+        let label: String = catalog.say("site.start", ["title": first.title])
+        html.element("a", ["id": "start", "href": fileNames[0]], words: label)
+        return html.text
+    }
+
+    /// The middle of the first lesson, where most is going on, as JSON.
+    private var picture: String {
+        guard let script = pages.first?.script, !script.pages.isEmpty else { return "null" }
+        let page: ScriptPage = script.pages[script.pages.count / 2]
+        var history: History = script.history
+        history.go(to: page.moment)
+        let l10n = Localizer(of: history.world, catalog: catalog)
+        var scenes = PageScenes(history, l10n)
+        _ = scenes.add(history.world, page: page, stop: 0)
+        return JSONText.object { json in
+            json.field("scene", raw: scenes.json[0])
+            json.object("legend") { DiagramWriter.writeLegend(l10n, to: &$0) }
+        }
     }
 
     private func list(_ section: Range<Int>, in html: inout SVGWriter) {

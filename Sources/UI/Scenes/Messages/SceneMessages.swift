@@ -23,15 +23,13 @@ package struct SceneMessages {
     private let l10n: Localizer
     private let glyphs: Glyphs
 
-    init(_ history: History, _ cluster: ClusterOverview, _ l10n: Localizer, _ glyphs: Glyphs) {
+    init(_ cluster: ClusterOverview, _ lost: [LostMessage], _ l10n: Localizer, _ glyphs: Glyphs) {
         self.cluster = cluster
         self.l10n = l10n
         self.glyphs = glyphs
         let now = cluster.world.now
         inFlight = cluster.flights.map { SceneMessage($0, at: now) }
-        lost = LostMessage.recent(in: history).filter {
-            $0.wasLostInTransit && !$0.kind.isAboutVotes
-        }
+        self.lost = lost.filter { $0.wasLostInTransit && !$0.kind.isAboutVotes }
     }
 
     /// Names one message, or several that are alike and are drawn as one.

@@ -1,0 +1,72 @@
+import Narrators
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// The ballot grid of a web page: a column for each campaign that still matters.
+struct DiagramBallots {
+    let campaigns: [Campaign]
+    let ballots: SceneBallots
+    private let nodes: NodeSet
+
+    /// Enough for a split vote among all nodes of the usual cluster.
+    private static let maxCampaigns = 5
+
+    /// - Returns: nil if the scene has no ballots.
+    init?(_ scene: Scene) {
+        guard let ballots = scene.ballots else { return nil }
+        self.ballots = ballots
+        nodes = NodeSet(first: scene.nodes.count)
+        let current: [Campaign] = ballots.campaigns.filter(\.isCurrent).map(\.campaign)
+        let strongest: [Int] =
+            current.sorted { $0.votes.granted.count > $1.votes.granted.count }
+            .prefix(Self.maxCampaigns).map(\.id)
+        campaigns = current.filter { strongest.contains($0.id) }
+    }
+
+    func write(to json: inout JSONText) {
+        json.objects("campaigns", of: campaigns) { json, campaign in
+            let format: BallotFormatter = ballots.formatter(of: campaign)
+            let title: [String] =
+                [format.term(.unicode)[0]] + ballots.result(of: campaign).prefix(1)
+            json.node("candidate", campaign.candidate)
+            json.color(.term(campaign.term))
+            json.label("title", title.joined(separator: ": "))
+            json.label("question", format.question[0])
+            json.label("tally", format.tally[0])
+            json.objects("ballots", of: nodes) {
+                write(ballotOf: $1, in: campaign, format, to: &$0)
+            }
+        }
+    }
+
+    private func write(
+        ballotOf voter: NodeID, in campaign: Campaign, _ format: BallotFormatter,
+        to json: inout JSONText
+    ) {
+        let isCounted: Bool = campaign.votes.granted.contains(voter)
+        let isSettled: Bool = isCounted || campaign[voter].stage == .reply(.delivered)
+        let details: [String] =
+            format.comparison(at: voter) + (isSettled ? [] : format.progress(of: voter))
+        json.label("text", format.label(of: voter)[0])
+        json.label("detail", details.first)
+        json.flag("isCounted", isCounted)
+        json.color(isCounted ? .term(campaign.term) : campaign[voter].style(in: campaign.term))
+        guard let message = ballots.awaitedMessage(of: voter, in: campaign) else { return }
+        json.object("wire") { json in
+            DiagramWires.write(message, to: &json)
+            json.color(.term(campaign.term))
+        }
+    }
+}
+
+extension Ballot {
+    fileprivate func style(in term: Term) -> StyleRole {
+        switch (answer, stage) {
+        case (_, .request(.lost)), (_, .reply(.lost)), (.interrupted, _), (.no, _), (.ignored, _):
+            .messageReplyNo
+        case (.yes, _), (_, .request(.inFlight)): .term(term)
+        default: .textDim
+        }
+    }
+}
