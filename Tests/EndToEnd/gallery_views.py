@@ -10,6 +10,7 @@ import re
 import sys
 import tempfile
 from collections.abc import Iterator
+from itertools import zip_longest
 from pathlib import Path
 
 from support import Browser, Program, quoted, write
@@ -118,10 +119,13 @@ def article(browser: Browser, page: Path) -> list[str]:
     browser.resize(1400, 900)
     browser.open(f"file://{page}#at=999")
     browser.until("document.querySelector('#drawing svg')")
-    picture = " | ".join(filter(None, read_rows(browser, "#drawing svg > :is(text, g)")))
+    rows = read_rows(browser, "#drawing .node")
+    logs = read_rows(browser, "#drawing .log")
+    rest = read_rows(browser, "#drawing svg > :is(text, g):not(.node, .log)")
     return [
         *read_rows(browser, "#said b, #said small"),
-        *re.split(r" \| (?=n\d+ \|)", picture),
+        *(" | ".join(filter(None, parts)) for parts in zip_longest(rows, logs)),
+        " | ".join(filter(None, rest)),
         *read_rows(browser, "#states li"),
         *read_rows(browser, ".moment.now tr"),
     ]

@@ -236,9 +236,7 @@ def test_log_grid_shows_the_stale_leaders_conflict(page):
 
 def test_messages_have_full_names(page):
     page.visit("#mark=healed")
-    labels = page.run(
-        "rows.flatMap(({ arrow }) => (arrow ? [arrow.label, arrow.name] : []))"
-    )
+    labels = page.run("rows.flatMap(({ arrow }) => (arrow ? [arrow.label, arrow.name] : []))")
     names = {label.split(" ")[0] for label in labels}
     assert names >= MESSAGE_NAMES
     assert [name for name in names if re.fullmatch(r"[A-Z]{2,4}\+?", name)] == []

@@ -188,6 +188,8 @@ function showSaid(scene) {
 
 function draw(moment = article.live ?? article.transition) {
   const { live, transition } = article;
+  // The stage is hidden in print, and behind the player.
+  if (!$('board').clientWidth) return;
   root.classList.toggle('broken', moment.scene.isBroken);
   showInspector();
   showSaid(moment.scene);
@@ -206,7 +208,7 @@ function tick(now) {
     if (article.transition.isOver) arrive();
   }
   if (article.live?.isRunning) steer((live) => live.play(played));
-  if (isArticle()) draw();
+  draw();
   if (article.isMoving || article.live?.isRunning) requestAnimationFrame(tick);
   else article.last = 0;
 }

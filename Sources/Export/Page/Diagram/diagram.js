@@ -6,7 +6,6 @@ const ZOOMS = [1.5, 1.35, 1.2, 1.1, 1, 0.92, 0.85];
 // A diagram is enlarged only as long as it stays this wide in its own units. A page with a focus
 // has less to show.
 const ROOMY = { focused: WIDE, whole: 780 };
-const RING_GAP = 5;
 
 /**
  * A node's name, inside the ring of its election timer.
@@ -17,7 +16,7 @@ const RING_GAP = 5;
  */
 function drawDisc(node, { x, y }, radius, time) {
   const circle = { cx: x, cy: y, r: radius };
-  const parts = [tag('circle', { ...circle, r: radius - PADDING, class: 'face' })];
+  const parts = [tag('circle', { ...circle, r: radius - ROW_GAP, class: 'face' })];
   if (hasNameInDisc(node)) parts.push(drawText(node.name, x, y, LARGE, { class: 'mid bold' }));
   if (node.timer) {
     const left = clamped((node.timer.endsAt - time) / node.timer.longest, 0, 1);
@@ -41,7 +40,7 @@ function drawRow(layout, row, time) {
   const names = ['node', node.recedes && 'recedes', node.isViolator && 'violator'];
   return tag('g', { class: names.filter(Boolean).join(' '), 'data-node': node.id },
     tag('rect', { x: 1, y, width: layout.width - 2, height, rx: 2 * PADDING, class: 'band' }),
-    drawDisc(node, center, center.x - (layout.isWide ? RING_GAP : ROW_GAP), time),
+    drawDisc(node, center, center.x - PADDING, time),
     row.summary.draw(layout.discWidth, tops.summary),
     row.notes.draw(layout.logs.x, tops.notes));
 }
@@ -70,6 +69,7 @@ class Diagram {
     this.logs.tabIndex = -1;
     sheet.replaceChildren(this.nodes, this.logs);
     this.zoom = ZOOMS[0];
+    this.isFlat = false;
     this.size = '';
     /** @type {Layout | null} */
     this.layout = null;
@@ -92,6 +92,7 @@ class Diagram {
     this.size = size;
     if (isFresh) {
       this.zoom = Math.max(1, this.frame.clientWidth / (scene.isFocused ? ROOMY.focused : ROOMY.whole));
+      this.isFlat = false;
       this.subject = '';
     }
     if (isFresh || this.layout?.scene !== scene) {
@@ -118,7 +119,9 @@ class Diagram {
       return grid.width <= logs.width && grid.columns.length === scene.columns.length;
     };
     this.zoom = ZOOMS.find((zoom) => zoom <= this.zoom && fits(zoom)) ?? ZOOMS[ZOOMS.length - 1];
-    const layout = new Layout(scene, legend, width / this.zoom);
+    const usual = new Layout(scene, legend, width / this.zoom);
+    this.isFlat ||= !scene.isFocused && usual.width >= ROOMY.whole && usual.height * this.zoom > height;
+    const layout = this.isFlat ? new Layout(scene, legend, usual.width, true) : usual;
     layout.stretch(height / this.zoom);
     return layout;
   }
@@ -193,7 +196,7 @@ class Diagram {
   discOf(id) {
     const layout = /** @type {Layout} */ (this.layout);
     const { y, height } = layout.rowOf(id);
-    const size = Math.min(height, layout.discWidth - RING_GAP) * this.zoom;
+    const size = Math.min(height, layout.discWidth - PADDING) * this.zoom;
     return { x: layout.discWidth / 2 * this.zoom, y: (y + height / 2) * this.zoom, size };
   }
 }

@@ -13,8 +13,8 @@
 // The least width for parts side by side.
 const WIDE = 620;
 const DISC_WIDTHS = { wide: 54, narrow: 42 };
-// Room for a role and a term, or for two indices with their names.
-const SUMMARY_WIDTHS = { brief: 145, full: 204 };
+// Room for a role and a term, for two indices with their names, or for all of these.
+const SUMMARY_WIDTHS = { brief: 145, full: 204, flat: 350 };
 const WIRE_WIDTHS = { unlabeled: 30, least: 160, most: 260 };
 const BALLOT_WIDTHS = { least: 130, most: 220 };
 // Less than this would break a note after every other word.
@@ -38,12 +38,14 @@ class Layout {
    * @param {Scene} scene
    * @param {Legend} legend
    * @param {number} width
+   * @param {boolean} isFlat Whether to save height at the logs' expense.
    */
-  constructor(scene, legend, width) {
+  constructor(scene, legend, width, isFlat = false) {
+    this.isFlat = isFlat;
     this.scene = scene;
     this.width = width;
     this.isWide = width >= WIDE;
-    this.discWidth = this.isWide ? DISC_WIDTHS.wide : DISC_WIDTHS.narrow;
+    this.discWidth = this.isWide && !isFlat ? DISC_WIDTHS.wide : DISC_WIDTHS.narrow;
     const shares = this.isWide ? this.sideBySide(legend) : this.stacked();
     this.wires = { x: width - shares.wires, width: shares.wires };
     const ballotsStart = this.wires.x - shares.ballot * scene.campaigns.length;
@@ -77,7 +79,8 @@ class Layout {
   sideBySide(legend) {
     const { nodes, campaigns, showsMessages, wires: all } = this.scene;
     const hasManyFields = nodes.some(({ fields }) => fields.length > 1);
-    const summary = hasManyFields ? SUMMARY_WIDTHS.full : SUMMARY_WIDTHS.brief;
+    const usual = hasManyFields ? SUMMARY_WIDTHS.full : SUMMARY_WIDTHS.brief;
+    const summary = this.isFlat ? SUMMARY_WIDTHS.flat : usual;
     // Without a leader, all messages are in the ballots.
     const hasWires = showsMessages && (all.length > 0 || nodes.some(({ role }) => role === 'leader'));
     // In free play, the logs would move with every message.
@@ -112,10 +115,11 @@ class Layout {
       { text: node.termLabel, kind: 'term', color: termColor(node.term) },
     ];
     if (!hasNameInDisc(node)) title.unshift({ text: node.name, kind: 'strong' });
-    const summary = isWide ? new Paragraph([title, node.fields], summaryWidth - PADDING)
-      : new Paragraph([[...title, ...node.fields]], this.logs.width);
+    const lines = isWide && !this.isFlat ? [title, node.fields] : [[...title, ...node.fields]];
+    if (this.isFlat) lines.push(node.notes);
+    const summary = new Paragraph(lines, isWide ? summaryWidth - PADDING : this.logs.width);
     const notes = new Paragraph([[
-      ...node.notes,
+      ...(this.isFlat ? [] : node.notes),
       ...(this.ballots.length ? [] : ballotNotes(scene, node.id)),
       ...(isWide ? [] : wireNotes(scene, node.id)),
     ]], this.logs.width);

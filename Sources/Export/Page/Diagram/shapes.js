@@ -48,10 +48,19 @@ const ruler = /** @type {CanvasRenderingContext2D} */ (
 // The same as in diagram.css.
 const FONT_FAMILY = 'system-ui, sans-serif';
 
+/** @type {Map<string, number>} A live cluster is laid out for every frame, with mostly the same texts. */
+const knownWidths = new Map();
+
 /** @param {string} text */
 function widthOf(text, size = SMALL, isBold = false) {
-  ruler.font = `${isBold ? 'bold ' : ''}${size}px ${FONT_FAMILY}`;
-  return Math.ceil(ruler.measureText(text).width);
+  const font = `${isBold ? 'bold ' : ''}${size}px `;
+  let width = knownWidths.get(font + text);
+  if (width === undefined) {
+    ruler.font = font + FONT_FAMILY;
+    width = Math.ceil(ruler.measureText(text).width);
+    knownWidths.set(font + text, width);
+  }
+  return width;
 }
 
 /**
