@@ -127,7 +127,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
             let chosen = isTour ? nil : try rules ?? appearance.configuredRules()
             let setup = ClusterSetup(
                 nodeCount: nodeCount, seed: seed ?? ClusterSetup.defaultSeed,
-                options: appearance.newClusterOptions.onNewestEngine(under: chosen ?? .default))
+                options: appearance.newClusterOptions.ofNewCluster(under: chosen ?? .default))
             var runner = SessionRunner(history: History(setup: setup))
             runner.beginRecord()
             return Model(runner: runner, otherwise: setup)

@@ -8,6 +8,14 @@ import Testing
 
 @Suite("The cells and the legend of the user's own cluster")
 struct OwnClusterTests {
+    @Test("one batch makes a crashed follower need a snapshot", arguments: RuleSet.allCases)
+    func batchFillsTheLog(rules: RuleSet) {
+        let options = Options.ofTerminalSession.ofNewCluster(under: rules)
+        var model = Model(setup: ClusterSetup(nodeCount: 3, options: options))
+        press(":campaign n1\n:run 60ms\n:crash n3\n1P:run 500ms\n", on: &model)
+        #expect(!model.world.needingSnapshot(among: [NodeID(3)]).isEmpty)
+    }
+
     private func cluster(writing keys: String, options: String = "") -> Model {
         let writes = keys.map { "propose n1 put \($0) 1\n" }.joined()
         return modelAfter(

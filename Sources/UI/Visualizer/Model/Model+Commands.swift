@@ -181,12 +181,12 @@ extension Model {
 
     private mutating func restart(typed plan: ClusterPlan) {
         var plan = plan
-        plan.adopt(defaults: preferences.newClusterOptions)
         do {
             if !plan.namesRules, let rules = preferences.rules { try plan.adopt(rules) }
         } catch {
             return showError(ErrorFormatter(l10n).message(error))
         }
+        plan.adopt(defaults: preferences.newClusterOptions.ofNewCluster(under: plan.options.rules))
         if plan.options.engine == nil { plan.run(on: .newest) }
         restart(plan)
     }
@@ -305,7 +305,7 @@ extension Model {
             return true
         }
         preferences.rules = rules
-        let options = preferences.newClusterOptions.onNewestEngine(under: rules)
+        let options = preferences.newClusterOptions.ofNewCluster(under: rules)
         restart(ClusterPlan(nodes: world.setup.nodeCount, seed: world.setup.seed, options: options))
         return true
     }

@@ -5,9 +5,19 @@ extension Options {
     /// proposals fills the log, and a snapshot travels in chunks that are slow enough to watch.
     package static var ofTerminalSession: Options {
         var options = Options.ofNewSession
-        options.gcLimit = 10
+        options.gcLimit = tourLimit
         options.chunk = 1 << 10
         options.bandwidth = 200 << 10
+        return options
+    }
+
+    /// A batch of ten proposals and the leader's no-op just exceed this.
+    private static let tourLimit = 10
+
+    /// These defaults under a rule set. Without a no-op, the batch alone has to fill the log.
+    package func ofNewCluster(under rules: RuleSet) -> Options {
+        var options = onNewestEngine(under: rules)
+        if options.gcLimit == Self.tourLimit, !options.noop { options.gcLimit -= 1 }
         return options
     }
 }
