@@ -145,7 +145,7 @@ struct ArticleTests {
                 say "one"
                 """))
         let parts = html.components(separatedBy: "<caption>")
-        #expect(parts.map { $0.contains("crashed") } == [false, false, true])
+        #expect(parts.map { $0.contains("<td>crashed") } == [false, false, true])
         #expect(html.contains("<caption>main<") && html.contains("<caption>other<"))
         #expect(html.ranges(of: "data-sides").count == 1)
     }
@@ -254,12 +254,12 @@ struct ArticleTests {
 
     @Test("a table accounts for the entries that it leaves out")
     func longLogs() throws {
-        let writes = String(repeating: "propose n3 put x 1\n", count: 19)
+        let writes = String(repeating: "propose n3 put x 1\n", count: 20)
         let html = try #require(
             try article(
                 "cluster nodes=3 seed=30\nrun 1s\n\(writes)run 1s\ncompact n3 3\nrun 9ms\nsay \"a\""
             ))
-        for text in ["1–3 compacted", "1 more entry", "4 more entries", ">5: t1 x=1"] {
+        for text in ["1–3 compacted", "2 more entries", "5 more entries", ">6: t1 x=1"] {
             #expect(html.contains(text))
         }
     }

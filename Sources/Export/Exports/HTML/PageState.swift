@@ -4,7 +4,7 @@ import Scenes
 import TerminalUI
 import Visualizer
 
-/// The nodes as a page's step-by-step player shows them, written as what changed since the last time.
+/// The nodes as a page's player shows them, written as what changed since the last time.
 struct PageState {
     /// One column of a node's row: a number, -1 for what is not known, or a text
     /// (`PageStringTable.cell`).
