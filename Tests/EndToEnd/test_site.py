@@ -14,7 +14,7 @@ from support import Program, wait_for, write
 pytestmark = pytest.mark.usefixtures("page_engine")
 
 LAPTOP, PHONE = (1280, 800), (390, 800)
-LESSONS, EXERCISES = 16, 6
+LESSONS, EXERCISES = 16, 9
 SIZE_LIMIT = 10_000_000
 # What is left of these screens inside a browser.
 SMALL_LAPTOP, SMALL_PHONE = (1366, 650), (390, 664)
@@ -22,6 +22,9 @@ OWN = '# Summary: Mine <b>only\nraftarium 1\ncluster nodes=3\nrun 1s\nsay "A lea
 SOLUTIONS = {
     "two-leaders": ["isolate n3", "run 1s", "client c2 put x 2", "run 5s"],
     "snapshot": ["isolate n3", *["propose n1 put x 2"] * 12, "run 500ms", "heal", "run 3s"],
+    "rescue-an-entry": ["restart n1", "restart n3", "run 30s", "restart n2", "run 10s"],
+    "waiting-callbacks": ["campaign n3", "run 1s", "campaign n2", "run 1s"],
+    "avoid-a-snapshot": ["crash n1", "restart n2", "restart n3", "run 30s"],
 }
 
 
