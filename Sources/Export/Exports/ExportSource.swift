@@ -94,6 +94,8 @@ extension ExportSource {
     /// What a page says. The end of a captioned session is a page even without a caption.
     func sentences(of page: ScriptPage, _ l10n: Localizer) -> [String] {
         guard page.captions.isEmpty else { return page.sentences }
+        // An exercise ends with its task.
+        for case .goal in page.lines.map(\.narration) { return [] }
         let all: [ScriptPage] = pages
         let endsStory: Bool = page == all.last && all.contains { !$0.captions.isEmpty }
         return endsStory ? [l10n.say("export.ending")] : []
