@@ -106,7 +106,7 @@ struct AttachedPictureTests {
         let model = try KnownCluster.model(
             of: """
                 raftarium 1
-                cluster nodes=2 pace=observed names=S1,S2 strict=on
+                cluster nodes=2 pace=observed names=S1,S2 strict=on engine=10
                 observe 1 "1.000 STAT S1 role=F term=2 log=1:1..4"
                 observe 2 "2.000 STAT S2 role=L term=2 log=..2 snap=2/2 commit=2"
                 observe 3 "3.000 STAT S1 role=F term=2 log=3:1..4 snap=2/2"

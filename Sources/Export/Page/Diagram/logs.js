@@ -274,6 +274,13 @@ function drawLegend({ nodes, columns }, legend) {
     if (log.applied) add('underlinedApplied', '━');
     if (timer) add('timer', '◯');
   }
+  // The fill tells the state, whatever its color, so a gray sample gets a colored one beside it.
+  const entries = nodes.flatMap(({ log }) => log.entries);
+  for (const state of ['committed', 'stored'].filter((name) => samples.has(name))) {
+    const newest = Math.max(...entries.filter((entry) => entry.state === state).map(({ term }) => term));
+    const sample = tag('i', { class: `cell ${state}`, ...colored(termColor(newest)) }, '');
+    samples.set(state, sample + samples.get(state));
+  }
   if (columns.some((column) => column.acknowledgments)) add('acknowledged', '■□');
   return Object.entries(legend).filter(([symbol]) => samples.has(symbol))
     .map(([symbol, label]) => tag('span', {}, `${samples.get(symbol)} ${escaped(label)}`)).join('');
