@@ -80,7 +80,8 @@ struct PageData {
         texts = PageStringTable(l10n: l10n)
         article = PageArticle(l10n: l10n)
         let previous: ScriptPage? = script.legs[..<span.firstLeg].compactMap(\.page).last
-        scenes = PageScenes(script.history, after: previous, l10n)
+        let pages: Int = span.legs.count { $0.page != nil }
+        scenes = PageScenes(script.history, after: previous, pages: pages, l10n)
         isExercise = script.legs.compactMap(\.item).contains {
             ExportedGoal($0, of: script)?.task != nil
         }

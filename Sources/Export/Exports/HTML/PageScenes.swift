@@ -15,19 +15,23 @@ struct PageScenes {
 
     /// How many nodes' rows the scenes between two captions may have in all. It keeps the cost of
     /// an export independent of the length of the run, and of the size of the cluster.
-    private static let rowsPerTransition = 40
+    private static let mostRowsPerTransition = 40
+    /// A story with more pages than a lesson shares a lesson's rows among them.
+    private static let rowsPerStory = 12 * mostRowsPerTransition
 
     /// Each scene as JSON, in the order of their stops.
     private(set) var json: [String] = []
     private var history: History
     private let l10n: Localizer
+    private let rowsPerTransition: Int
     private var writer = DiagramWriter()
     private var moves: [Move] = []
     /// The nodes on the previous page, for a focus on what has changed.
     private var before: StepChanges?
 
     /// - Parameter previous: the last page before the exported part, if there is one.
-    init(_ history: History, after previous: ScriptPage? = nil, _ l10n: Localizer) {
+    init(_ history: History, after previous: ScriptPage? = nil, pages: Int = 1, _ l10n: Localizer) {
+        rowsPerTransition = min(Self.mostRowsPerTransition, Self.rowsPerStory / max(1, pages))
         self.history = history
         self.l10n = l10n
         before = previous.flatMap { history.world(at: $0.place) }.map(StepChanges.init)
@@ -69,7 +73,7 @@ struct PageScenes {
 
     /// Evenly spread moves at which something happens, or else the last few heartbeats.
     private func transition(to world: Simulation) -> [Move] {
-        let limit: Int = Self.rowsPerTransition / world.nodes.count
+        let limit: Int = rowsPerTransition / world.nodes.count
         let earlier: [Move] = moves.filter { $0.time < world.now }
         let eventful: [Move] = earlier.filter { !$0.isIdle }
         guard !eventful.isEmpty else { return earlier.suffix(limit) }

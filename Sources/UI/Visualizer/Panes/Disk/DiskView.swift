@@ -80,7 +80,11 @@ struct DiskView: View, ModelLocalizing {
 
     /// The notes share a row if they fit, which leaves more rows for the batches.
     private func noteLines(of disk: DiskViewModel, columns: Int) -> [String] {
-        let isWanted: Bool = model.selection.isZoomed || disk.namedFields.contains("dummy")
+        // After a compaction, the entries that a page points at are not where their indexes say.
+        let compacted: LogIndex = model.world.state(of: model.target).log?.base.index ?? 0
+        let hasMovedEntries: Bool =
+            model.focusedPage?.focus.entries != nil && compacted > model.world.options.start.index
+        let isWanted: Bool = model.selection.isZoomed || hasMovedEntries
         let dummyEntry = isWanted ? disk.dummyEntry : nil
         let notes = disk.notes + [dummyEntry].compactMap(\.self)
         let joined = notes.joined(separator: "   ")
