@@ -426,7 +426,7 @@ def test_address_follows_the_page_and_keeps_its_options(page):
     page.press("ArrowRight", "ArrowRight")
     page.until_fragment("#light&at=3")
     page.visit(page.run(FRAGMENT))
-    assert page.text("#count") == THIRD_OF_FIVE
+    assert page.text("#count") == THIRD_OF_SIX
 
 
 def test_diagram_tells_a_one_way_cut_from_a_mutual_one(page, program, module_folder):
