@@ -125,3 +125,13 @@ def test_a_figure_follows_the_cause_that_the_author_followed(program, folder):
     result = program.run("export", "-", "--markdown", folder / "a.md", input=text)
     assert "a\n\n![n1 crashes" in (folder / "a.md").read_text()
     assert ":9: warning" in result.stderr
+
+
+def test_a_captioned_transfer_keeps_its_headline(program):
+    lines = (
+        "raftarium 1; cluster nodes=3 seed=1 chunk=1KiB; campaign n1; run 50ms; crash n3; "
+        "propose n1 put a @40KiB; propose n1 put b 1; run 50ms; compact n1 2; restart n3; "
+        'run until transfers == 1; run 18ms; say "Now."\n'
+    )
+    frame = program.run("export", "-", "--frame", "-", input=lines.replace("; ", "\n")).stdout
+    assert "chunks received)" in frame

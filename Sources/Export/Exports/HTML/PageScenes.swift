@@ -16,8 +16,8 @@ struct PageScenes {
     /// How many nodes' rows the scenes between two captions may have in all. It keeps the cost of
     /// an export independent of the length of the run, and of the size of the cluster.
     private static let mostRowsPerTransition = 40
-    /// A story with more pages than a lesson shares a lesson's rows among them.
-    private static let rowsPerStory = 12 * mostRowsPerTransition
+    /// A story with more pages than a typical lesson shares that lesson's rows among them.
+    private static let rowsPerStory = 11 * mostRowsPerTransition
 
     /// Each scene as JSON, in the order of their stops.
     private(set) var json: [String] = []

@@ -16,6 +16,11 @@ package enum HeadlineSubject: Sendable {
             self = .state
             return
         }
+        // The headline of a transfer counts the chunks that have arrived by now.
+        if case .snapshot(let progress, _) = StageClaim(news, in: world), progress.isOnItsWay {
+            self = .thisStep
+            return
+        }
         // The phases of the ready loop that follow at the same instant belong to the news.
         let hasMovedOn: Bool = events.reversed().prefix { $0.number > news.number }.contains {
             $0.time != news.time || $0.step != news.step && $0.level ?? .phases < .phases
