@@ -98,10 +98,12 @@ class Attempt:
 
     @property
     def is_loaded(self) -> bool:
+        if not self.has_replaced_log:
+            return False
         # A write with both the data and the indexes may survive a crash without an event.
         store = self.receiver.disk["kv"]
-        is_on_disk = store["region"] == "normal" and Entry(*store["truncated"]) == self.snapshot
-        return self.has_replaced_log and (is_on_disk or bool(self.outcomes("snapshotApplied")))
+        is_on_disk = store["region"] == "normal" and store["truncated"][0] >= self.snapshot.index
+        return is_on_disk or bool(self.outcomes("snapshotApplied"))
 
     @property
     def is_complete(self) -> bool:
