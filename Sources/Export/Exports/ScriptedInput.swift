@@ -18,7 +18,7 @@ struct ScriptedInput {
         if case .setOptions = input { nil } else { Command(input) }
     }
 
-    var name: String { (command ?? .set([])).name }
+    var name: String { input.commandName }
 
     /// The line of script that repeats it exactly.
     var line: String { input.line(changing: options) }

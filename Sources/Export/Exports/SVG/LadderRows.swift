@@ -1,8 +1,8 @@
 import Narrators
 import RaftSim
 
-/// Chooses the rows of a ladder diagram: those of its level of detail, and those without which
-/// they would mislead.
+/// Chooses the rows of a ladder diagram: the rows at its level of detail, and any others that
+/// keep it from being misleading.
 struct LadderRows {
     private let detail: Detail
     /// The indexes of the events whose rows are shown at any level.

@@ -38,7 +38,7 @@ struct CaptionReview {
         }
     }
 
-    /// - Parameter versions: the pages of the caption's branch, and then those of each ancestor.
+    /// - Parameter versions: the pages of the caption's branch, and then each ancestor's pages.
     private static func acceptedPage(
         of caption: Narrated, on page: ScriptPage, among versions: [[ScriptPage]]
     ) -> ScriptPage? {

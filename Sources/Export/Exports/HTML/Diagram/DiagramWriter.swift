@@ -17,7 +17,7 @@ struct DiagramWriter {
         return viewpoint
     }
 
-    /// Writes the labels that are the same in every scene: the legend's, and that of the indices.
+    /// Writes the labels that are the same in every scene: the legend and the index heading.
     static func writeLegend(_ l10n: Localizer, to json: inout JSONText) {
         json.label("index", l10n.say("log.index"))
         for symbol in LegendSymbol.allCases {
