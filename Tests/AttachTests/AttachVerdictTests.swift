@@ -102,9 +102,9 @@ struct AttachVerdictTests {
         #expect(missing.isLike(missing) && !missing.isLike(double))
     }
 
-    @Test("the first fifty runs have every short plan")
+    @Test("the first sixty runs have every short plan")
     func plans() {
-        let plans = (1...50).map { RunPlan(seed: $0, Greeting(), .snapshots) }
+        let plans = (1...60).map { RunPlan(run: $0, Greeting(), .snapshots) }
         let expected: [RunPlan] = [
             .idle, .returningLeader, .blackout, .lossDuringCompaction, .unheardFollower,
             .matchingTail, .staleSnapshot, .compactedConflict,

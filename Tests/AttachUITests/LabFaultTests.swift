@@ -10,9 +10,10 @@ struct LabFaultTests {
         toy.greeting.faults = .tinykv
         var setup = AttachSetup(for: toy.greeting, at: .persistence)
         setup.usesAllFaults = usesAllFaults
-        let reorders = (1...40).contains { seed in
+        let reorders = (1...60).contains { seed in
             setup.seed = seed
-            var generator = ScheduleGenerator(setup, greeting: toy.greeting, stage: .snapshots)
+            var generator = ScheduleGenerator(
+                setup, greeting: toy.greeting, stage: .snapshots, run: seed)
             var cluster = AttachedCluster(
                 generator.setup, on: AnswerTree(toy), ignoring: Set(AttachFinding.ruleNames))
             cluster.budget = 500

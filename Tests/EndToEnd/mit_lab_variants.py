@@ -58,6 +58,12 @@ EDITS = {
                 return len(rf.peers)
             }
             @""",
+        "func (rf *Raft) apply() {\n": """@
+            for isOpen := bug != "waits-in-for-clause"; !isOpen; isOpen = <-make(chan bool) {
+                rf.mu.Lock()
+                rf.mu.Unlock()
+            }
+        """,
         "keepTime() {\n\tfor {": '@ if bug == "next-index-set-late" { rf.peerCount() }',
     },
     "log.go": {
@@ -70,6 +76,11 @@ EDITS = {
     "election.go": {
         "\tstartTerm, ": 'if habit == "minus-one" && rf.lastIndex() == 0 { args.LastLogTerm = -1 }; @',
         "args *RequestVoteArgs) bool {": "@ if args.LastLogTerm < 0 { return rf.lastIndex() == 0 }",
+        "rf.observeTerm(args.Term)": "isNewTerm := args.Term > rf.currentTerm; @",
+        "CandidateID\n\t\trf.persist()": """CandidateID
+            if isNewTerm || bug != "vote-saved-with-new-term" { rf.persist() }""",
+        "rf.matchIndex[peer] = 0": """
+            if bug == "match-starts-at-base" { rf.matchIndex[peer] = rf.baseIndex } else { @ }""",
         "300 + rand.Intn(300)": '@; if habit == "slow" { timeout = timeout * 7 / 3 }',
         'Vote", &args': 'Vote", map[bool]interface{}{false: &args, true: args}[bug == "by-value"]',
         "\trf.broadcast()\n": """if habit == "hidden-no-ops" {
@@ -106,7 +117,12 @@ EDITS = {
         "rf.commit(verified)": """
             if bug == "trickles" && verified > rf.commitIndex { verified = rf.commitIndex + 1 }
             @""",
-        "\tisLatest := ": '@ bug == "late-rejection-pins-next" || bug == "older-snapshot-wins" ||',
+        "\tisLatest := ": """@ bug == "late-rejection-pins-next" || bug == "older-snapshot-wins" ||
+            bug == "snapshot-below-applied" ||""",
+        'bug != "entries-not-persisted"': '@ && bug != "saves-before-appending"',
+        "\treply.Term = rf.currentTerm\n": '@ if bug == "saves-before-appending" { rf.persist() }\n',
+        "rf.acknowledge(peer, args.PrevLogIndex+len(args.Entries))": """@
+            if bug == "passes-wrong-index" { rf.acknowledge(peer, rf.lastIndex()+1) }""",
         "\tif index > rf.matchIndex[peer] {": """
             if bug == "late-rejection-pins-next" && index <= rf.matchIndex[peer] { return }
             @""",
@@ -136,6 +152,12 @@ EDITS = {
             for index = rf.baseIndex; rf.commandIndex(index) < command; { index++ }
             @""",
         "\tif rf.follow(args.Term)": """if bug == "old-snapshot-deposes" { rf.role = follower }
+            if bug == "old-snapshot-clears-vote" && args.Term < rf.currentTerm { rf.votedFor = -1 }
+            if bug == "snapshot-below-applied" && rf.baseIndex < index && index < rf.lastApplied {
+                rf.compact(index, term, args.Data, true)
+                rf.mustApplySnapshot = true
+                rf.committed.Signal()
+            }
             if bug == "older-snapshot-wins" && rf.follow(args.Term) && index < rf.baseIndex {
                 rf.compact(index, term, args.Data, false)
             }

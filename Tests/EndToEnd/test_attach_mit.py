@@ -256,12 +256,11 @@ def test_a_deadline_of_the_lab_is_reported_as_such(fuzz):
     assert re.search(r"within 10(\.\d)? s", failure["says"])
 
 
-def test_a_leftover_match_index_leads_to_where_next_index_is_reset(attach, folder):
-    # No entry is added between n1's two terms, so the second reset leaves nextIndex as it was.
+def test_a_leftover_match_index_names_no_line(attach, folder):
     terms = [f"timeout {leader}; settle; run 200ms" for leader in ["n1", "n3", "n1"]]
     file = write(folder / "commands.txt", "\n".join(["timeout n2; settle; stabilize", *terms]))
     report = " ".join(attach("--replay", file, bug="match-index-kept").stdout.split())
-    assert "rf.nextIndex[peer] = rf.lastIndex() + 1" in report
+    assert "Warning: n1's matchIndex" in report and ".go:" not in report
 
 
 @pytest.mark.long

@@ -75,10 +75,32 @@ def test_the_option_sets_the_stage_in_either_direction(attach, lab):
     ],
 )
 def test_a_rejection_arrives_after_both_nodes_have_compacted(fuzz, lab, bug, rule, line):
-    failure = fuzz(10, lab=lab, bug=bug, code=1)["failure"]
+    failure = fuzz(30, lab=lab, bug=bug, code=1)["failure"]
     assert (failure["rule"], failure["harshFaults"]) == (rule, [])
     assert any(line in shown["code"] for shown in failure["source"])
-    assert "Raft.log holds the log" in failure["assumes"]
+    assert "Raft.log holds the log" not in (failure["assumes"] or "")
+
+
+def test_an_old_snapshot_meets_a_follower_that_has_applied_more(fuzz, lab):
+    failure = fuzz(60, lab=lab, bug="snapshot-below-applied", code=1)["failure"]
+    assert (failure["rule"], failure["harshFaults"]) == ("appliedGrows", [])
+
+
+# Promises
+
+
+@pytest.mark.parametrize(
+    "bug, rule",
+    [
+        ("vote-saved-with-new-term", "voteOncePerTerm"),
+        ("old-snapshot-clears-vote", "voteOncePerTerm"),
+        ("saves-before-appending", "persistBeforeSend"),
+    ],
+)
+def test_a_broken_promise_is_found_with_its_line(fuzz, lab, bug, rule):
+    failure = fuzz(180, lab=lab, bug=bug, code=1)["failure"]
+    assert (failure["rule"], failure["harshFaults"]) == (rule, [])
+    assert any(bug in shown["code"] for shown in failure["source"])
 
 
 # What a report says
@@ -89,6 +111,23 @@ def test_the_last_write_of_a_field_is_shown_with_its_values_and_its_event(fuzz, 
     source = fuzz(30, *arguments, lab=lab, bug="last-applied-restored", code=1)["failure"]["source"]
     [line] = [line for line in source if line["code"] == "rf.lastApplied = saved.Applied"]
     assert "rf.lastApplied 0 → " in line["values"] and "restarts" in line["during"]
+
+
+def test_the_call_that_passed_a_wrong_value_is_shown(fuzz, lab):
+    source = fuzz(5, lab=lab, bug="passes-wrong-index", code=1)["failure"]["source"]
+    assert "rf.acknowledge(peer, rf.lastIndex()+1)" in [line["code"] for line in source]
+
+
+def test_a_warning_names_the_line_that_wrote_its_field(attach, lab, folder):
+    first = "timeout n1; settle; propose n1; run 200ms; compact n1"
+    commands = write(folder / "commands", first + "; timeout n2; settle; timeout n1; settle")
+    report = text(attach("--replay", commands, lab=lab, bug="match-starts-at-base"))
+    assert "in lead: rf.matchIndex[peer] = rf.baseIndex" in report
+
+
+def test_a_goroutine_can_wait_in_the_last_clause_of_a_for_statement(fuzz, lab):
+    waits = fuzz(1, lab=lab, bug="waits-in-for-clause", code=1)["failure"]["goroutines"]
+    assert any("in apply: for isOpen" in sentence for sentence in waits)
 
 
 def test_every_send_on_the_apply_channel_is_shown(attach, lab, folder):
@@ -118,9 +157,11 @@ def test_requests_that_take_turns_are_cut_short(fuzz, lab):
 
 
 def test_a_field_that_the_user_has_named_is_no_guess(attach, lab):
-    arguments = ["--fuzz", "--runs", 50, "--field", "log=log", "--field", "base=baseIndex"]
+    arguments = ["--fuzz", "--runs", 50]
     report = text(attach(*arguments, lab=lab, bug="figure-8", code=1))
-    assert "This finding assumes that Raft.commitIndex holds commitIndex." in report
+    assert "This finding assumes that Raft.baseIndex holds the last compacted index." in report
+    arguments += ["--field", "base=baseIndex"]
+    assert "assumes" not in text(attach(*arguments, lab=lab, bug="figure-8", code=1))
     assert report.endswith("only faults that the lab's own tests inject.")
 
 

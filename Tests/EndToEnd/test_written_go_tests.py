@@ -26,6 +26,7 @@ RULES = {
     "zzCheckTerm": "termGrows restartKeepsHardState",
     "zzCheckSender": "onlyLeaderAppends",
     "zzCheckMatchIndex": "matchIndex acknowledgeWhatMatched",
+    "zzCheckAcknowledgment": "acknowledgeWhatMatched",
     "zzCheckOneVote": "voteOncePerTerm",
     "zzCheckGrant": "votesOfTerm logUpToDate lastTermFirst requestTellsLast",
     "zzCheckElection": "votesOfTerm majority oneLeader higherTermWins leaderIsComplete",

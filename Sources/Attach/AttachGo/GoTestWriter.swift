@@ -119,7 +119,8 @@ package struct GoTestWriter {
         switch finding.kind {
         case .observed(.matchIndexTooHigh), .observed(.acceptedWithoutStoring): "zzCheckMatchIndex"
         case .observed(.appendWithoutLeading): "zzCheckSender"
-        case .violation(.term), .observed(.campaignNotSaved): "zzCheckTerm"
+        case .violation(.term), .observed(.campaignNotSaved), .observed(.voteLost): "zzCheckTerm"
+        case .observed(.acceptedMissingEntry): "zzCheckAcknowledgment"
         case .observed(.yieldedToOldTerm): "zzCheckOldTerm"
         case .violation(.vote(.twice)): "zzCheckOneVote"
         case .violation(.vote(.inOldTerm)), .violation(.vote(.forOlderLog)),
@@ -131,7 +132,8 @@ package struct GoTestWriter {
             "zzCheckAppend"
         case .violation(.log(.differs)): "zzCheckLogMatching"
         case .observed(.stayedCandidate): "zzCheckCandidate"
-        case .violation(.log), .observed(.snapshotWentBack): "zzCheckDeletion"
+        case .violation(.log), .observed(.snapshotWentBack), .observed(.acknowledgedEntryLost):
+            "zzCheckDeletion"
         case .violation(.commit(.olderTerm)): "zzCheckCommitTerm"
         case .violation(.commit), .observed(.acceptedOtherEntry),
             .observed(.leaderCommittedBeyondLog), .observed(.committedUnsaved):

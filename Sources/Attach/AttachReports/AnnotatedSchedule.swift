@@ -104,6 +104,7 @@ struct AnnotatedSchedule: Localizing {
         }
         // A base of 0 means that the store's record is missing, not that it has truncated.
         if greeting.hasStore, let base = new.log?.base, base != old.log?.base, base > 0,
+            base <= old.log?.lastIndex ?? .max,
             !step.answer.applied.contains(where: \.isSnapshot)
         {
             effects.append(say("attach.effect.truncates", ["node": node, "index": base]))

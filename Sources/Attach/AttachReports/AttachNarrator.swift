@@ -47,10 +47,7 @@ package struct AttachNarrator: Localizing {
     package func sentence(_ finding: AttachFinding) -> String {
         let node = finding.node?.description ?? ""
         switch finding.kind {
-        case .violation(let violation):
-            let text = sentence(violation, by: finding.node ?? .none)
-            guard finding.isWarning, case .vote = violation else { return text }
-            return text + " " + say("attach.says.harmlessVote")
+        case .violation(let violation): return sentence(violation, by: finding.node ?? .none)
         case .problem(let problem): return sentence(problem, node)
         case .observed(let violation): return sentence(violation, node)
         case .store(let violation, _): return StoreNarrator(l10n).sentence(violation, node)
@@ -82,15 +79,16 @@ package struct AttachNarrator: Localizing {
     }
 
     /// Which of the user's fields the adapter has taken for the values in a finding.
-    /// - Returns: nil if the finding rests on no guess.
+    /// - Returns: nil if the finding rests on no guess, or if the fields' names say it all.
     package func guesses(behind finding: AttachFinding, _ greeting: Greeting) -> String? {
         let readings: [String] = finding.premises.compactMap { premise in
-            greeting.guessedFields[premise].map { field in
-                let meaning = say(.member(premise.rawValue, of: "attach.premise"))
-                return say(
-                    "attach.reading",
-                    ["field": PrintedOutput.line(field, limit: 80), "meaning": meaning])
+            guard let field = greeting.guessedFields[premise], !premise.isName(of: field) else {
+                return nil
             }
+            let meaning = say(.member(premise.rawValue, of: "attach.premise"))
+            return say(
+                "attach.reading",
+                ["field": PrintedOutput.line(field, limit: 80), "meaning": meaning])
         }
         return readings.isEmpty ? nil : say("attach.guessed", ["readings": l10n.series(readings)])
     }
@@ -99,6 +97,9 @@ package struct AttachNarrator: Localizing {
     package func rule(of finding: AttachFinding) -> String? {
         switch finding.kind {
         case .observed(.matchIndexTooHigh): say("attach.matchRule")
+        case .observed(.acceptedMissingEntry), .observed(.acceptedWithoutStoring),
+            .observed(.acceptedOtherEntry):
+            say("attach.acknowledgmentRule")
         case .observed(.appendWithoutLeading): say("attach.senderRule")
         case .violation, .observed, .store:
             finding.rule.map { RuleFormatter(l10n).statementWithSource($0, toAuthors: true) }
@@ -146,6 +147,12 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.acceptedOtherEntry",
                 ["node": node, "other": "\(leader)", "index": index, "term": term, "own": own])
+        case .acceptedMissingEntry(let leader, let index):
+            say(
+                "attach.says.acceptedMissingEntry",
+                ["node": node, "other": "\(leader)", "index": index])
+        case .acknowledgedEntryLost(let index):
+            say("attach.says.acknowledgedEntryLost", ["node": node, "index": index])
         case .yieldedToOldTerm(let kind, let sender, let theirs, let own):
             say(
                 "attach.says.yieldedToOldTerm",
@@ -164,7 +171,7 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.snapshotWentBack",
                 ["node": node, "old": old, "index": new, "last": last])
-        case .misstatedLog, .campaignNotSaved, .timerNeverExpired, .stayedCandidate:
+        case .misstatedLog, .campaignNotSaved, .timerNeverExpired, .stayedCandidate, .voteLost:
             sentence(aboutCampaign: violation, node)
         }
     }
@@ -183,6 +190,7 @@ package struct AttachNarrator: Localizing {
                     "term": stated.term.map(String.init) ?? "?", "last": actual.index,
                     "lastTerm": actual.term.map(String.init) ?? "?",
                 ])
+        case .voteLost(let term): say("attach.says.voteLost", ["node": node, "term": term])
         case .campaignNotSaved(let term, let restored):
             say("attach.says.campaignNotSaved", ["node": node, "term": term, "restored": restored])
         case .timerNeverExpired(let milliseconds, let refusals):
@@ -275,9 +283,11 @@ package struct AttachNarrator: Localizing {
             return say("attach.pause.unsupported", ["point": name])
         }
         let near = greeting.points.filter { $0.name.hasPrefix(name.prefix { $0 != "/" }) }
-        let names: [String] = (near.isEmpty ? greeting.points : near).prefix(12).map { point in
+        let candidates: [PausePoint] = near.isEmpty ? greeting.points : near
+        var names: [String] = candidates.prefix(12).map { point in
             point.location.map { "\(point.name) (\($0))" } ?? point.name
         }
+        if names.count < candidates.count { names.append("…") }
         return say(
             "attach.pause.unknown", ["point": name, "points": names.joined(separator: ", ")])
     }

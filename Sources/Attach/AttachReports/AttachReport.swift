@@ -9,8 +9,8 @@ package struct AttachReport {
         let events: [ClusterEvent]
         /// Nil for a warning.
         let circumstances: Circumstances?
-        /// The line at which it showed, with its code.
-        var place: String?
+        /// For a warning, a sentence about the line that wrote the field.
+        var write: String?
         /// The evidence in the user's code, or why there is none.
         var source: [SourceLine] = []
         var sourceProblem: String?

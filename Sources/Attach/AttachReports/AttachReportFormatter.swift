@@ -68,7 +68,7 @@ package struct AttachReportFormatter: Localizing {
         let sentences: [String?] = [
             say("attach.warning", ["finding": narrator.sentence(finding)]),
             narrator.guesses(behind: finding, report.greeting),
-            item.place.map { say("attach.showedAt", ["place": $0]) },
+            item.write,
         ]
         return brief(sentences.compactMap(\.self).joined(separator: " "), item)
     }

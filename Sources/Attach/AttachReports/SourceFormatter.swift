@@ -159,8 +159,15 @@ extension AttachReport.Case {
             [tracer.problem, run.obstacle.map(format.sentence)].compactMap(\.self)
             + tracer.omissions(l10n)
         sourceProblem = problems.isEmpty ? nil : problems.joined(separator: " ")
-        guard let evidence, let focus = evidence.focus.flatMap({ run[$0] }) else { return }
-        place = format.text(of: focus, in: tracer.folder)
+        guard let evidence, evidence.focus.flatMap({ run[$0] }) != nil else { return }
+        if let wrong = evidence.write, let line = run[wrong.place] {
+            write = l10n.say(
+                "attach.writtenAt",
+                [
+                    "field": PrintedOutput.line(wrong.field, limit: 80),
+                    "place": format.text(of: line, in: tracer.folder),
+                ])
+        }
         function = evidence.function
         goroutines = evidence.goroutines.map { format.sentences($0, in: run, tracer.folder) } ?? []
         var shown: Set<String> = []

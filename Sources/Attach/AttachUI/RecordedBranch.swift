@@ -87,7 +87,9 @@ struct RecordedBranch {
             let expected = old.steps.map(\.behavior).filter { !$0.isEmpty }
             let same = zip(steps, expected).prefix { $0.behavior == $1 }.count
             if same < steps.count { return (offset, steps[same].number) }
-            if same < expected.count { return (offset, new.lastStep) }
+            // A check that the earlier run didn't have may have stopped this one.
+            let isStopped: Bool = new.lastStep == failingStep
+            if same < expected.count, !isStopped { return (offset, new.lastStep) }
         }
         return nil
     }

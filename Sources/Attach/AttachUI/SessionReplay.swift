@@ -71,7 +71,7 @@ struct SessionReplay {
         let short = zip(branches, replayed).first { $1.entries.count < $0.entries.count }?.1
         var (lines, isGone) = verdict(on: new, cutShort: short, l10n)
         if hasSwitched { lines.append(l10n.say("live.onBranch", ["branch": new.name])) }
-        lines.append(departure(of: new, in: runner.history, l10n))
+        if let sentence = departure(of: new, in: runner.history, l10n) { lines.append(sentence) }
         if short != nil { lines.append(l10n.say("live.cutShort", ["key": l10n.key(.rebuild)])) }
         if isGone { lines.append(l10n.say("live.fuzzAgain", ["arguments": arguments])) }
         return (runner, lines, short != nil)
@@ -104,12 +104,13 @@ struct SessionReplay {
         return (lines, false)
     }
 
-    /// Says where the new run differs from the old one.
+    /// Says where the new run differs from the old one. Finding no difference doesn't mean that
+    /// there is none, because most of a node's fields are not compared.
     private func departure(of new: RecordedBranch, in history: History?, _ l10n: Localizer)
-        -> String
+        -> String?
     {
         guard let found = new.departure(from: branches[current]), var history else {
-            return l10n.say("live.sameRun")
+            return nil
         }
         history.go(toStep: found.step)
         let time = l10n.time(history.world.now)

@@ -220,7 +220,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     }
 
     private func followValue(in model: inout Model) {
-        let (l10n, from, provenance) = (model.l10n, cursor, Provenance(run))
+        let (l10n, from, provenance) = (model.l10n, cursor, Provenance(run, guessesSends: false))
         guard let value = values.dropFirst(operand).first?.replaced else {
             guard from.request >= 0, run.requests[from.request].isTask,
                 let place = provenance.scheduler(of: from.request)
@@ -228,6 +228,17 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             trail.append((from, 0))
             go(to: place, in: &model)
             return model.showNotice(l10n.say("source.scheduled", ["step": shownStep]))
+        }
+        if !showsFields, let line = run[from], line.kind != .call,
+            line.writes.contains(where: value.overlaps)
+        {
+            if line.operation == .take {
+                return model.showNotice(l10n.say("source.received", ["name": value.name]))
+            }
+            // This line declares the variable, so an earlier write is of another pass of a loop.
+            if value.old == nil, value.field == nil, !line.reads.contains(value) {
+                return model.showError(l10n.say("source.noOrigin", ["name": value.name]))
+            }
         }
         // A parameter comes from the caller, and not from an earlier line.
         let start = showsFields ? .max : from.line + (run[from]?.kind == .call ? 1 : 0)

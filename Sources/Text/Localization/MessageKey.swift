@@ -28,9 +28,11 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
 
     /// The retired keys, by TOML table.
     private static let retired: [String: [String]] = [
+        "attach": ["showedAt"],
         "attach.fault": ["unplannedSnapshots"],
         "attach.pause": ["note"],
         "attach.remaining": ["snapshots"],
+        "attach.says": ["harmlessVote"],
         "ballot": ["last"],
         "breach": ["nobody"],
         "cli.file": ["notSimulated"],
@@ -81,7 +83,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "size", "snapshotOf", "station", "takenOver", "to4", "toBeTakenOver", "try", "unsynced",
             "waits", "waitsInSilence", "wanted", "wantedFailed",
         ],
-        "live": ["nothingHappens"],
+        "live": ["nothingHappens", "sameRun"],
         "log": [
             "commitApplied", "conflict", "fromASnapshot", "matchNext", "missing", "notOnDisk",
             "scroll", "truncatedStillOnDisk",

@@ -3,7 +3,7 @@ package raft
 // These functions repeat StepChecker. A test includes only the one that checks the violated rule.
 
 // zzCheckTerm requires that a term never decreases, and that a restart keeps any term in which the
-// node has voted, accepted entries, or led (Figure 2).
+// node has voted, accepted entries, or led, along with its vote (Figure 2).
 func zzCheckTerm(c *zzCluster, s *zzStep) {
 	term, promise, campaign := s.after.term, zzNote{"promise", s.node, 0}, zzNote{"campaign", s.node, 0}
 	for _, vote := range s.votes {
@@ -23,6 +23,10 @@ func zzCheckTerm(c *zzCluster, s *zzStep) {
 		c.failf("n%d restarts in term %d, but it voted, accepted entries, or led in term %d", s.node, term, c.notes[promise])
 	} else if term < s.before.term && term < c.notes[campaign] {
 		c.reportf(true, "n%d restarts in term %d, but it campaigned in term %d", s.node, term, c.notes[campaign])
+	}
+	granted := c.notes[zzNote{"vote", s.node, term}]
+	if s.isRestart && term == s.before.term && granted != 0 && s.before.vote == granted && s.after.vote != granted {
+		c.reportf(true, "n%d restarts without its vote of term %d", s.node, term)
 	}
 }
 
@@ -88,6 +92,29 @@ func zzCheckMatchIndex(c *zzCluster, s *zzStep) {
 				s.node, id, match, id, s.after.term)
 		} else if counts && hasReplied && match > stored && match > c.states[id].lastIndex() {
 			c.reportf(isHarmless, "n%d acknowledged index %d, but its log ended at index %d", id, match, stored)
+		}
+	}
+}
+
+// zzCheckAcknowledgment requires that a follower has the entries that it acknowledges (Figure 2).
+func zzCheckAcknowledgment(c *zzCluster, s *zzStep) {
+	request, _ := s.answers("AppendEntries")
+	for _, reply := range s.sent {
+		if request == nil || reply.kind != "AppendEntriesReply" || !reply.ok || request.term != s.after.term {
+			continue
+		}
+		leader, index := c.states[request.from], request.index+request.count
+		if reply.index < index {
+			index = reply.index
+		}
+		isKnown := leader.term == request.term && leader.termAt(index) != 0
+		isNew := index > request.index && index > s.after.base.index
+		own := s.after.termAt(index)
+		if isKnown && isNew && own != leader.termAt(index) && own == s.before.termAt(index) {
+			hasMatched := request.index == s.before.base.index ||
+				request.index > s.before.base.index && s.before.termAt(request.index) == request.logTerm
+			c.reportf(!hasMatched || c.committed[index].index != 0,
+				"n%d acknowledges the entry at index %d, which it doesn't have", s.node, index)
 		}
 	}
 }

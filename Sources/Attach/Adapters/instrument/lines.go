@@ -89,6 +89,7 @@ func (f *function) visit(node ast.Node) bool {
 		} else {
 			f.condition(n.Cond, n.Pos(), n.Body.Lbrace, f.choice(n, n.Cond, n.Body.List, nil), n.Init, n.Post)
 		}
+		f.post(n)
 	case *ast.RangeStmt:
 		if n.Value == nil && !encloses(f.loop, n.Pos()) {
 			f.loop, f.loopSite = n, len(sites)
@@ -114,6 +115,18 @@ func (f *function) visit(node ast.Node) bool {
 		}
 	}
 	return true
+}
+
+// post reports the last clause of a for statement, if a goroutine can wait there. The clause must
+// stay a single statement, so it becomes a call.
+func (f *function) post(loop *ast.ForStmt) {
+	known := factsOf(loop.Post)
+	if known.Does == "" || known.Does == "print" {
+		return
+	}
+	number := f.site("", loop.Pos(), loop.Body.Lbrace, nil, known)
+	f.file.insert(loop.Post.Pos(), fmt.Sprintf("func() { %s; ", f.hook(number, nil)))
+	f.file.insert(loop.Post.End(), " }()")
 }
 
 // begin reports the branch or the iteration whose body starts after a colon or a brace.

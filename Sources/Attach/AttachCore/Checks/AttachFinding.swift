@@ -135,6 +135,12 @@ package enum AttachViolation: Hashable, Sendable {
     case acceptedWithoutStoring(leader: NodeID, match: Int, last: Int)
     /// The same, but the follower has an entry of another term there, and the leader has committed.
     case acceptedOtherEntry(leader: NodeID, index: Int, term: Int, own: Int)
+    /// A follower accepted an AppendEntries, and does not have its last entry.
+    case acceptedMissingEntry(leader: NodeID, index: Int)
+    /// A restart lost an entry that the node had acknowledged.
+    case acknowledgedEntryLost(index: Int)
+    /// After a restart, votedFor does not show the vote that the node had granted.
+    case voteLost(term: Int)
     case leaderCommittedBeyondLog(commit: Int, last: Int)
     /// A leader committed an entry that it has replicated, but that its own storage lacks.
     case committedUnsaved(index: Int, last: Int)
@@ -155,7 +161,10 @@ package enum AttachViolation: Hashable, Sendable {
     var rule: Rule? {
         switch self {
         case .matchIndexTooHigh, .appendWithoutLeading: nil
-        case .acceptedWithoutStoring, .acceptedOtherEntry: .acknowledgeWhatMatched
+        case .acceptedWithoutStoring, .acceptedOtherEntry, .acceptedMissingEntry:
+            .acknowledgeWhatMatched
+        case .acknowledgedEntryLost: .persistBeforeSend
+        case .voteLost: .restartKeepsHardState
         case .leaderCommittedBeyondLog: .commitByMajority
         case .committedUnsaved: .diskHoldsLog
         case .keptLeading: .higherTermWins

@@ -7,6 +7,27 @@ package enum Premise: String, CaseIterable, Sendable {
     case success, granted
     /// prevLogIndex, prevLogTerm, lastLogIndex and lastLogTerm.
     case previous, previousTerm, last, lastTerm
+
+    /// Whether a field such as `Raft.commitIndex` has the name that the paper gives this value.
+    package func isName(of field: String) -> Bool {
+        let names: [String] =
+            switch self {
+            case .role: ["role", "state"]
+            case .vote: ["votedfor"]
+            case .commit: ["commitindex"]
+            case .log: ["log", "logs"]
+            case .base: ["lastincludedindex"]
+            case .match: ["matchindex"]
+            case .next: ["nextindex"]
+            case .success: ["success"]
+            case .granted: ["votegranted"]
+            case .previous: ["prevlogindex"]
+            case .previousTerm: ["prevlogterm"]
+            case .last: ["lastlogindex"]
+            case .lastTerm: ["lastlogterm"]
+            }
+        return names.contains { field.lowercased().hasSuffix("." + $0) }
+    }
 }
 
 extension AttachFinding {
@@ -43,6 +64,8 @@ extension AttachViolation {
         case .matchIndexTooHigh: [.match, .success]
         case .acceptedWithoutStoring, .acceptedOtherEntry: [.log, .success]
         case .leaderCommittedBeyondLog, .committedUnsaved: [.commit, .log]
+        case .acceptedMissingEntry, .acknowledgedEntryLost: [.log, .base, .previous, .success]
+        case .voteLost: [.granted, .vote]
         case .snapshotWentBack: [.log, .base]
         case .stayedCandidate: [.role]
         case .misstatedLog: [.log, .last, .lastTerm]

@@ -110,11 +110,6 @@ extension StepChecker {
 extension MessageInFlight {
     /// The last index that a successful reply covers, if it or its request shows that.
     fileprivate var statedIndex: Int? {
-        let requestEnd = request.flatMap { request in
-            request.index.flatMap { index in
-                request.kind == .snapshot ? index : request.count.map { index + $0 }
-            }
-        }
-        return [message.index, requestEnd].compactMap(\.self).max()
+        [message.index, request?.lastIndex].compactMap(\.self).max()
     }
 }

@@ -17,6 +17,8 @@ struct StepChecker {
         var hasRestarted = false
         /// The highest term in which the node has granted a vote, accepted entries, or led.
         var promisedTerm = 0
+        /// The last entry of its log that it has acknowledged.
+        var promisedIndex = 0
         /// The highest term in which it has asked for votes.
         var campaignTerm = 0
         /// The term in which it has asked for votes while it reported a vote for itself.
@@ -73,6 +75,11 @@ struct StepChecker {
     /// Every entry that any log has held.
     var entries: [LoggedPosition: KnownEntry] = [:]
     var committed: CommittedLog
+    /// The first node to make each kind of promise, in order.
+    var firstPromises: [(promise: Promise, node: NodeID)] = []
+    /// Whether an AppendEntries has seemed to end beyond its sender's log, as it does if the code
+    /// sends the previous entry along. Then nothing tells what a reply acknowledges.
+    var hasMiscountedRequests = false
     /// Whether applying an entry again after a restart is only a warning. TinyKV's raftstore may
     /// skip such entries.
     let toleratesReapplying: Bool
@@ -136,8 +143,9 @@ struct StepChecker {
         if let new = answer.state {
             forgetGrants(of: node, before: new.term)
             checkLog(transition, new)
-            checkCommit(transition, new)
         }
+        checkPromises(transition)
+        if let new = answer.state { checkCommit(transition, new) }
         for entry in answer.applied { checkApplied(entry, transition) }
         return findings
     }

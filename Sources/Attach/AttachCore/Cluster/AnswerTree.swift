@@ -69,6 +69,11 @@ package final class AnswerTree {
         if !reusesAnswers, generation == adapter.generation { adapter.announce(requests()) }
     }
 
+    /// Whether the adapter's node is at this position, so that its next request can be announced.
+    func hosts(_ node: NodeID, at position: Position) -> Bool {
+        hosted.dropFirst(Int(node.rawValue)).first == position
+    }
+
     /// Answers a request to the node at `position`, and advances the position.
     func answer(_ request: NodeRequest, at position: inout Position) -> NodeAnswer {
         let edge = Edge(parent: position, request: request)

@@ -26,6 +26,8 @@ package struct AttachFuzzer: Sendable {
 
     /// Nil if every failure counts.
     package var raftPackage: RaftPackage?
+    /// The seed of a search's first run, from which the plans take their turns.
+    package var firstSeed = 1
     private let stage: Stage
     private let base: Int
     private let usesAllFaults: Bool
@@ -67,28 +69,21 @@ package struct AttachFuzzer: Sendable {
         var setup = AttachSetup(for: greeting, at: stage)
         (setup.seed, setup.base, setup.usesAllFaults) = (seed, max(base, setup.base), usesAllFaults)
         repeat {
-            var generator = ScheduleGenerator(setup, greeting: greeting, stage: stage)
-            var schedule = Schedule(generator.setup)
-            var cluster = AttachedCluster(generator.setup, on: tree, ignoring: rules)
-            cluster.budget = AttachFuzzer.runBudget
-            while cluster.isRunning, let command = generator.next(for: cluster) {
-                if generator.isStillWaiting,
-                    case .run(let time, let group) = schedule.commands.popLast()
-                {
-                    schedule.commands.append(.run(milliseconds: time + greeting.tick, among: group))
-                } else {
-                    schedule.commands.append(command)
-                }
-                cluster.run(command)
-            }
+            let generator = ScheduleGenerator(
+                setup, greeting: greeting, stage: stage, run: seed - firstSeed + 1)
+            let (schedule, cluster, followUps) = play(generator, on: tree, ignoring: rules)
             if run.failures.isEmpty {
                 run.warnings = cluster.warnings.map { FailingSchedule(schedule, $0, in: cluster) }
                     .filter { !excuses($0) }
                 run.isCutShort = cluster.isCutShort
                 run.lastRequest = cluster.isCutShort ? cluster.lastRequest : nil
             }
-            guard let failure = cluster.failure else { break }
-            let seen = FailingSchedule(schedule, failure, in: cluster)
+            let found: FailingSchedule? =
+                cluster.isRunning
+                ? follow(followUps, on: tree.adapter, warnings: &run.warnings)
+                : cluster.failure.map { FailingSchedule(schedule, $0, in: cluster) }
+            guard let seen = found else { break }
+            let failure: AttachFinding = seen.finding
             guard let failing = confirm(seen, on: tree.adapter) else {
                 if run.failures.isEmpty { (run.unconfirmed, run.warnings) = (failure, []) }
                 break
@@ -104,6 +99,47 @@ package struct AttachFuzzer: Sendable {
         } while keepsGoing && run.failures.count < AttachFuzzer.failuresPerRun
         run.steps = tree.requestCount - before
         return run
+    }
+
+    private func play(_ start: ScheduleGenerator, on tree: AnswerTree, ignoring rules: Set<String>)
+        -> (Schedule, AttachedCluster, FollowUps)
+    {
+        var generator: ScheduleGenerator = start
+        var schedule = Schedule(generator.setup)
+        var cluster = AttachedCluster(generator.setup, on: tree, ignoring: rules)
+        cluster.budget = AttachFuzzer.runBudget
+        var followUps = FollowUps(at: stage)
+        // A store's promises are compared with its disk after each Ready.
+        let followsUp: Bool = generator.style.hasFaults && !cluster.setup.hasStore
+        while cluster.isRunning, let command = generator.next(for: cluster) {
+            schedule.append(command, extendingLast: generator.isStillWaiting)
+            cluster.run(command)
+            if followsUp { followUps.watch(cluster, after: schedule) }
+        }
+        return (schedule, cluster, followUps)
+    }
+
+    /// Going back repeats a node's requests, and code that isn't repeatable may then be in another
+    /// state than the checks believe. So a finding counts only if it also shows in one piece.
+    private func follow(
+        _ followUps: FollowUps, on adapter: any Adapter, warnings: inout [FailingSchedule]
+    )
+        -> FailingSchedule?
+    {
+        let attempts: [FollowUps.Attempt] = followUps.attempts()
+        guard let last = attempts.last(where: { $0.cluster.failure != nil }) else {
+            for attempt in attempts {
+                for warning in attempt.cluster.warnings
+                where !warnings.contains(where: { $0.finding.isLike(warning) }) {
+                    let seen = FailingSchedule(attempt.schedule, warning, in: attempt.cluster)
+                    warnings += [seen.trying(seen.schedule, on: AnswerTree(adapter))].compactMap(
+                        \.self)
+                }
+            }
+            return nil
+        }
+        return FailingSchedule(
+            running: last.schedule, on: adapter, ignoring: last.cluster.ignoredRules)
     }
 
     /// A node may fail or stall because of memory or a global lock that earlier runs still hold, so
@@ -156,7 +192,7 @@ package struct AttachFuzzer: Sendable {
         // A loop, a deadlock or a long log takes seconds each time.
         guard !isMinor, failure.finding.problem?.kind ?? .panic == .panic, !isLong
         else { return best }
-        var (seed, spare) = (failure.schedule.setup.seed, budget / 4)
+        var (seed, spare) = (max(failure.schedule.setup.seed, firstSeed), budget / 4)
         // Whether a bug needs its pause shows in runs that have none.
         var plain = self
         plain.usesPauses = false

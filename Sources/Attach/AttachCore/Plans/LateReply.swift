@@ -11,9 +11,12 @@ struct LateReply: Equatable {
     /// The caller has sent the request, and the callee has replied. Before either node compacts its
     /// log, the follower catches up.
     enum Change: CaseIterable {
-        case bothCompact, callerIsReelected, callerCompacts, newTerm, calleeCompacts, catchUp
+        case bothCompact
+        /// The caller compacts, and then the callee applies more than that snapshot has.
+        case calleePassesSnapshot
+        case callerIsReelected, callerCompacts, newTerm, calleeCompacts, catchUp
 
-        var compacts: Bool { [.bothCompact, .callerCompacts, .calleeCompacts].contains(self) }
+        var compacts: Bool { ![.callerIsReelected, .newTerm, .catchUp].contains(self) }
     }
 
     let kind: Kind
@@ -24,7 +27,12 @@ struct LateReply: Equatable {
         let combinations: [LateReply] = Change.allCases.flatMap { change in
             Kind.allCases.map { LateReply(kind: $0, change: change) }
         }
-        return combinations.filter { $0.stage <= stage }
+        return combinations.filter { $0.stage <= stage && !$0.isRedundant }
+    }
+
+    /// A vote can't make its receiver send a snapshot, so `callerCompacts` covers that.
+    private var isRedundant: Bool {
+        change == .calleePassesSnapshot && (kind == .voteGranted || kind == .voteDenied)
     }
 
     /// The stage of the lab that it needs.

@@ -10,17 +10,13 @@ struct LateReplyRound {
 
     /// How many round trips may pass before the wanted reply is sent. A leader may need a heartbeat
     /// and a rejection, and may have to wait for its snapshot.
-    private static let maxRoundTrips = 6
+    static let maxRoundTrips = 6
 
     static func steps(_ reply: LateReply, in round: PlannedRound) -> Steps {
         let (leader, follower) = (round.leader, round.follower)
         let rest = round.all.subtracting([leader])
         func hold(from callee: NodeID, to caller: NodeID) -> Steps {
             LateReplyRound(reply: reply, round: round, caller: caller, callee: callee).steps
-        }
-        func fallBehind(_ node: NodeID) -> Steps {
-            let others = round.all.subtracting([node])
-            return round.proposals(2) + [.replicate(among: others), .message(.drop, .to(node))]
         }
         // A new leader starts at the end of its own log, where the node has no matching entry.
         func rejection(by node: NodeID) -> PlanStep {
@@ -36,16 +32,16 @@ struct LateReplyRound {
         }
         switch reply.kind {
         case .accepted: return round.proposals(2) + hold(from: follower, to: leader)
-        case .logTooShort: return fallBehind(follower) + [rejection(by: follower)]
+        case .logTooShort: return round.fallBehind(follower) + [rejection(by: follower)]
         case .conflict:
             let deposal: Steps = [.message(.drop, .from(leader)), .run(.elect(among: rest))]
-            return round.proposals(3) + deposal + fallBehind(leader) + [rejection(by: leader)]
+            return round.proposals(3) + deposal + round.fallBehind(leader) + [rejection(by: leader)]
         case .snapshot:
-            return fallBehind(follower) + [.run(.compact(leader))]
+            return round.fallBehind(follower) + [.run(.compact(leader))]
                 + hold(from: follower, to: leader)
         case .voteGranted: return [campaign] + hold(from: leader, to: follower)
         case .voteDenied:
-            return fallBehind(follower) + [campaign] + hold(from: leader, to: follower)
+            return round.fallBehind(follower) + [campaign] + hold(from: leader, to: follower)
         }
     }
 
@@ -101,6 +97,7 @@ struct LateReplyRound {
         switch reply.change {
         case .catchUp: catchUp
         case .callerCompacts: catchUp + [.run(.compact(caller))]
+        case .calleePassesSnapshot: catchUp + [.run(.compact(caller))] + catchUp
         case .calleeCompacts: catchUp + [.run(.compact(callee))]
         // The caller's snapshot is then older than the callee's.
         case .bothCompact: catchUp + [.run(.compact(caller))] + catchUp + [.run(.compact(callee))]

@@ -20,6 +20,18 @@ extension PlannedRound {
         }
     }
 
+    /// The follower stays in the old term, so it believes whatever the goroutine then sends.
+    func pauseStaleLeader(_ random: inout Random) -> Steps {
+        guard let point = random.pick(greeting.points, by: \.weight) else { return [.random] }
+        let minority: NodeSet = [leader, follower]
+        var steps: Steps =
+            [.run(.partition([minority]))] + proposals(3, at: leader) + [.run(.elect(among: []))]
+        steps += proposals(1) + [.replicate(rounds: 2), .run(.pause(leader, point: point.name))]
+        steps += proposals(1, at: leader) + [.wait(among: [], ticks: 6) { $0[leader].isWaiting }]
+        steps += [.run(.partition([[follower]])), .replicate(among: others), .run(.heal(nil))]
+        return steps + [.run(.resume(leader)), .run(.settle(among: minority))]
+    }
+
     /// Arms the point on one node, and brings about the situation in which it is reached.
     private func reach(_ point: PausePoint, _ random: inout Random) -> Steps {
         func pause(_ node: NodeID) -> PlanStep { .run(.pause(node, point: point.name)) }

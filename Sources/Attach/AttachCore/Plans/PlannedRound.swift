@@ -8,7 +8,7 @@ struct PlannedRound {
     let leader, follower: NodeID
     let all: NodeSet
     private let setup: AttachSetup
-    private let greeting: Greeting
+    let greeting: Greeting
 
     private static let divergentEntries = 250
 
@@ -35,19 +35,23 @@ struct PlannedRound {
 
     private var majority: Int { all.count / 2 + 1 }
     /// All nodes but the follower.
-    private var others: NodeSet { all.subtracting([follower]) }
+    var others: NodeSet { all.subtracting([follower]) }
 
     /// Later messages overtake held ones. Where that is not allowed, messages just stay queued.
     private var postponement: MessageAction { allows(.reordering) ? .hold : .release }
 
     func allows(_ fault: HarshFault) -> Bool {
-        setup.usesAllFaults || !greeting.harshFaults.contains(fault)
+        setup.allows(fault, greeting)
     }
 
     func steps(of plan: RunPlan, _ random: inout Random) -> Steps {
         switch plan {
         case .returningLeader: depose(&random) + [.then(reelect)]
         case .rivalCandidates: askTwice
+        case .voteInKnownTerm: denyVote + askTwice
+        case .requestAfterVote: vote + random.pick([hearFromLeader, hearFromWinner])
+        case .snapshotAfterVote: needSnapshot + vote + hearFromLeader
+        case .calm: [1, 3, 8].flatMap { proposals($0) + [.replicate()] }
         case .blackout: restartAll(&random)
         case .lossDuringCompaction: loseDuringCompaction(&random)
         case .unheardFollower: compactUnheard(&random)
@@ -56,6 +60,8 @@ struct PlannedRound {
         case .compactedConflict: compactConflict(&random)
         case .staleSnapshot: sendStaleSnapshot(&random)
         case .overtakenBySnapshot: overtake(&random)
+        case .slowSnapshot: snapshotSlowly(&random)
+        case .pausedStaleLeader: pauseStaleLeader(&random)
         case .longDivergence: diverge
         case .longLog: fillLog
         case .lateReply(let reply): LateReplyRound.steps(reply, in: self)
@@ -68,21 +74,12 @@ struct PlannedRound {
         Array(repeating: .run(.propose(node, text: nil)), count: stage >= .replication ? count : 0)
     }
 
-    // MARK: Leaders and restarts
-
-    /// Nothing is delivered but the first two candidates' requests to the old leader.
-    private var askTwice: Steps {
-        func candidate(in cluster: AttachedCluster) -> NodeID? {
-            cluster.network.messages.first { $0.message.kind == .vote && $0.to == leader }?.from
-        }
-        let ask: Steps = [
-            .wait(among: [leader]) { candidate(in: $0) != nil },
-            .then { cluster, _ in
-                candidate(in: cluster).map { [.deliver(from: $0, to: leader)] } ?? []
-            },
-        ]
-        return ask + (stage >= .persistence ? [.run(.restart(leader))] : []) + ask
+    /// The other nodes commit two entries that this one doesn't get.
+    func fallBehind(_ node: NodeID) -> Steps {
+        proposals(2) + [.replicate(among: all.subtracting([node])), .message(.drop, .to(node))]
     }
+
+    // MARK: Leaders and restarts
 
     /// The follower acknowledges entries that the leader then loses to another leader.
     private func depose(_ random: inout Random) -> Steps {
@@ -218,6 +215,14 @@ struct PlannedRound {
         }
         steps += [.message(.drop, .to(leader)), .run(.elect(among: rest)), rejection]
         return steps + random.pick([[], commit, commit + compaction])
+    }
+
+    private func snapshotSlowly(_ random: inout Random) -> Steps {
+        let snapshot: Steps = [
+            .run(.pause(leader, point: "service/Snapshot")), .run(.compact(leader)),
+        ]
+        let lag: Steps = fallBehind(follower)
+        return lag + snapshot + lag + loseReplies(&random) + [.run(.resume(leader))]
     }
 
     private func overtake(_ random: inout Random) -> Steps {

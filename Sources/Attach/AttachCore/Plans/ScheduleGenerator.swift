@@ -14,7 +14,9 @@ struct ScheduleGenerator {
     let setup: AttachSetup
     private let greeting: Greeting
     private let stage: Stage
-    private let style: RunPlan
+    let style: RunPlan
+    /// Whether the run has nothing that the lab's own tests couldn't do.
+    private let isPlain: Bool
     /// The nodes that currently talk to each other.
     private var connected = NodeSet()
     private var random: Random
@@ -34,12 +36,16 @@ struct ScheduleGenerator {
     private var points: [String] = []
     private var workload: StoreWorkload
 
-    /// - Parameter start: the setup that the plan adjusts, with the seed of this run.
-    init(_ start: AttachSetup, greeting: Greeting, stage: Stage) {
+    /// - Parameters:
+    ///   - start: the setup that the plan adjusts, with the seed of this run.
+    ///   - run: its number in the search, from 1.
+    init(_ start: AttachSetup, greeting: Greeting, stage: Stage, run: Int) {
         (self.greeting, self.stage) = (greeting, stage)
         random = Random(seed: UInt64(truncatingIfNeeded: start.seed))
-        style = RunPlan(seed: start.seed, greeting, stage)
+        style = RunPlan(run: run, greeting, stage)
+        isPlain = run <= RunPlan.plainRuns
         var setup = start.timed(like: greeting)
+        if isPlain, !greeting.harshFaults.isEmpty { setup.usesAllFaults = false }
         style.adjust(&setup, stage, &random)
         for (name, values) in LibraryOption.choices where greeting.options.contains(name) {
             let value = random.pick(values)
@@ -48,12 +54,14 @@ struct ScheduleGenerator {
         (self.setup, workload) = (setup, StoreWorkload(setup))
         remaining = style.length ?? (greeting.faults == .mit ? 80 : 150)
         chooseWeights()
-        if !style.mustFinish, random.next(below: 2) == 0 {
+        if !isPlain, !style.mustFinish, random.next(below: 2) == 0 {
             points = (0..<2).compactMap { _ in random.pick(greeting.points, by: \.weight)?.name }
         }
         let majority = random.subset(
             of: NodeSet(first: setup.nodeCount), count: setup.nodeCount / 2 + 1)
-        let groups: [NodeSet] = random.pick([[[]], [[]], [[]], [[]], [majority], [majority, []]])
+        let groups: [NodeSet] =
+            style.hasFaults
+            ? random.pick([[[]], [[]], [[]], [[]], [majority], [majority, []]]) : [[]]
         ending = groups.map { .stabilize($0, commits: stage >= .replication) }[...]
         // The lab's tester calls Kill at the end of every test.
         if greeting.isMITLab { ending += NodeSet(first: setup.nodeCount).map(ClusterCommand.crash) }
@@ -141,8 +149,13 @@ struct ScheduleGenerator {
             hasBegunWait = true
             return .run(milliseconds: greeting.tick, among: group)
         }
-        if case .run(let command) = plan.popFirst() { return command }
-        return randomCommand(in: cluster)
+        let command: ClusterCommand =
+            if case .run(let planned) = plan.popFirst() { planned } else {
+                randomCommand(in: cluster)
+            }
+        // MIT's tests take their snapshots only at fixed indexes.
+        if case .compact = command, isPlain, greeting.isMITLab { return nextMove(for: cluster) }
+        return command
     }
 
     private mutating func nextRound(in cluster: AttachedCluster) -> [PlanStep] {

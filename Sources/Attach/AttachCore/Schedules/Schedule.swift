@@ -42,6 +42,10 @@ package struct AttachSetup: Hashable, Sendable {
         return setup
     }
 
+    func allows(_ fault: HarshFault, _ greeting: Greeting) -> Bool {
+        usesAllFaults || !greeting.harshFaults.contains(fault)
+    }
+
     /// This setup with the timing and the checks of the implementation's own tester.
     package func timed(like greeting: Greeting) -> AttachSetup {
         var setup = self
@@ -100,6 +104,14 @@ package struct Schedule: Hashable, Sendable {
             }
         }
         return setup.snapshotEvery > 0 ? .snapshots : stages.max() ?? .elections
+    }
+
+    /// - Parameter extendingLast: whether it is a `run` that only makes the last one longer.
+    mutating func append(_ command: ClusterCommand, extendingLast: Bool) {
+        guard extendingLast, case .run(let time, let group) = commands.last,
+            case .run(let more, _) = command
+        else { return commands.append(command) }
+        commands[commands.count - 1] = .run(milliseconds: time + more, among: group)
     }
 
     var hasPause: Bool { commands.contains { if case .pause = $0 { true } else { false } } }

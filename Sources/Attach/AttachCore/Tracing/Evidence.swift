@@ -2,7 +2,7 @@
 ///
 /// They are the failing line, the last writes of each field that feeds it, and the conditions that
 /// led to those. For a stall, one cycle of the exchange follows them.
-/// `Ranking` fills the remaining room.
+/// `Ranking` adds the lines that those depend on closely.
 package struct Evidence {
     package typealias Place = TracedRun.Place
 
@@ -10,6 +10,8 @@ package struct Evidence {
     package private(set) var focus: Place?
     /// The chosen lines, in the order in which they ran.
     package private(set) var places: [Place] = []
+    /// For a warning about a field, the line that wrote its value.
+    package private(set) var write: WrongWrite?
     /// The part of a store that the trace shows to be responsible.
     package private(set) var function: LabFunction?
     /// Nil unless a node is stuck.
@@ -37,14 +39,18 @@ package struct Evidence {
         let symptoms = Symptoms(of: finding, in: run, through: end)
         goroutines = symptoms.goroutines
         let starts = symptoms.lines.filter { isEligible($0.place) }
-        let ranked = Ranking(run: run, traits: traits, isEligible: isEligible).rank(from: starts)
+        // What is only related says nothing, unless there is nothing else.
+        let close = starts.filter { $0.link != .related }
+        let ranked = Ranking(run: run, traits: traits, isEligible: isEligible).rank(
+            from: close.isEmpty ? starts : close)
         let culprit = StoreCulprit(of: finding, symptoms: starts, in: run, through: end)
         let failing = culprit?.place ?? starts.first { $0.link.isDirect }?.place
         function = culprit?.function
-        focus = (failing ?? ranked.first).map(run.outsideSkeleton)
+        focus = (failing ?? ranked.first ?? starts.first?.place).map(run.outsideSkeleton)
         let required = requiredLines(around: failing, symptoms).filter {
             isEligible($0) && !run.isRoutine($0)
         }
+        write = finding.isWarning ? WrongWrite(behind: finding, in: run, through: end) : nil
         var statements: Set<String?> = []
         places = ([focus].compactMap(\.self) + required + ranked)
             .filter { statements.insert(run[$0]?.statement).inserted }
@@ -64,10 +70,11 @@ package struct Evidence {
         }
         let writes: [Place] = symptoms.writes + (feeders?.writes ?? [])
         let groups: [[Place]] = [
-            direct, symptoms.pauses, [condition].compactMap(\.self), writes, symptoms.cycle,
+            direct, symptoms.pauses, [condition].compactMap(\.self), writes,
+            symptoms.cycle, ([failing].compactMap(\.self) + writes).flatMap(lineage.passers),
             symptoms.omissions,
             Array(feeders?.calculations.prefix(Evidence.calculationLimit) ?? []),
-            writes.compactMap(lineage.condition),
+            writes.compactMap(lineage.condition).filter { run[$0]?.isPassedGuard == false },
         ]
         return Array(groups.joined())
     }

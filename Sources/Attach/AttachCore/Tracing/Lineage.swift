@@ -45,6 +45,24 @@ struct Lineage {
         return (writes, calculations)
     }
 
+    /// The calls that have passed a line its operands as arguments, innermost first.
+    func passers(to place: Place) -> [Place] {
+        let provenance = Provenance(run)
+        guard let line = run[place], let caller = provenance.caller(of: place) else { return [] }
+        var (queue, visited): (ArraySlice<Place>, Set<Place>) = ([place], [])
+        while visited.count < Self.searchLimit, let next = queue.popFirst() {
+            guard visited.insert(next).inserted else { continue }
+            for value in run[next]?.plainOperands ?? [] {
+                guard let source = provenance.origin(of: value, at: next)?.place else { continue }
+                if source == caller { return [caller] + passers(to: caller) }
+                if source.request == place.request, run[source]?.start == line.start {
+                    queue.append(source)
+                }
+            }
+        }
+        return []
+    }
+
     /// The conditions that a line's call has checked before it, latest first.
     func conditions(before place: Place) -> [Place] {
         guard let line = run[place] else { return [] }
@@ -73,6 +91,18 @@ struct Lineage {
         return conditions(before: place).first {
             guard let other = run[$0], other.governs(line: number) else { return false }
             return other.isDecision || other.operation == .take
+        }
+    }
+}
+
+extension Trace.Line {
+    /// The variables whose own values it uses. A message that is handed on, or the number of the
+    /// peer whose field is written, is rarely what is wrong.
+    fileprivate var plainOperands: [Trace.Value] {
+        reads.filter { value in
+            let isStruct: Bool = value.name.contains(".") || !value.members.isEmpty
+            let selectsTarget: Bool = writes.contains { $0.name.contains("[\(value.name)]") }
+            return value.field == nil && !isStruct && !selectsTarget
         }
     }
 }

@@ -10,8 +10,13 @@ package struct Provenance {
     }
 
     private let run: TracedRun
+    private let guessesSends: Bool
 
-    package init(_ run: TracedRun) { self.run = run }
+    /// - Parameter guessesSends: whether to go on from a channel's receive. A send of the same
+    ///   value is likely to be its source, but need not be.
+    package init(_ run: TracedRun, guessesSends: Bool = true) {
+        (self.run, self.guessesSends) = (run, guessesSends)
+    }
 
     /// The line that made a value which another line has read.
     /// - Parameter hops: how often a struct may be passed on. A recording may have cycles.
@@ -33,6 +38,7 @@ package struct Provenance {
         if line.kind == .call {
             source = caller(of: found) ?? found
         } else if line.operation == .take {
+            guard guessesSends else { return Origin(place: found, member: member) }
             source = put(takenAt: found) ?? found
         }
         return source == found && member == nil

@@ -1,4 +1,4 @@
-/// Orders the lines that a finding depends on, for the room that the rule of `Evidence` leaves.
+/// Finds and orders the lines that a finding depends on closely, beyond the rule of `Evidence`.
 struct Ranking {
     typealias Place = TracedRun.Place
     typealias Origin = Provenance.Origin
@@ -20,7 +20,7 @@ struct Ranking {
         while visited.count < Self.searchLimit, let distance = queue.keys.min() {
             for next in queue.removeValue(forKey: distance) ?? [] where isEligible(next.place) {
                 guard let line = run[next.place], visited.insert(next).inserted else { continue }
-                if let cost = traits.cost(of: next.place),
+                if let cost = traits.cost(of: next.place, at: distance),
                     distance + cost < best[line.statement]?.distance ?? .max
                 {
                     best[line.statement] = (next.place, distance + cost, visited.count)

@@ -40,6 +40,12 @@ struct LineTraits {
     /// In how many requests each location has run with each outcome.
     private var counts: [String: Int] = [:]
 
+    /// Within this distance, a line has made an operand of a symptom, or has made it run.
+    private static let nearDistance = 2
+    /// The highest distance plus cost that is shown. Beyond it, hardly any line was the faulty
+    /// one in mutants of public solutions.
+    private static let highestScore = 3
+
     init(_ run: TracedRun, through end: Int, isStall: Bool) {
         (self.run, self.isStall) = (run, isStall)
         for request in (run.horizon...end).reversed() {
@@ -53,9 +59,20 @@ struct LineTraits {
     }
 
     /// This counts like the length of a link, but not for the line's causes.
-    /// - Returns: nil for a line that is never worth showing.
-    func cost(of place: TracedRun.Place) -> Int? {
+    /// - Parameter distance: the length of the links that lead to the line.
+    /// - Returns: nil for a line that is not worth showing.
+    func cost(of place: TracedRun.Place, at distance: Int) -> Int? {
         guard let line = run[place], !run.isRoutine(place) else { return nil }
+        let cost: Int = cost(of: line)
+        guard distance > Self.nearDistance else { return cost <= Self.highestScore ? cost : nil }
+        // Further away, a line has to decide or to calculate something.
+        let isIdleGuard: Bool = line.isPassedGuard && distance >= Link.step.length
+        let hasSay: Bool = line.kind == .condition ? !isIdleGuard : line.computes
+        let isSetup: Bool = run.requests[place.request].isStart
+        return hasSay && !isSetup && distance + cost <= Self.highestScore ? cost : nil
+    }
+
+    private func cost(of line: Trace.Line) -> Int {
         let count = counts[LineTraits.key(line)] ?? 0
         let isCondition = line.kind == .condition
         let makesFlag = (line.writes.map(\.text) + [line.result ?? ""]).contains { Bool($0) != nil }

@@ -30,11 +30,12 @@ struct Suspicion {
             variables = [.role, .vote]
         case .observed(.appendWithoutLeading):
             (variables, operations, isSendWrong) = ([.role], [.send], true)
-        case .violation(.vote): variables = [.vote, .term]
+        case .violation(.vote), .observed(.voteLost): variables = [.vote, .term]
         case .violation(.term), .observed(.keptLeading), .observed(.campaignNotSaved):
             variables = [.term, .role]
         case .violation(.log), .observed(.acceptedWithoutStoring), .observed(.acceptedOtherEntry),
-            .observed(.misstatedLog):
+            .observed(.misstatedLog), .observed(.acceptedMissingEntry),
+            .observed(.acknowledgedEntryLost):
             variables = [.log, .base]
         case .observed(.snapshotWentBack): variables = [.base, .log]
         case .violation(.commit), .observed(.leaderCommittedBeyondLog): variables = [.commit, .log]

@@ -12,7 +12,8 @@ struct Symptoms {
     private(set) var writes: [Place] = []
     /// The lines of one cycle of the exchange in which the node is stuck.
     private(set) var cycle: [Place] = []
-    /// The conditions that have kept that variable from being written in the failing step.
+    /// The conditions that have kept that variable from being written in the failing step, or from
+    /// being saved.
     private(set) var omissions: [Place] = []
     /// Where goroutines were paused.
     private(set) var pauses: [Place] = []
@@ -208,7 +209,10 @@ struct Symptoms {
             add([changes.first], isWrong && !isStall ? .change : .suspect)
         }
         add(changes, .related)
-        if isWrong { writes += changes.prefix(Self.writeLimit) }
+        if isWrong {
+            writes += changes.prefix(Self.writeLimit)
+            writes += initializers(of: fields, before: after, lastChange: changes.first)
+        }
         let isStuck = isWrong && (isStall || !suspicion.records.isEmpty)
         if isWrong {
             // It may have been assigned the value that it had, or never be assigned at all.
@@ -229,6 +233,22 @@ struct Symptoms {
                     omissions.append(skip)
                 }
             }
+        }
+    }
+
+    /// The struct literals that have given some fields a value which they still have. A struct is
+    /// often filled in before it becomes a part of the node, so that is not traced as a write.
+    private func initializers(of fields: [Trace.Value], before after: Place, lastChange: Place?)
+        -> [Place]
+    {
+        let node: NodeID = run.requests[after.request].node
+        let birth: Int? = run.requests[...after.request].lastIndex {
+            $0.node == node && ($0.isStart || $0.isRestart)
+        }
+        guard let birth, lastChange?.request ?? 0 <= birth else { return [] }
+        let keys: [String] = fields.map { $0.lastName.dropFirst() + ":" }
+        return run.distinctLines(before: Place(birth, .max), since: birth) { line, _ in
+            !line.reads.isEmpty && !line.isChore && keys.contains { line.text.contains($0) }
         }
     }
 
@@ -337,8 +357,9 @@ struct Symptoms {
                 }
                 // A missing assignment belongs with those that follow the decoding.
                 let neighbor = run.lines(before: ready, since: restart, limit: .max) {
-                    line, place in
+                    [run] line, place in
                     place > restore ?? ready && line.writes.contains { $0.field != nil }
+                        && line.start == restore.flatMap { run[$0]?.start }
                 }.last
                 add([write, restore, loss.change, saved], link)
                 if link == .suspect {
@@ -354,7 +375,9 @@ struct Symptoms {
                     add(run.uses(of: .stage, before: save, since: request), link)
                 }
                 let (name, stop) = (save == nil ? "!save" : "!stage", Place(request, .max))
-                add(run.skips(of: name, before: save ?? stop, since: request), link)
+                let skips: [Place] = run.skips(of: name, before: save ?? stop, since: request)
+                add(skips, link)
+                if link == .suspect { omissions += skips.filter { $0 > loss.change } }
             }
         }
     }

@@ -20,6 +20,11 @@ package struct EventNarrator: Localizing {
         if event.milestone == .installed, case .loop(.persisted) = event.kind {
             return say("event.logReplaced", ["node": event.node])
         }
+        if case .observed(.logCompacted(let index)) = event.kind,
+            [.installed, .loaded].contains(event.milestone)
+        {
+            return say("live.installs", ["node": event.node, "index": index])
+        }
         guard event.isAboutSnapshotReply else { return plainSentence(event.kind, at: event.node) }
         return sentence(
             event.kind.descriptor, at: event.node,
@@ -90,7 +95,9 @@ package struct EventNarrator: Localizing {
     func values(of operands: [EventOperand], count: Int?) -> [MessageArguments.Element] {
         var values: [MessageArguments.Element] = operands.map { ($0.placeholder, text($0)) }
         for (index, operand) in operands.enumerated() {
-            guard case .one(_, let phrase) = operand.value else { continue }
+            guard case .one(_, var phrase) = operand.value else { continue }
+            // MIT's network also drops late requests, and a recording doesn't say who dropped one.
+            if phrase == "loss.dropped", l10n.source.isAttached { phrase = "live.dropped" }
             values[index].value = say(MessageKey(stringLiteral: phrase), count: count, values)
         }
         return values

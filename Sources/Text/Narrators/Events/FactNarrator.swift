@@ -39,6 +39,9 @@ package struct FactNarrator: Localizing {
                     "node": node, "entries": l10n.entries(from + 1, to.index),
                     "holders": l10n.names(holders),
                 ])
+        case .snapshot(.snapshotRestored(_, let snapshot, _)) where l10n.source.isAttached:
+            // Attached code reports its state once it has saved the snapshot too.
+            return say("live.installs", ["node": node, "index": snapshot.index])
         case .leader(.acknowledged(let peer, _, let to)):
             return peer == node
                 ? say("fact.acknowledgedItself", ["node": node, "to": to])

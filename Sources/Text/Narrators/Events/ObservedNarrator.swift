@@ -33,6 +33,8 @@ package struct ObservedNarrator: Localizing {
         case .noted(let text):
             return node == .none ? text : say("seen.printed", ["node": node, "text": text])
         case .misstep(let finding): return finding.says
+        // Only a snapshot moves the end of a log without adding an entry.
+        case .logGrew(let end, 0): return say("seen.logEnds", ["node": node, "index": end.index])
         case .logGrew(let end, let count):
             return say("seen.logGrew", count: count, ["node": node, "end": l10n.entry(end)])
         case .logCut(let from, let through):
@@ -62,8 +64,15 @@ package struct ObservedNarrator: Localizing {
 
     /// Says that an attached node has paused goroutines, or that its state is stale.
     package func caveats(on node: NodeID, in world: Simulation) -> [String] {
-        world.pauses(of: node).map { say("live.isPaused", ["node": node, "place": $0]) }
-            + (world.isStale(node) ? [say("live.isStale", ["node": node])] : [])
+        let pauses: [String] = world.pauses(of: node).map {
+            say("live.isPaused", ["node": node, "place": $0])
+        }
+        guard world.isStale(node) else { return pauses }
+        return pauses + [
+            say(
+                world.awaitsSnapshotTask(node) ? "live.isInstalling" : "live.isStale",
+                ["node": node])
+        ]
     }
 
     /// Who leads, as far as that is known.
@@ -136,7 +145,8 @@ extension Event.Kind {
         case (.election(.roleChanged), .became), (.election(.roleChanged), .termRose),
             (.election(.voteGranted), .voted), (.follower(.appendAccepted), .logGrew),
             (.follower(.conflictTruncated), .logReplaced), (.follower(.commitLearned), .committed),
-            (.leader(.commitAdvanced), .committed), (.snapshot(.snapshotRestored), .logCompacted):
+            (.leader(.commitAdvanced), .committed), (.snapshot(.snapshotRestored), .logCompacted),
+            (.snapshot(.snapshotRestored), .logGrew):
             return true
         default: return false
         }
@@ -145,5 +155,12 @@ extension Event.Kind {
     /// The finding that this event reports, if any.
     package var finding: ObservedMisstep? {
         if case .observed(.misstep(let finding)) = self { finding } else { nil }
+    }
+}
+
+extension Simulation {
+    /// Whether an attached store's region worker has yet to apply a snapshot.
+    package func awaitsSnapshotTask(_ node: NodeID) -> Bool {
+        attachedStore?.nodes[node.arrayIndex].tasks.contains("apply") == true
     }
 }

@@ -138,7 +138,8 @@ package struct MessageFormatter: Localizing {
     }
 
     package func lossReason(_ reason: LossReason) -> String {
-        say(.member(String(describing: reason), of: "loss"))
+        if reason == .dropped, l10n.source.isAttached { return say("live.dropped") }
+        return say(.member(String(describing: reason), of: "loss"))
     }
 
     /// Short forms of what a message carries, for six to ten columns, longest first.

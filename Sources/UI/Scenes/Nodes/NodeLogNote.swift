@@ -26,7 +26,10 @@ package struct NodeLogNote {
     ) {
         let status = cluster.status(of: node.id)
         guard status.isSimulated else {
-            let stale = cluster.world.isStale(node.id) ? [l10n.say("live.staleNote")] : []
+            let reason: String = l10n.say(
+                cluster.world.awaitsSnapshotTask(node.id) ? "live.installingNote" : "live.staleNote"
+            )
+            let stale = cluster.world.isStale(node.id) ? [reason] : []
             let pauses = cluster.world.pauses(of: node.id).map {
                 l10n.say("live.pausedNote", ["place": $0])
             }

@@ -54,6 +54,7 @@ struct AttachRun {
             stage: attachment.probe.stage, base: attachment.setup.base,
             usesAllFaults: search.usesAllFaults, ignoring: ignoredRules)
         fuzzer.raftPackage = search.raftPackage
+        fuzzer.firstSeed = search.firstSeed
         let pool = try AdapterPool(attachment.adapter, jobs: search.jobs)
         let start = pool.cpuSeconds
         let tally = try pool.fuzz(with: fuzzer, search)

@@ -12,6 +12,7 @@ type Lock struct {
 	hasWriter   bool
 	holders     []stack // where each holder took the lock, oldest first
 	wait        *wait   // what a holder is waiting for, if it is a sleep or an RPC
+	lastWait    *wait   // one that has ended since the lock was last taken
 	first, last *waiter
 }
 
@@ -47,7 +48,7 @@ func (l *Lock) admits(writes bool) bool { return !l.hasWriter && (!writes || l.r
 
 func (l *Lock) grant(writes bool, holder stack) {
 	l.owner.heldLocks = append(l.owner.heldLocks, l)
-	l.holders = append(l.holders, holder)
+	l.holders, l.lastWait = append(l.holders, holder), nil
 	if l.hasWriter = writes; !writes {
 		l.readers++
 	}
@@ -114,6 +115,7 @@ func (l *Lock) Release(writes bool) {
 	default:
 		panic("sync: unlock of unlocked mutex")
 	}
+	l.owner.warnIfOwn(l.lastWait)
 	l.forgetHolder()
 	position := slices.Index(l.owner.heldLocks, l)
 	if position >= 0 { // A copy of a held lock is not among them.

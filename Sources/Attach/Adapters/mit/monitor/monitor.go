@@ -75,13 +75,10 @@ func (m *Monitor) setProbing(isProbing bool) {
 	m.isProbing = isProbing
 }
 
-// TakeWarnings returns the new warnings. Call it when all of the node's goroutines are blocked.
+// TakeWarnings returns the new warnings.
 func (m *Monitor) TakeWarnings() []protocol.Problem {
 	guard.Lock()
 	defer guard.Unlock()
-	if m.raftLock.isHeld() && m.raftLock.wait != nil {
-		m.warnAbout(m.raftLock)
-	}
 	warnings := m.warnings
 	m.warnings = nil
 	return warnings
@@ -114,19 +111,19 @@ func (m *Monitor) warn(kind, message string, where []string) {
 	}
 }
 
-func (m *Monitor) warnAbout(lock *Lock) {
-	if wait := lock.wait; !wait.isReported {
-		wait.isReported = true
-		message := wait.call + " is called with the lock from " + wait.taken.place() + " held"
-		m.warn("sleepWithLock", message, wait.stack.lines())
+// warnIfOwn warns about a wait if the goroutine that now releases the lock is the one that waited.
+// Identifying every goroutine that takes a lock would tell sooner, but slow a search by a third.
+func (m *Monitor) warnIfOwn(w *wait) {
+	if w != nil && w.goroutine == currentGoroutine() {
+		m.warn("sleepWithLock", w.call+" is called with the lock from "+w.taken.place()+" held", w.stack.lines())
 	}
 }
 
-// A wait is a sleep or an RPC by the holder of a lock.
+// A wait is a sleep or an RPC by a goroutine that may be the holder of a lock.
 type wait struct {
 	call         string
-	stack, taken stack // where it waits, and where it took the lock
-	isReported   bool
+	stack, taken stack // where it waits, and where the lock was taken
+	goroutine    identity
 }
 
 // Wait runs block, which takes time, on behalf of the named call in the user's code.
@@ -136,7 +133,7 @@ func Wait(call string, block func()) {
 	m.spins = 0
 	var own *wait
 	if lock.isHeld() && lock.wait == nil {
-		// Go doesn't identify goroutines, but the holder must have started in the same function.
+		// The holder must have started in the same function.
 		here := callers()
 		for _, holder := range lock.holders {
 			if here.entry() == holder.entry() {
@@ -151,8 +148,8 @@ func Wait(call string, block func()) {
 	defer guard.Unlock()
 	m.isFresh = true
 	if own != nil && lock.wait == own { // Otherwise, another goroutine held the lock and has released it.
-		m.warnAbout(lock)
-		lock.wait = nil
+		own.goroutine = currentGoroutine()
+		lock.wait, lock.lastWait = nil, own
 	}
 }
 

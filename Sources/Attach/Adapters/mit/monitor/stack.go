@@ -41,3 +41,11 @@ func commonCallers(one, other []protocol.Frame) (count int) {
 	}
 	return count
 }
+
+// An identity is the start of a goroutine's stack trace, which has its number. It is slow to get.
+type identity [20]byte
+
+func currentGoroutine() (g identity) {
+	runtime.Stack(g[:], false)
+	return g
+}

@@ -144,6 +144,8 @@ func result(answer *protocol.Answer) interface{} {
 			l.Waits = false
 			lines = append(lines, &line{source: program.Sites[s.Loop].source,
 				Thread: l.Thread, Depth: l.Depth, Call: l.Call, Waits: true, call: c})
+		} else if c.isDone {
+			l.Waits = false // It waits where no line is traced, such as in a deferred call.
 		}
 	}
 	kept, sent := []*line{}, [][]value{}
