@@ -55,6 +55,18 @@ def test_an_edited_article_gets_its_new_pages_printed(program: Program, folder: 
     assert re.search(r"no longer match.*: page-02.svg\n", result.stderr)
 
 
+def test_what_is_left_to_do_is_said_until_it_is_done(program: Program, folder: Path) -> None:
+    file, story = folder / "a.md", ["x", "Kept", "y", "New"]
+    export(program, file, "Kept")
+    edit(file, "Kept", "Mine")
+    assert "page-02.svg is new, and follows page-01.svg" in export(program, file, *story).stderr
+    again = export(program, file, *story).stderr
+    lines = re.findall(r"!\[.*", again)
+    assert "0 figures changed" in again and len(lines) == 2
+    edit(file, re.findall(r"!\[.*", file.read_text())[0], "\n\n".join(lines))
+    assert ".svg" not in export(program, file, *story).stderr
+
+
 def test_an_edited_figure_is_kept(program: Program, folder: Path) -> None:
     file, figure = folder / "a.md", folder / "a-figures/page-01.svg"
     export(program, file, "Old")

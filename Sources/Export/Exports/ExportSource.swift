@@ -20,6 +20,7 @@ package struct ExportSource: Sendable {
     let legs: [Leg]
     /// The narration of all branches.
     private let items: [Narrated]
+    private let withdrawn: Set<Narration>
     /// The branch that a page compares with the one on which the route ends.
     private(set) var compared: BranchID?
 
@@ -51,6 +52,7 @@ package struct ExportSource: Sendable {
         self.history = history
         title = walkthrough.title
         self.items = walkthrough.items
+        withdrawn = Set(walkthrough.runner.withdrawnLines)
         guard name != nil || walkthrough.isLinear else {
             let route: [Leg] = RouteBuilder(history, through: walkthrough.items).legs
             legs = ExportSource.addingPages(to: route, end: history.exactTip)
@@ -102,9 +104,11 @@ extension ExportSource {
     }
 
     /// The captions that the route leaves out, each with the newest branch that has it. The copies
-    /// that a what-if makes count as one.
+    /// that a what-if makes count as one, so rewording or removing the latest withdraws them all.
     package var captionsOnOtherBranches: [(branch: String, captions: [String])] {
-        let captions: [Narrated] = items.filter(\.narration.isCaption)
+        let captions: [Narrated] = items.filter {
+            $0.narration.isCaption && !withdrawn.contains($0.narration)
+        }
         var known: [Narration: Int] = [:]
         for item in pages.flatMap(\.captions) { known[item.narration, default: 0] += 1 }
         let captioned: Set<BranchID> = Set(captions.map(\.place.branch))

@@ -42,7 +42,7 @@ struct NodeSummary {
             var title = canvas.fitting(labels[slot.field] ?? [], slot.width)
             // Above the names, a bare title would be read as theirs.
             if columns.hasLabels, slot.field == .timer, let name = labels[.timer]?.first {
-                title = "\(LegendSymbol.timer.plainSample(l10n, canvas.glyphs)) = \(name)"
+                title = "\(LegendSymbol.timer.plainSample(l10n, canvas.glyphs)) \(name)"
             }
             canvas.put(title, isText ? slot.x : slot.end - canvas.width(title), y, .textDim)
         }

@@ -94,16 +94,36 @@ struct MarkdownFiles {
             SignedFiles.exists(file($0, in: folder))
         }
         let edited: [FigureName] = existing.filter { !SignedFiles.isOurs(file($0, in: folder)) }
-        try save(plan.files.filter { !edited.contains($0.name) }, in: folder)
+        let before: [FigureName: String] = figures(in: folder)
+        let written = plan.files.filter { !edited.contains($0.name) }
+        let changed: [FigureName] = written.filter { before[$0.name]?.hasPrefix($0.svg) == false }
+            .map(\.name)
+        try save(written, in: folder)
 
-        let linked: [FigureName] = links.filter { $0.isIn(folder) }.map(\.name)
+        let own: [FigureLink] = links.filter { $0.isIn(folder) }
+        let linked: [FigureName] = own.map(\.name)
         var report = Report(additions: plan.additions(to: text))
-        report.notes = [
-            say("cli.export.keptText", count: existing.count - edited.count, ["file": path])
-        ]
-        report.notes += notes(
-            on: folder, unmatched: plan.unmatched, edited: edited,
-            unlinked: existing.filter { !linked.contains($0) })
+        report.notes = [say("cli.export.keptText", count: changed.count, ["file": path])]
+        func lines(_ names: [FigureName]) -> [String] {
+            names.compactMap(plan.line).map { "  " + $0 }
+        }
+        let outdated: [FigureName] = own.filter { plan.isOutdated($0) && !edited.contains($0.name) }
+            .map(\.name)
+        if !outdated.isEmpty {
+            report.notes += [say("cli.export.staleDescriptions")] + lines(outdated)
+        }
+        // Once the author has removed its link, an old figure is no longer news.
+        let unmatched: [FigureName] = plan.unmatched.filter(linked.contains)
+        let unlinked: [FigureName] = existing.filter { !linked.contains($0) }
+        report.notes +=
+            notes(on: folder, unmatched: unmatched, edited: edited, unlinked: unlinked)
+            + lines(unlinked)
+        if !unmatched.isEmpty, !report.additions.isEmpty {
+            report.notes.append(say("cli.export.rewordedCaption"))
+        }
+        report.notes += plan.insertions.map {
+            say("cli.export.newFigure", ["name": $0.name, "previous": $0.previous])
+        }
         for other in linkedFolders where other != folder {
             report.notes += notes(on: other, unmatched: makePlan(for: other).unmatched)
         }

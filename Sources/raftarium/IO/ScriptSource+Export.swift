@@ -33,5 +33,6 @@ extension ScriptSource {
                     "cli.export.unchecked",
                     ["file": name, "line": item.line, "caption": item.narration]))
         }
+        if !span.uncheckedCaptions.isEmpty { printError(say("cli.export.howToCheck")) }
     }
 }

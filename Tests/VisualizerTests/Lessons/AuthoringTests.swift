@@ -239,4 +239,15 @@ struct AuthoringTests {
         #expect(walkthrough.title == "Lab 2A")
         #expect(walkthrough.tidied()?.description.contains("2B") == false)
     }
+
+    @Test(
+        "an unchecked caption is shown with its scene before it is confirmed",
+        arguments: [";", "\n"])
+    mutating func checking(key: String) {
+        type("campaign n1", "run 80ms", "say one", "run 50ms", "say two", "run 250ms", "say three")
+        press("=kk*crash n3\n", on: &model)
+        while model.isSearching { model.advanceSearch() }
+        press("=k" + key, on: &model)
+        #expect(model.captions.map(\.text) == ["(unchecked) two"])
+    }
 }

@@ -20,6 +20,13 @@ extension SessionRunner {
         if vacancies.count > SessionRunner.vacancyLimit { vacancies.removeFirst() }
     }
 
+    /// The lines that the author has lately removed or reworded, and not restored.
+    package var withdrawnLines: [Narration] {
+        vacancies.filter { vacancy in
+            !narration.contains { $0.order >= vacancy.order && $0.narration == vacancy.narration }
+        }.map(\.narration)
+    }
+
     /// The last `say`, `mark` or `ask` on the path to the cursor, or the last one with this text.
     /// This is the line that a user means after going back to a mistake.
     package func lastRemovable(_ text: String?) -> Narrated? {

@@ -37,6 +37,14 @@ package struct FigureLink {
     /// The text since the previous link.
     let precedingText: Substring
 
+    /// Empty unless it is an image in Markdown.
+    var altText: Substring {
+        guard let start = precedingText.ranges(of: "![").last?.upperBound,
+            let end = precedingText[start...].ranges(of: "](").last?.lowerBound
+        else { return "" }
+        return precedingText[start..<end]
+    }
+
     package static func all(in text: String) -> [FigureLink] {
         var links: [FigureLink] = []
         var start: String.Index = text.startIndex

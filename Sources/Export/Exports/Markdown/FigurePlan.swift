@@ -13,6 +13,8 @@ package struct FigurePlan {
     private let folder: String
     /// The file that each figure is linked as, by its index.
     private var names: [Int: FigureName] = [:]
+    /// The figure in each file. Pages that had a file each may have come to share a picture.
+    private var indexes: [FigureName: Int] = [:]
     private var newFigures: Set<Int> = []
     /// The pages that an earlier export has already written or printed.
     private var knownPages: Set<String> = []
@@ -69,13 +71,42 @@ package struct FigurePlan {
         return parts.joined(separator: "\n\n")
     }
 
+    /// The Markdown that shows a file; nil if it has no page.
+    package func line(for name: FigureName) -> String? {
+        indexes[name].map { link(to: name, article.figures[$0]) }
+    }
+
+    /// Whether a link's alt text is from an export, and is no longer true of its figure.
+    package func isOutdated(_ link: FigureLink) -> Bool {
+        guard let index = indexes[link.name], article.isDescription(link.altText) else {
+            return false
+        }
+        let current: String = Self.letters(article.figures[index].description[...])
+        return link.altText.split(separator: ". ").contains {
+            !current.containsSubstring(Self.letters($0))
+        }
+    }
+
+    /// The new figures that follow an old one. Their numbers don't tell where they belong.
+    package var insertions: [(name: FigureName, previous: FigureName)] {
+        newFigures.sorted().compactMap { index in
+            guard !newFigures.contains(index - 1), let name = names[index],
+                let previous = names[index - 1]
+            else { return nil }
+            return (name, previous)
+        }
+    }
+
+    private func link(to name: FigureName, _ figure: MarkdownArticle.Figure) -> String {
+        "![\(MarkdownText.plain(figure.description))](\(MarkdownText.target("\(folder)/\(name)")))"
+    }
+
     private func markdown(_ block: MarkdownArticle.Block) -> String {
         switch block {
         case .heading(let text), .text(let text, _): return text
         case .figure(let index):
             let figure: MarkdownArticle.Figure = article.figures[index]
-            let target: String = MarkdownText.target("\(folder)/\(names[index] ?? figure.name)")
-            return "![\(MarkdownText.plain(figure.description))](\(target))"
+            return link(to: names[index] ?? figure.name, figure)
         }
     }
 
@@ -93,6 +124,7 @@ package struct FigurePlan {
         let others: [String] = figure.pages.map(\.key).filter { $0 != owner }
         let stamp = FigureStamp(story: article.story, pages: [owner] + others)
         files.append((name, figure.svg + stamp.comment))
+        indexes[name] = index
         hasMatches = hasMatches || !newFigures.contains(index)
         // A new link follows the first caption, so it needs a file that will stay with that one.
         if !rewritesText || owner == figure.pages[0].key { names[index] = name }

@@ -81,6 +81,13 @@ package struct MarkdownArticle {
         if let point = script.takeaway { add("> " + MarkdownText.paragraph(point)) }
     }
 
+    /// Whether a text has the words with which a figure's description gives each node's state.
+    func isDescription(_ text: Substring) -> Bool {
+        let words: String = l10n.say(
+            "export.figureNode", ["node": "", "role": "", "term": "", "commit": "", "applied": ""])
+        return String(text.filter(\.isLetter)).containsSubstring(words.filter(\.isLetter))
+    }
+
     private static func captions(of pages: [ScriptPage]) -> [ScriptPage: [Page]] {
         var all: [(index: Int, text: String, previous: String)] = []
         for (index, page) in pages.enumerated() {

@@ -78,7 +78,19 @@ extension Model {
             showNotice(l10n.say(forward ? "whatIf.lastCaption" : "whatIf.firstCaption"))
             return true
         }
-        playback.jumps.leave(here)
+        turn(to: target, of: pages)
+        return true
+    }
+
+    /// Goes to a caption's page, where the author can compare it with its scene.
+    mutating func turn(to caption: Narrated) {
+        let pages: [ScriptPage] = pages(on: history.branch)
+        let target: Int? = pages.firstIndex { $0.captions.contains { $0.order == caption.order } }
+        if let target { turn(to: target, of: pages) }
+    }
+
+    private mutating func turn(to target: Int, of pages: [ScriptPage]) {
+        playback.jumps.leave(history.exactPlace)
         travel(to: pages[target].moment)
         let ownFilter: HistoryFilter = filter
         selection = Selection()
@@ -91,6 +103,8 @@ extension Model {
         }
         enter(pages[target])
         lessonState.visitedPage = pages[target]
-        return true
+        if pages[target].captions.contains(where: \.isUnchecked) {
+            showNotice(l10n.say("whatIf.checkCaption", ["edit": l10n.key(.edit)]))
+        }
     }
 }

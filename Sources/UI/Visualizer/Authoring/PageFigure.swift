@@ -35,7 +35,8 @@ package struct PageFigure {
         let headline: Headline? = model.pictured.headlineInFigure
         picture = Self.draw(areas.compactMap(\.self), of: model, headline, original.pageInspector)
         let sentences: [String?] =
-            [headline.map { $0.text + "." }] + model.pictured.nodesInWords + [original.paneInWords]
+            [headline.map { $0.text.hasSuffix("?") ? $0.text : $0.text + "." }]
+            + model.pictured.nodesInWords + [original.paneInWords]
         description = sentences.compactMap(\.self).joined(separator: " ")
     }
 
@@ -150,6 +151,8 @@ extension Model {
             }
             return [
                 state,
+                log.last > log.status.commit ?? .max
+                    ? l10n.say("export.figureLast", ["index": log.last]) : nil,
                 links.isEmpty
                     ? nil : l10n.say("export.figureLinks", ["node": node, "links": links]),
                 log.compacted == 0

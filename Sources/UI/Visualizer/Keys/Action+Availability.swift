@@ -111,7 +111,7 @@ private struct Availability: ModelLocalizing {
     }
 
     private var reasonToInspect: String? {
-        if model.selectedCampaign != nil { return nil }
+        if model.selectedCampaign != nil || model.selectedCaption != nil { return nil }
         if model.selection.isAmongLinks {
             return say("disabled.useLinkMenu", ["key": l10n.key(.menu)])
         }

@@ -86,7 +86,7 @@ extension Model {
         case .copy: copyFocusedPane()
         case .why: followCause()
         case .whyNot: whyNot()
-        case .inspect: apply(Inspector(model: self).openSelection())
+        case .inspect: inspectSelection()
         case .inspectMessage: inspectNextMessage()
         case .search: open(Prompt(.search))
         case .searchNext, .searchPrevious: findNext(forward: action == .searchNext)

@@ -23,6 +23,11 @@ extension Model {
         return history.action(atMove: entry.move) == nil ? nil : entry
     }
 
+    /// The caption that is selected in History.
+    var selectedCaption: Narrated? {
+        selection.entry?.narrated.flatMap { $0.narration.isCaption ? $0 : nil }
+    }
+
     /// The entry that the edit key opens: the selected one, or else the caption on the screen.
     var entryToEdit: PastEntry? {
         selectedEntry

@@ -53,9 +53,19 @@ extension Model {
             ?? history.moves
     }
 
+    /// A caption has no inspector, but a page.
+    mutating func inspectSelection() {
+        if let selectedCaption { return turn(to: selectedCaption) }
+        apply(Inspector(model: self).openSelection())
+    }
+
     /// Opens the prompt that edits an entry or, for nil, inserts an action.
     mutating func askForChange(of entry: PastEntry?) {
         pause()
+        // Accepting the text confirms the caption, so its scene has to be on the screen.
+        if let caption = entry?.narrated, caption.isUnchecked, caption == selectedCaption {
+            turn(to: caption)
+        }
         open(Prompt(.edit(entry), text: entry.map(text) ?? ""))
     }
 

@@ -42,6 +42,9 @@ struct ComparisonOverlay: Overlay {
         if model.isOnScript, offset == 0, let turn = pageTurn(for: key, in: model) {
             return [.closeOverlays, .trigger(turn)]
         }
+        if model.preferences.keyMap.action(of: key, isPresenting: false) == .whatIf {
+            return [.closeOverlays, .trigger(.whatIf)]
+        }
         switch key {
         case .escape where offset > 0:
             closePage()
