@@ -60,4 +60,16 @@ struct PromiseTests {
             nodes.cluster.warnings.map(\.kind)
                 == (restored == .none ? [.observed(.voteLost(term: 1))] : []))
     }
+
+    @Test("a node may answer a request below its commitIndex as etcd does")
+    mutating func oldRequest() throws {
+        try nodes.elect(1, by: 2, term: 1, log: [1])
+        try nodes.run(
+            "tick n2; tick n1; deliver n1 -> n2", .state(.follower, term: 1, log: [1], commit: 1),
+            .state(.leader, term: 1, log: [1, 1], commit: 1).sending(.append, to: 2, term: 1) {
+                ($0.index, $0.count) = (0, 2)
+            },
+            NodeAnswer().sending(.appendReply, to: 1, term: 1))
+        #expect(nodes.failure == nil && nodes.cluster.warnings.isEmpty)
+    }
 }

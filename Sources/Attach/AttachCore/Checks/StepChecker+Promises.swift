@@ -75,6 +75,11 @@ extension StepChecker {
         guard let request = reply.request, request == transition.step.delivered?.message,
             let before = transition.old?.log, let log = transition.new?.log
         else { return }
+        // In MIT's lab of 2021, a node installs and saves a snapshot only after its reply.
+        let isDeferred: Bool =
+            request.kind == .snapshot
+            && !transition.step.answer.applied.contains(where: \.isSnapshot)
+        guard !isDeferred else { return }
         let isStillLeading: Bool = !leader.isBusy && leader.state?.term == request.term
         let theirs: Int? = isStillLeading ? leader.state?.log?.term(at: index) : nil
         if index <= log.lastIndex, !theirs.differs(from: log.term(at: index)) {
@@ -82,11 +87,13 @@ extension StepChecker {
             if log != before { note(Promise(after: request, from: before, to: log), by: node) }
             return
         }
-        // MIT's lab of 2021 installs a snapshot after its reply, and some leaders take the reply to
-        // a heartbeat only as a sign of life.
+        // Some leaders take the reply to a heartbeat only as a sign of life.
         guard request.kind == .append, let previous = request.index, index > previous,
             theirs != nil
         else { return }
+        // Like etcd, a node may answer an old request with its commitIndex, in a field of its own.
+        let isOld: Bool = previous < transition.old?.commit ?? committed.lastIndex
+        guard !isOld || reply.message.index != nil else { return }
         // A wrong entry that has just arrived may be the leader's mistake.
         guard log.term(at: index) == before.term(at: index) else { return }
         // Without a match, a field that the adapter doesn't know may say where to continue.

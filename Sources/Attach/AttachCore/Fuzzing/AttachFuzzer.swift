@@ -78,10 +78,13 @@ package struct AttachFuzzer: Sendable {
                 run.isCutShort = cluster.isCutShort
                 run.lastRequest = cluster.isCutShort ? cluster.lastRequest : nil
             }
+            // After a failure, further warnings may be its consequences.
+            var warnings: [FailingSchedule] = run.warnings
             let found: FailingSchedule? =
                 cluster.isRunning
-                ? follow(followUps, on: tree.adapter, warnings: &run.warnings)
+                ? follow(followUps, on: tree.adapter, warnings: &warnings)
                 : cluster.failure.map { FailingSchedule(schedule, $0, in: cluster) }
+            if run.failures.isEmpty { run.warnings = warnings }
             guard let seen = found else { break }
             let failure: AttachFinding = seen.finding
             guard let failing = confirm(seen, on: tree.adapter) else {
@@ -137,6 +140,10 @@ package struct AttachFuzzer: Sendable {
                 }
             }
             return nil
+        }
+        // `confirm` gives a panic more than one try.
+        if let failure = last.cluster.failure, failure.problem != nil {
+            return FailingSchedule(last.schedule, failure, in: last.cluster)
         }
         return FailingSchedule(
             running: last.schedule, on: adapter, ignoring: last.cluster.ignoredRules)

@@ -15,7 +15,7 @@ struct ScheduleGenerator {
     private let greeting: Greeting
     private let stage: Stage
     let style: RunPlan
-    /// Whether the run has nothing that the lab's own tests couldn't do.
+    /// Whether the run does without pauses, and without snapshots that the lab's tests don't take.
     private let isPlain: Bool
     /// The nodes that currently talk to each other.
     private var connected = NodeSet()
@@ -45,7 +45,6 @@ struct ScheduleGenerator {
         style = RunPlan(run: run, greeting, stage)
         isPlain = run <= RunPlan.plainRuns
         var setup = start.timed(like: greeting)
-        if isPlain, !greeting.harshFaults.isEmpty { setup.usesAllFaults = false }
         style.adjust(&setup, stage, &random)
         for (name, values) in LibraryOption.choices where greeting.options.contains(name) {
             let value = random.pick(values)

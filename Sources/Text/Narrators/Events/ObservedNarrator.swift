@@ -34,7 +34,8 @@ package struct ObservedNarrator: Localizing {
             return node == .none ? text : say("seen.printed", ["node": node, "text": text])
         case .misstep(let finding): return finding.says
         // Only a snapshot moves the end of a log without adding an entry.
-        case .logGrew(let end, 0): return say("seen.logEnds", ["node": node, "index": end.index])
+        case .logGrew(let end, 0):
+            return say("seen.endsInSnapshot", ["node": node, "index": end.index])
         case .logGrew(let end, let count):
             return say("seen.logGrew", count: count, ["node": node, "end": l10n.entry(end)])
         case .logCut(let from, let through):
