@@ -66,4 +66,22 @@ struct EvidenceTests {
         ].map { #"{"file": "kv/a.go", \#($0)}"# }
         #expect(focus(of: finding, after: [lines.joined(separator: ",")]) == 5)
     }
+
+    @Test("w stops at a channel's receive, and only a listing goes on", arguments: [false, true])
+    func receive(guessesSends: Bool) {
+        let value = #"[{"name": "note", "local": "note@1", "value": "2"}]"#
+        let lines: [String] = [
+            #"{"does": "put", "reads": [{"name": "last", "value": "2"}]}"#,
+            #"{"does": "take", "thread": 2, "writes": \#(value)}"#,
+            #"{"thread": 2, "reads": \#(value)}"#,
+        ]
+        let run = TracedRun(on: nil)
+        let json = #"{"lines": [\#(lines.joined(separator: ","))]}"#
+        run.requests = [TracedRun.Request(node: NodeID(1)) { Array(json.utf8) }]
+        let use = TracedRun.Place(0, 2)
+        let origins: [Int]? = run[use]?.reads.compactMap {
+            Provenance(run, guessesSends: guessesSends).origin(of: $0, at: use)?.place.line
+        }
+        #expect(origins == [guessesSends ? 0 : 1])
+    }
 }

@@ -13,7 +13,8 @@ struct PromiseTests {
         try nodes.run(
             "tick n1; deliver n1 -> n2",
             .state(.leader, term: 2, log: [2]).sending(.append, to: 2, term: 2) {
-                ($0.index, $0.count) = (previous, count)
+                ($0.index, $0.count) = (max(0, previous), count)
+                $0.negatives = previous < 0 ? ["index": previous] : nil
             },
             .state(.follower, term: 2, log: log).sending(.appendReply, to: 1, term: 2))
     }
@@ -27,7 +28,7 @@ struct PromiseTests {
 
     @Test(
         "a heartbeat's reply, or that to a miscounted request, promises nothing",
-        arguments: [(1, 0), (0, 2)])
+        arguments: [(1, 0), (0, 2), (-1, 1)])
     mutating func noPromise(previous: Int, count: Int) throws {
         try acknowledge(with: [], previous: previous, count: count)
         #expect(nodes.failure == nil && nodes.cluster.warnings.isEmpty)

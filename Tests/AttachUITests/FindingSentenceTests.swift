@@ -55,7 +55,7 @@ struct FindingSentenceTests {
         let formatter = AttachReportFormatter(report, l10n: Localizer(), columns: 500)
         let story = formatter.story(of: item, number: 1)
         #expect(story.contains("reproduce") == isRepeatable)
-        for text in [story, formatter.warning(item)] {
+        for text in [story, formatter.warning(item) ?? ""] {
             #expect(text.contains("did not repeat") != isRepeatable)
             #expect(!text.contains("depends on"))
             #expect(text.contains("global variable") != isRepeatable)

@@ -14,7 +14,7 @@ EDITS = {
         "return -1, rf.currentTerm, false": 'return -1, rf.currentTerm, bug == "follower-accepts"',
         "\trf.restore()\n": """if bug != "never-restores" { rf.restore() }
             rf.mustApplySnapshot = bug == "empty-snapshot"
-            if made++; habit == "counts-nodes" && made > 60 { panic("too many nodes") }
+            if made++; habit == "counts-nodes" && made > 40 { panic("too many nodes") }
         """,
         "\trf.broadcast()\n": 'if habit != "slow" && bug != "next-index-set-late" { @ }\n',
         "\tgo rf.apply()\n": '@ if bug == "read-lock-twice" { go rf.readTwice() }\n',
@@ -58,11 +58,12 @@ EDITS = {
                 return len(rf.peers)
             }
             @""",
-        "func (rf *Raft) apply() {\n": """@
-            for isOpen := bug != "waits-in-for-clause"; !isOpen; isOpen = <-make(chan bool) {
-                rf.mu.Lock()
-                rf.mu.Unlock()
+        "func (rf *Raft) apply() {\n": """func (rf *Raft) awaitGate() {
+                for isOpen := bug != "waits-in-for-clause"; !isOpen; isOpen = <-make(chan bool) {
+                    rf.peerCount()
+                }
             }
+            @ rf.awaitGate()
         """,
         "keepTime() {\n\tfor {": '@ if bug == "next-index-set-late" { rf.peerCount() }',
     },

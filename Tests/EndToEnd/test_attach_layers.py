@@ -81,9 +81,9 @@ def test_an_entry_that_append_does_not_overwrite_is_the_stores_fault(program, ch
     assert "but that entry is not on its disk" in result["failure"]["says"]
 
 
-def test_a_loser_that_stays_a_candidate_stalls_and_gets_a_warning_with_a_line(program, folder):
+def test_a_loser_that_stays_a_candidate_stalls_and_gets_a_warning_without_a_line(program, folder):
     arguments = [minikv_variants.copy_with_variants(folder / "kv"), "--fuzz", "--runs", 60]
     output = attach(program, *arguments, code=1, MINIKV_BUG="loser-stays-candidate").stdout
     text = " ".join(output.split())
     assert "is still a candidate in the leader's term" in text
-    assert re.search(r"Warning: .* but stayed a candidate\. This line .*: \S+\.go:\d+", text)
+    assert re.search(r"Warning: .* but stayed a candidate\. cluster ", text)

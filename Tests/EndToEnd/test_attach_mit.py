@@ -299,6 +299,8 @@ def test_the_reply_to_a_snapshot_keeps_its_name(program, attach, folder):
     attach("--replay", commands, "--save", folder / "run.raft")
     frame = program.output("export", folder / "run.raft", "--frame", "-", "--size", "130x40")
     assert "receives InstallSnapshot reply" in frame
+    story = program.output("export", folder / "run.raft", "--text", "-")
+    assert "n1 installs a snapshot" in story and "n1 compacts" not in story
 
 
 def test_a_pause_replays_after_an_edit_has_moved_its_line(attach, folder):
@@ -430,6 +432,22 @@ def test_a_lack_of_progress_comes_with_the_rpc_that_holds_the_lock(fuzz):
     assert report["failure"]["rule"] == "progress"
     assert report["warnings"][0]["where"][:1] == lines_marked("at: call-with-lock")
     assert_shows_bug(report["failure"], LAB / "raft", "call-with-lock")
+
+
+def test_a_call_is_not_blamed_for_the_lock_of_a_similar_goroutine(attach, folder):
+    replacements = {
+        '"lab/labrpc"': '"../labrpc"',
+        r"go rf.apply\(\)": "",
+        r"rf.committed.Signal\(\)": """
+            for rf.lastApplied < rf.commitIndex { rf.applyCh <- rf.nextToApply() }""",
+        r"isAnswered := (.*) // at.*": r"isAnswered := \1 || \1 || \1",
+    }
+    copy_lab(folder, replacements)
+    commands = """cluster nodes=3 faults=lab strict=1
+        timeout n1; settle; pause n1 service/applyCh; burst n1 2; settle n1 n2
+        drop to n3; tick 8; drop to n3; tick 8; resume n1; run 200ms"""
+    script = write(folder / "commands", commands)
+    assert "Warning" not in attach("--replay", script, lab=folder, stage="persistence").stdout
 
 
 # Layouts and conventions

@@ -127,7 +127,7 @@ def test_a_warning_names_the_line_that_wrote_its_field(attach, lab, folder):
 
 def test_a_goroutine_can_wait_in_the_last_clause_of_a_for_statement(fuzz, lab):
     waits = fuzz(1, lab=lab, bug="waits-in-for-clause", code=1)["failure"]["goroutines"]
-    assert any("in apply: for isOpen" in sentence for sentence in waits)
+    assert any("in awaitGate: for isOpen" in sentence for sentence in waits)
 
 
 def test_every_send_on_the_apply_channel_is_shown(attach, lab, folder):
@@ -261,8 +261,8 @@ def test_a_rare_history_is_reached_and_told_without_a_pause(fuzz, lab, bug, word
     assert words in failure["says"] and (failure["pauses"], failure["harshFaults"]) == ([], [])
 
 
-def test_the_gap_after_a_change_of_role_is_tried_in_the_first_runs(fuzz, lab):
-    failure = fuzz(12, lab=lab, bug="next-index-set-late", code=1)["failure"]
+def test_the_gap_after_a_change_of_role_is_tried_after_the_plain_runs(fuzz, lab):
+    failure = fuzz(35, lab=lab, bug="next-index-set-late", code=1)["failure"]
     assert "did not commit entry" in failure["says"] and "a new command" in failure["pauses"][0]
 
 

@@ -63,8 +63,13 @@ package struct AttachReportFormatter: Localizing {
             + [advice, goroutines.joined(separator: "\n"), listing].filter { !$0.isEmpty }
     }
 
-    package func warning(_ item: AttachReport.Case) -> String {
+    /// - Returns: nil for a suspicion that a failure has confirmed.
+    package func warning(_ item: AttachReport.Case) -> String? {
         let finding = item.failing.finding
+        let hasVotedTwice: Bool = report.failures.contains {
+            $0.failing.finding.rule == .voteOncePerTerm
+        }
+        if case .observed(.voteLost) = finding.kind, hasVotedTwice { return nil }
         let sentences: [String?] = [
             say("attach.warning", ["finding": narrator.sentence(finding)]),
             narrator.guesses(behind: finding, report.greeting),

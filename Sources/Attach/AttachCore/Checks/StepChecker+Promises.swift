@@ -94,8 +94,11 @@ extension StepChecker {
         // Like etcd, a node may answer an old request with its commitIndex, in a field of its own.
         let isOld: Bool = previous < transition.old?.commit ?? committed.lastIndex
         guard !isOld || reply.message.index != nil else { return }
-        // A wrong entry that has just arrived may be the leader's mistake.
-        guard log.term(at: index) == before.term(at: index) else { return }
+        // A wrong entry that has just arrived may be the leader's mistake, and a log that has grown
+        // too little may be ours, if the request has a placeholder.
+        guard log.term(at: index) == before.term(at: index),
+            log.lastIndex <= before.lastIndex || index <= log.lastIndex
+        else { return }
         // Without a match, a field that the adapter doesn't know may say where to continue.
         let hasMatched: Bool =
             previous == before.base
@@ -133,6 +136,7 @@ extension MessageInFlight {
         guard isAccepted, let request, request.kind == .append || request.kind == .snapshot else {
             return nil
         }
-        return request.lastIndex.map { min($0, message.index ?? .max) }
+        // A prevLogIndex of -1 is reported as 0, and then the first entry is a placeholder.
+        return request.signed.lastIndex.map { min($0, message.index ?? .max) }
     }
 }

@@ -104,8 +104,8 @@ enum RunPlan: Equatable {
         if number % 4 == 3, !points.isEmpty {
             return .interrupted(points[number / 4 % points.count])
         }
-        // The plans take turns, so that a short search has each of them. The stride is a prime above
-        // the list's length.
+        // The plans take turns, so that a short search has each of them. The stride is a prime
+        // above the list's length.
         let turn = (points.isEmpty ? number : number - number / 4) * 37 % plans.count
         return plans[turn]
     }

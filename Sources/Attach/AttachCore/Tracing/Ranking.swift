@@ -9,6 +9,9 @@ struct Ranking {
 
     /// How many lines' causes are followed.
     private static let searchLimit = 300
+    /// How many of the best lines are kept however far they are. A missing statement has no line,
+    /// and these show its surroundings.
+    private static let fewestLines = 6
 
     /// The nearest place of each statement, best first.
     func rank(from starts: [(place: Place, link: Link)]) -> [Place] {
@@ -20,7 +23,7 @@ struct Ranking {
         while visited.count < Self.searchLimit, let distance = queue.keys.min() {
             for next in queue.removeValue(forKey: distance) ?? [] where isEligible(next.place) {
                 guard let line = run[next.place], visited.insert(next).inserted else { continue }
-                if let cost = traits.cost(of: next.place, at: distance),
+                if let cost = traits.cost(of: next.place),
                     distance + cost < best[line.statement]?.distance ?? .max
                 {
                     best[line.statement] = (next.place, distance + cost, visited.count)
@@ -30,9 +33,13 @@ struct Ranking {
                 }
             }
         }
+        let all = best.values.sorted { ($0.distance, $0.order) < ($1.distance, $1.order) }
+        let close = all.dropFirst(Self.fewestLines).filter {
+            traits.isClose($0.place, score: $0.distance)
+        }
         // One function must not fill the report, so each of its lines makes the next a bit worse.
         var counts: [String?: Int] = [:]
-        return best.values.sorted { ($0.distance, $0.order) < ($1.distance, $1.order) }.map {
+        return (Array(all.prefix(Self.fewestLines)) + close).map {
             let function = run[$0.place]?.function
             counts[function, default: 0] += 1
             return (score: 3 * $0.distance + counts[function, default: 0], place: $0.place)

@@ -58,21 +58,21 @@ struct LineTraits {
         line.location + (line.isCondition ? line.result ?? "" : "")
     }
 
-    /// This counts like the length of a link, but not for the line's causes.
-    /// - Parameter distance: the length of the links that lead to the line.
-    /// - Returns: nil for a line that is not worth showing.
-    func cost(of place: TracedRun.Place, at distance: Int) -> Int? {
-        guard let line = run[place], !run.isRoutine(place) else { return nil }
-        let cost: Int = cost(of: line)
-        guard distance > Self.nearDistance else { return cost <= Self.highestScore ? cost : nil }
+    /// Whether a finding depends on a line closely.
+    /// - Parameter score: the length of the links that lead to the line, plus its cost.
+    func isClose(_ place: TracedRun.Place, score: Int) -> Bool {
+        guard let line = run[place], let cost = cost(of: place) else { return false }
+        guard score - cost > Self.nearDistance else { return cost <= Self.highestScore }
         // Further away, a line has to decide or to calculate something.
-        let isIdleGuard: Bool = line.isPassedGuard && distance >= Link.step.length
-        let hasSay: Bool = line.kind == .condition ? !isIdleGuard : line.computes
-        let isSetup: Bool = run.requests[place.request].isStart
-        return hasSay && !isSetup && distance + cost <= Self.highestScore ? cost : nil
+        let lacksFacts: Bool = line.call == nil
+        let hasSay: Bool = line.kind == .condition || line.computes || lacksFacts
+        return hasSay && !run.requests[place.request].isStart && score <= Self.highestScore
     }
 
-    private func cost(of line: Trace.Line) -> Int {
+    /// This counts like the length of a link, but not for the line's causes.
+    /// - Returns: nil for a line that is never worth showing.
+    func cost(of place: TracedRun.Place) -> Int? {
+        guard let line = run[place], !run.isRoutine(place) else { return nil }
         let count = counts[LineTraits.key(line)] ?? 0
         let isCondition = line.kind == .condition
         let makesFlag = (line.writes.map(\.text) + [line.result ?? ""]).contains { Bool($0) != nil }

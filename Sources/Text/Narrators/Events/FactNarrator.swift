@@ -15,6 +15,7 @@ package struct FactNarrator: Localizing {
     }
 
     private func sentenceWithPaperNames(_ fact: Fact) -> String {
+        if l10n.source.isAttached, let sentence = attachedSentence(fact) { return sentence }
         switch fact {
         case .election(let election):
             return electionSentence(election)
@@ -30,18 +31,6 @@ package struct FactNarrator: Localizing {
                     "node": node, "entries": l10n.entries(from.index, through), "term": from.term,
                     "leader": leader, "newTerm": newTerm,
                 ])
-        case .leader(.commitAdvanced(let from, let to, _, let holders))
-        where l10n.source.isAttached:
-            // The code may not report its matchIndex, and then only the copies are known.
-            return say(
-                "live.commitsStored",
-                [
-                    "node": node, "entries": l10n.entries(from + 1, to.index),
-                    "holders": l10n.names(holders),
-                ])
-        case .snapshot(.snapshotRestored(_, let snapshot, _)) where l10n.source.isAttached:
-            // Attached code reports its state once it has saved the snapshot too.
-            return say("live.installs", ["node": node, "index": snapshot.index])
         case .leader(.acknowledged(let peer, _, let to)):
             return peer == node
                 ? say("fact.acknowledgedItself", ["node": node, "to": to])
@@ -75,6 +64,24 @@ package struct FactNarrator: Localizing {
                 "fact.messageIgnored",
                 ["node": node, "from": from, "kind": l10n.name(kind), "why": why])
         default: return EventNarrator(l10n).sentence(fact.descriptor, at: node)
+        }
+    }
+
+    /// Nil if the usual sentence holds for attached code too.
+    private func attachedSentence(_ fact: Fact) -> String? {
+        switch fact {
+        case .leader(.commitAdvanced(let from, let to, _, let holders)):
+            // The code may not report its matchIndex, and then only the copies are known.
+            say(
+                "live.commitsStored",
+                [
+                    "node": node, "entries": l10n.entries(from + 1, to.index),
+                    "holders": l10n.names(holders),
+                ])
+        case .snapshot(.snapshotRestored(_, let snapshot, _)):
+            // The code may have saved the snapshot in the same step.
+            say("live.installs", ["node": node, "index": snapshot.index])
+        default: nil
         }
     }
 
