@@ -22,12 +22,12 @@ class Sessions {
     // A browser may deny its storage, as in an iframe. Sessions then last until a reload.
     this.hasStorage = true;
     // Version 0.9 also keyed its sessions by the stops, and didn't note their page.
-    const formerPrefix = storagePrefix(cluster, lines, places);
+    this.formerPrefix = storagePrefix(cluster, lines, places);
     const saved = (this.withStorage(() => Object.keys(localStorage)) ?? [])
       .filter((key) => key.startsWith(STORAGE_ROOT)).map((key) => ({ ...this.stored(key), key }))
       .filter(({ journal }) => Array.isArray(journal)).sort((a, b) => a.savedAt - b.savedAt);
     for (const session of saved) {
-      const isOfThisRun = [this.prefix, formerPrefix].some((one) => session.key.startsWith(one));
+      const isOfThisRun = [this.prefix, this.formerPrefix].some((one) => session.key.startsWith(one));
       const mayBeOfThisPage = !session.path || session.path === window.location.pathname;
       // A session that was continued hides its older copy, whichever page it is on.
       this.byID.delete(session.id);
@@ -71,7 +71,9 @@ class Sessions {
       this.withStorage(() => localStorage.setItem(this.prefix + id, JSON.stringify(session)));
     } else if (this.byID.delete(id)) {
       // The reader has undone everything.
-      this.withStorage(() => localStorage.removeItem(this.prefix + id));
+      for (const prefix of [this.prefix, this.formerPrefix]) {
+        this.withStorage(() => localStorage.removeItem(prefix + id));
+      }
     }
   }
 

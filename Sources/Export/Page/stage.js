@@ -80,7 +80,9 @@ class Stage {
   showComparison(sides, legend) {
     const drawing = partOfStage('drawing');
     this.diagram = null;
-    this.fill('legend', drawLegend(sides[0].scene, legend));
+    const nodes = sides.flatMap(({ scene }) => scene.nodes);
+    const columns = sides.flatMap(({ scene }) => scene.columns);
+    this.fill('legend', drawLegend({ ...sides[0].scene, nodes, columns }, legend));
     this.fill('states', sides.map(({ name, scene }) => this.statesOf(scene, `${name}: `)).join(''));
     drawing.innerHTML = tag('div', { class: 'sides' }, ...sides.map(({ name }) => tag(
       'div', {}, tag('b', {}, escaped(name)), tag('figure', { tabindex: -1 }, tag('div', {})))));

@@ -40,7 +40,8 @@ package struct FigureLink {
     /// Empty unless it is an image in Markdown.
     var altText: Substring {
         guard let start = precedingText.ranges(of: "![").last?.upperBound,
-            let end = precedingText[start...].ranges(of: "](").last?.lowerBound
+            let end = precedingText[start...].ranges(of: "](").last?.lowerBound,
+            !precedingText[end...].contains(")")
         else { return "" }
         return precedingText[start..<end]
     }

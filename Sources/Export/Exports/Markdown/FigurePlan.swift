@@ -76,14 +76,13 @@ package struct FigurePlan {
         indexes[name].map { link(to: name, article.figures[$0]) }
     }
 
-    /// Whether a link's alt text is from an export, and is no longer true of its figure.
+    /// Whether a link's alt text gives a node a state that its figure no longer shows.
     package func isOutdated(_ link: FigureLink) -> Bool {
-        guard let index = indexes[link.name], article.isDescription(link.altText) else {
-            return false
-        }
-        let current: String = Self.letters(article.figures[index].description[...])
+        guard let index = indexes[link.name] else { return false }
+        let current: [String] = article.figures[index].description.split(separator: ". ").map(
+            Self.letters)
         return link.altText.split(separator: ". ").contains {
-            !current.containsSubstring(Self.letters($0))
+            article.describesNode($0) && !current.contains(Self.letters($0))
         }
     }
 

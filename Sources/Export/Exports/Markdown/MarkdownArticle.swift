@@ -82,7 +82,7 @@ package struct MarkdownArticle {
     }
 
     /// Whether a text has the words with which a figure's description gives each node's state.
-    func isDescription(_ text: Substring) -> Bool {
+    func describesNode(_ text: Substring) -> Bool {
         let words: String = l10n.say(
             "export.figureNode", ["node": "", "role": "", "term": "", "commit": "", "applied": ""])
         return String(text.filter(\.isLetter)).containsSubstring(words.filter(\.isLetter))

@@ -138,7 +138,7 @@ extension Model {
             edit.notes.insert(
                 l10n.say(
                     "whatIf.uncheckedNote", count: unchecked,
-                    ["list": l10n.key(.whatIf), "edit": l10n.key(.edit)]), at: 0)
+                    ["list": l10n.key(.whatIf)]), at: 0)
         }
         _ = selection.stepOut()
         why.forgetPath()
