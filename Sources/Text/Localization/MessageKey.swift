@@ -83,6 +83,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "size", "snapshotOf", "station", "takenOver", "to4", "toBeTakenOver", "try", "unsynced",
             "waits", "waitsInSilence", "wanted", "wantedFailed",
         ],
+        "help.table": ["act", "keys"],
         "live": ["nothingHappens", "sameRun"],
         "log": [
             "commitApplied", "conflict", "fromASnapshot", "matchNext", "missing", "notOnDisk",

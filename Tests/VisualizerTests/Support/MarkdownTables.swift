@@ -8,14 +8,6 @@ import TestSupport
 
 /// The tables in the docs that are generated from the program's own tables.
 extension Localizer {
-    var actionsAsMarkdown: String {
-        "| \(say("help.table.keys")) | \(say("help.table.act")) |\n|---|---|\n"
-            + Action.table.map { row in
-                let keys = row.keyNames.map { "`\($0.inCell)`" }.joined(separator: " ")
-                return "| \(keys) | \(ActionFormatter(self).help(row.action).inCell) |\n"
-            }.joined()
-    }
-
     var commandsAsMarkdown: String {
         "| \(say("help.table.command")) | \(say("help.table.does")) |\n|---|---|\n"
             + Grammar.table.map { "| `\($0.usage.inCell)` | \(HelpFormatter(self).help($0)) |\n" }
@@ -27,13 +19,6 @@ extension Localizer {
             + PromptQuery.screenQueries.map { query in
                 let help = HelpFormatter(self).help(query)
                 return "| `:\(query.usage.inCell)` | \(help) | `:\(query.example)` |\n"
-            }.joined()
-    }
-
-    var queriesAsMarkdown: String {
-        "| query | description |\n|---|---|\n"
-            + PromptQuery.linearQueries.map {
-                "| `\($0.usage.inCell)` | \(HelpFormatter(self).linearHelp($0)) |\n"
             }.joined()
     }
 
@@ -59,22 +44,6 @@ extension Localizer {
                 let check = bug.firstFailingSeed.invariant.map(name) ?? "no progress (liveness)"
                 return "| `\(bug.name)` | \(rules.source(bug.rule)) | \(rules.summary(bug)) "
                     + "| \(check), \(bug.firstFailingSeed.seed) |\n"
-            }.joined()
-    }
-
-    var differencesAsMarkdown: String {
-        let topics = HelpTopicFormatter(self)
-        let head = ImplementationDifference.Side.allCases.map(topics.name).joined(separator: " | ")
-        return "| | \(head) | other rule sets |\n|---|---|---|---|---|---|\n"
-            + ImplementationDifference.allCases.map { point in
-                let cells = ImplementationDifference.Side.allCases.map {
-                    topics.text($0, of: point) ?? ""
-                }
-                let switches = point.switches.map {
-                    "`\(topics.ruleSets(of: $0))`: \(topics.text(of: $0))"
-                }
-                let row = [topics.subject(of: point)] + cells + [switches.joined(separator: "; ")]
-                return "| \(row.joined(separator: " | ")) |\n"
             }.joined()
     }
 

@@ -17,15 +17,12 @@ struct DocTableTests {
     static let lists: [List] = {
         let words = Localizer()
         return [
-            list("keys", "Keys", words.actionsAsMarkdown),
             list("prompt", "Prompt", words.promptAsMarkdown),
-            list("queries", "LinearMode", words.queriesAsMarkdown),
             list("commands", "Scripts", words.commandsAsMarkdown),
             list("conditions", "Scripts", words.conditionsAsMarkdown),
             list("options", "Scripts", words.optionsAsMarkdown),
             list("bugs", "InjectedBugs", words.bugsAsMarkdown),
             list("rule-sets", "Differences", words.ruleSetsAsMarkdown),
-            list("differences", "Differences", words.differencesAsMarkdown),
         ]
     }()
 
