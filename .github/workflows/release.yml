@@ -6,6 +6,21 @@ on:
 permissions:
   contents: read
 jobs:
+  extended-tests:
+    runs-on: ubuntu-24.04
+    container:
+      image: swift:6.3-bookworm
+      # The tests of the release packages mount /proc in a chroot.
+      options: --init --privileged
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$PWD"
+      - run: apt-get update && apt-get install -y --no-install-recommends python3
+      - uses: actions/setup-go@v5
+        with: { go-version: stable, cache: false }
+      # Only MIT's lab gets the new Go. The other adapters must work with Debian's.
+      - run: RAFTARIUM_TEST_GO=$(command -v go) PATH=/usr/bin:$PATH .ci/soak swift
   build:
     runs-on: ubuntu-24.04
     container: swift:6.3-bookworm
@@ -22,7 +37,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: { name: release, path: .build-static/archive, include-hidden-files: true }
   draft:
-    needs: build
+    needs: [build, extended-tests]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

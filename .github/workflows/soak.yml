@@ -1,27 +1,24 @@
-# Runs the tests that are too long for .ci/run every night, each section on a machine of its own.
+# Runs the tests that are too long for .ci/run every week. One job builds the program once.
 name: Soak
 on:
   schedule:
-    - cron: "17 2 * * *"
+    - cron: "17 2 * * 1"
   workflow_dispatch:
 permissions:
   contents: read
 jobs:
   soak:
-    strategy:
-      fail-fast: false
-      matrix:
-        section: [attach, fixtures, simulator, audit, screens, etcd, swift]
     runs-on: ubuntu-24.04
     container:
       image: swift:6.3-bookworm
       # The tests of the release packages mount /proc in a chroot.
       options: --init --privileged
-    timeout-minutes: 240
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
+      - run: apt-get update && apt-get install -y --no-install-recommends python3
       - uses: actions/setup-go@v5
         with: { go-version: stable, cache: false }
       # Only MIT's lab gets the new Go. The other adapters must work with Debian's.
-      - run: RAFTARIUM_TEST_GO=$(command -v go) PATH=/usr/bin:$PATH .ci/soak ${{ matrix.section }}
+      - run: RAFTARIUM_TEST_GO=$(command -v go) PATH=/usr/bin:$PATH .ci/soak
