@@ -1,5 +1,6 @@
 import AttachProcess
 import RaftCore
+import TestSupport
 import Testing
 
 @testable import AttachCore
@@ -26,7 +27,7 @@ struct AdapterProcessTests {
     }
 
     @Test(
-        "a new run gets a new process only if the last one has grown large",
+        "a new run gets a new process only if the last one has grown large", .slow,
         arguments: [Growth.slight, .resident, .mapped], [false, true])
     func growth(_ growth: Growth, reusesAnswers: Bool) throws {
         // It keeps another copy of a string for each request.

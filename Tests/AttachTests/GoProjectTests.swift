@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 @Suite struct GoProjectTests {
-    @Test(.builds(.minikv)) func aTinyKVSolutionIsBuiltAndRuns() throws {
+    @Test(.slow, .builds(.minikv)) func aTinyKVSolutionIsBuiltAndRuns() throws {
         let project = try GoFixture.minikv.project()
         #expect(project.kind.name == "tinykv")
         let built = try project.build()
@@ -22,15 +22,16 @@ import Testing
                 fuzzer.run(seed: seed, on: AnswerTree(adapter, reusesAnswers: $0))
             }
             #expect(runs.allSatisfy { $0.failures.isEmpty && !$0.isCutShort })
-            #expect(runs[0].steps == runs[1].steps && runs[0].steps > 50)
+            // The second tree may know a part of a follow-up's answers already.
+            #expect(runs[0].steps >= runs[1].steps && runs[1].steps > 50)
         }
     }
 
-    @Test(.builds(.minikv)) func tracingChangesNoAnswerOfTinyKV() throws {
+    @Test(.slow, .builds(.minikv)) func tracingChangesNoAnswerOfTinyKV() throws {
         try compareTracedAndUntraced(.minikv)
     }
 
-    @Test(.builds(.mitLab)) func tracingChangesNoAnswerOfTheMITLab() throws {
+    @Test(.slow, .builds(.mitLab)) func tracingChangesNoAnswerOfTheMITLab() throws {
         try compareTracedAndUntraced(.mitLab)
     }
 

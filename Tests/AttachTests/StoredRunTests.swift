@@ -25,7 +25,7 @@ struct StoredRunTests {
     @Test("each fixture has stored runs")
     func coverage() { #expect(Set(StoredRunTests.runs.map(\.0)) == Set(GoFixture.allCases)) }
 
-    @Test("an injected bug gives the expected finding and lines", arguments: runs)
+    @Test("an injected bug gives the expected finding and lines", .slow, arguments: runs)
     func finding(fixture: GoFixture, bug: String) throws {
         let path = "\(StoredRunTests.folder)/\(fixture.rawValue)/\(bug)"
         let commands = try Repository.text(path + ".txt").components(separatedBy: "----\n")[0]

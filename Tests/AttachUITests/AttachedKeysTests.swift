@@ -248,7 +248,10 @@ struct AttachedKeysTests {
         screen.press("!")
         screen.type("deliver n2 -> n3")
         screen.play(seconds: 20)
-        #expect(screen.model.world.missteps.map(\.violatedRule) == [.voteOncePerTerm, .oneLeader])
+        #expect(
+            screen.model.world.missteps.map(\.violatedRule) == [
+                .restartKeepsHardState, .voteOncePerTerm, .oneLeader,
+            ])
         #expect(!screen.model.playback.isPlaying && screen.model.world.stoppingFinding != nil)
     }
 

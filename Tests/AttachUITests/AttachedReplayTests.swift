@@ -2,6 +2,7 @@ import AttachCore
 import AttachUI
 import Narrators
 import RaftSim
+import TestSupport
 import Testing
 
 @testable import Visualizer
@@ -75,7 +76,10 @@ struct AttachedReplayTests {
             [.forgetsVote], after: deniedVote + AttachedScreen.doubleVote)
         screen.press("!")
         screen.type("settle")
-        #expect(screen.model.world.missteps.map(\.violatedRule) == [.voteOncePerTerm, .oneLeader])
+        #expect(
+            screen.model.world.missteps.map(\.violatedRule) == [
+                .restartKeepsHardState, .voteOncePerTerm, .oneLeader,
+            ])
         screen.nextBuild = [.votesTwice]
         screen.press("U")
         #expect(screen.page.contains("voted twice in term 1"), "\(screen.page)")
@@ -137,7 +141,9 @@ struct AttachedReplayTests {
         #expect(throws: AttachRecording.Failure.self) { try AttachRecording(history) }
     }
 
-    @Test("after random keys, the recording and a rebuild agree with the screen", arguments: 1...4)
+    @Test(
+        "after random keys, the recording and a rebuild agree with the screen", .slow,
+        arguments: 1...4)
     func randomKeys(seed: UInt64) throws {
         let keys =
             "sssssSSSc..,,xXXeeiH123D+jw\t".map(String.init)

@@ -1,4 +1,5 @@
 import RaftSim
+import TestSupport
 import Testing
 
 @testable import AttachUI
@@ -18,7 +19,7 @@ struct AttachedWhatIfTests {
         while screen.model.isSearching { screen.model.advanceSearch() }
     }
 
-    @Test("w leads to the isolation, and without it the candidate wins")
+    @Test("w leads to the isolation, and without it the candidate wins", .slow)
     func withoutIsolation() throws {
         let screen = try lostElection()
         screen.press(":filter refuses\nwwww")
@@ -48,7 +49,7 @@ struct AttachedWhatIfTests {
         #expect(screen[1].isAlive && !screen[2].isAlive)
     }
 
-    @Test("the comparison looks ahead without a trace, and a restart needs its crash")
+    @Test("the comparison looks ahead without a trace, and a restart needs its crash", .slow)
     func lookAhead() throws {
         let screen = try AttachedScreen()
         screen.type("campaign n1;run 20ms;crash n3;crash n2;propose n1 put x 1;restart n3;crash n3")

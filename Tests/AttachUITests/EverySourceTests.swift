@@ -2,6 +2,7 @@ import Exports
 import Narrators
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import Visualizer
@@ -145,7 +146,7 @@ struct EverySourceTests {
     }
 
     @Test(
-        "no query, pane or export reads a blank peer",
+        "no query, pane or export reads a blank peer", .slow,
         arguments: [Source.attached, .log, .sparseLog])
     func blankPeers(source: Source) throws {
         let cluster = try KnownCluster(source)
@@ -157,7 +158,9 @@ struct EverySourceTests {
         #expect(different == [], "\(different.first.flatMap { other[$0] } ?? "")")
     }
 
-    @Test("queries and exports tell the truth, or say what is unknown", arguments: Source.allCases)
+    @Test(
+        "queries and exports tell the truth, or say what is unknown", .slow,
+        arguments: Source.allCases)
     func answers(source: Source) throws {
         let text = try KnownCluster(source).text
         let (all, end) = (try outputs(of: text), try KnownCluster.model(of: text).history.stepCount)

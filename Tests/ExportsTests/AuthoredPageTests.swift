@@ -21,7 +21,7 @@ struct AuthoredPageTests {
         return settings
     }
 
-    @Test("each caption has its picture in every format", arguments: seeds)
+    @Test("each caption has its picture in every format", .slow, arguments: seeds)
     func randomSession(seed: Int) throws {
         let author = RandomAuthor(seed: seed, captions: 7)
         let history: History = author.model.history

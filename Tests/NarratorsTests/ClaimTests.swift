@@ -28,7 +28,7 @@ struct ClaimSeeds {
 @Suite("Every claim is true at every step of a random run")
 struct ClaimTests {
     @Test(
-        "headlines, ballots, why not answers, timer races, requests and chains of causes",
+        "headlines, ballots, why not answers, timer races, requests and chains of causes", .slow,
         arguments: 0..<2)
     func claims(half: Int) {
         let seeds = ClaimSeeds(
@@ -56,7 +56,7 @@ struct ClaimTests {
 }
 
 extension ClaimTests {
-    @Test("the same under the other rule sets", arguments: [RuleSet.paper, .tinykv, .etcd])
+    @Test("the same under the other rule sets", .slow, arguments: [RuleSet.paper, .tinykv, .etcd])
     func claims(under rules: RuleSet) {
         for seed in ClaimSeeds.requested ?? sample(1, of: Array(1...10) + [36]) {
             var audit = Audit(seed: UInt64(seed), rules: rules)
@@ -68,7 +68,7 @@ extension ClaimTests {
 
 extension ClaimTests {
     @Test(
-        "steps go to the row that they point at, and the frame shows that row's event",
+        "steps go to the row that they point at, and the frame shows that row's event", .slow,
         arguments: [RuleSet.default, .paper, .tinykv])
     func frames(under rules: RuleSet) {
         // With this seed, a node adopts a configuration long after the others have.
@@ -82,7 +82,7 @@ extension ClaimTests {
         }
     }
 
-    @Test("ballots in elections that keep colliding", arguments: RuleSet.allCases)
+    @Test("ballots in elections that keep colliding", .slow, arguments: RuleSet.allCases)
     func ballots(under rules: RuleSet) {
         for seed in ClaimSeeds.requested ?? sample(2, of: Array(1...12)) {
             var audit = Audit(seed: UInt64(seed), rules: rules)
@@ -91,7 +91,7 @@ extension ClaimTests {
         }
     }
 
-    @Test("the same for log compaction and snapshots", arguments: ["paper", "tinykv"])
+    @Test("the same for log compaction and snapshots", .slow, arguments: ["paper", "tinykv"])
     func snapshotFrames(under rules: String) throws {
         let proposals = (1...8).map { "propose leader put k\($0) 1" }
         let lines =

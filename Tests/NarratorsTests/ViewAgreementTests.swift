@@ -18,7 +18,9 @@ struct ViewAgreementTests {
     private static let checksPerRun = 25
     private static let mostStepsBetweenChecks = 20
 
-    @Test("in a situation from the gallery, and after random faults", arguments: Opening.allCases)
+    @Test(
+        "in a situation from the gallery, and after random faults", .slow,
+        arguments: Opening.allCases)
     func agreement(after opening: Opening) throws {
         let script = ScriptFixture("Tests/EndToEnd/gallery/\(opening.rawValue).raft")
         let start = Model(

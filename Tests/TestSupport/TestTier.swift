@@ -1,18 +1,28 @@
 import Foundation
 import Testing
 
-/// The tests have two tiers. `swift test` runs a sample of each long search or sweep, and
-/// `RAFTARIUM_TESTS=extended swift test -c release` runs all of it.
+/// The tests have three tiers. `swift test` runs the quick tests, with a sample of each long search
+/// or sweep. `RAFTARIUM_TESTS=ci` adds the slow tests, and `extended` also runs the sweeps in full.
 package enum TestTier {
-    package static let isExtended: Bool = {
+    private static let setting: String = {
         let setting = ProcessInfo.processInfo.environment["RAFTARIUM_TESTS"] ?? ""
         precondition(
-            ["", "extended"].contains(setting), "RAFTARIUM_TESTS can only be \"extended\"")
-        return setting == "extended"
+            ["", "ci", "extended"].contains(setting),
+            "RAFTARIUM_TESTS can only be \"ci\" or \"extended\"")
+        return setting
     }()
+
+    package static let isExtended: Bool = setting == "extended"
+    /// An update must not miss the files of a slow test.
+    fileprivate static let hasSlowTests: Bool = !setting.isEmpty || isUpdatingSnapshots
 }
 
 extension Trait where Self == ConditionTrait {
+    /// Leaves a test that takes more than a second to CI.
+    package static var slow: Self {
+        .enabled(if: TestTier.hasSlowTests, "needs RAFTARIUM_TESTS=ci")
+    }
+
     /// Runs a test in the extended tier only. Prefer `sample` for a test that has many cases.
     package static var extended: Self {
         .enabled(if: TestTier.isExtended, "needs RAFTARIUM_TESTS=extended")

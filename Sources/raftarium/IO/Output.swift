@@ -41,8 +41,13 @@ func printExport(_ content: String) {
     writeAll(content, to: STDOUT_FILENO)
 }
 
+/// Takes the place of standard error in one task. Tests run side by side in one process, so none of
+/// them can redirect the file.
+let errorReceiver = TaskLocal<(@Sendable (String) -> Void)?>(wrappedValue: nil)
+
 /// Writes lines to standard error.
 func printError(_ text: String) {
+    if let receive = errorReceiver.get() { return receive(text) }
     writeAll(PlainText.lines(text) + "\n", to: STDERR_FILENO)
 }
 

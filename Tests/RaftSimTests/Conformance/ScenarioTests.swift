@@ -6,7 +6,7 @@ import Testing
 @Suite("Lessons run as scripts")
 struct ScenarioTests {
     @Test(
-        "the cluster refuses exactly the commands that a script marks as refused",
+        "the cluster refuses exactly the commands that a script marks as refused", .slow,
         arguments: ScriptFixture.lessons + [.crashSweep, .severalWrites])
     func refusals(_ file: ScriptFixture) throws {
         var runner = SessionRunner()

@@ -73,7 +73,8 @@ struct LimitTests {
         #expect((runner.history?.stepCount ?? .max) < 80_000)
     }
 
-    @Test("the memory limit is checked promptly after inputs that send thousands of messages")
+    @Test(
+        "the memory limit is checked promptly after inputs that send thousands of messages", .slow)
     func expensiveInputs() throws {
         let end = try LimitTests.run(
             Array(repeating: "tick n1 10000", count: 100).joined(separator: "\n"),

@@ -55,7 +55,7 @@ struct ExplorerTests {
         }
     }
 
-    @Test("the search respects each bound")
+    @Test("the search respects each bound", .slow)
     func bounds() throws {
         let two = "cluster nodes=2"
         #expect(try explored(two, until: "n1.term == 3").answer == .no)

@@ -68,7 +68,7 @@ struct InteractiveSearchTests {
         #expect(notice?.isError == true && notice?.text.contains(part) == true)
     }
 
-    @Test("a counterexample opens as a lesson, and closing it restores the cluster")
+    @Test("a counterexample opens as a lesson, and closing it restores the cluster", .slow)
     func story() {
         var model = model(after: ["break double-vote", "timers align", "run 1s", "shortest"])
         #expect(model.lessonState.presentation != nil && model.world.violation == nil)

@@ -124,7 +124,7 @@ struct ReductionTests {
     }
 
     @Test(
-        "merging renamed states reaches every state of the plain search, at the same depth",
+        "merging renamed states reaches every state of the plain search, at the same depth", .slow,
         arguments: sample(
             1,
             of: [

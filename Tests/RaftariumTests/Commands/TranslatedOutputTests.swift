@@ -54,7 +54,7 @@ struct TranslatedOutputTests {
         }
     }
 
-    @Test("help has no English word but names")
+    @Test("help has no English word but names", .slow)
     func help() throws {
         let program = try TranslatedProgram()
         for command in sample(2, of: [""] + Raftarium.commandNames) {
@@ -74,7 +74,7 @@ struct TranslatedOutputTests {
         #expect(output.contains("own.toml:1: there is no setting them"), "\(output)")
     }
 
-    @Test("reports and errors have no English word but names")
+    @Test("reports and errors have no English word but names", .slow)
     func reports() throws {
         let program = try TranslatedProgram()
         let calls: [([String], Int32)] = [

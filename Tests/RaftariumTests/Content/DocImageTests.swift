@@ -42,14 +42,18 @@ struct DocImageTests {
     static let folder = "Sources/Documentation/Images"
 
     @Test(
-        "each image matches its command's current output (UPDATE=1 regenerates it)",
+        "each image matches its command's current output (UPDATE=1 regenerates it)", .slow,
         // The screens take seconds to export.
         arguments: TestTier.isExtended || isUpdatingSnapshots
             ? all + [film, overview, snapshot] : [ladder])
     func current(_ picture: Picture) throws {
         let output = try TemporaryFolder()
-        try ExportCommand.parse(picture.arguments + [picture.format, output.path("picture.svg")])
+        try printedErrors {
+            try ExportCommand.parse(
+                picture.arguments + [picture.format, output.path("picture.svg")]
+            )
             .run()
+        }
         try expectSnapshot(output.text("picture.svg"), at: "\(Self.folder)/\(picture.name).svg")
     }
 

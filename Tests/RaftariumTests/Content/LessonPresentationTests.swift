@@ -59,7 +59,7 @@ struct LessonPresentationTests {
     }
 
     @Test(
-        "no key press plays longer than ten seconds without a new sentence",
+        "no key press plays longer than ten seconds without a new sentence", .slow,
         arguments: sample(6, of: lessons))
     func waits(_ scenario: Scenario) throws {
         var model = try LessonPresentationTests.model(scenario)

@@ -27,7 +27,7 @@ struct OpeningTests: LessonPaging {
         #expect(text(model).contains("m\(message) "))
     }
 
-    @Test("the inspector opens every message of a lesson", arguments: lessons)
+    @Test("the inspector opens every message of a lesson", .slow, arguments: lessons)
     func messages(_ scenario: Scenario) throws {
         let model: Model = try model(atEndOf: scenario)
         for message in sample(20, of: 1..<model.world.network.sentCount + 1) {
@@ -51,7 +51,7 @@ struct OpeningTests: LessonPaging {
         for message in lost { expectInspector(on: message.number, in: model) }
     }
 
-    @Test("Why explains every kind of event in a lesson", arguments: lessons)
+    @Test("Why explains every kind of event in a lesson", .slow, arguments: lessons)
     func events(_ scenario: Scenario) throws {
         var model: Model = try model(atEndOf: scenario)
         let history: History = model.history

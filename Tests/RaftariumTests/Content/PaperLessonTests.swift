@@ -1,6 +1,7 @@
 import ContentLibrary
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import NodeTable
@@ -12,7 +13,7 @@ struct PaperLessonTests: LessonPaging {
     private static let names = ScenarioLibrary.groups[1].scenarios.map(\.name)
 
     @Test(
-        "on every page, crashing the leader starts an election within five seconds",
+        "on every page, crashing the leader starts an election within five seconds", .slow,
         arguments: names + TinyKVCourseTests.names)
     func crash(_ name: String) throws {
         for (number, var model) in try pages(name).enumerated() {

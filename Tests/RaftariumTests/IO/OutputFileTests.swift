@@ -45,7 +45,7 @@ struct OutputFileTests {
     func refusal() throws {
         let work = Data("raftarium 1\nsay \"my work\"\n".utf8)
         let (script, film) = (try file("a.raft", work), folder.path("film.cast"))
-        #expect(throws: ExitCode(2)) { try export("--cast", film, "--html", script) }
+        expectRefusal("was not overwritten") { try export("--cast", film, "--html", script) }
         #expect(FileManager.default.contents(atPath: script) == work)
         #expect(!FileManager.default.fileExists(atPath: film))
     }
@@ -57,12 +57,12 @@ struct OutputFileTests {
         #expect(OutputFile.protection(of: try file("a.html", notes), from: .markup) == nil)
     }
 
-    @Test("an export replaces an earlier export", arguments: sample(2, of: formats))
+    @Test("an export replaces an earlier export", .slow, arguments: sample(2, of: formats))
     func again(format: String) throws {
         let path = try file("output", Data())
-        try export("--\(format)", path, "--size", "80x24")
+        try printedErrors { try export("--\(format)", path, "--size", "80x24") }
         let first = FileManager.default.contents(atPath: path)
-        try export("--\(format)", path, "--size", "80x24", "--to", "@3")
+        try printedErrors { try export("--\(format)", path, "--size", "80x24", "--to", "@3") }
         #expect(first?.isEmpty == false && FileManager.default.contents(atPath: path) != first)
     }
 

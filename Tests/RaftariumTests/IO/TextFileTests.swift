@@ -35,7 +35,7 @@ struct TextFileTests {
     @Test("writing to a device works, and a full device throws")
     func devices() throws {
         try TextFile.replace("/dev/null", with: "x")
-        #expect(throws: (any Error).self) { try TextFile.replace("/dev/full", with: "x") }
+        expectRefusal("cannot be written") { try TextFile.replace("/dev/full", with: "x") }
     }
 
     @Test("UTF-16 is read in both byte orders, with or without a BOM; UTF-8 is unchanged")

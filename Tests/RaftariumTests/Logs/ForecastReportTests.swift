@@ -132,7 +132,7 @@ struct ForecastReportTests {
     }
 
     @Test(
-        "the table follows the selected incident, accepts a setting, and opens as a lesson")
+        "the table follows the selected incident, accepts a setting, and opens as a lesson", .slow)
     func screen() throws {
         let size = Size(width: 120, height: 40)
         var screen = IncidentScreen(

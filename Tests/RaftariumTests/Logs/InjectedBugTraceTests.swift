@@ -81,7 +81,7 @@ struct InjectedBugTraceTests {
     }
 
     @Test(
-        "each bug is detected by the expected rule",
+        "each bug is detected by the expected rule", .slow,
         arguments: sample(8, of: traces.keys.sorted { $0.rawValue < $1.rawValue }))
     func found(_ bug: RaftCore.Bug) throws {
         let (run, rule) = try #require(Self.traces[bug])

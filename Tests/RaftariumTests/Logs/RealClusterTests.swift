@@ -241,7 +241,9 @@ struct RealClusterTests {
             #"{"ts":"2026-05-01T10:00:00.5Z","msg":"\#($0) became leader at term 2"}"#
         }
         let real = read(text: #"{"entries":[\#(records.joined(separator: ","))]}"#).real
-        #expect(throws: ExitCode(2)) { try ExplainCommand.parse(["-"]).rejectUnreadable(real) }
+        expectRefusal("several log records") {
+            try ExplainCommand.parse(["-"]).rejectUnreadable(real)
+        }
     }
 
     @Test("the Go snippets use nothing that came after Go 1.15")

@@ -13,7 +13,7 @@ struct ExtremeValueTests {
     ]
 
     @Test(
-        "every query answers, in linear mode and at the prompt",
+        "every query answers, in linear mode and at the prompt", .slow,
         arguments: sample(2, of: [Int.min, -1, Int.max, 0]))
     func queries(number: Int) {
         let start: Model = modelAfter(

@@ -89,7 +89,7 @@ struct TourTests {
     }
 
     @Test(
-        "whatever is pressed, each claim is true, and the tour continues",
+        "whatever is pressed, each claim is true, and the tour continues", .slow,
         arguments: sample(4, of: 1...60))
     func randomKeys(seed: Int) throws {
         var (model, random) = (try model(), Random(seed: UInt64(seed)))

@@ -8,7 +8,7 @@ import Testing
 @Suite("Stepping follows a random story to its end")
 struct SteppingPropertyTests {
     @Test(
-        "it is idle only at the end, gets there, and finds the same stops backward",
+        "it is idle only at the end, gets there, and finds the same stops backward", .slow,
         arguments: RuleSet.allCases)
     func story(under rules: RuleSet) throws {
         for seed in requestedSeeds("STEP_RUNS") ?? sample(2, of: 1...150) {

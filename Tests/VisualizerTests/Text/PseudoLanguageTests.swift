@@ -91,7 +91,7 @@ struct PseudoLanguageTests {
     }
 
     @Test(
-        "a screen has no English words except data",
+        "a screen has no English words except data", .slow,
         arguments: ScreenFixture.all.filter { $0.glyphs == .unicode })
     func screens(_ screen: ScreenFixture) throws {
         let text = try screen.drawn(in: PseudoLanguage.catalog).text

@@ -103,7 +103,7 @@ struct ScreenSpaceTests {
     }
 
     @Test(
-        "help lists the keys without reasons, and none for code that is not attached",
+        "help lists the keys without reasons, and none for code that is not attached", .slow,
         arguments: sample(1, of: [(80, 24), (120, 40)]))
     func help(width: Int, height: Int) throws {
         var model = model(width, height)

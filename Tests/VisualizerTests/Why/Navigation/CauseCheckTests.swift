@@ -212,7 +212,7 @@ struct CauseCheckTests {
     }
 
     @Test(
-        "without a confirmed cause, its effect stays away under other random numbers",
+        "without a confirmed cause, its effect stays away under other random numbers", .slow,
         arguments: RuleSet.allCases)
     func randomSessions(rules: RuleSet) {
         var confirmed = 0
