@@ -205,7 +205,7 @@ EDITS = {
 RAFT_EDITS = {
     ("rawnode.go", "n := &RawNode{Raft: newRaft(config)}"): """@
         if has("second-node-panics") {
-            if len(config.peers) > 0 { panic(n.Raft.Term) }
+            if len(config.peers) > 0 && n.Raft.Term > 0 { panic(n.Raft.Term) }
             n.Raft.Prs = nil
         }""",
     ("rawnode.go", "n.saved = n.hardState()"): """@

@@ -199,7 +199,7 @@ def test_a_panic_of_the_labs_harness_names_its_cause(program, variants, bug, say
 def test_a_panic_at_startup_shows_nothing_of_a_discarded_node(program, variants):
     arguments = [variants, "--fuzz", "--layer", "raft", "--runs", 1]
     text = attach(program, *arguments, code=1, MINIKV_BUG="second-node-panics").stdout
-    assert "n := &RawNode" in text and "n.Raft.Term 5 →" not in text
+    assert "r := &Raft{" in text and "Term 5 →" not in text
     assert "--ignore" not in text
 
 

@@ -36,7 +36,7 @@ struct Lineage {
                 if value.field == nil {
                     queue.append(source)
                 } else if case let request = run.requests[source.place.request],
-                    request.node == node, !request.isStart
+                    request.node == node, !request.isStart || source.place.request == place.request
                 {
                     writes.append(source.place)
                 }
