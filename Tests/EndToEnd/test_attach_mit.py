@@ -192,7 +192,7 @@ def test_an_initial_term_of_1_is_no_sign_of_persistence(fuzz, folder):
         ("stale-vote-counted", "votesOfTerm"),
         slow("vote-not-restored", "voteOncePerTerm"),
         slow("longer-log-wins", "lastTermFirst"),
-        slow("previous-term-unchecked", "previousEntryMatches"),
+        slow("previous-term-unchecked", "previousEntryMatches|heartbeatIsChecked"),
         slow("always-truncates", "truncateOnlyConflict"),
         ("match-index-from-own-log", "matchIndex"),
         slow("match-index-kept", "matchIndex"),

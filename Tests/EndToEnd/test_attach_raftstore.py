@@ -25,7 +25,7 @@ STORE = ["--layer", "raftstore"]
 # The twelve most common bugs, each with the rule that it violates first and the function named.
 # None is named where the harm shows only in a later step, or has several possible causes.
 BUGS = {
-    "answers-in-order": ("readsAreFresh", None),
+    "answers-in-order": ("answerMatchesTerm", None),
     "last-index-only-grows": ("diskHoldsLog", "Append"),
     "snapshot-state-in-wrong-engine": ("startsFromDisk", "ApplySnapshot"),
     "applied-index-not-saved": ("diskHoldsLog", None),
@@ -57,7 +57,7 @@ OTHER_FORMS = {
     "read-misses-batch": "readsAreFresh",
     "missing-key-panics": "panic",
     "append-never-overwrites": "diskHoldsLog",
-    "delete-ignores-cf": "sameData",
+    "delete-ignores-cf": "readsAreFresh",
     "get-ignores-cf": "readsAreFresh",
 }
 
