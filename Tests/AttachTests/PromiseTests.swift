@@ -62,6 +62,17 @@ struct PromiseTests {
                 == (restored == .none ? [.observed(.voteLost(term: 1))] : []))
     }
 
+    @Test("a snapshot that the node hasn't installed yet promises nothing")
+    mutating func deferredSnapshot() throws {
+        try nodes.elect(1, by: 3, term: 2)
+        try nodes.run(
+            "tick n1; deliver n1 -> n2",
+            .state(.leader, term: 2, log: [2]).sending(.snapshot, to: 2, term: 2) { $0.index = 1 },
+            .state(.follower, term: 2, log: [2]).sending(.snapshotReply, to: 1, term: 2))
+        try nodes.run("restart n2", NodeAnswer(), .state(.follower, term: 2))
+        #expect(nodes.failure == nil && nodes.cluster.warnings.isEmpty)
+    }
+
     @Test("a node may answer a request below its commitIndex as etcd does")
     mutating func oldRequest() throws {
         try nodes.elect(1, by: 2, term: 1, log: [1])

@@ -135,3 +135,14 @@ def test_a_captioned_transfer_keeps_its_headline(program):
     )
     frame = program.run("export", "-", "--frame", "-", input=lines.replace("; ", "\n")).stdout
     assert "chunks received)" in frame
+
+
+def test_alt_text_names_the_end_of_a_log_only_if_it_is_uncommitted(program, folder):
+    lines = (
+        'raftarium 1; cluster nodes=3 seed=1; campaign n1; run 150ms; say "Settled."; '
+        'crash n2; crash n3; propose n1 put a 1; run 20ms; say "Alone."\n'
+    )
+    program.run("export", "-", "--markdown", str(folder / "a.md"), input=lines.replace("; ", "\n"))
+    settled, alone = (folder / "a.md").read_text().split("![")[1:]
+    assert "Its log ends" not in settled
+    assert alone.count("Its log ends") == 1 and "Its log ends at index 2." in alone

@@ -102,10 +102,12 @@ struct AnnotatedSchedule: Localizing {
         {
             effects.append(say("attach.effect.logEnds", ["node": node, "index": log.lastIndex]))
         }
+        let hasInstalledSnapshot: Bool =
+            step.answer.applied.contains(where: \.isSnapshot)
+            || new.log?.base ?? 0 > old.log?.lastIndex ?? .max
         // A base of 0 means that the store's record is missing, not that it has truncated.
         if greeting.hasStore, let base = new.log?.base, base != old.log?.base, base > 0,
-            base <= old.log?.lastIndex ?? .max,
-            !step.answer.applied.contains(where: \.isSnapshot)
+            !hasInstalledSnapshot
         {
             effects.append(say("attach.effect.truncates", ["node": node, "index": base]))
         }

@@ -110,8 +110,8 @@ func zzCheckAcknowledgment(c *zzCluster, s *zzStep) {
 		isKnown := leader.term == request.term && leader.termAt(index) != 0
 		isNew := index > request.index && index > s.after.base.index
 		own := s.after.termAt(index)
-		hasGrownShort := s.before.lastIndex() < s.after.lastIndex() && s.after.lastIndex() < index
-		if isKnown && isNew && !hasGrownShort && own != leader.termAt(index) && own == s.before.termAt(index) {
+		isPartlyAppended := s.before.lastIndex() < s.after.lastIndex() && s.after.lastIndex() < index
+		if isKnown && isNew && !isPartlyAppended && own != leader.termAt(index) && own == s.before.termAt(index) {
 			hasMatched := request.index == s.before.base.index ||
 				request.index > s.before.base.index && s.before.termAt(request.index) == request.logTerm
 			c.reportf(!hasMatched || c.committed[index].index != 0,

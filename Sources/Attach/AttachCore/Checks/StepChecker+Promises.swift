@@ -94,11 +94,11 @@ extension StepChecker {
         // Like etcd, a node may answer an old request with its commitIndex, in a field of its own.
         let isOld: Bool = previous < transition.old?.commit ?? committed.lastIndex
         guard !isOld || reply.message.index != nil else { return }
-        // A wrong entry that has just arrived may be the leader's mistake, and a log that has grown
-        // too little may be ours, if the request has a placeholder.
-        guard log.term(at: index) == before.term(at: index),
-            log.lastIndex <= before.lastIndex || index <= log.lastIndex
-        else { return }
+        // A wrong entry that has just arrived may be the leader's mistake.
+        let hasJustArrived: Bool = log.term(at: index) != before.term(at: index)
+        // The request's count may include a placeholder, which the node rightly skips.
+        let isPartlyAppended: Bool = before.lastIndex < log.lastIndex && log.lastIndex < index
+        guard !hasJustArrived, !isPartlyAppended else { return }
         // Without a match, a field that the adapter doesn't know may say where to continue.
         let hasMatched: Bool =
             previous == before.base

@@ -225,9 +225,9 @@ package struct AttachedCluster {
 
     /// Call this before all nodes get a tick and nothing else.
     func announceTicks() {
-        guard isRunning, ignoredRules.isEmpty,
-            allNodes.allSatisfy({ tree.hosts($0, at: self[$0].position) })
-        else { return }
+        guard isRunning, ignoredRules.isEmpty else { return }
+        let needsReplay: Bool = allNodes.contains { !tree.hosts($0, at: self[$0].position) }
+        guard !needsReplay else { return }
         // A store that crashes or ends a batch in its tick changes the requests that follow.
         if setup.hasStore, nodes.contains(where: { $0.hasPause || $0.batchRoom > 0 }) { return }
         tree.announce(allNodes.filter { self[$0].isUp }.map { request(.tick, to: $0) })

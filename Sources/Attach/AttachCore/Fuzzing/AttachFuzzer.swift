@@ -123,7 +123,7 @@ package struct AttachFuzzer: Sendable {
     }
 
     /// Going back repeats a node's requests, and code that isn't repeatable may then be in another
-    /// state than the checks believe. So a finding counts only if it also shows in one piece.
+    /// state than the checks believe. So a finding counts only if a fresh run reproduces it.
     private func follow(
         _ followUps: FollowUps, on adapter: any Adapter, warnings: inout [FailingSchedule]
     )

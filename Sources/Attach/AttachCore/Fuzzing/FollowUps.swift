@@ -75,7 +75,7 @@ struct FollowUps {
                 state.term == own.term - 1 && (state.role != .leader || testsRestarts)
             return canCampaign || cluster.isAsking(rival, voter, in: own.term)
         }
-        // If votedFor names another node, only that one has a chance.
+        // If votedFor names another node, that one has the best chance.
         return Array(
             (all.filter { $0 == own.vote } + all.filter { $0 != own.vote }).prefix(Self.rivalLimit))
     }
@@ -87,16 +87,15 @@ extension FollowUps.Attempt {
         var attempt: Self = self
         let term: Int = cluster[voter].state?.term ?? 0
         if cluster.network.isCut(from: rival, to: voter) { attempt.run(.heal(nil)) }
-        if cluster[rival].state?.role == .leader { attempt.run(.restart(rival)) }
+        let mustCampaign: Bool = !cluster.isAsking(rival, voter, in: term)
+        if mustCampaign, cluster[rival].state?.role == .leader { attempt.run(.restart(rival)) }
         let tick = ClusterCommand.run(milliseconds: cluster.greeting.tick, among: [rival])
-        if !cluster.isAsking(rival, voter, in: term),
-            cluster.setup.allows(.clockDrift, cluster.greeting)
-        {
+        if mustCampaign, cluster.setup.allows(.clockDrift, cluster.greeting) {
             attempt.run(.timeout(rival))
         }
         for waited in 0..<PlanStep.longestWait {
-            let hasTimedOut: Bool = attempt.cluster[voter].state?.term != term
-            if hasTimedOut || attempt.cluster.isAsking(rival, voter, in: term) { break }
+            let hasLeftTerm: Bool = attempt.cluster[voter].state?.term != term
+            if hasLeftTerm || attempt.cluster.isAsking(rival, voter, in: term) { break }
             attempt.run(tick, isStillWaiting: waited > 0)
         }
         for flight in attempt.cluster.network.messages(.from(rival)) where flight.to == voter {

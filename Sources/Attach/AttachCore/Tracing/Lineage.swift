@@ -33,11 +33,12 @@ struct Lineage {
                 guard let source = Provenance(run).origin(of: value, at: next.place) else {
                     continue
                 }
+                let request = run.requests[source.place.request]
+                // An initial value explains only a failure during that same startup.
+                let isEarlierStart: Bool = request.isStart && source.place.request != place.request
                 if value.field == nil {
                     queue.append(source)
-                } else if case let request = run.requests[source.place.request],
-                    request.node == node, !request.isStart || source.place.request == place.request
-                {
+                } else if request.node == node, !isEarlierStart {
                     writes.append(source.place)
                 }
             }
