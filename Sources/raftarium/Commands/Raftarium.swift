@@ -4,7 +4,7 @@ import Platform
 
 @main
 struct Raftarium: ParsableCommand {
-    static let version = "raftarium 0.9"
+    static let version = "raftarium 1.0"
     /// The release date of this version, shown in the man page.
     static let releaseDate = "2026-12-31"
 
