@@ -67,4 +67,11 @@ struct AttachedBallotTests {
         let screen = try AttachedScreen(after: "timeout n1; drop n1 -> n2; drop n1 -> n3")
         #expect(screen.text.contains("× request lost") && screen.text.contains("needs 1 more"))
     }
+
+    @Test("a dropped request is not said to be dropped on purpose")
+    func dropped() throws {
+        let screen = try AttachedScreen([], after: "timeout n1; drop n1 -> n2")
+        #expect(screen.text.contains(/n2 follower.*dropped/))
+        #expect(!screen.text.contains("on purpose"))
+    }
 }

@@ -53,6 +53,7 @@ def test_an_edited_article_gets_its_new_pages_printed(program: Program, folder: 
     assert file.read_text() == text and "y=1" in picture(folder / "a-figures/page-01.svg")
     assert re.fullmatch(r"\s*New\n\n!\[.*/page-03.svg\)\n\nAlso\s*", result.stdout)
     assert re.search(r"no longer match.*: page-02.svg\n", result.stderr)
+    assert "a reworded caption counts as a new page" in result.stderr
 
 
 def test_what_is_left_to_do_is_said_until_it_is_done(program: Program, folder: Path) -> None:

@@ -146,3 +146,10 @@ def test_alt_text_names_the_end_of_a_log_only_if_it_is_uncommitted(program, fold
     settled, alone = (folder / "a.md").read_text().split("![")[1:]
     assert "Its log ends" not in settled
     assert alone.count("Its log ends") == 1 and "Its log ends at index 2." in alone
+
+
+def test_an_export_says_how_to_check_an_unchecked_caption(program, folder):
+    text = "raftarium 1\ncluster nodes=3\nsay One\nunchecked say Two\n"
+    export = ["export", "-", "--markdown", folder / "a.md"]
+    assert "to check captions" in program.run(*export, input=text).stderr
+    assert "to check" not in program.run(*export, input=text.replace("unchecked ", "")).stderr

@@ -82,7 +82,7 @@ package struct AttachNarrator: Localizing {
     /// - Returns: nil if the finding rests on no guess, or if the fields' names say it all.
     package func guesses(behind finding: AttachFinding, _ greeting: Greeting) -> String? {
         let readings: [String] = finding.premises.compactMap { premise in
-            guard let field = greeting.guessedFields[premise], !premise.isName(of: field) else {
+            guard let field = greeting.guessedFields[premise], !premise.hasPaperName(in: field) else {
                 return nil
             }
             let meaning = say(.member(premise.rawValue, of: "attach.premise"))
@@ -97,9 +97,6 @@ package struct AttachNarrator: Localizing {
     package func rule(of finding: AttachFinding) -> String? {
         switch finding.kind {
         case .observed(.matchIndexTooHigh): say("attach.matchRule")
-        case .observed(.acceptedMissingEntry), .observed(.acceptedWithoutStoring),
-            .observed(.acceptedOtherEntry):
-            say("attach.acknowledgmentRule")
         case .observed(.appendWithoutLeading): say("attach.senderRule")
         case .violation, .observed, .store:
             finding.rule.map { RuleFormatter(l10n).statementWithSource($0, toAuthors: true) }

@@ -229,14 +229,15 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
             go(to: place, in: &model)
             return model.showNotice(l10n.say("source.scheduled", ["step": shownStep]))
         }
-        if !showsFields, let line = run[from], line.kind != .call,
-            line.writes.contains(where: value.overlaps)
-        {
+        let isWrittenHere: Bool = run[from]?.writes.contains(where: value.overlaps) == true
+        if !showsFields, isWrittenHere, let line = run[from], line.kind != .call {
             if line.operation == .take {
                 return model.showNotice(l10n.say("source.received", ["name": value.name]))
             }
-            // This line declares the variable, so an earlier write is of another pass of a loop.
-            if value.old == nil, value.field == nil, !line.reads.contains(value) {
+            let isDeclaredHere: Bool =
+                value.old == nil && value.field == nil && !line.reads.contains(value)
+            // An earlier write would belong to another pass of a loop.
+            if isDeclaredHere {
                 return model.showError(l10n.say("source.noOrigin", ["name": value.name]))
             }
         }

@@ -9,7 +9,7 @@ package enum Premise: String, CaseIterable, Sendable {
     case previous, previousTerm, last, lastTerm
 
     /// Whether a field such as `Raft.commitIndex` has the name that the paper gives this value.
-    package func isName(of field: String) -> Bool {
+    package func hasPaperName(in field: String) -> Bool {
         let names: [String] =
             switch self {
             case .role: ["role", "state"]

@@ -358,8 +358,9 @@ struct Symptoms {
                 // A missing assignment belongs with those that follow the decoding.
                 let neighbor = run.lines(before: ready, since: restart, limit: .max) {
                     [run] line, place in
-                    place > restore ?? ready && line.writes.contains { $0.field != nil }
-                        && line.start == restore.flatMap { run[$0]?.start }
+                    guard let restore, place > restore else { return false }
+                    let isInSameFunction: Bool = line.start == run[restore]?.start
+                    return isInSameFunction && line.writes.contains { $0.field != nil }
                 }.last
                 add([write, restore, loss.change, saved], link)
                 if link == .suspect {

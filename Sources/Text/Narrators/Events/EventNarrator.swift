@@ -95,10 +95,11 @@ package struct EventNarrator: Localizing {
     func values(of operands: [EventOperand], count: Int?) -> [MessageArguments.Element] {
         var values: [MessageArguments.Element] = operands.map { ($0.placeholder, text($0)) }
         for (index, operand) in operands.enumerated() {
-            guard case .one(_, var phrase) = operand.value else { continue }
-            // MIT's network also drops late requests, and a recording doesn't say who dropped one.
-            if phrase == "loss.dropped", l10n.source.isAttached { phrase = "live.dropped" }
-            values[index].value = say(MessageKey(stringLiteral: phrase), count: count, values)
+            guard case .one(_, let phrase) = operand.value else { continue }
+            let key: MessageKey =
+                phrase == "loss.dropped"
+                ? l10n.source.phrases.dropped : MessageKey(stringLiteral: phrase)
+            values[index].value = say(key, count: count, values)
         }
         return values
     }

@@ -177,7 +177,7 @@ package struct BallotFormatter: Localizing {
             return forms("ballot.linkCut")
         case (.yes, .reply(.lost(.receiverDown))): return forms("ballot.nodeDown", ["node": node])
         case (_, .request(.lost(.dropped))), (.yes, .reply(.lost(.dropped))):
-            return forms(l10n.source.isAttached ? "ballot.dropped" : "ballot.droppedOnPurpose")
+            return forms(l10n.source.phrases.droppedBallot)
         case (_, .request(.lost(.damaged))), (.yes, .reply(.lost(.damaged))):
             return forms("ballot.damaged")
         case (_, .request(.lost)), (.yes, .reply(.lost)): return forms("ballot.dropped")

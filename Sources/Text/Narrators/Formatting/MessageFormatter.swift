@@ -138,7 +138,7 @@ package struct MessageFormatter: Localizing {
     }
 
     package func lossReason(_ reason: LossReason) -> String {
-        if reason == .dropped, l10n.source.isAttached { return say("live.dropped") }
+        if reason == .dropped { return say(l10n.source.phrases.dropped) }
         return say(.member(String(describing: reason), of: "loss"))
     }
 

@@ -10,6 +10,9 @@ package struct SourcePhrases {
     var nodeStops: MessageKey = "seen.killed"
     var nobodyLeads: MessageKey = "seen.nobodyLeads"
     var noTimer: MessageKey = "why.noTimerRuns"
+    /// Why a message was lost to a `drop` command, as a clause and as a ballot's cell.
+    var dropped: MessageKey = "loss.dropped"
+    var droppedBallot: MessageKey = "ballot.droppedOnPurpose"
     /// What appears in place of the coming events if there are none.
     package var endOfRecord: MessageKey?
     package var allClear: MessageKey = "seen.noRuleBroken"
@@ -31,6 +34,9 @@ package struct SourcePhrases {
             nodeStops = "event.crashed"
             nobodyLeads = "live.nobodyLeads"
             noTimer = "live.ownTimer"
+            // MIT's network also drops late requests, and a recording doesn't say who dropped one.
+            dropped = "live.dropped"
+            droppedBallot = "ballot.dropped"
             endOfRecord = "live.recordingEnds"
             noAnswer = "live.noAnswer"
             cannotEdit = "whatIf.needsCode"

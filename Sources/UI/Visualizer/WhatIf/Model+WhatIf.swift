@@ -53,7 +53,7 @@ extension Model {
             ?? history.moves
     }
 
-    /// A caption has no inspector, but a page.
+    /// Opens the inspector on the selection or, for a caption, turns to its page.
     mutating func inspectSelection() {
         if let selectedCaption { return turn(to: selectedCaption) }
         apply(Inspector(model: self).openSelection())
@@ -138,7 +138,7 @@ extension Model {
             edit.notes.insert(
                 l10n.say(
                     "whatIf.uncheckedNote", count: unchecked,
-                    ["list": l10n.key(.whatIf)]), at: 0)
+                    ["list": l10n.key(.whatIf), "edit": l10n.key(.edit)]), at: 0)
         }
         _ = selection.stepOut()
         why.forgetPath()
