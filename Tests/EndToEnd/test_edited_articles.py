@@ -17,7 +17,8 @@ CAPTIONED_LINK = re.compile(r"^(Page \d+)\n\n!\[.*\]\((.*)\)$", re.M)
 
 def export(program: Program, file: Path, *lines: str, title: str = "One") -> Result:
     """Exports a story in which a line is a caption or, in lower case, a key to write."""
-    text = f"raftarium 1\ntitle {title}\ncluster nodes=2\ncampaign n1\nrun 50ms\n"
+    heading = f"title {title}\n" if title else ""
+    text = f"raftarium 1\n{heading}cluster nodes=2\ncampaign n1\nrun 50ms\n"
     for line in lines:
         text += f"propose n1 put {line} 1\nrun 30ms\n" if line.islower() else f'say "{line}"\n'
     return program.run("export", "-", "--markdown", file, input=text)
@@ -66,6 +67,18 @@ def test_what_is_left_to_do_is_said_until_it_is_done(program: Program, folder: P
     assert "0 figures changed" in again and len(lines) == 2
     edit(file, re.findall(r"!\[.*", file.read_text())[0], "\n\n".join(lines))
     assert ".svg" not in export(program, file, *story).stderr
+
+
+def test_a_first_title_keeps_the_figures_and_another_is_named_as_the_cause(
+    program: Program, folder: Path
+) -> None:
+    file = folder / "a.md"
+    export(program, file, "Kept", title="")
+    edit(file, "Kept", "Mine")
+    assert export(program, file, "x", "Kept").stdout.strip() == ""
+    assert "x=1" in picture(folder / "a-figures/page-01.svg")
+    said = export(program, file, "x", "Kept", title="Two").stderr
+    assert "another title" in said and "reworded" not in said
 
 
 def test_an_edited_figure_is_kept(program: Program, folder: Path) -> None:

@@ -118,7 +118,9 @@ struct MarkdownFiles {
         report.notes +=
             notes(on: folder, unmatched: unmatched, edited: edited, unlinked: unlinked)
             + lines(unlinked)
-        if !unmatched.isEmpty, !report.additions.isEmpty {
+        if !unmatched.isEmpty, plan.ofOtherStory.isSuperset(of: unmatched) {
+            report.notes.append(say("cli.export.otherTitle"))
+        } else if !unmatched.isEmpty, !report.additions.isEmpty {
             report.notes.append(say("cli.export.rewordedCaption"))
         }
         report.notes += plan.insertions.map {

@@ -202,6 +202,12 @@ struct AuthoringTests {
         #expect(try published() == [#"5 say "two""#, #"7 say "one""#])
     }
 
+    @Test("after a step back, move takes the newest caption, and not the earlier one on the screen")
+    mutating func movingBack() throws {
+        type("step 3", "say one", "step 6", "say two", "goto 6", "move")
+        #expect(try published() == [#"3 say "one""#, #"6 say "two""#])
+    }
+
     @Test("the page keys still turn pages after an edit, and home stays in the list")
     mutating func revising() {
         press(":step 3\n:say one\n:step 3\nr:say two\n:step 3\n⎋⇞;\n⇞", on: &model)

@@ -6,6 +6,8 @@ package struct FigurePlan {
     package private(set) var files: [(name: FigureName, svg: String)] = []
     /// The names in use whose page the article doesn't have.
     package private(set) var unmatched: [FigureName] = []
+    /// Those of them that record another title or another cluster.
+    package private(set) var ofOtherStory: Set<FigureName> = []
     /// Whether any name in use belongs to a page of the article.
     package private(set) var hasMatches = false
     private let rewritesText: Bool
@@ -110,7 +112,12 @@ package struct FigurePlan {
     }
 
     private mutating func refresh(_ name: FigureName, _ stamp: FigureStamp?) {
-        guard let stamp, stamp.story == article.story else { return unmatched.append(name) }
+        guard let stamp else { return unmatched.append(name) }
+        let hasGainedTitle: Bool = !rewritesText && stamp.story == article.untitledStory
+        guard stamp.story == article.story || hasGainedTitle else {
+            ofOtherStory.insert(name)
+            return unmatched.append(name)
+        }
         knownPages.formUnion(stamp.pages)
         let owner: String = stamp.pages[0]
         let index: Int? = article.figures.firstIndex { $0.pages.contains { $0.key == owner } }

@@ -27,10 +27,10 @@ package struct FigureStamp: Equatable {
     var comment: String { Self.opening + ([story] + pages).joined(separator: " ") + " -->\n" }
 
     /// A story is its title and its cluster, which stay the same when it is revised or tidied.
-    static func story(of script: ExportSource) -> String {
+    static func story(of script: ExportSource, titled title: String?) -> String {
         let setup: ClusterSetup = script.history.world.setup
         return digest([
-            script.title ?? "", "\(setup.nodeCount)", "\(setup.seed)", setup.options.rules.rawValue,
+            title ?? "", "\(setup.nodeCount)", "\(setup.seed)", setup.options.rules.rawValue,
         ])
     }
 

@@ -42,6 +42,8 @@ package struct MarkdownArticle {
     }
 
     let story: String
+    /// The same story before it had a title.
+    let untitledStory: String
     private(set) var figures: [Figure] = []
     private(set) var blocks: [Block] = []
     /// The lines of the captions whose inspector is about something that doesn't exist.
@@ -56,7 +58,8 @@ package struct MarkdownArticle {
         options: Options
     ) {
         self.options = options
-        story = FigureStamp.story(of: script)
+        story = FigureStamp.story(of: script, titled: script.title)
+        untitledStory = FigureStamp.story(of: script, titled: nil)
         l10n = Localizer(of: script.history.world, catalog: script.catalog)
         captions = Self.captions(of: script.pages)
         if let title = script.title { add("# " + MarkdownText.paragraph(title)) }

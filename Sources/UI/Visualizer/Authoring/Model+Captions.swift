@@ -74,13 +74,17 @@ extension Model {
         return true
     }
 
-    /// Without a text, that is the selected caption, the one last turned to, or the one shown.
+    /// Without a text, that is the selected caption, the one last turned to, the one at this
+    /// moment, or the newest. Stepping back from a caption shows an earlier one, which isn't meant.
     private func captionToMove(containing text: String) throws(Notice) -> Narrated {
         let all: [Narrated] = runner.narrationHere.filter(\.narration.isCaption)
         guard !text.isEmpty else {
+            let shown: Narrated? = entryToEdit?.narrated
+            let meansShown: Bool =
+                shown?.exactPlace == history.exactPlace || lessonState.presentation != nil
             let meant: Narrated? =
                 selection.entry?.narrated ?? lessonState.visitedPage?.captions.last
-                ?? entryToEdit?.narrated
+                ?? (meansShown ? shown : all.max { $0.order < $1.order })
             if let caption = all.first(where: { $0.order == meant?.order }) { return caption }
             throw .error(l10n.say("whatIf.moveWhich"))
         }
