@@ -6,7 +6,7 @@ import Platform
 struct Raftarium: ParsableCommand {
     static let version = "raftarium 1.0"
     /// The release date of this version, shown in the man page.
-    static let releaseDate = "2026-12-31"
+    static let releaseDate = "2027-01-01"
 
     static let configuration = CommandConfiguration(
         abstract: say("cli.raftarium.abstract"),

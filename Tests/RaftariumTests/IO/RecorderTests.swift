@@ -31,7 +31,7 @@ struct RecorderTests {
 
     @Test(
         "a recording from a newer version is recognized by its second line",
-        arguments: [("0.4", nil), ("12.0", "12.0"), ("0.100.1", "0.100.1")] as [(String, String?)])
+        arguments: [("0.4", nil), ("12.0", "12.0"), ("1.100.1", "1.100.1")] as [(String, String?)])
     func newer(version: String, found: String?) {
         let text = "raftarium 1\r\n# recorded by raftarium \(version)\r\nteleport n1\r\n"
         #expect(Recorder.newerWriter(of: Array(text.utf8)) == found)
