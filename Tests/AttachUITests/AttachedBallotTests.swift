@@ -71,7 +71,7 @@ struct AttachedBallotTests {
     @Test("a dropped request is not said to be dropped on purpose")
     func dropped() throws {
         let screen = try AttachedScreen([], after: "timeout n1; drop n1 -> n2")
-        #expect(screen.text.contains(/n2 follower.*dropped/))
+        #expect(screen.text.contains("dropped by the network"))
         #expect(!screen.text.contains("on purpose"))
     }
 }

@@ -52,7 +52,9 @@ def without_restrictions(text):
 
 @pytest.mark.parametrize("exercise", GRADES)
 def test_an_earlier_solution_keeps_its_grade(program, exercise):
-    result = program.run("verify", "--grade", "--exercise", exercise, SOLUTIONS / f"{exercise}.raft")
+    result = program.run(
+        "verify", "--grade", "--exercise", exercise, SOLUTIONS / f"{exercise}.raft"
+    )
     assert result.code == 0 and re.search(r"yes +{} +{} ".format(*GRADES[exercise]), result.stdout)
 
 

@@ -82,7 +82,8 @@ package struct AttachNarrator: Localizing {
     /// - Returns: nil if the finding rests on no guess, or if the fields' names say it all.
     package func guesses(behind finding: AttachFinding, _ greeting: Greeting) -> String? {
         let readings: [String] = finding.premises.compactMap { premise in
-            guard let field = greeting.guessedFields[premise], !premise.hasPaperName(in: field) else {
+            guard let field = greeting.guessedFields[premise], !premise.hasPaperName(in: field)
+            else {
                 return nil
             }
             let meaning = say(.member(premise.rawValue, of: "attach.premise"))

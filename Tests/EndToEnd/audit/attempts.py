@@ -63,6 +63,14 @@ class Attempt:
         return self.is_sent + max((sent["chunk"] for sent in self.events("chunkSent")), default=0)
 
     @property
+    def sent_counts(self) -> range:
+        """After the sender has gone back, the chunks that it must send again no longer count."""
+        chunks = [sent["chunk"] for sent in self.events("chunkSent")]
+        has_gone_back = bool(self.events("transferResent")) or chunks != sorted(set(chunks) - {0})
+        least = min(self.chunks_received, self.chunks_sent) if has_gone_back else self.chunks_sent
+        return range(least, self.chunks_sent + 1)
+
+    @property
     def chunks_received(self) -> int:
         if self.is_received:
             return self.origin["chunks"]

@@ -292,6 +292,43 @@ struct WhatIfTests {
         #expect(model.input.notice?.text.contains("replay without it") == true)
     }
 
+    @Test("a lost message that didn't have the entry is not blamed for it")
+    func lostWithoutEntry() throws {
+        let model = try StoreScene.model(
+            """
+            isolate n3
+            campaign n2
+            run 50ms
+            propose n2 put x 1
+            propose n2 put y 2
+            run 50ms
+            beat n2
+            compact n2 3
+            run 50ms
+            heal
+            beat n2
+            run 200ms
+            """, showing: .disk, cluster: "nodes=3")
+        let wanted = try #require(
+            model.history.events.last {
+                if case .fact(.snapshot(.snapshotUnavailable)) = $0.kind { true } else { false }
+            })
+        let reason = ReasonExplainer(model.history, model.l10n).reason(for: wanted)
+        #expect(reason?.event?.kind == .network(.isolated))
+    }
+
+    @Test("in a chain of causes, esc is offered as the way back, and undo restores the detail")
+    func leavingChain() {
+        var model = modelAfter(Self.lostElection)
+        press(":why vote n2\n", on: &model)
+        let detail = model.playback.detail
+        press("w", on: &model)
+        #expect(model.playback.detail > detail)
+        #expect(!screen(of: model).text.contains("esc close"))
+        press("u", on: &model)
+        #expect(model.playback.detail == detail)
+    }
+
     @Test("w leads from a timeout to the leader's crash, and from a stuck entry to the partition")
     func otherReasons() throws {
         var model = modelAfter(

@@ -52,7 +52,7 @@ struct DiskViewTests {
         let puts = (1...20).map { "propose n1 put k\($0) 1\n" }.joined()
         let script = puts + StoreScene.applying + "\ncrash n3 keep=10 torn"
         expectOnScreen(
-            "survived put k10=1", "torn, lost put k11=1", "21 other batches: 10 survived, 11 lost",
+            "survived put k10=1", "torn, lost put k11=1", "20 other batches: 9 survived, 11 lost",
             in: try StoreScene.model(script, showing: .disk))
     }
 
@@ -89,6 +89,23 @@ struct DiskViewTests {
         press("z", on: &model)
         expectOnScreen(key, in: model)
         for _ in 0..<20 { model.handle(.down) }
-        expectOnScreen("gen_1_5_5", in: model)
+        expectOnScreen("RegionLocalState", in: model)
+        #expect(!screen(of: model).text.contains("gen_1_5_5"))
+    }
+
+    @Test("a node has a snapshot file only once it has generated or received one")
+    func files() throws {
+        #expect(!screen(of: try StoreScene.model("", showing: .disk)).text.contains("file"))
+        let model = try StoreScene.model(StoreScene.installing + "\nlook n1", showing: .disk)
+        #expect(screen(of: model).text.contains(/snapshot file: index \d+ \(generated\)/))
+    }
+
+    @Test(
+        "a crash is said to lose one command only if it loses no other",
+        arguments: ["", "propose n1 put y 2\n"])
+    func lostCommands(other: String) throws {
+        let model = try StoreScene.model(
+            "propose n1 put x 1\n\(other)crash n1 keep=0", showing: .disk)
+        expectOnScreen(other.isEmpty ? "x=1 is lost" : "it loses entry 7", in: model)
     }
 }

@@ -137,7 +137,12 @@ package enum HeadlineClaim: Sendable {
             let lost = world.lostRequests(access) { loss.includes($0, of: raft) }.filter {
                 world.fate(of: $0.position ?? .zero) == .undecided
             }
-            return lost.last.map { .commandLost(node.id, $0) } ?? .crash(node.id, loss)
+            let losesQueuedRequest: Bool = world.requests.records.contains {
+                $0.node == node.id && $0.position == nil && $0.answer == .connectionLost
+                    && $0.answeredAt == news.event.time
+            }
+            let losesOneCommand: Bool = lost.count == 1 && !losesQueuedRequest
+            return losesOneCommand ? .commandLost(node.id, lost[0]) : .crash(node.id, loss)
         case .restarted where world.follows(.volatileCommit):
             return raft.log.committed < raft.log.entries.lastIndex
                 ? .volatileRestart(news, commit: raft.log.committed) : nil

@@ -70,7 +70,9 @@ extension ReasonExplainer {
             return failure == nil && moves < min(end, origin.moves + Self.searchLimit)
         }
         if let failure {
-            return failure.kind == .order(.thawed) ? stop(of: node, upTo: moves) : failure
+            return failure.kind == .order(.thawed)
+                ? stop(of: node, upTo: moves)
+                : fault(behind: failure, unlessItCovers: entry) ?? failure
         }
         let world = world(after: end)
         let isRunning = world.node(node)?.isRunning == true
@@ -83,6 +85,18 @@ extension ReasonExplainer {
         let cut = cut(from: leader, to: node, upTo: end)
         return [stop, cut, last { endsLeadership(of: leader, $0) }].compactMap { $0 }
             .min { $0.number < $1.number }
+    }
+
+    /// The cut or the crash behind a lost message. One that didn't have the entry, such as a
+    /// heartbeat, only shows that the leader couldn't get through.
+    private func fault(behind lost: Event, unlessItCovers entry: Position) -> Event? {
+        guard case .network(.lost(let number, _, _, _, _)) = lost.kind else { return nil }
+        let moves: Int = move(of: lost)
+        let flight: Flight? =
+            world(after: moves - 1).network.flight(number)
+            ?? world(after: moves).network.droppedAtCut.first { $0.number == number }
+        guard flight?.message.covers(entry) != true else { return nil }
+        return loss(lost)?.event ?? history.event(numbered: lost.onset)?.event
     }
 
     /// The event in which a leader created an entry.

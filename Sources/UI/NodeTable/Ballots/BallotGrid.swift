@@ -117,6 +117,7 @@ struct BallotGrid: Localizing {
         }
         let free = canvas.freeColumns(
             NodeTableColumns.name, columns.shown.first?.x ?? canvas.area.maxX, y)
-        canvas.put(canvas.fitting(texts, free.count - 1), free.lowerBound, y, .textDim)
+        // One blank would make the text run into the heading beside it.
+        canvas.put(canvas.fitting(texts, free.count - 2), free.lowerBound, y, .textDim)
     }
 }

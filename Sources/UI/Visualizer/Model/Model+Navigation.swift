@@ -114,6 +114,8 @@ extension Model {
 
     /// Goes back or forward in the jump history.
     mutating func revisit(forward: Bool) {
+        // A chain of causes may have raised the level of detail.
+        while stepOutOfCause() {}
         switch player.takeJump(forward: forward) {
         case nil: showError(l10n.say(forward ? "notice.noPlaceAfter" : "notice.noPlaceBefore"))
         case .visit(let place): revisit(place, forward: forward)

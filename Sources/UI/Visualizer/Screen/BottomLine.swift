@@ -143,6 +143,7 @@ struct BottomLine: View, ModelLocalizing {
         case .menu where model.selection.isAmongLinks: return say("status.links")
         case .nextStop where model.lessonState.tour != nil:
             return say(model.lessonState.hasLeftTour ? "status.toTheTour" : "status.skipPage")
+        case .back where model.why.path.leads(to: model.selectedRow): return say("why.back")
         case .back:
             return model.stepBeforeAnswer.map { say("status.backToStep", ["step": $0]) }
                 ?? model.wayOut

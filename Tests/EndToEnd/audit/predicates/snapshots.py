@@ -175,7 +175,7 @@ def is_incomplete(s: Sentence, attempt: Attempt) -> bool:
 
 @attempt_claim("chart.sentChunks")
 def has_sent_chunks(s: Sentence, attempt: Attempt) -> bool:
-    return (s["sent"], s.count) == (attempt.chunks_sent, attempt.chunk_count)
+    return s["sent"] in attempt.sent_counts and s.count == attempt.chunk_count
 
 
 @attempt_claim("snapshot.tally", "grid.chunks")
@@ -253,15 +253,16 @@ def is_loaded(s: Sentence, attempt: Attempt) -> bool:
 
 @claim(*STAGE_LINES)
 def snapshot_is_at_this_stage(s: Sentence, truth: Truth) -> bool:
-    def fits(attempt: Attempt) -> bool:
+    def fits(attempt: Attempt, sent: int) -> bool:
         sender, receiver = attempt.sender.id, attempt.receiver.id
         stages = {
             "generate": (sender, attempt.is_generated),
-            "send": (sender, attempt.is_received or attempt.chunks_sent == attempt.chunk_count),
+            "send": (sender, attempt.is_received or sent == attempt.chunk_count),
             "receive": (receiver, attempt.is_received),
             "install": (receiver, attempt.is_installed),
             "load": (receiver, attempt.is_loaded),
         }
         return reports_stage(s, *stages[s.values["stage"]])
 
-    return any(map(fits, _meant(title_of(s, "chart.snapshot"), truth)))
+    attempts = _meant(title_of(s, "chart.snapshot"), truth)
+    return any(fits(attempt, sent) for attempt in attempts for sent in attempt.sent_counts)

@@ -22,7 +22,6 @@ struct DiskView: View, ModelLocalizing {
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard var disk = DiskViewModel(model.target, in: model.world, l10n) else { return }
         if model.focusedPage != nil {
-            disk.omitsEmptyFiles = true
             disk.namedFields = Set(model.captions.flatMap { $0.text.split { !$0.isLetter } })
         }
         // Batches are newer than the last finished write.

@@ -41,12 +41,12 @@ struct DiskViewModel: Localizing {
 
     let l10n: Localizer
     let batches: [WriteBatch]
-    /// Whether to leave out the empty snapshot that a cluster starts from, which TinyKV lacks.
-    var omitsEmptyFiles = false
     /// The disk before the node's last write; nil if that write is not to be emphasized.
     var formerDisk: Disk?
     /// The words of the page's caption.
     var namedFields: Set<Substring> = []
+    /// Without the empty snapshot that a cluster starts from, which no node has generated.
+    private let files: [SnapshotFile]
     private let isUp: Bool
     private let isFull: Bool
     private let undeletedEntries: ClosedRange<LogIndex>?
@@ -56,6 +56,9 @@ struct DiskViewModel: Localizing {
     init?(_ id: NodeID, in world: Simulation, _ l10n: Localizer) {
         guard let node = world.node(id), let peer = node.simulatedPeer else { return nil }
         self.l10n = l10n
+        files = peer.disk.files.filter {
+            $0.kind == .received || $0.position != world.setup.options.start
+        }
         isUp = node.isUp
         isFull = node.isDiskFull
         undeletedEntries = world.undeletedEntries(at: id)
@@ -65,7 +68,7 @@ struct DiskViewModel: Localizing {
     }
 
     var records: [RecordListViewModel.Record] {
-        RecordListViewModel(disk: peer.disk, l10n: l10n).records
+        RecordListViewModel(disk: peer.disk, files: files, l10n: l10n).records
     }
 
     // MARK: The databases
@@ -178,8 +181,7 @@ struct DiskViewModel: Localizing {
         if let first = raft.orphans.first?.index, let last = raft.orphans.last?.index {
             notes.append(say("disk.orphans", ["indexes": indexes(first...last)]))
         }
-        let files = peer.disk.files.reversed().filter { !omitsEmptyFiles || !$0.data.isEmpty }.map(
-            describe)
+        let files = files.reversed().map(describe)
         if !files.isEmpty {
             notes.append(
                 say("disk.files", count: files.count, ["files": files.joined(separator: ", ")]))

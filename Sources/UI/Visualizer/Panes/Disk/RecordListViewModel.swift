@@ -15,6 +15,7 @@ struct RecordListViewModel: Localizing {
     }
 
     let disk: Disk
+    let files: [SnapshotFile]
     let l10n: Localizer
 
     private var format: DiskRecordFormatter { DiskRecordFormatter(l10n) }
@@ -44,7 +45,7 @@ struct RecordListViewModel: Localizing {
             rows.append(row)
         }
         rows += keyValue.durable.stored(keys: Self.limit).map(row)
-        rows += disk.files.map { file in
+        rows += files.map { file in
             Record(
                 name: say("disk.file"), key: file.name, size: String(file.bytes.count),
                 checksum: Self.hexadecimal(file.checksum),

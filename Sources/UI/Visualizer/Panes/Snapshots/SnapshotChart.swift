@@ -28,7 +28,10 @@ struct SnapshotChart: Localizing {
     private func stages(_ format: SnapshotFormatter) -> [StageChart.Stage] {
         let times: SnapshotAttempt.Times = attempt.times
         let contents: [String] = attempt.data.map(data.forms) ?? []
-        let isAllSent: Bool = times.lastSent != nil || attempt.stage >= .received
+        // A sender that has gone back to an earlier chunk is no longer done.
+        let sent: Int = min(attempt.sentChunks, progress.chunks.count { $0 != .unsent })
+        let isAllSent: Bool =
+            times.lastSent != nil && sent == progress.chunks.count || attempt.stage >= .received
         var generate = stage(
             .generate, from: .wanted, isDone: attempt.stage >= .generated, times.generationStarted,
             times.generated)
@@ -37,7 +40,7 @@ struct SnapshotChart: Localizing {
             .send, from: .generated, isDone: isAllSent, times.firstSent, times.lastSent)
         send.details =
             attempt.chunkCount.map {
-                forms("chart.sentChunks", count: $0, ["sent": attempt.sentChunks])
+                forms("chart.sentChunks", count: $0, ["sent": sent])
             } ?? []
         if send.progress == .here, !attempt.isSent { send.details = forms("chart.notStarted") }
         let arrival: VirtualTime? =
