@@ -65,6 +65,10 @@ def _plan_closeup(session: Session) -> Iterator[Question]:
         for view in ("loop", "disk"):
             yield Question(session.moments[number], f"{view} n{id}")
         replayed = number
+    if "why.reason.sentBefore" in (session.only_keys or ()):
+        for arrival in matching(session.moments[replayed].events, kind="chunkDelivered"):
+            typed = _about_an_event(arrival, causes=2)
+            yield from (Question(session.moments[replayed], text) for text in typed)
     yield Question(session.moments[replayed], session.last_question)
 
 

@@ -180,7 +180,41 @@ def stop_the_followers(player: Player) -> None:
     player.glance(3)
 
 
+def leave_only_a_stale_leader(player: Player) -> None:
+    _elect(player)
+    player.isolate(1)
+    _do(player, "campaign n2", "run 40ms", "crash n2", "crash n3", "run 1s")
+    player.glance(1)
+
+
+def campaign_too_late(player: Player) -> None:
+    """n3 follows n1 without having voted, and then n2 asks for its vote in the same term."""
+    _do(player, "cluster nodes=5 seed=1", "cut n1 n2", "cut n1 n3", "campaign n1")
+    _do(player, "run until leader", "heal n3", "run 60ms", "campaign n2")
+    _watch(player, 3, 15)
+
+
+def install_in_two_writes(player: Player) -> None:
+    _elect(player)
+    player.do("crash n3")
+    player.propose(1, 3)
+    _do(player, "run 40ms", "compact n1 3", "restart n3", "run until n3.commit == 4")
+    _watch(player, 3, 6)
+
+
+def lose_some_chunks(player: Player) -> None:
+    _elect(player, "default chunk=1KiB")
+    _do(player, "crash n3", "propose n1 put k1 @5KiB", "propose n1 put k2 2", "run 40ms")
+    _do(player, "compact n1 2", "restart n3", "run until transfers == 1", "run 13ms")
+    _do(player, "crash n3", "restart n3", "run 20ms")
+    player.glance(1)
+
+
 SCENES = {
+    leave_only_a_stale_leader: {"headline.onlyStale", "headline.onlyStaleMore"},
+    campaign_too_late: {"headline.news.knowsLeader"},
+    install_in_two_writes: {"snapshot.halfInstalled", "snapshot.logIsOld"},
+    lose_some_chunks: {"why.reason.sentBefore"},
     elect_after_a_pre_vote: {
         "headline.grantsPreVote",
         "headline.countsPreVote",

@@ -60,7 +60,7 @@ def _state_in_ready(s: Sentence, truth: Truth) -> dict[str, int | str]:
     node = shown_node(s, truth)
     if not node.is_busy and _cannot_write(s, truth):
         raise CannotJudge
-    if node.is_busy and _handles_inputs_while_busy(truth):
+    if node.is_busy and (_handles_inputs_while_busy(truth) or _campaigns_midway(node.id, truth)):
         node = _at_start_of_round(node.id, truth)
     state = {name: node.memory[name] for name in ("term", "vote", "commit")}
     return state | {"role": node.role, "lead": node.leader}
@@ -68,6 +68,14 @@ def _state_in_ready(s: Sentence, truth: Truth) -> dict[str, int | str]:
 
 def _handles_inputs_while_busy(truth: Truth) -> bool:
     return _has_setting("async=on", truth) or _has_setting("writes=2", truth)
+
+
+def _campaigns_midway(id: int, truth: Truth) -> bool:
+    """The user's order takes effect at once, even after the node has taken its Ready."""
+    order = truth.latest("campaignOrdered", node=id)
+    if not order or truth.since(order, "advanced", node=id):
+        return False
+    return truth.history.session.moments[order["moment"] - 1].nodes[id].is_busy
 
 
 def _at_start_of_round(id: int, truth: Truth) -> Node:
@@ -221,7 +229,7 @@ def hard_state_is_unchanged(s: Sentence, truth: Truth) -> bool:
 def role_is_unchanged(s: Sentence, truth: Truth) -> bool:
     _field(s.parent, "SoftState")
     # Such a node's changes during a round belong to the next Ready.
-    if _has_setting("async=on", truth):
+    if _has_setting("async=on", truth) or _campaigns_midway(shown_node(s, truth).id, truth):
         raise CannotJudge
     # Queued inputs are handled in one step, and their changes can cancel out.
     changes = _round_events("roleChanged", s, truth)

@@ -50,8 +50,9 @@ def request_has_entries(s: Sentence, truth: Truth) -> bool:
     return any(message["entries"] for message in _requests(s, truth))
 
 
-@claim("repair.carries", "repair.carriesNothing", "repair.sendsAndAsks", "repair.onlyAsks")
+@claim("repair.carries", "repair.carriesNothing", "repair.sendsAndAsks")
 def request_has_these_fields(s: Sentence, truth: Truth) -> bool:
+    """`repair.onlyAsks` is for attached code: a simulated leader's retry always has entries."""
     indexes = list(s.indexes("entries")) if "entries" in s else []
     return any(
         [entry[0] for entry in message["entries"]] == indexes

@@ -28,6 +28,7 @@ narrates("store.snapshotApplied", "snapshotApplied", "node place=snapshot count=
 # These sentences name both ends of the attempt that the text after them is about.
 STATUSES = (
     "chart.snapshot",
+    "snapshot.halfInstalled",
     *(f"snapshot.{stage}" for stage in ("wanted", "generating", "generated", "chosen", "sending")),
     *(f"snapshot.{stage}" for stage in ("receiving", "received", "installing", "installed")),
     *(f"snapshot.{ending}" for ending in ("loading", "loaded", "ignored", "failed", "stalled")),

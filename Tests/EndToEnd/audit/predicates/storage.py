@@ -283,8 +283,12 @@ def compacted_entries_remain(s: Sentence, truth: Truth) -> bool:
 
 @claim("disk.files")
 def has_snapshot_files(s: Sentence, truth: Truth) -> bool:
+    """No node has generated the snapshot that a cluster starts from."""
+    initial = {file["name"] for file in truth.history.session.moments[0].nodes[1].disk["files"]}
     true = []
     for file in shown_node(s, truth).disk["files"]:
+        if file["name"] in initial:
+            continue
         received = "loaded" if file["applied"] else "received"
         state = "generated" if file["name"].startswith("gen") else received
         true.append(f"index {file['position'][0]} ({state})")
