@@ -81,6 +81,7 @@ def test_an_entry_that_append_does_not_overwrite_is_the_stores_fault(program, ch
     assert "but that entry is not on its disk" in result["failure"]["says"]
 
 
+@pytest.mark.long
 def test_a_loser_that_stays_a_candidate_stalls_and_gets_a_warning_without_a_line(program, folder):
     arguments = [minikv_variants.copy_with_variants(folder / "kv"), "--fuzz", "--runs", 60]
     output = attach(program, *arguments, code=1, MINIKV_BUG="loser-stays-candidate").stdout

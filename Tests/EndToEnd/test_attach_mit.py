@@ -303,6 +303,7 @@ def test_the_reply_to_a_snapshot_keeps_its_name(program, attach, folder):
     assert "n1 installs a snapshot" in story and "n1 compacts" not in story
 
 
+@pytest.mark.long
 def test_a_pause_replays_after_an_edit_has_moved_its_line(attach, folder):
     bug, saved = "own-vote-in-a-goroutine", folder / "pause.raft"
     attach("--fuzz", "--runs", 500, "--save", saved, bug=bug, code=1)
@@ -471,6 +472,7 @@ def contents(root):
     return {path: path.is_file() and path.read_bytes() for path in root.rglob("*")}
 
 
+@pytest.mark.long
 def test_the_layout_of_2020_with_renamed_rpcs(fuzz, folder):
     replacements = {
         '"lab/labrpc"': '"../labrpc"',
@@ -524,6 +526,7 @@ def test_a_field_that_holds_something_else_is_not_believed(fuzz, lab_of_2021):
     assert re.search(r"applied its last entry at index \d+, but currentTerm was \d+", notes)
 
 
+@pytest.mark.long
 def test_a_log_behind_an_interface_and_a_named_byte_slice(fuzz, folder):
     replacements = {
         '"lab/labrpc"': '"../labrpc"',

@@ -276,6 +276,7 @@ def test_the_deciding_message_is_named_even_inside_settle(program, folder):
     assert re.search(r"n1 received n2's AppendEntries \(term 7, prevLogIndex 6", failure["trigger"])
 
 
+@pytest.mark.long
 def test_keep_going_lists_each_failure_and_tells_panics_apart(program):
     bugs = "restart-wipes-vote,position-as-index,snapshot-panics"
     result = report(

@@ -150,12 +150,14 @@ def test_healthy_heartbeats_explain_nothing(attach, lab):
     assert report.endswith("and no message was lost. It needs no fault.")
 
 
+@pytest.mark.long
 def test_requests_that_take_turns_are_cut_short(fuzz, lab):
     says = fuzz(5, lab=lab, bug="requests-alternate", code=1)["failure"]["says"]
     assert "AppendEntries reply (rejected" in says
     assert max(map(int, re.findall(r"request (\d+) times", says))) < 1000
 
 
+@pytest.mark.long
 def test_a_field_that_the_user_has_named_is_no_guess(attach, lab):
     arguments = ["--fuzz", "--runs", 50]
     report = text(attach(*arguments, lab=lab, bug="figure-8", code=1))

@@ -103,12 +103,12 @@ def compare_headline(program, engine, variant):
     return True
 
 
-# Without --long, only every fourth script is compared.
+# Without --long, only every eighth script is compared.
 @pytest.mark.parametrize(
     ("number", "file"),
     [
         pytest.param(
-            n, file, id=str(file.relative_to(ROOT)), marks=pytest.mark.long if n % 4 else ()
+            n, file, id=str(file.relative_to(ROOT)), marks=pytest.mark.long if n % 8 else ()
         )
         for n, file in enumerate(SCRIPTS)
     ],

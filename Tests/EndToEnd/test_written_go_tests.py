@@ -408,6 +408,7 @@ def test_no_check_fails_on_correct_code(minikv, scaled, variant):
         assert minikv.compare(random_schedule(f"{variant} {seed}"), variant) == []
 
 
+@pytest.mark.long
 def test_no_check_fails_on_etcd(etcd, scaled):
     options = [("max-inflight=1", ""), ("max-message-bytes=1", "")]
     options += [("pre-vote=1", ""), ("check-quorum=1", "")]
