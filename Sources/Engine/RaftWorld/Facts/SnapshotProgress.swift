@@ -22,6 +22,8 @@ package struct SnapshotProgress: Sendable {
     package let chunks: [Chunk]
     package let stall: Stall?
 
+    /// A chunk that the sender has to send again doesn't count.
+    package var sentChunks: Int { min(attempt.sentChunks, chunks.count { $0 != .unsent }) }
     package var receivedChunks: Int { chunks.count { $0 == .received } }
     package var isInterrupted: Bool { stall != nil || attempt.failure != nil }
 

@@ -29,7 +29,7 @@ struct SnapshotChart: Localizing {
         let times: SnapshotAttempt.Times = attempt.times
         let contents: [String] = attempt.data.map(data.forms) ?? []
         // A sender that has gone back to an earlier chunk is no longer done.
-        let sent: Int = min(attempt.sentChunks, progress.chunks.count { $0 != .unsent })
+        let sent: Int = progress.sentChunks
         let isAllSent: Bool =
             times.lastSent != nil && sent == progress.chunks.count || attempt.stage >= .received
         var generate = stage(
