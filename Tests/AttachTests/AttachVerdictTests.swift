@@ -107,7 +107,8 @@ struct AttachVerdictTests {
         let plans = (1...60).map { RunPlan(run: $0, Greeting(), .snapshots) }
         let expected: [RunPlan] = [
             .idle, .returningLeader, .blackout, .lossDuringCompaction, .unheardFollower,
-            .matchingTail, .staleSnapshot, .compactedConflict,
+            .matchingTail, .staleSnapshot, .compactedConflict, .conflictAfterSnapshot,
+            .snapshotWithEntries,
         ]
         #expect(expected.filter { !plans.contains($0) } == [])
     }

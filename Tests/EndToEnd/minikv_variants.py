@@ -16,6 +16,9 @@ EDITS = {
                 })
             }""",
         "MsgHeartbeat, pb.MessageType_MsgSnapshot:": """@
+            if has("candidate-ignores-heartbeats") && r.State == StateCandidate && m.MsgType == pb.MessageType_MsgHeartbeat {
+                return nil
+            }
             if has("loser-stays-candidate") && r.State == StateCandidate && m.MsgType != pb.MessageType_MsgAppend {
                 if r.resetTimer(); m.MsgType == pb.MessageType_MsgHeartbeat { r.handleLeader(m) }
                 return nil
@@ -90,6 +93,11 @@ EDITS = {
             } else if has("acknowledges-without-storing") && m.Index > l.LastIndex() {
                 return m.Index, false
             } else if !l.has(m.Index, m.LogTerm) && !(has("previous-term-unchecked") && m.Index <= l.LastIndex()) {""",
+        "l.base, l.baseTerm, l.entries = index, term, nil": """var kept []pb.Entry
+            if has("keeps-conflicting-entries") && index < l.LastIndex() {
+                kept = l.between(index, l.LastIndex())
+            }
+            l.base, l.baseTerm, l.entries = index, term, kept""",
         "for _, entry := range m.Entries {": """
             if has("append-truncates") && m.Index >= l.committed && m.Index < l.LastIndex() {
                 l.deleteFrom(m.Index + 1)

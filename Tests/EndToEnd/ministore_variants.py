@@ -37,6 +37,12 @@ CORRECT = [
 # For each file, lines of ministore and their replacements, in which @ stands for the original.
 EDITS = {
     "peer_storage.go": {
+        "if ready.Snapshot.Metadata != nil {": """@
+            if has("entries-before-snapshot") {
+                ps.Append(ready.Entries, raftWB)
+                defer func(entries []eraftpb.Entry) { ready.Entries = entries }(ready.Entries)
+                ready.Entries = nil
+            }""",
         "last := entries[len(entries)-1]": """@
             if has("append-never-overwrites") && last.Index <= ps.raftState.LastIndex {
                 return nil

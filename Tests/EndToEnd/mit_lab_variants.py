@@ -65,6 +65,17 @@ EDITS = {
             }
             @ rf.awaitGate()
         """,
+        "\t\trf.applyCh <- message // paused": """
+            if bug == "snapshot-index-read-late" && message.SnapshotValid {
+                rf.applyLate(message)
+                continue
+            }
+            @""",
+        "func (rf *Raft) nextToApply(": """func (rf *Raft) applyLate(message ApplyMsg) {
+                rf.applyCh <- ApplyMsg{SnapshotValid: true, Snapshot: message.Snapshot,
+                    SnapshotIndex: rf.baseIndex, SnapshotTerm: rf.baseTerm}
+            }
+            @""",
         "keepTime() {\n\tfor {": '@ if bug == "next-index-set-late" { rf.peerCount() }',
     },
     "log.go": {
@@ -127,6 +138,13 @@ EDITS = {
         "\tif index > rf.matchIndex[peer] {": """
             if bug == "late-rejection-pins-next" && index <= rf.matchIndex[peer] { return }
             @""",
+        "reply.RetryFrom = rf.firstOfTerm(previous)": """@
+            isAtSnapshot := rf.baseIndex > 0 && reply.RetryFrom == rf.baseIndex+1
+            if bug == "backs-into-snapshot" && isAtSnapshot { reply.RetryFrom-- }""",
+        "reply.RetryFrom = rf.baseIndex + 1": """@
+            if bug == "backs-into-snapshot" && previous+len(args.Entries) > rf.baseIndex {
+                reply.RetryFrom++
+            }""",
         "case !isCurrent": '@ || bug == "requests-alternate"',
         "rf.committed.Signal()": 'if bug != "never-applies" { @ }',
         "\trf.postponeElection()\n": 'if bug != "timer-not-reset" { @ }\n',
@@ -138,6 +156,7 @@ EDITS = {
     },
     "snapshot.go": {
         "type InstallSnapshotArgs struct {": "@ NoOps int",
+        "rf.termAt(index) == term": '(@ || bug == "keeps-conflicting-entries")',
         "snapshot, true)\n": """@
             if habit == "shares-snapshots" && rf.role == leader {
                 args := InstallSnapshotArgs{0, rf.currentTerm, rf.baseIndex, rf.baseTerm, snapshot}

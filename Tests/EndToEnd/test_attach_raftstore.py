@@ -298,6 +298,11 @@ def test_what_rawnode_withholds_is_named(program, variants, bug, says):
     assert says in report(program, *arguments, code=1, MINIKV_BUG=bug)["failure"]["says"]
 
 
+def test_one_ready_has_a_snapshot_and_the_entry_after_it(program, variants):
+    result = fuzz(program, variants, "--runs", 60, bug="entries-before-snapshot", code=1)
+    assert result["failure"]["rule"] == "startsFromDisk"
+
+
 def test_hasready_need_not_work_if_the_store_never_calls_it(program, folder):
     package = copy_with_variants(folder / "store")
     edit(package / "peer_msg_handler.go", "!d.RaftGroup.HasReady()", "false")

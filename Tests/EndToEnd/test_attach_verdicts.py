@@ -86,6 +86,26 @@ def test_an_old_snapshot_meets_a_follower_that_has_applied_more(fuzz, lab):
     assert (failure["rule"], failure["harshFaults"]) == ("appliedGrows", [])
 
 
+# Snapshots
+
+
+@pytest.mark.parametrize(
+    "bug, words",
+    [
+        ("backs-into-snapshot", "got nowhere"),
+        ("snapshot-index-read-late", "but its bytes were created for index"),
+    ],
+)
+def test_a_bug_at_the_edge_of_a_snapshot_is_found(fuzz, lab, bug, words):
+    failure = fuzz(75, lab=lab, bug=bug, code=1)["failure"]
+    assert words in failure["says"] and failure["harshFaults"] == []
+
+
+def test_conflicting_entries_after_a_snapshot_get_a_warning(fuzz, lab):
+    warnings = fuzz(75, lab=lab, bug="keeps-conflicting-entries")["warnings"]
+    assert "snapshotReplacesLog" in [warning["rule"] for warning in warnings]
+
+
 # Promises
 
 

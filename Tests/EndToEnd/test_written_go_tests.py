@@ -35,6 +35,7 @@ RULES = {
     "zzCheckCandidate": "leaderOfTermIsFollowed",
     "zzCheckDeletion": "leaderAppendOnly truncateOnlyConflict committedNeverTruncated "
     "snapshotCovers persistBeforeSend",
+    "zzCheckSnapshot": "snapshotReplacesLog",
     "zzCheckLogMatching": "logMatching",
     "zzCheckCommit": "commitGrows commitUpToLastNew commitByMajority sameCommands diskHoldsLog",
     "zzCheckCommitTerm": "commitOnlyOwnTerm",
@@ -57,6 +58,17 @@ NEAR_MISSES = {
         "loser-stays-candidate",
         ["leaderOfTermIsFollowed"],
         "timeout n1; timeout n3; settle n1 n2; drop to n3; timeout n1; deliver n1 -> n3",
+    ),
+    "the loser of an election ignores a heartbeat": (
+        "candidate-ignores-heartbeats",
+        ["leaderOfTermIsFollowed"],
+        "timeout n1; timeout n3; settle n1 n2; drop to n3; timeout n1; deliver n1 -> n3",
+    ),
+    "conflicting entries outlast a snapshot": (
+        "keeps-conflicting-entries",
+        ["snapshotReplacesLog"],
+        "timeout n1; settle; propose n1; propose n1; drop from n1; timeout n2; settle n2 n3; "
+        "propose n2; settle n2 n3; drop to n1; compact n2; run 100ms",
     ),
     "a node wins and steps down in one batch": (
         "",

@@ -131,6 +131,7 @@ package struct GoTestWriter {
         case .violation(.log(.acceptedStaleAppend)), .violation(.log(.acceptedMismatch)):
             "zzCheckAppend"
         case .violation(.log(.differs)): "zzCheckLogMatching"
+        case .observed(.keptConflictingEntries): "zzCheckSnapshot"
         case .observed(.stayedCandidate): "zzCheckCandidate"
         case .violation(.log), .observed(.snapshotWentBack), .observed(.acknowledgedEntryLost):
             "zzCheckDeletion"

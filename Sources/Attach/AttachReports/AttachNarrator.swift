@@ -165,6 +165,8 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.appliedAfterSnapshot",
                 ["node": node, "index": index, "last": snapshot])
+        case .keptConflictingEntries(let index):
+            say("attach.says.keptConflictingEntries", ["node": node, "index": index])
         case .snapshotWentBack(let old, let new, let last):
             say(
                 "attach.says.snapshotWentBack",

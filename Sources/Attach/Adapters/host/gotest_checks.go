@@ -222,14 +222,25 @@ func zzCheckOldTerm(c *zzCluster, s *zzStep) {
 	}
 }
 
-// zzCheckCandidate requires that a candidate steps down when it answers the leader of its term
+// zzCheckCandidate requires that a candidate steps down when it hears from the leader of its term
 // (section 5.2).
 func zzCheckCandidate(c *zzCluster, s *zzStep) {
 	staysCandidate := s.before.role == "candidate" && s.after.role == "candidate"
 	for _, kind := range []string{"AppendEntries", "Heartbeat"} {
-		if m, _ := s.answers(kind); staysCandidate && m != nil && m.term == s.after.term && len(s.sent) > 0 {
-			c.reportf(true, "n%d answers the leader of term %d, but stays a candidate", s.node, m.term)
+		isHandled := len(s.sent) > 0 || kind == "Heartbeat"
+		if m, _ := s.answers(kind); staysCandidate && m != nil && m.term == s.after.term && isHandled {
+			c.reportf(true, "n%d hears from the leader of term %d, but stays a candidate", s.node, m.term)
 		}
+	}
+}
+
+// zzCheckSnapshot requires that a snapshot replaces all of a log that conflicts with it (Figure 13).
+func zzCheckSnapshot(c *zzCluster, s *zzStep) {
+	last := s.after.base
+	own, next := s.before.termAt(last.index), s.after.termAt(last.index+1)
+	keepsNext := next != 0 && next == s.before.termAt(last.index+1)
+	if m, _ := s.answers("InstallSnapshot"); m != nil && own != 0 && own != last.term && keepsNext {
+		c.reportf(true, "n%d keeps the entries after snapshot %d, which conflicts with its log", s.node, last.index)
 	}
 }
 

@@ -150,7 +150,9 @@ package enum AttachViolation: Hashable, Sendable {
     case yieldedToOldTerm(NodeMessage.Kind, from: NodeID, theirs: Int, own: Int)
     /// A node went back to an older snapshot, and lacks entries that its last one covered.
     case snapshotWentBack(from: Int, to: Int, last: Int)
-    /// A candidate accepted a request from the leader of its term, and is still a candidate.
+    /// A node kept the entries after a snapshot, although its log conflicted with that snapshot.
+    case keptConflictingEntries(after: Int)
+    /// A candidate received a request from the leader of its term, and is still a candidate.
     case stayedCandidate(NodeMessage.Kind, leader: NodeID, term: Int)
     case appliedAfterSnapshot(index: Int, snapshot: Int)
     case misstatedLog(stated: LoggedPosition, actual: LoggedPosition)
@@ -171,6 +173,7 @@ package enum AttachViolation: Hashable, Sendable {
         case .yieldedToOldTerm: .staleTermIgnored
         case .appliedAfterSnapshot: .applyInOrder
         case .snapshotWentBack: .committedNeverTruncated
+        case .keptConflictingEntries: .snapshotReplacesLog
         case .stayedCandidate: .leaderOfTermIsFollowed
         case .misstatedLog: .requestTellsLast
         case .campaignNotSaved: .termGrows

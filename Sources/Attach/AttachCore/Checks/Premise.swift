@@ -66,7 +66,7 @@ extension AttachViolation {
         case .leaderCommittedBeyondLog, .committedUnsaved: [.commit, .log]
         case .acceptedMissingEntry, .acknowledgedEntryLost: [.log, .base, .previous, .success]
         case .voteLost: [.granted, .vote]
-        case .snapshotWentBack: [.log, .base]
+        case .snapshotWentBack, .keptConflictingEntries: [.log, .base]
         case .stayedCandidate: [.role]
         case .misstatedLog: [.log, .last, .lastTerm]
         case .appendWithoutLeading, .timerNeverExpired: [.granted]

@@ -61,7 +61,7 @@ extension StepChecker {
             by: transition.node)
     }
 
-    /// Checks that a candidate steps down when it accepts a request from the leader of its term.
+    /// Checks that a candidate steps down when it gets a request from the leader of its term.
     mutating func checkCandidate(_ transition: Transition) {
         let node = transition.node
         guard let state = transition.new, state.role == .candidate,
@@ -73,12 +73,13 @@ extension StepChecker {
         let isAccepted = transition.step.sent.contains {
             $0.to == request.from && $0.message.isSuccess ?? ($0.message.kind == .heartbeatReply)
         }
-        guard isAccepted else { return }
-        if self[node].acceptedAsCandidate?.term != state.term {
-            self[node].acceptedAsCandidate = (state.term, 0)
+        let isIgnored: Bool = request.message.kind == .heartbeat && transition.step.sent.isEmpty
+        guard isAccepted || isIgnored else { return }
+        if self[node].heardAsCandidate?.term != state.term {
+            self[node].heardAsCandidate = (state.term, 0)
         }
         // The handler of a call may leave the change of role to a goroutine that polls.
-        let waited = self[node].acceptedAsCandidate?.ticks ?? 0
+        let waited = self[node].heardAsCandidate?.ticks ?? 0
         guard request.message.call == nil || waited >= Self.ticksToStepDown else { return }
         let violation = AttachViolation.stayedCandidate(
             request.message.kind, leader: request.from, term: state.term)

@@ -23,6 +23,7 @@ extension StepChecker {
         }
         guard log != before else { return }
         checkSnapshot(of: log, after: before, transition)
+        checkEntriesAfterSnapshot(in: log, after: before, transition)
         if let firstLost { checkLoss(from: firstLost, of: before, leaving: log, transition) }
         for index in log.indices
         where log.term(at: index) != before.term(at: index)
@@ -41,6 +42,19 @@ extension StepChecker {
         report(
             .snapshotWentBack(from: before.base, to: log.base, last: log.lastIndex),
             by: transition.node)
+    }
+
+    /// Checks that a snapshot replaces all of a log that conflicts with it. This is only a warning,
+    /// because the leader's next entry usually overwrites what is left.
+    private mutating func checkEntriesAfterSnapshot(
+        in log: ReportedLog, after before: ReportedLog, _ transition: Transition
+    ) {
+        guard transition.isExact, let request = transition.step.delivered?.message,
+            request.kind == .snapshot, request.index == log.base,
+            before.term(at: log.base).differs(from: committed.term(at: log.base)),
+            let next = log.term(at: log.base + 1), next == before.term(at: log.base + 1)
+        else { return }
+        report(.keptConflictingEntries(after: log.base), by: transition.node, isWarning: true)
     }
 
     /// Checks an AppendEntries that changed a follower's log or commit index.

@@ -32,8 +32,8 @@ struct StepChecker {
         /// Whether it has received something that may be a vote of any term.
         var hasUndatedGrant = false
         var timer = ElectionTimer()
-        /// The term in which it accepted a leader's request as a candidate, and its ticks since.
-        var acceptedAsCandidate: (term: Int, ticks: Int)?
+        /// The term in which it got its leader's request as a candidate, and its ticks since.
+        var heardAsCandidate: (term: Int, ticks: Int)?
         /// The votes that it has received.
         var grants: [Grant] = []
         var applied: Int
@@ -122,13 +122,14 @@ struct StepChecker {
         if let checkedTick, let violation = nodes[node.arrayIndex].timer.check(step, checkedTick) {
             report(violation, by: node, isWarning: true)
         }
-        if step.request.action == .tick { self[node].acceptedAsCandidate?.ticks += 1 }
+        if step.request.action == .tick { self[node].heardAsCandidate?.ticks += 1 }
         let wasBusy = self[node].isBusy
         // A crashed node keeps its last state, which may have been out of date.
         if step.request.action != .crash { self[node].isBusy = answer.isBusy }
-        guard answer.state != nil || !step.sent.isEmpty || !answer.applied.isEmpty else {
-            return findings
-        }
+        let hasActed: Bool = answer.state != nil || !step.sent.isEmpty || !answer.applied.isEmpty
+        let shouldHaveActed: Bool =
+            step.delivered?.message.kind == .heartbeat && self[node].state?.role == .candidate
+        guard hasActed || shouldHaveActed else { return findings }
         let transition = Transition(
             step: step, old: self[node].state, new: answer.state ?? self[node].state,
             isExact: !wasBusy && !answer.isBusy, isRestart: self[node].hasRestarted)

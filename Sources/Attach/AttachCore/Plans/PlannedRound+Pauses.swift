@@ -32,6 +32,15 @@ extension PlannedRound {
         return steps + [.run(.resume(leader)), .run(.settle(among: minority))]
     }
 
+    /// Any send may be the one that passes a snapshot to the service, so all are paused.
+    var pauseAcrossTwoSnapshots: Steps {
+        let sends: [PausePoint] = greeting.points.filter { $0.operation == .send && $0.weight > 0 }
+        let snapshot: Steps =
+            fallBehind(follower) + [.run(.compact(leader)), .replicate(rounds: 2)]
+        return sends.map { .run(.pause(follower, point: $0.name)) } + snapshot + snapshot
+            + [.run(.resume(follower))]
+    }
+
     /// Arms the point on one node, and brings about the situation in which it is reached.
     private func reach(_ point: PausePoint, _ random: inout Random) -> Steps {
         func pause(_ node: NodeID) -> PlanStep { .run(.pause(node, point: point.name)) }

@@ -8,12 +8,15 @@ extension PlannedRound {
         ask(leader) + (stage >= .persistence ? [.run(.restart(leader))] : []) + ask(leader)
     }
 
-    /// The old leader learns of the next term from a candidate whose log is too short.
-    var denyVote: Steps {
-        fallBehind(follower) + [
-            .wait(among: others) { $0.isAskingForVotes(follower) },
+    /// The old leader learns of the next term from a candidate whose log is too short, and is then
+    /// asked twice. Neither of the two may start another term, so one restarts and one crashes.
+    var askTwiceInKnownTerm: Steps {
+        let denial: Steps = [
+            .wait(among: others) { $0.isAskingForVotes(follower) }, .run(.restart(leader)),
             .deliver(from: follower, to: leader), .message(.drop, .from(follower)),
+            .run(.crash(follower)),
         ]
+        return fallBehind(follower) + denial + askTwice + [.run(.restart(follower))]
     }
 
     /// The follower votes for a third node, and nobody else learns of that election.
@@ -47,7 +50,8 @@ extension PlannedRound {
         [.awaitMessage(from: sender, to: follower), .deliver(from: sender, to: follower)]
     }
 
-    private func provokeSnapshot(within roundTrips: Int) -> PlanStep {
+    /// Lets the leader and the follower talk until a snapshot is in flight.
+    func provokeSnapshot(within roundTrips: Int) -> PlanStep {
         .then { cluster, _ in
             let isSent: Bool = cluster.network.messages(.to(follower)).contains {
                 $0.message.kind == .snapshot

@@ -48,7 +48,7 @@ struct PlannedRound {
         switch plan {
         case .returningLeader: depose(&random) + [.then(reelect)]
         case .rivalCandidates: askTwice
-        case .voteInKnownTerm: denyVote + askTwice
+        case .voteInKnownTerm: askTwiceInKnownTerm
         case .requestAfterVote: vote + random.pick([hearFromLeader, hearFromWinner])
         case .snapshotAfterVote: needSnapshot + vote + hearFromLeader
         case .calm: [1, 3, 8].flatMap { proposals($0) + [.replicate()] }
@@ -58,8 +58,11 @@ struct PlannedRound {
         case .lostElection: loseElection
         case .matchingTail: sendSnapshotOverTail(&random)
         case .compactedConflict: compactConflict(&random)
+        case .conflictAfterSnapshot: conflictAfterSnapshot
+        case .snapshotWithEntries: snapshotWithEntries
         case .staleSnapshot: sendStaleSnapshot(&random)
         case .overtakenBySnapshot: overtake(&random)
+        case .twoSnapshots: pauseAcrossTwoSnapshots
         case .slowSnapshot: snapshotSlowly(&random)
         case .pausedStaleLeader: pauseStaleLeader(&random)
         case .longDivergence: diverge

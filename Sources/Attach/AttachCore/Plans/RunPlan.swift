@@ -34,10 +34,16 @@ enum RunPlan: Equatable {
     case matchingTail
     /// A follower reports a conflict at an index that the leader has compacted by then.
     case compactedConflict
+    /// A follower's conflicting entries begin right after its snapshot.
+    case conflictAfterSnapshot
+    /// A snapshot and the next entry arrive before one Ready.
+    case snapshotWithEntries
     /// The snapshot of a deposed leader arrives at its successor.
     case staleSnapshot
     /// One goroutine of a follower waits while that follower falls behind and gets a snapshot.
     case overtakenBySnapshot
+    /// A second snapshot arrives before a follower has given the first one to its service.
+    case twoSnapshots
     /// The leader's service takes its snapshot so late that an unheard follower has applied more.
     case slowSnapshot
     /// A goroutine of a minority's leader waits while the majority replaces that leader's entries.
@@ -83,7 +89,10 @@ enum RunPlan: Equatable {
         var plans: [RunPlan] = [.uniform, .uniform, .changingLeaders, .changingLeaders]
         plans += plans + [.rivalCandidates, .requestAfterVote, .returningLeader, .returningLeader]
         plans += [.blackout, .voteInKnownTerm]
-        plans += [.fallingBehind, .fallingBehind, .fallingBehind, .fallingBehind]
+        plans += [.fallingBehind, .fallingBehind]
+        // Calls can't be batched, and a store can't compact on one node alone.
+        plans.append(greeting.faults == .mit ? .twoSnapshots : .snapshotWithEntries)
+        plans.append(greeting.hasStore ? .fallingBehind : .conflictAfterSnapshot)
         plans += [.lossDuringCompaction, .unheardFollower]
         if !greeting.hasStore {
             plans += [.matchingTail, .staleSnapshot, .compactedConflict, .lostElection]
@@ -120,7 +129,7 @@ enum RunPlan: Equatable {
         case .blackout, .voteInKnownTerm, .longDivergence: .persistence
         case .fallingBehind, .lossDuringCompaction, .unheardFollower, .lostElection, .matchingTail,
             .compactedConflict, .staleSnapshot, .snapshotAfterVote, .overtakenBySnapshot,
-            .slowSnapshot, .longLog:
+            .slowSnapshot, .longLog, .conflictAfterSnapshot, .snapshotWithEntries, .twoSnapshots:
             .snapshots
         case .lateReply(let reply): reply.stage
         }
@@ -154,8 +163,10 @@ enum RunPlan: Equatable {
             setup.snapshotEvery = random.pick([2, 3])
         case .unheardFollower: setup.snapshotEvery = setup.hasStore ? 2 : 0
         case .matchingTail, .staleSnapshot, .compactedConflict, .lostElection, .slowSnapshot,
-            .interrupted:
+            .conflictAfterSnapshot, .twoSnapshots, .interrupted:
             setup.nodeCount = 3
+        case .snapshotWithEntries:
+            (setup.nodeCount, setup.snapshotEvery) = (3, setup.hasStore ? 5 : 0)
         case .lateReply(let reply):
             setup.nodeCount = 3
             // A store compacts only by itself.

@@ -37,6 +37,7 @@ struct Suspicion {
             .observed(.misstatedLog), .observed(.acceptedMissingEntry),
             .observed(.acknowledgedEntryLost):
             variables = [.log, .base]
+        case .observed(.keptConflictingEntries): variables = [.log]
         case .observed(.snapshotWentBack): variables = [.base, .log]
         case .violation(.commit), .observed(.leaderCommittedBeyondLog): variables = [.commit, .log]
         case .observed(.committedUnsaved):
