@@ -67,7 +67,7 @@ NEAR_MISSES = {
     "conflicting entries outlast a snapshot": (
         "keeps-conflicting-entries",
         ["snapshotReplacesLog"],
-        "timeout n1; settle; propose n1; propose n1; drop from n1; timeout n2; settle n2 n3; "
+        "timeout n1; settle; burst n1 3; drop from n1; timeout n2; settle n2 n3; "
         "propose n2; settle n2 n3; drop to n1; compact n2; run 100ms",
     ),
     "a node wins and steps down in one batch": (
