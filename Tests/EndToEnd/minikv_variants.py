@@ -16,7 +16,8 @@ EDITS = {
                 })
             }""",
         "MsgHeartbeat, pb.MessageType_MsgSnapshot:": """@
-            if has("candidate-ignores-heartbeats") && r.State == StateCandidate && m.MsgType == pb.MessageType_MsgHeartbeat {
+            if has("candidate-ignores-heartbeats") && r.State == StateCandidate &&
+                m.MsgType == pb.MessageType_MsgHeartbeat {
                 return nil
             }
             if has("loser-stays-candidate") && r.State == StateCandidate && m.MsgType != pb.MessageType_MsgAppend {
