@@ -103,7 +103,8 @@ def test_a_bug_at_the_edge_of_a_snapshot_is_found(fuzz, lab, bug, words):
 
 def test_conflicting_entries_after_a_snapshot_get_a_warning(fuzz, lab):
     warnings = fuzz(75, lab=lab, bug="keeps-conflicting-entries")["warnings"]
-    assert "snapshotReplacesLog" in [warning["rule"] for warning in warnings]
+    says = {warning["rule"]: warning["says"] for warning in warnings}["snapshotReplacesLog"]
+    assert re.search(r"ends at index (\d+), and kept the entries .* own entry \1 was from", says)
 
 
 # Promises
