@@ -274,7 +274,7 @@ def test_no_ops_without_a_command_index_leave_the_checks_on(fuzz, lab):
         ("timer-not-reset", "resets the election timer"),
         ("applier-not-woken", "did not apply a committed entry"),
         ("retry-from-start", "which is beyond prevLogIndex"),
-        ("snapshot-drops-entries", "so it had to keep them"),
+        ("snapshot-drops-entries", "so it should have kept them"),
         ("old-snapshot-deposes", "stepped down for"),
         slow("append-below-snapshot", "index out of range"),
     ],

@@ -51,9 +51,11 @@ extension StepChecker {
     ) {
         guard transition.isExact, let request = transition.step.delivered?.message,
             request.kind == .snapshot, request.index == log.base,
-            before.term(at: log.base).differs(from: committed.term(at: log.base)),
-            let next = log.term(at: log.base + 1), next == before.term(at: log.base + 1)
+            let nextTerm = log.term(at: log.base + 1)
         else { return }
+        let hadConflict = before.term(at: log.base).differs(from: committed.term(at: log.base))
+        let keptNextEntry = nextTerm == before.term(at: log.base + 1)
+        guard hadConflict, keptNextEntry else { return }
         report(.keptConflictingEntries(after: log.base), by: transition.node, isWarning: true)
     }
 
