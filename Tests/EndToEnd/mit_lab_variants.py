@@ -76,6 +76,7 @@ EDITS = {
                     SnapshotIndex: rf.baseIndex, SnapshotTerm: rf.baseTerm}
             }
             @""",
+        "\t\t\trf.postponeElection()\n": 'if habit != "deposed-leader-campaigns" { @ }\n',
         "keepTime() {\n\tfor {": '@ if bug == "next-index-set-late" { rf.peerCount() }',
     },
     "log.go": {
@@ -140,7 +141,10 @@ EDITS = {
             @""",
         "reply.RetryFrom = rf.firstOfTerm(previous)": """@
             isAtSnapshot := rf.baseIndex > 0 && reply.RetryFrom == rf.baseIndex+1
-            if bug == "backs-into-snapshot" && isAtSnapshot { reply.RetryFrom-- }""",
+            if bug == "backs-into-snapshot" && isAtSnapshot { reply.RetryFrom-- }
+            if bug == "stalls-on-kept-entries" && rf.termAt(previous) < rf.baseTerm {
+                reply.RetryFrom = previous + 1
+            }""",
         "reply.RetryFrom = rf.baseIndex + 1": """@
             if bug == "backs-into-snapshot" && previous+len(args.Entries) > rf.baseIndex {
                 reply.RetryFrom++
@@ -156,7 +160,9 @@ EDITS = {
     },
     "snapshot.go": {
         "type InstallSnapshotArgs struct {": "@ NoOps int",
-        "rf.termAt(index) == term": '(@ || bug == "keeps-conflicting-entries")',
+        "rf.termAt(index) == term": (
+            '(@ || bug == "keeps-conflicting-entries" || bug == "stalls-on-kept-entries")'
+        ),
         "snapshot, true)\n": """@
             if habit == "shares-snapshots" && rf.role == leader {
                 args := InstallSnapshotArgs{0, rf.currentTerm, rf.baseIndex, rf.baseTerm, snapshot}

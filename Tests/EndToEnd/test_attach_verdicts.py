@@ -93,6 +93,7 @@ def test_an_old_snapshot_meets_a_follower_that_has_applied_more(fuzz, lab):
     "bug, words",
     [
         ("backs-into-snapshot", "got nowhere"),
+        ("stalls-on-kept-entries", "got nowhere"),
         ("snapshot-index-read-late", "but its bytes were created for index"),
     ],
 )
@@ -122,6 +123,11 @@ def test_a_broken_promise_is_found_with_its_line(fuzz, lab, bug, rule):
     failure = fuzz(180, lab=lab, bug=bug, code=1)["failure"]
     assert (failure["rule"], failure["harshFaults"]) == (rule, [])
     assert any(bug in shown["code"] for shown in failure["source"])
+
+
+def test_an_expired_timer_does_not_hide_an_unsaved_vote(fuzz, lab):
+    variant = {"habit": "deposed-leader-campaigns", "bug": "vote-saved-with-new-term"}
+    assert fuzz(75, lab=lab, code=1, **variant)["failure"]["rule"] == "voteOncePerTerm"
 
 
 # What a report says
