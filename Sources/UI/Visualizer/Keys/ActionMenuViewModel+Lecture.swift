@@ -7,8 +7,8 @@ extension ActionMenuViewModel {
 
     /// Bytes per second: slow enough for a class to watch a snapshot's chunks arrive one by one.
     private static let slowBandwidth = 60_000
-    /// Heartbeats queue behind the chunks in flight. Larger ones would let the follower time out.
-    private static let slowChunk = 1 << 10
+    /// The same for small chunks.
+    private static let slowestBandwidth = 10_000
 
     /// A read, a slow link, a wiped disk.
     func lectureItems(_ node: NodeID, _ down: String?) -> [MenuItem] {
@@ -70,8 +70,12 @@ extension ActionMenuViewModel {
 
     /// Compacts the entries that a node lacks, and brings it back over slow links.
     private func slowSnapshotItem(_ node: NodeID, from leader: NodeID) -> MenuItem {
-        var commands = [Command.set([OptionSetting(named: "chunk", .size(Self.slowChunk))])]
-        commands += limitLinks(to: node, Self.slowBandwidth)
+        // Each value of a batch fills a chunk. Heartbeats queue behind the chunks in flight, so
+        // larger ones would let the follower time out.
+        let chunk: Int = model.batchValueSize
+        let isSmall: Bool = chunk < Options.ofTerminalSession.chunk
+        var commands = [Command.set([OptionSetting(named: "chunk", .size(chunk))])]
+        commands += limitLinks(to: node, isSmall ? Self.slowestBandwidth : Self.slowBandwidth)
         // Every log is compacted, because the returning node may cause an election.
         for id in others(than: node) where world.nodes[id.arrayIndex].isRunning {
             let state = world.state(of: id)

@@ -24,7 +24,7 @@ extension Model {
 
     /// The bytes of each value in a batch, enough to fill a snapshot's chunk. A leader that resends
     /// every unacknowledged entry would jam a slow link with those, so it gets small values.
-    private var batchValueSize: Int {
+    var batchValueSize: Int {
         let resendsEntries: Bool = world.options.raft.switches.contains(.nextOnReply)
         return resendsEntries && world.options.bandwidth > 0 ? 32 : 1_024
     }
