@@ -40,7 +40,7 @@ struct InjectedBugTraceTests {
         .proposalMatchedByIndexOnly: ("answer-by-term", .answerMatchesTerm),
         .localReadWithoutLog: ("stale-read", .readsAreFresh),
         .gcDeletesTwoTooMany: ("log-gc", .diskHoldsLog),
-        .gcWorkerNeverRuns: ("log-gc", .gcDeletesTruncated),
+        .gcWorkerNeverRuns: ("snapshot-half-way", .gcDeletesTruncated),
         .lastCompactedMovedEarly: ("full-disk-workers", .gcDeletesTruncated),
         .snapshotKeepsOldRecords: ("snapshot-life", .sameData),
         .snapshotLastTermForgotten: ("tinykv-2c-raft-snapshots", .snapshotTerm),
@@ -115,8 +115,10 @@ struct InjectedBugTraceTests {
             return FuzzCase(seed: seed, bugs: bug.map { [$0] } ?? []).run().script
         }
         let lesson = try #require(ScenarioLibrary.named(run))
-        guard let bug else { return lesson.text }
-        return lesson.text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+        // A bug that the lesson itself injects would be found in place of this one.
+        let lines = lesson.text.split(separator: "\n").prefix { !$0.hasPrefix("break ") }
+        guard let bug else { return lines.joined(separator: "\n") }
+        return lines.map { line in
             line.hasPrefix("cluster") ? "\(line)\nbreak \(bug.name)" : String(line)
         }.joined(separator: "\n")
     }

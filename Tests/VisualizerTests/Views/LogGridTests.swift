@@ -25,7 +25,8 @@ private struct GridReader {
     private(set) var faults: [String] = []
 
     init?(_ model: Model) {
-        guard let layout = model.layout, let table = NodeTableView(model, layout),
+        // A new cluster shows its keys in place of the logs.
+        guard !model.isOpening, let layout = model.layout, let table = NodeTableView(model, layout),
             let axis = table.axis
         else { return nil }
         (self.model, self.table, self.axis, lines) = (model, table, axis, layout.metrics.lines)
@@ -82,7 +83,10 @@ private struct GridReader {
             }
             checkApplied(isApplied, column, node, y)
         }
+        // Adjacent folds name their term only once.
+        var namedTerm: Term?
         for block in blocks {
+            if block.isCell { namedTerm = nil }
             let (term, seen) = truth[block.indices.lowerBound - 1]
             let found = read(block.columns, y)
             // A snapshot has its own tests.
@@ -95,9 +99,10 @@ private struct GridReader {
             expect(found.styles == [.term(term)], "\(node.id) \(block.indices) has \(found.styles)")
             let isHidden = lines == 1 && seen == .conflicting && !block.isCell
             expect(
-                found.text.contains("\(term)") || isHidden
+                found.text.contains("\(term)") || isHidden || namedTerm == term
                     || block.columns.count <= String(term).count + (term > 9 ? 1 : 0),
                 "\(node.id) \(block.indices) of term \(term) reads \(found.text)")
+            if !block.isCell, found.text.contains("\(term)") { namedTerm = term }
             let edge: [Cell] = [-1, 0].map { buffer[block.columns.upperBound + $0, y] }
             expect(
                 !edge.allSatisfy { Character($0.scalar).isNumber },
@@ -214,9 +219,11 @@ private struct GridReader {
         let gaps = axis.columns.count { $0.kind == .gap }
         let isFolded = axis.columns.contains { $0.kind != .gap && $0.indices.count > 1 }
         let isElided = axis.columns.contains { $0.kind == .elided }
+        // Old entries are folded to leave the new ones room for their commands.
+        let widestCell = axis.columns.filter(\.isCell).map(\.width).reduce(ColumnWidth.cell, max)
         expect(
             !isFolded || isElided || table.scene.hasSnapshots || lines == 1
-                || 4 * (held + 1) + 10 * gaps > room,
+                || widestCell * (held + 1) + 10 * gaps > room,
             "\(held) entries are folded in \(room) columns")
         guard isElided, !table.scene.hasSnapshots, lines > 1 else { return }
         var pieces: Set<LogIndex> = []
