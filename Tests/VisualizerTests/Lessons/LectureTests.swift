@@ -68,6 +68,9 @@ struct LectureTests {
             lecture.type("i")
             lecture.expect("4 of 5 voters above", false)
             lecture.type("ec")
+            // The leader is the first to be asked.
+            lecture.expect("n3 steps down")
+            lecture.type("c")
             lecture.expect("refuses to vote for n5")
             // Without a no-op, n5 has no entry at all.
             lecture.expect(rules == .paper ? "n5's log is empty" : "its own log is longer")

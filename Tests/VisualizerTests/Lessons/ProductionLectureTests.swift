@@ -133,6 +133,17 @@ struct ProductionLectureTests {
         try lecture.expectReplay()
     }
 
+    @Test("a heartbeat between two chunks leaves the headline to the snapshot", .slow)
+    func heartbeatBetweenChunks() {
+        var lecture = Lecture(80, 24, hall: true, rules: .paper, defaults: .ofNewSession)
+        lecture.wait { $0.world.leader != nil }
+        lecture.wait(seconds: 3)
+        lecture.type("5xP")
+        lecture.wait(seconds: 10)
+        lecture.type("aS")
+        for count in 3...5 { lecture.wait(for: "(\(count) of ") }
+    }
+
     @Test("the slow snapshot says what it needs if the node lacks nothing")
     func nothingToSend() {
         var lecture = Self.begun(120, 40)

@@ -19,9 +19,12 @@ struct Lecture {
     }
 
     /// Starts like `raftarium --hall --rules NAME`.
-    init(_ width: Int, _ height: Int, hall: Bool, rules: RuleSet) {
+    init(
+        _ width: Int, _ height: Int, hall: Bool, rules: RuleSet,
+        defaults: Options = .ofTerminalSession
+    ) {
         self.init(width, height, hall: hall)
-        let setup = ClusterSetup(options: Options.ofTerminalSession.ofNewCluster(under: rules))
+        let setup = ClusterSetup(options: defaults.ofNewCluster(under: rules))
         model = Model(setup: setup, size: model.size)
         model.runner.beginRecord()
         if hall { model.pin(.hall) }

@@ -61,20 +61,23 @@ private struct GridReader {
 
     private mutating func check(_ node: NodeStatus, _ y: Int) {
         let truth = truth(of: node)
+        // An entry is drawn as applied one step before the Raft module is told so.
+        let pending = model.world.nodes[node.id.arrayIndex].pendingAdvance?.applied ?? 0
+        let applied = max(node.applied, min(pending, node.commit))
         var blocks: [(columns: Range<Int>, indices: ClosedRange<Int>, isCell: Bool)] = []
         for column in axis.columns where column.kind != .elided {
             let (first, last) = (column.indices.lowerBound, column.indices.upperBound)
             expect(
                 column.indices.allSatisfy { truth[$0 - 1] == truth[first - 1] },
                 "\(node.id): the fold \(column.indices) joins entries that differ")
-            let isApplied = first <= node.applied
+            let isApplied = first <= applied
             expect(
-                column.kind == .gap || isApplied == (last <= node.applied),
+                column.kind == .gap || isApplied == (last <= applied),
                 "\(node.id): the fold \(column.indices) hides the applied index")
             if let before = blocks.last,
                 !before.isCell && !column.isCell || last <= node.log.base.index,
                 before.indices.upperBound + 1 == first, truth[first - 2] == truth[first - 1],
-                lines > 1 || isApplied == (first - 1 <= node.applied)
+                lines > 1 || isApplied == (first - 1 <= applied)
             {
                 blocks[blocks.count - 1].columns = before.columns.lowerBound..<column.end
                 blocks[blocks.count - 1].indices = before.indices.lowerBound...last
