@@ -133,7 +133,7 @@ struct ProductionLectureTests {
         try lecture.expectReplay()
     }
 
-    @Test("a heartbeat between two chunks leaves the headline to the snapshot", .slow)
+    @Test("a heartbeat between two chunks is not shown as a probe", .slow)
     func heartbeatBetweenChunks() {
         var lecture = Lecture(80, 24, hall: true, rules: .paper, defaults: .ofNewSession)
         lecture.wait { $0.world.leader != nil }
@@ -142,6 +142,13 @@ struct ProductionLectureTests {
         lecture.wait(seconds: 10)
         lecture.type("aS")
         for count in 3...5 { lecture.wait(for: "(\(count) of ") }
+        var checks = 0
+        lecture.wait { model in
+            if model.world.incomingSnapshots[NodeID(5)]?.isOnItsWay != true { return true }
+            if model.world.consistencyCheck(of: NodeID(5)) != nil { checks += 1 }
+            return false
+        }
+        #expect(checks == 0)
     }
 
     @Test("the slow snapshot says what it needs if the node lacks nothing")

@@ -88,6 +88,7 @@ extension Simulation {
     /// The check of one of `nodesUnderRepair`, from the request's departure to the reply's arrival.
     package func consistencyCheck(of follower: NodeID) -> ConsistencyCheck? {
         let answer = stages.repair.answers.all.first { $0.follower == follower && isUnderWay($0) }
+        if answer?.check.isRejected == true, isReceivingSnapshot(follower) { return nil }
         guard let asked = newestProbe(to: follower) else { return answer?.check }
         // A heartbeat may repeat the question while its answer is in flight.
         if let answer, answer.check.previous.index <= asked.index { return answer.check }

@@ -191,12 +191,18 @@ extension Simulation {
             let offset = stages.repair.offset(of: message.to, behind: message.from)
         else { return nil }
         let follower = stages.repair.lagging[offset]
-        guard !follower.hasMatched else { return nil }
+        guard !follower.hasMatched, !isReceivingSnapshot(follower.id) else { return nil }
         return RepairProbe(
             message: number, event: eventCount, step: steps, leader: message.from,
             follower: message.to, previous: message.position,
             entryCount: fields?.count ?? message.entries.count,
             isRetry: message.index < follower.highestRejected, rejections: follower.rejections)
+    }
+
+    /// Under the paper's rules, a follower rejects the heartbeats between a snapshot's chunks. They
+    /// look like probes, but the leader has stopped searching for a match.
+    func isReceivingSnapshot(_ follower: NodeID) -> Bool {
+        incomingSnapshots[follower]?.isOnItsWay == true
     }
 
     private func stage(of probe: RepairProbe) -> Milestone? {

@@ -24,8 +24,6 @@ package enum RepairClaim: Sendable {
         guard let probe = world.latestProbe, probe.event == event.number,
             world.network.flight(probe.message) != nil
         else { return nil }
-        // Under the paper's rules, the heartbeats between a snapshot's chunks are probes too.
-        if world.incomingSnapshots[probe.follower]?.isOnItsWay == true { return nil }
         let next = world.indexes(of: probe.follower, at: probe.leader)?.next
         self = .probe(probe, startsAtNextIndex: next == probe.previous.index + 1)
     }
