@@ -36,7 +36,7 @@ struct AttachedWhatIfTests {
         #expect(tidied?.branches.count == 1 && tidied?.world.leader == NodeID(3))
     }
 
-    @Test("an edit that changes nothing gives the same run, and leader means the new leader")
+    @Test("an edit that changes nothing gives the same run, and leader means the new leader", .slow)
     func intent() throws {
         let screen = try lostElection()
         let digest = screen.model.world.digest

@@ -34,7 +34,7 @@ struct LessonTests {
         }
     }
 
-    @Test("a broken rule breaks the lesson about it", arguments: Lesson.all)
+    @Test("a broken rule breaks the lesson about it", .slow, arguments: Lesson.all)
     func teaches(_ lesson: Lesson) throws {
         let session = try LessonTests.session(lesson.scenario)
         #expect(throws: Walkthrough.Failure.self) {

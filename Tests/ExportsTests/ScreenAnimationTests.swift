@@ -133,7 +133,7 @@ struct ScreenAnimationTests {
         #expect(text.contains("Answer: yes"))
     }
 
-    @Test("the same script gives the same bytes")
+    @Test("the same script gives the same bytes", .slow)
     func repeatable() throws {
         let script = try ExportSourceTests.script(ExportSourceTests.futures)
         let again = try ExportSourceTests.script(ExportSourceTests.futures)

@@ -21,7 +21,7 @@ struct MalformedInputTests {
         #expect(refused > Self.lineCount * 9 / 10)
     }
 
-    @Test("commands with a few bytes changed never trap")
+    @Test("commands with a few bytes changed never trap", .slow)
     func damagedCommands() throws {
         var samples = LanguageSamples(seed: 6)
         let parser = samples.parser

@@ -7,7 +7,7 @@ import Testing
 @Suite("The fuzzer detects every injected bug")
 struct InjectedBugTests {
     @Test(
-        "the bug's recorded seed violates the recorded invariant",
+        "the bug's recorded seed violates the recorded invariant", .slow,
         .disabled(if: isUpdatingSnapshots), arguments: RaftCore.Bug.allCases)
     func found(_ bug: RaftCore.Bug) {
         let finding = bug.firstFailingSeed

@@ -87,7 +87,7 @@ struct ShrinkerTests {
         }
     }
 
-    @Test("a violation without an injected bug keeps its cause when shrunk")
+    @Test("a violation without an injected bug keeps its cause when shrunk", .slow)
     func ownCause() throws {
         var runner = try runCommands(
             "cluster nodes=3;run until leader;propose leader put a b;run 1s")

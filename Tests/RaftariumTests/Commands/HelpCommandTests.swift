@@ -46,7 +46,7 @@ struct HelpCommandTests {
         try Repository.text("Tests/RaftariumTests/Questions/\(file)")
     }
 
-    @Test("a plain question is answered first: what follows only shows it")
+    @Test("a plain question is answered first: what follows only shows it", .slow)
     func plainQuestions() throws {
         let list = try HelpCommandTests.list("plain.tsv")
         let score = try HelpScore(list, answer: HelpCommandTests.opening)

@@ -51,7 +51,9 @@ struct PaperLessonTests: LessonPaging {
         }
     }
 
-    @Test("every page has its headline and its whole caption, and nothing moves", arguments: names)
+    @Test(
+        "every page has its headline and its whole caption, and nothing moves", .slow,
+        arguments: names)
     func layout(_ name: String) throws {
         let pages = try pages(name)
         for model in pages {

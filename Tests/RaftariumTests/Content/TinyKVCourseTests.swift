@@ -37,7 +37,9 @@ struct TinyKVCourseTests: LessonPaging {
         }
     }
 
-    @Test("every page has its headline, its whole caption, and only its own view", arguments: names)
+    @Test(
+        "every page has its headline, its whole caption, and only its own view", .slow,
+        arguments: names)
     func layout(_ name: String) throws {
         for model in try screens(name) {
             let focus = try #require(model.focusedPage?.focus)

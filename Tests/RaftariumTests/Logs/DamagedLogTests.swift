@@ -43,7 +43,7 @@ struct DamagedLogTests {
         return RunReport.worst(of: reader.reports)
     }
 
-    @Test("no violation is reported", arguments: sample(4, of: DamagedLog.allCases))
+    @Test("no violation is reported", .slow, arguments: sample(4, of: DamagedLog.allCases))
     func noFalseAlarm(damage: DamagedLog) {
         for (place, run) in Self.runs.enumerated() {
             for seed in sample(1, of: 1...5 as ClosedRange<UInt64>) {

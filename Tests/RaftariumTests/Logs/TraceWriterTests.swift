@@ -30,7 +30,8 @@ struct TraceWriterTests {
         #expect(report.verdict == .none, "\(String(describing: report.cause))")
     }
 
-    @Test("no rule set is accused", arguments: sample(1, of: [RuleSet.paper, .tinykv, .etcd]))
+    @Test(
+        "no rule set is accused", .slow, arguments: sample(1, of: [RuleSet.paper, .tinykv, .etcd]))
     func ruleSets(rules: RuleSet) throws {
         // Under the paper's rules, a follower rejects heartbeats while it waits for a snapshot.
         let report = try TracedRun.report(on: FuzzCase(seed: 3, rules: rules).run().script)

@@ -54,7 +54,7 @@ struct ActionTests {
     }
 
     @Test(
-        "every key of every action has the expected effect",
+        "every key of every action has the expected effect", .slow,
         arguments: Action.allCases)
     func possible(action: Action) throws {
         let scene = ActionFixture.of(action)
@@ -80,7 +80,7 @@ struct ActionTests {
     }
 
     @Test(
-        "a disabled key changes nothing and shows the reason",
+        "a disabled key changes nothing and shows the reason", .slow,
         arguments: Action.allCases)
     func disabled(action: Action) throws {
         guard let scene = ActionFixture.of(action).disabled else { return }

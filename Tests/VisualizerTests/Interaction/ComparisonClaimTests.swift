@@ -86,7 +86,7 @@ struct ComparisonClaimTests {
     }
 
     @Test(
-        "the claims also hold after a node has fallen behind a compaction",
+        "the claims also hold after a node has fallen behind a compaction", .slow,
         arguments: RuleSet.allCases,
         requestedSeeds("COMPARISON_SEEDS") ?? Array(1...tiered(fast: 2, extended: 200)))
     func claimsWithSnapshots(rules: RuleSet, seed: Int) throws {

@@ -75,7 +75,7 @@ struct WhatIfTests {
     }
 
     @Test(
-        "an edit that changes nothing keeps the digests, and every edit replays",
+        "an edit that changes nothing keeps the digests, and every edit replays", .slow,
         arguments: 1...tiered(fast: 4, extended: 300))
     func randomEdits(seed: Int) throws {
         var random = Random(seed: UInt64(seed))

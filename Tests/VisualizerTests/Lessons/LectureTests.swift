@@ -78,7 +78,7 @@ struct LectureTests {
     }
 
     @Test(
-        "a partition gives two leaders, and the minority's entry conflicts until it heals",
+        "a partition gives two leaders, and the minority's entry conflicts until it heals", .slow,
         arguments: rules)
     func partition(rules: RuleSet) throws {
         var lecture = Self.begun(rules, hall: true)

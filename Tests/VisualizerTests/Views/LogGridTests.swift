@@ -259,6 +259,7 @@ struct LogGridTests {
 
     @Test(
         "in random runs, sizes and layouts every entry is drawn at its index and in its state",
+        .slow,
         arguments: seeds.map { ($0, RuleSet.default) }
             + seeds.prefix(4).flatMap { [($0 + 1, RuleSet.paper), ($0 + 2, .tinykv)] })
     func readBack(seed: Int, rules: RuleSet) {
