@@ -17,6 +17,7 @@ import termios
 import time
 import uuid
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 
@@ -119,15 +120,32 @@ def cpu_seconds(pid):
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def processes_in_session(session):
-    """The live processes of a terminal session. Zombies don't count, because they do nothing."""
+class LiveProcess(NamedTuple):
+    pid: int
+    parent: int
+    session: int
+
+
+def live_processes() -> list[LiveProcess]:
+    """Zombies don't count, because they do nothing."""
     found = []
     for stat in Path("/proc").glob("[0-9]*/stat"):
         with contextlib.suppress(OSError, ValueError):
-            state, _, _, own_session = stat.read_text().rpartition(")")[2].split()[:4]
-            if int(own_session) == session and state != "Z":
-                found.append(int(stat.parent.name))
+            state, parent, _, session = stat.read_text().rpartition(")")[2].split()[:4]
+            if state != "Z":
+                found.append(LiveProcess(int(stat.parent.name), int(parent), int(session)))
     return found
+
+
+def processes_in_session(session):
+    return [process.pid for process in live_processes() if process.session == session]
+
+
+def with_inner_sessions(sessions: set[int]) -> set[int]:
+    """Adds the sessions that their processes have started, as a wrapper with its own terminal does."""
+    processes = live_processes()
+    members = {process.pid for process in processes if process.session in sessions}
+    return sessions | {process.session for process in processes if process.parent in members}
 
 
 def kill_session(session):
@@ -242,10 +260,11 @@ class Pane:
         panes = subprocess.run(
             [*tmux, "list-panes", "-a", "-F", "#{pane_pid}"], capture_output=True
         )
+        sessions = with_inner_sessions({int(pid) for pid in panes.stdout.split()})
         subprocess.run([*tmux, "kill-server"], capture_output=True)
         # A program that got SIGHUP may still write files while the test's folder is being removed.
-        for session in panes.stdout.split():
-            kill_session(int(session))
+        for session in sessions:
+            kill_session(session)
 
     def tmux(self, *arguments):
         command = ["tmux", "-L", self.socket, "-f", "/dev/null", *arguments]
