@@ -5,6 +5,7 @@ replace the compilers, and "build" the program under test.
 """
 
 import shutil
+import subprocess
 
 import pytest
 from support import ROOT, Program, quoted, write
@@ -41,9 +42,10 @@ def install(program, folder):
     stub(tools / "clang", f'case $1 in -print-file-name=*) echo "{folder}/${{1#*=}}";; esac')
     stub(tools / "brew", "")
 
-    def run(system):
+    def run(system, shell="/bin/bash"):
         stub(tools / "uname", f"echo {system}")
-        output = Program(folder / "clone/.ci/install").output(PATH=tools, HOME=home, PREFIX="")
+        installer = Program(folder / "clone/.ci/install")
+        output = installer.output(PATH=tools, HOME=home, PREFIX="", SHELL=shell)
         prefix = home / ".local"
         assert Program(prefix / "bin/raftarium").run("verify", "an-election").code == 0
         files = [path for path in prefix.rglob("*") if path.is_file() and path.stat().st_size]
@@ -68,3 +70,24 @@ def test_an_upgrade_uses_static_libraries_and_the_web_engine(install, folder):
     output, files = install("Linux")
     assert files == sorted([*INSTALLED, "share/raftarium/engine.wasm.gz"])
     assert "install:" not in output
+
+
+@pytest.mark.parametrize("shell, profile", [("/bin/bash", ".profile"), ("/bin/zsh", ".zprofile")])
+def test_the_advice_names_a_file_that_the_shell_reads(install, shell, profile):
+    output, _ = install("Darwin", shell)
+    assert f"Add this line to ~/{profile}," in output
+
+
+@pytest.mark.usefixtures("install")
+@pytest.mark.parametrize(
+    "version, is_old",
+    [("5.10.1", True), ("6.0.3", True), ("6.1", True), ("6.2.3", False), ("6.10", False)],
+)
+def test_prepare_warns_about_an_older_swift(folder, version, is_old):
+    tools = folder / "bin"
+    stub(tools / "uname", "echo Darwin")
+    stub(tools / "swiftc", f"""echo '"compilerVersion": "Swift version {version} (release)",'""")
+    result = subprocess.run(
+        folder / "clone/.ci/prepare", env={"PATH": tools}, capture_output=True, text=True, check=True
+    )
+    assert (f"Swift {version} is older" in result.stderr) == is_old

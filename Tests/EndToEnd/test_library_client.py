@@ -41,7 +41,8 @@ def client(module_folder):
 
 def run_main(client, source):
     write(client / "Sources/example/main.swift", source)
-    command = "swift run --disable-index-store -debug-info-format none example".split()
+    options = "--build-system native --disable-index-store -debug-info-format none".split()
+    command = ["swift", "run", *options, "example"]
     process = subprocess.run(command, cwd=client, capture_output=True, text=True)
     assert process.returncode == 0, process.stderr + process.stdout
     return process.stdout

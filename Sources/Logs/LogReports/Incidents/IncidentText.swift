@@ -50,11 +50,11 @@ package enum IncidentText {
         let axis =
             TextMetrics.pad("", columns: margin + 4)
             + TextMetrics.pad(from, columns: max(from.count + 1, bands.width - to.count)) + to
-        return [axis]
-            + zip(names, rows).compactMap { name, symbols in
-                symbols.lastIndex { $0 != " " }.map {
-                    "  " + TextMetrics.pad(name, columns: margin) + "  " + String(symbols[...$0])
-                }
-            } + ["  " + legend.joined(separator: "  ")]
+        let lines: [String] = zip(names, rows).compactMap { name, symbols in
+            guard let last = symbols.lastIndex(where: { $0 != " " }) else { return nil }
+            return "  \(TextMetrics.pad(name, columns: margin))  \(String(symbols[...last]))"
+        }
+        let legendLine: String = "  " + legend.joined(separator: "  ")
+        return [axis] + lines + [legendLine]
     }
 }
