@@ -25,7 +25,6 @@ extension AttachedSession {
                 while trial.history?.moves ?? .max < stop.moves, runner.move(&trial) {}
             }
             model.drive { $0 = trial }
-            model.showLastChange(at: stop)
             announce(in: &model)
         } catch {
             driver.discardSteps(after: stepCount)
@@ -44,7 +43,8 @@ extension AttachedSession {
         var hasChange = false
         while runner.move(&trial), let history = trial.history {
             let before = finder.moves
-            for events in history.eventsByMove(after: before) {
+            for move in before..<history.moves {
+                let events: [Event] = history.events(ofMove: move + 1)
                 finder.read(events)
                 hasChange = hasChange || events.contains(where: \.changesNode)
             }
@@ -62,17 +62,5 @@ extension AttachedSession {
     /// How long a cluster with a leader is watched for something to happen.
     private var patience: Duration {
         .milliseconds(driver.greeting.tick * AttachedCluster.patience / 2)
-    }
-}
-
-extension History {
-    /// The events of each move between `start` and the cursor, as far as they are in memory.
-    fileprivate func eventsByMove(after start: Int) -> [[Event]] {
-        var byMove = [[Event]](repeating: [], count: moves - start)
-        let first = events.indices.partitioningIndex { move(ofEvent: $0) > start }
-        for index in first..<events.endIndex {
-            byMove[move(ofEvent: index) - start - 1].append(events[index])
-        }
-        return byMove
     }
 }

@@ -114,7 +114,7 @@ struct ScriptOutline {
             case .move(let new):
                 let (start, row) = (events.endIndex, eventList.rows.endIndex)
                 for event in playhead.history.events[new] { add(event, world) }
-                eventList.follow(events, journal: playhead.history.journal)
+                eventList.follow(events, of: playhead.history)
                 let rows = row..<eventList.rows.endIndex
                 observe(.move(world, events: start..<events.endIndex, rows: rows), self)
             }

@@ -143,7 +143,8 @@ function showCluster(live) {
   $('goal').textContent = goal;
   $('goal').classList.toggle('reached', live.isSolved);
   $('rest').textContent = live.isSolved ? say('handIn') : live.rest ?? say('paused');
-  $('rest').classList.toggle('shown', !live.isRunning);
+  // A playground says beside the picture what a reader can do while the clock is paused.
+  $('rest').classList.toggle('shown', data.live.isPlayground ? Boolean(live.rest) : !live.isRunning);
   const spoken = live.rest ?? `${view.headline} ${view.more} ${live.isRunning ? '' : goal}`;
   if ((live.isAtNews || live.rest) && $('news').textContent !== spoken) $('news').textContent = spoken;
   if (data.live.isPlayground) showMinute(live);

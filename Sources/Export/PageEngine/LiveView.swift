@@ -21,10 +21,12 @@ struct LiveView {
             json.field("spare", world.clusterQuorum.spare)
         }
         var writer = DiagramWriter()
-        let scene = Scene(history, DiagramWriter.viewpoint, l10n, .unicode)
+        var viewpoint = DiagramWriter.viewpoint
+        viewpoint.subject = StopSubject(in: history)
+        let scene = Scene(history, viewpoint, l10n, .unicode)
         json.object("scene") { writer.write(scene, of: world, to: &$0) }
 
-        writeHeadline(of: history, to: &json)
+        writeHeadline(of: history, at: viewpoint.subject, to: &json)
         let news = news(in: history)
         json.field("news", news?.event.number ?? 0)
         json.field("isPassing", news?.isPassing ?? false)
@@ -47,13 +49,16 @@ struct LiveView {
             while history.moves < end, history.stepForward() {
                 let isNews = history.lastMove.contains { HeadlineTopic(history.events[$0]) != nil }
                 guard isNews, news(in: history)?.isPassing == false else { continue }
-                json.object { writeHeadline(of: history, to: &$0) }
+                json.object { writeHeadline(of: history, at: nil, to: &$0) }
             }
         }
     }
 
-    private func writeHeadline(of history: History, to json: inout JSONText) {
-        let headline = HeadlineFormatter(l10n).headline(of: history.world, history.events)
+    private func writeHeadline(
+        of history: History, at subject: StopSubject?, to json: inout JSONText
+    ) {
+        let headline = HeadlineFormatter(l10n).headline(
+            of: history.world, history.events, at: subject)
         json.field("headline", TextMetrics.escaped(headline.text))
         json.field("more", TextMetrics.escaped(headline.more))
         json.field("isBroken", headline.isViolation)

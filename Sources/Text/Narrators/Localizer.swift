@@ -19,6 +19,8 @@ package struct Localizer: Sendable {
     package var brevity = 0
     /// Whether a sentence in TinyKV's words names the local message behind it, such as MsgHup.
     package var namesLocalMessages = true
+    /// Whether the reader's list of events has step numbers, as in linear mode. History has times.
+    package var listsSteps = false
 
     // The web page has buttons instead of keys.
     #if !hasFeature(Embedded)
@@ -89,6 +91,13 @@ package struct Localizer: Sendable {
             if TextMetrics.width(text, glyphs: glyphs) <= columns { break }
         }
         return text
+    }
+
+    /// The number of an event's step, with what it takes to find the event in the reader's list.
+    package func step(of event: Event) -> String {
+        listsSteps
+            ? "\(event.step)"
+            : say("why.stepAndTime", ["step": event.step, "time": time(event.time)])
     }
 
     // MARK: Names

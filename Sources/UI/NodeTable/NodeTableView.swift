@@ -66,7 +66,8 @@ package struct NodeTableView: Localizing {
         let start = longest > 0 || scene.isFocused || !scene.leaders.isEmpty ? axis?.end : nil
         let end = wires < rect.width ? wires - 1 : wires
         ballots?.place(
-            from: start ?? columns.grid, to: end, selected: scene.cursor.ballot?.campaign)
+            from: start ?? columns.grid, to: end,
+            selected: scene.cursor.ballot?.campaign ?? scene.ballots?.subject)
         if ballots?.shown.isEmpty != false { flights = inFlight }
     }
 

@@ -8,6 +8,8 @@ package struct SceneBallots: Localizing {
     package let campaigns: [SceneCampaign]
     /// How many older campaigns are no longer known.
     package let forgottenCount: Int
+    /// The ID of the campaign that the last step was about.
+    package let subject: Int?
     private let cluster: ClusterOverview
 
     /// - Returns: nil if there is no election, or the viewpoint hides it.
@@ -19,6 +21,7 @@ package struct SceneBallots: Localizing {
         let world = cluster.world
         let current = world.currentCampaigns.map(\.id)
         let hasPast = viewpoint.page == nil || viewpoint.cursor.ballot != nil
+        subject = viewpoint.subject?.campaign
         forgottenCount = world.campaigns.dropped
         campaigns = all.filter { hasPast || current.contains($0.id) }.map {
             SceneCampaign(

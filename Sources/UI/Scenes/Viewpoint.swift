@@ -26,6 +26,8 @@ package struct Viewpoint {
     /// False for a picture that has only the logs.
     package var hasBallots = true
     package var cursor = Cursor()
+    /// The stop that the cursor is at.
+    package var subject: StopSubject?
     /// What the last step changed.
     package var changes: StepChanges?
 

@@ -18,13 +18,18 @@ package struct Campaign: Hashable, Sendable {
     /// How many identical campaigns in a row this one stands for.
     package internal(set) var rounds = 1
     var ballots: [Ballot]
-    var passed: [Milestone] = []
+    var told = ToldVotes()
 
     /// The terms of all its rounds. A pre-candidate asks for the same term each time.
     package var terms: ClosedRange<Term> { (isPreVote ? term : term - rounds + 1)...term }
 
     package subscript(voter: NodeID) -> Ballot {
         voter.arrayIndex < ballots.count ? ballots[voter.arrayIndex] : Ballot()
+    }
+
+    /// The nodes that have said yes, whether or not the candidate knows that.
+    package var supporters: NodeSet {
+        votes.granted.union(NodeSet(quorum.voters.filter { self[$0].answer == .yes }))
     }
 
     /// Whether both are elections for one term, or pre-votes for one term.

@@ -105,6 +105,9 @@ package struct CampaignRecord: Sendable {
         kept.lastIndex { $0.candidate == candidate && $0.term == term && $0.isPreVote == isPreVote }
     }
 
+    /// A campaign and its rivals for the same term.
+    func contest(of index: Int) -> [Campaign] { kept.filter(kept[index].competes) }
+
     subscript(index: Int) -> Campaign {
         get { kept[index] }
         _modify { yield &kept[index] }

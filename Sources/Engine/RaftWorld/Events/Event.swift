@@ -19,6 +19,8 @@ public struct Event: Hashable, Sendable {
     package internal(set) var milestone: Milestone?
     /// Whether an earlier event stands for this one in the story.
     package internal(set) var isRepeat = false
+    /// Whether a step passes it although History may list it, as with a vote that decides nothing.
+    package internal(set) var isMinor = false
     /// Whether it ends a move in which a simulated node's `NodeOutline` has changed.
     package internal(set) var endsChange = false
     /// Whether its message is the reply to an InstallSnapshot of observed code, or a lost reply to
@@ -26,6 +28,8 @@ public struct Event: Hashable, Sendable {
     package internal(set) var isAboutSnapshotReply = false
     /// prevLogIndex and prevLogTerm, if it sends an AppendEntries that is a stage of a repair.
     package internal(set) var probed = Position.zero
+    /// The number of the user's request of which it is a stage; 0 if there is none.
+    package internal(set) var request = 0
     public var kind: Kind
 
     public enum Kind: Hashable, Sendable {

@@ -61,7 +61,7 @@ extension Simulation {
             if concernsVotes { for event in trace[first...] { noteCampaign(event) } }
             if concernsStages { noteStages(in: &trace, from: first) }
             if !stages.unawaited.requestOfEvent.isEmpty {
-                noteProposalDecisions(among: trace[first...])
+                noteProposalDecisions(in: &trace, from: first)
             }
             if !recordsEvents { trace.removeLast(trace.endIndex - first) }
         }

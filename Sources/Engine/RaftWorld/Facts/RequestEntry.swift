@@ -27,6 +27,11 @@ extension Simulation {
             committedAt: record.committedAt, appliedAt: record.appliedAt)
     }
 
+    /// The entry of the user's request of which an event is a stage.
+    package func entry(of event: Event) -> RequestEntry? {
+        requests.record(event.request).flatMap { entry(of: $0) }
+    }
+
     /// The node that a forwarded request is on its way to; nil once it is appended or lost.
     package func destination(ofForwarded record: RequestRecord) -> NodeID? {
         let waiting: [Message] = nodes.flatMap { $0.isUp ? $0.peer.waitingMessages : [] }

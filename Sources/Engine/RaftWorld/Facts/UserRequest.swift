@@ -2,13 +2,13 @@ import RaftCore
 import RaftStore
 
 /// A request of the user as its client sees it, in a simulation or at an attached store.
-package struct UserRequest: Sendable {
-    package enum Command: Sendable {
+package struct UserRequest: Hashable, Sendable {
+    package enum Command: Hashable, Sendable {
         case payload([UInt8])
         case reported(String)
     }
 
-    package enum Outcome: Sendable {
+    package enum Outcome: Hashable, Sendable {
         /// - Parameter count: how many of the user's requests wait at this node.
         case waiting(count: Int)
         case success([StateMachine.Reply])
@@ -65,14 +65,19 @@ package struct UserRequest: Sendable {
         }
     }
 
+    /// Whether it has succeeded with more to say than OK, as a read does.
+    package var hasValue: Bool {
+        switch outcome {
+        case .success(let replies): replies.contains { $0 != .done }
+        case .reported(isSuccess: true, let text): !text.isEmpty
+        default: false
+        }
+    }
+
     mutating func end(_ result: Outcome, at time: VirtualTime) {
         outcome = result
         endedAt = time
     }
-}
-
-extension AnswerKind {
-    var isResult: Bool { if case .result = self { true } else { false } }
 }
 
 extension Simulation {

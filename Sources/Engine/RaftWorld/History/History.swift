@@ -106,6 +106,12 @@ public struct History: Sendable {
         return max(count, events.startIndex)..<events.endIndex
     }
 
+    /// The events of a move, counted from 1; empty if they are not in memory.
+    package func events(ofMove move: Int) -> [Event] {
+        guard move > eventCounts.startIndex, move < eventCounts.endIndex else { return [] }
+        return Array(events[max(eventCounts[move - 1], events.startIndex)..<eventCounts[move]])
+    }
+
     // MARK: Input
 
     /// Applies an input at the cursor. In the past, this starts a new branch, unless the input is
@@ -198,7 +204,8 @@ public struct History: Sendable {
         return inputs < journal.count && journal[inputs].step == world.steps
     }
 
-    private mutating func nextMoveTime() -> VirtualTime? {
+    /// Like `nextStepTime`, but a recorded input counts too.
+    package mutating func nextMoveTime() -> VirtualTime? {
         isNextMoveAnInput ? branches[branchIndex].journal[inputs].time : world.nextStepTime()
     }
 

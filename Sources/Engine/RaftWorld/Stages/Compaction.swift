@@ -65,8 +65,7 @@ extension Simulation {
         case .store(.logDeleted(_, let index)):
             guard let compaction = stages.compaction, index >= compaction.index else { return nil }
             guard compaction.node == node, compaction.deletedAt == nil else {
-                let isLast: Bool = !runningNodes.contains { hasUndeletedEntries(at: $0) }
-                return isLast ? .deletedEverywhere : nil
+                return isFinishedEverywhere(compaction, seenFrom: node) ? .deletedEverywhere : nil
             }
             stages.compaction?.deletedAt = time
             return .deleted
@@ -78,6 +77,27 @@ extension Simulation {
             return nil
         default: return nil
         }
+    }
+
+    /// Whether no node has entries left to delete, or is about to apply the compaction command.
+    private func isFinishedEverywhere(_ compaction: Compaction, seenFrom node: NodeID) -> Bool {
+        guard !runningNodes.contains(where: { hasUndeletedEntries(at: $0) }) else { return false }
+        guard let command = compaction.entry else { return true }
+        let holders: NodeSet = reachable(from: node).intersection(copies(of: command).holders)
+        return holders.subtracting(appliers(of: command)).isEmpty
+    }
+
+    /// Whether a node only does by itself what the node of the latest compaction has done before.
+    mutating func repeatsCompaction(_ kind: Event.Kind, at node: NodeID) -> Bool {
+        let index: LogIndex
+        switch kind {
+        case .store(.truncated(let end)): index = end
+        case .order(.compacted(let end)): index = end
+        case .order(.snapshotTaken(let position)): index = position.index
+        default: return false
+        }
+        guard let latest = stages.compaction, latest.truncatedAt != nil else { return false }
+        return latest.node != node && index <= latest.index
     }
 
     func excessLength(at node: NodeID) -> Compaction.Cause {

@@ -7,27 +7,64 @@ struct FollowedRequests: Sendable {
         let number: Int
         let node: NodeID
         let client: ClientID?
+        let sentAt: VirtualTime
     }
+
+    /// How far a request has come.
+    fileprivate struct Progress: Sendable {
+        let request: Request
+        /// Whether it stands for earlier requests to its node at its instant.
+        let endsBurst: Bool
+        /// Where the request has become an entry, if its own node has forwarded it.
+        var forwarded: (leader: NodeID, entry: Position)?
+        var passed: [Milestone] = []
+
+        var leader: NodeID { forwarded?.leader ?? request.node }
+    }
+
+    /// Requests that are stuck would otherwise pile up, and slow down every event.
+    private static let mostUnfinished = 8
+    /// History needs a read's result when it makes the row, which is soon after the read.
+    private static let mostAnsweredReads = 64
 
     /// The newest request at each node, oldest first.
     fileprivate(set) var latest: [Request] = []
-    /// The request whose stages are milestones, until it has passed them all. It is the newest one,
-    /// so a burst stops only for its last write.
-    fileprivate var current: Request?
-    fileprivate var passed: [Milestone] = []
+    /// The requests that have stages left, oldest first. Of a burst, only the last one is here.
+    fileprivate var unfinished: [Progress] = []
     /// The newest read that doesn't go through the log, until its node gets another request.
     fileprivate(set) var read: UserRequest?
     /// The term of the read's node when it was asked.
     fileprivate var readTerm: Term = 0
+    /// The last such reads that have a result, with the events that answered them.
+    fileprivate var answeredReads: [(event: Int, read: UserRequest)] = []
 
     fileprivate mutating func follow(_ request: Request) {
         latest.removeAll {
             $0.node == request.node || $0.client != nil && $0.client == request.client
         }
         latest.append(request)
-        current = request
-        passed = []
+        let burst: Int? = unfinished.lastIndex {
+            $0.request.node == request.node && $0.request.sentAt == request.sentAt
+        }
+        if let burst { unfinished.remove(at: burst) }
+        if unfinished.count == Self.mostUnfinished { unfinished.removeFirst() }
+        unfinished.append(Progress(request: request, endsBurst: burst != nil))
         if read?.node == request.node { read = nil }
+    }
+
+    /// Follows a forwarded request to the leader that has appended it. A duplicate is left alone.
+    mutating func follow(_ number: Int, to leader: NodeID, as entry: Position) -> StoryMark {
+        guard let offset = unfinished.firstIndex(where: { $0.request.number == number }),
+            unfinished[offset].forwarded == nil
+        else { return .unmarked }
+        unfinished[offset].forwarded = (leader, entry)
+        return StoryMark(milestone: unfinished[offset].passed.pass(.proposed), request: number)
+    }
+
+    fileprivate mutating func keepResultOfRead(answeredIn event: Int) {
+        guard let read else { return }
+        if answeredReads.count == Self.mostAnsweredReads { answeredReads.removeFirst() }
+        answeredReads.append((event, read))
     }
 }
 
@@ -38,30 +75,79 @@ extension Simulation {
         stages.requests.latest.last.flatMap { requests.record($0.number) }
     }
 
-    mutating func noteRequest(_ kind: Event.Kind, at node: NodeID) -> Milestone? {
+    /// The user's request of which an event is a stage; nil if there is none, or it is forgotten.
+    package func userRequest(of event: Event) -> UserRequest? {
+        if let answered = stages.requests.answeredReads.last(where: { $0.event == event.number }) {
+            return answered.read
+        }
+        if let store = attachedStore {
+            return store.requests.last { $0.number == event.request }.map { UserRequest($0) }
+        }
+        return requests.record(event.request).map { UserRequest($0) }
+    }
+
+    mutating func noteRequest(_ kind: Event.Kind, at node: NodeID, number event: Int) -> StoryMark {
+        let time: VirtualTime = now
         switch kind {
         case .order(.proposed):
-            stages.requests.follow(.init(number: requests.count, node: node, client: nil))
+            stages.requests.follow(
+                .init(number: requests.count, node: node, client: nil, sentAt: time))
         case .client(.clientSent(let client, let number, let target, _))
         where !clients[Int(client.rawValue) - 1].isWorking:
-            stages.requests.follow(.init(number: number, node: target, client: client))
-        case .client(.answered(let number, let answer)):
-            if !answer.isResult, stages.requests.current?.number == number {
-                stages.requests.current = nil
-            }
-            return isAwaitedByUser(number) ? .replied : nil
+            stages.requests.follow(
+                .init(number: number, node: target, client: client, sentAt: time))
+        case .client(.answered(let number, let answer)): return noteAnswer(answer, to: number)
         default: break
         }
         if stages.requests.read?.isWaiting == true {
             noteReadProgress(kind, at: node)
-            if stages.requests.read?.isSuccess == true { return .replied }
+            if stages.requests.read?.isSuccess == true {
+                stages.requests.keepResultOfRead(answeredIn: event)
+                return .stage(.replied)
+            }
         }
-        guard let request = stages.requests.current,
-            let milestone = milestone(of: request, in: kind, at: node),
-            stages.requests.passed.pass(milestone) != nil
-        else { return nil }
-        if milestone == .appliedByFollowers { stages.requests.current = nil }
-        return milestone
+        return stages.requests.unfinished.isEmpty ? .unmarked : noteProgress(kind, at: node)
+    }
+
+    private mutating func noteAnswer(_ answer: AnswerKind, to number: Int) -> StoryMark {
+        switch answer {
+        case .result, .forwarded: break
+        default: stages.requests.unfinished.removeAll { $0.request.number == number }
+        }
+        return isAwaitedByUser(number) ? StoryMark(milestone: .replied, request: number) : .unmarked
+    }
+
+    /// If several requests pass a stage in one event, the newest stands for them all.
+    private mutating func noteProgress(_ kind: Event.Kind, at node: NodeID) -> StoryMark {
+        var mark = StoryMark.unmarked
+        for offset in stages.requests.unfinished.indices {
+            let progress: FollowedRequests.Progress = stages.requests.unfinished[offset]
+            guard let stage = milestone(after: progress, in: kind, at: node),
+                stages.requests.unfinished[offset].passed.pass(stage) != nil
+            else { continue }
+            mark = StoryMark(milestone: stage, request: progress.request.number)
+        }
+        if mark.milestone == .appliedByFollowers {
+            stages.requests.unfinished.removeAll { $0.passed.last == .appliedByFollowers }
+        }
+        return mark
+    }
+
+    /// Whether a leader commits entries while the last write of a burst is still to come.
+    mutating func isEarlyCommitOfBurst(_ kind: Event.Kind, at node: NodeID) -> Bool {
+        guard case .fact(.leader(.commitAdvanced(_, let commit, let term, _))) = kind else {
+            return false
+        }
+        for progress in stages.requests.unfinished
+        where progress.endsBurst && progress.leader == node {
+            guard let last = position(of: progress) else { continue }
+            if last.term == term, last.index > commit.index { return true }
+        }
+        return false
+    }
+
+    private mutating func position(of progress: FollowedRequests.Progress) -> Position? {
+        progress.forwarded?.entry ?? requests.position(of: progress.request.number)
     }
 
     /// Whether a request is the user's, and is not followed by more of the same burst.
@@ -74,10 +160,11 @@ extension Simulation {
     }
 
     private mutating func milestone(
-        of request: FollowedRequests.Request, in kind: Event.Kind, at node: NodeID
+        after progress: FollowedRequests.Progress, in kind: Event.Kind, at node: NodeID
     ) -> Milestone? {
-        guard let entry = requests.position(of: request.number) else { return nil }
-        let isOwnNode: Bool = node == request.node
+        guard let entry = position(of: progress) else { return nil }
+        let request: FollowedRequests.Request = progress.request
+        let isOwnNode: Bool = node == progress.leader
         switch kind {
         case .client(.requestProposed(request.number, _)): return .proposed
         case .loop(.persisted(_, let last, _, _)) where last >= entry.index:
@@ -87,8 +174,9 @@ extension Simulation {
             return isSavedButUnapplied(entry, at: node) ? .commitSaved : nil
         case .network(.sent(_, .append, _)) where isOwnNode:
             // With asynchronous writes, the entry has left before it is on the disk.
-            guard stages.requests.passed.last == .persisted else { return nil }
-            return requests.record(request.number)?.entrySentAt == nil ? .entrySent : nil
+            guard progress.passed.last == .persisted, let record = requests.record(request.number)
+            else { return nil }
+            return self.entry(of: record)?.sentAt == nil ? .entrySent : nil
         case .fact(.leader(.commitAdvanced(_, let commit, entry.term, _))):
             return commit.index >= entry.index ? .committed : nil
         case .fact(.follower(.commitLearned(let from, let to, _, _, _, _)))
@@ -96,7 +184,8 @@ extension Simulation {
             return nodes[node.arrayIndex].peer.raft.log.entries.matches(entry)
                 ? .commitLearned : nil
         case .loop(.applied(_, let index)) where index >= entry.index && !isOwnNode:
-            let followers = reachable(from: request.node).intersection(clusterConfiguration.members)
+            let followers = reachable(from: progress.leader).intersection(
+                clusterConfiguration.members)
             return followers.subtracting(appliers(of: entry)).isEmpty ? .appliedByFollowers : nil
         default: return nil
         }

@@ -1,7 +1,7 @@
 /// A stage of an election, a log repair, the user's request, a compaction or a snapshot that an
 /// event begins or ends. Stepping stops at such an event.
 package enum Milestone: UInt8, Hashable, Sendable {
-    case voteGranted, voteCounted, leaderAnnounced
+    case voteGranted, voteLost, voteCounted, leaderAnnounced
     case probeSent, rejectedAsMissing, rejectedForTerm, retrySent, matchSent, repaired
     case proposed, persisted, entrySent, copied, committed, replied, commitLearned
     case appliedByFollowers
@@ -18,21 +18,21 @@ package enum Milestone: UInt8, Hashable, Sendable {
     package var isStory: Bool {
         switch self {
         case .proposed, .persisted, .entrySent, .copied, .commitLearned, .appliedByFollowers,
-            .commitSaved, .deletedEverywhere:
+            .commitSaved, .deletedEverywhere, .voteLost:
             false
         default: true
         }
     }
 
-    /// Whether playback rests there. The other stages are a message's flight apart, which takes
-    /// long enough to watch.
-    package var holdsPlayback: Bool {
+    /// Whether it takes the headline even from more important news of an earlier step at its
+    /// instant.
+    package var replacesEarlierNews: Bool {
         switch self {
         case .voteGranted, .voteCounted, .leaderAnnounced, .probeSent, .rejectedAsMissing,
             .rejectedForTerm, .retrySent, .matchSent, .repaired, .commitLearned, .commitReported,
             .commitSaved:
-            false
-        default: true
+            true
+        default: false
         }
     }
 

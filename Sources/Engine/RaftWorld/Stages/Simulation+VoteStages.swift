@@ -1,23 +1,129 @@
 import RaftCore
 
+/// What the story has already said about a campaign.
+struct ToldVotes: Hashable, Sendable {
+    /// The other nodes whose votes the candidate has counted.
+    fileprivate var counted: NodeSet = []
+    fileprivate var refusals: [VoteRefusal] = []
+    fileprivate var wasIgnored = false
+}
+
+/// An election is told by the votes that decide it. The winner's first message is noted with the
+/// repairs.
 extension Simulation {
-    /// A campaign's stages are the first vote that another node grants, and the first such vote
-    /// that the candidate counts. Its first message as the leader is noted with the repairs.
-    mutating func noteVote(_ fact: Fact, at node: NodeID) -> Milestone? {
+    mutating func noteElection(_ fact: ElectionFact, at node: NodeID) -> StoryMark {
         switch fact {
-        case .election(.voteGranted(_, _, let term, let candidate, let isPreVote)):
+        case .voteGranted(_, _, let term, let candidate, let isPreVote):
+            let index: Int? = campaigns.index(of: candidate, term, isPreVote: isPreVote)
+            // A campaign leaves the record when it no longer matters.
+            guard let index, isNews(voteOf: node, in: index) else { return .minor }
+            return .stage(.voteGranted)
+        case .voteCounted(let voter, true, let term, let grants, _, let isPreVote):
+            guard voter != node, let index = campaigns.index(of: node, term, isPreVote: isPreVote)
+            else { return .unmarked }
+            return noteCount(of: voter, making: grants, in: index)
+        case .voteRefused(_, _, let term, let candidate, let votedFor, let reason, let isPreVote):
             guard let index = campaigns.index(of: candidate, term, isPreVote: isPreVote) else {
-                // The campaign has left the record, so this vote is late enough to be news.
-                return .voteGranted
+                return reason == .alreadyVoted ? .minor : .unmarked
             }
-            return campaigns[index].passed.pass(.voteGranted)
-        case .election(.voteCounted(let voter, true, let term, let grants, _, let isPreVote)):
-            // The deciding vote is told as the victory.
-            guard voter != node, let index = campaigns.index(of: node, term, isPreVote: isPreVote),
-                !campaigns[index].quorum.isReached(by: grants)
-            else { return nil }
-            return campaigns[index].passed.pass(.voteCounted)
-        default: return nil
+            // That a rival keeps its vote for itself goes without saying.
+            if reason == .alreadyVoted, votedFor == node { return .minor }
+            return noteRefusal(because: reason, in: index)
+        case .voteIgnored(let candidate, let term, _, _, let isPreVote):
+            guard let index = campaigns.index(of: candidate, term, isPreVote: isPreVote) else {
+                return .unmarked
+            }
+            defer { campaigns[index].told.wasIgnored = true }
+            return campaigns[index].told.wasIgnored ? .minor : .unmarked
+        case .roleChanged(let change):
+            return isDefeatInContest(change, at: node) ? .minor : .unmarked
+        default: return .unmarked
+        }
+    }
+
+    /// Whether a lost reply carried a vote that its candidate had yet to count, in an open term.
+    @inline(never)
+    func isMissedVote(message number: Int, from voter: NodeID, to candidate: NodeID) -> Bool {
+        let found = campaigns.find(candidate, voter) { campaign, message in
+            message.number == number && message.isGranted == true
+                && !campaign.votes.granted.contains(voter)
+        }
+        guard let index = found?.index else { return false }
+        let campaign: Campaign = campaigns[index]
+        let hasOtherCopy: Bool = canArrive(voteOf: voter, in: campaign)
+        return campaign.outcome != .won && !hasHadLeader(campaign.term) && !hasOtherCopy
+    }
+
+    private func isNews(voteOf voter: NodeID, in index: Int) -> Bool {
+        let campaign: Campaign = campaigns[index]
+        let isGivenAgain: Bool =
+            campaign[voter].reply != nil && canArrive(voteOf: voter, in: campaign)
+        return !isGivenAgain && !isDecided(index, without: [voter])
+    }
+
+    /// Only a campaign's first count is a stage, and its last is told as the victory.
+    private mutating func noteCount(of voter: NodeID, making grants: NodeSet, in index: Int)
+        -> StoryMark
+    {
+        let campaign: Campaign = campaigns[index]
+        guard !campaign.told.counted.contains(voter) else { return .repetition }
+        campaigns[index].told.counted.insert(voter)
+        guard campaign.told.counted.isEmpty, !campaign.quorum.isReached(by: grants) else {
+            return .unmarked
+        }
+        // Several nodes can have a majority of the pre-votes, so none of them stands out.
+        let isFavorite: Bool = !campaign.isPreVote && hasMajority(campaign)
+        let isContested: Bool = campaigns.contest(of: index).count > 1
+        return StoryMark(milestone: .voteCounted, isMinor: isContested && !isFavorite)
+    }
+
+    /// "Already voted" is told once in an undecided term, and any other reason once per campaign.
+    private mutating func noteRefusal(because reason: VoteRefusal, in index: Int) -> StoryMark {
+        let isAboutTerm: Bool = reason == .alreadyVoted
+        let related: [Campaign] = isAboutTerm ? campaigns.contest(of: index) : [campaigns[index]]
+        if related.contains(where: { $0.told.refusals.contains(reason) }) { return .minor }
+        if isAboutTerm, isDecided(index) { return .minor }
+        campaigns[index].told.refusals.append(reason)
+        return .unmarked
+    }
+
+    private func isDefeatInContest(_ change: RoleChange, at node: NodeID) -> Bool {
+        guard change.to == .follower, change.from == .candidate || change.from == .preCandidate
+        else { return false }
+        let isPreVote: Bool = change.from == .preCandidate
+        let term: Term = change.oldTerm + (isPreVote ? 1 : 0)
+        guard let index = campaigns.index(of: node, term, isPreVote: isPreVote) else {
+            return false
+        }
+        return campaigns.contest(of: index).count > 1
+    }
+
+    /// Whether a campaign's term has a winner in sight, or can have none. Several nodes can win a
+    /// pre-vote, but the first one ends the story of that round.
+    private func isDecided(_ index: Int, without voters: NodeSet = []) -> Bool {
+        let campaign: Campaign = campaigns[index]
+        if !campaign.isPreVote, campaign.term == lostTerm { return true }
+        return campaigns.contest(of: index).contains { rival in
+            let excluded: NodeSet = rival.id == campaign.id ? voters : []
+            return rival.outcome == .won || hasMajority(rival, without: excluded)
+        }
+    }
+
+    /// Whether a running campaign has been granted a majority that can still arrive.
+    private func hasMajority(_ campaign: Campaign, without excluded: NodeSet = []) -> Bool {
+        guard campaign.outcome == .running else { return false }
+        let coming = campaign.supporters.subtracting(excluded).filter {
+            canArrive(voteOf: $0, in: campaign)
+        }
+        return campaign.quorum.isReached(by: NodeSet(coming))
+    }
+
+    private func canArrive(voteOf voter: NodeID, in campaign: Campaign) -> Bool {
+        if voter == campaign.candidate || campaign.votes.granted.contains(voter) { return true }
+        return switch campaign[voter].stage {
+        case .reply(.delivered): true
+        case .reply(.lost): false
+        default: !network[voter, campaign.candidate].isCut
         }
     }
 }

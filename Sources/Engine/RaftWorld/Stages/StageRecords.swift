@@ -16,9 +16,16 @@ struct StageRecords: Sendable {
 }
 
 /// What an event means for the story.
-enum StoryMark {
-    case stage(Milestone)
-    case repetition
+struct StoryMark {
+    var milestone: Milestone?
+    var isRepeat = false
+    var isMinor = false
+    var request = 0
+
+    static var unmarked: StoryMark { StoryMark() }
+    static var repetition: StoryMark { StoryMark(isRepeat: true) }
+    static var minor: StoryMark { StoryMark(isMinor: true) }
+    static func stage(_ milestone: Milestone) -> StoryMark { StoryMark(milestone: milestone) }
 }
 
 extension Simulation {
@@ -28,9 +35,8 @@ extension Simulation {
     /// inlined, so that `record` stays small.
     @inline(never)
     mutating func noteLastEvent(_ kind: Event.Kind, at node: NodeID, in trace: inout [Event]) {
-        guard kind.mayBeStage, let mark = noteEvent(kind, at: node, number: eventCount) else {
-            return
-        }
+        guard kind.mayBeStage else { return }
+        let mark: StoryMark = noteEvent(kind, at: node, number: eventCount)
         if recordsEvents { trace[trace.endIndex - 1].take(mark) }
     }
 
@@ -38,21 +44,24 @@ extension Simulation {
     mutating func noteStages(in trace: inout [Event], from first: Int) {
         for index in first..<trace.endIndex where trace[index].kind.mayBeStage {
             let event = trace[index]
-            guard let mark = noteEvent(event.kind, at: event.node, number: event.number) else {
-                continue
-            }
-            trace[index].take(mark)
+            trace[index].take(noteEvent(event.kind, at: event.node, number: event.number))
         }
     }
 
-    private mutating func noteEvent(_ kind: Event.Kind, at node: NodeID, number: Int) -> StoryMark?
-    {
+    private mutating func noteEvent(_ kind: Event.Kind, at node: NodeID, number: Int) -> StoryMark {
+        var election = StoryMark.unmarked
         switch kind {
         case .fact(let fact):
-            if let milestone = noteVote(fact, at: node) { return .stage(milestone) }
+            if case .election(let decision) = fact { election = noteElection(decision, at: node) }
+            if election.milestone != nil || election.isRepeat { return election }
             if let mark = noteRepair(fact, at: node) { return mark }
             let time = now
-            if stages.repeats.note(fact, of: node, at: time) { return .repetition }
+            if stages.repeats.note(fact, of: node, at: time) {
+                return StoryMark(isRepeat: true, isMinor: election.isMinor)
+            }
+        case .network(.lost(let message, let kind, let from, let to, _)) where kind.isAboutVotes:
+            return isMissedVote(message: message, from: from, to: to)
+                ? .stage(.voteLost) : .unmarked
         case .observed(.committed):
             if isAttachedLeader(node) { return .stage(.commitReported) }
         case .order(.crashed), .observed(.killed):
@@ -63,8 +72,14 @@ extension Simulation {
         let transfer = noteTransfer(kind, at: node, number: number)
         // Attached code reports an installed snapshot as if it had compacted its log.
         let compaction = transfer == nil ? noteCompaction(kind, at: node) : nil
-        let request = noteRequest(kind, at: node)
-        return (transfer ?? compaction ?? request).map { .stage($0) }
+        var mark: StoryMark = noteRequest(kind, at: node, number: number)
+        mark.milestone = transfer ?? compaction ?? mark.milestone
+        if mark.milestone == nil {
+            mark.isMinor =
+                election.isMinor || isEarlyCommitOfBurst(kind, at: node)
+                || repeatsCompaction(kind, at: node)
+        }
+        return mark
     }
 
     @inline(never)
@@ -74,11 +89,11 @@ extension Simulation {
 }
 
 extension Event {
-    fileprivate mutating func take(_ mark: StoryMark) {
-        switch mark {
-        case .stage(let stage): milestone = stage
-        case .repetition: isRepeat = true
-        }
+    mutating func take(_ mark: StoryMark) {
+        milestone = mark.milestone
+        isRepeat = mark.isRepeat
+        isMinor = mark.isMinor
+        request = mark.request
     }
 }
 
@@ -88,8 +103,8 @@ extension Event.Kind {
     var mayBeStage: Bool {
         switch self {
         case .network(.sent(_, let kind, _)): kind == .append
-        case .network(.delivered(_, let kind, _)), .network(.lost(_, let kind, _, _, _)):
-            kind == .snapshot
+        case .network(.delivered(_, let kind, _)): kind == .snapshot
+        case .network(.lost(_, let kind, _, _, _)): kind == .snapshot || kind.isAboutVotes
         case .loop(.sending), .loop(.advanced), .store(.queued), .store(.stepped): false
         case .loop, .store, .transfer, .client, .cluster, .order, .observed: true
         case .fact(let fact): fact.mayBeStage

@@ -55,14 +55,17 @@ extension Simulation {
 
     /// Notes what a node has done with the proposals that were forwarded to it.
     @inline(never)
-    mutating func noteProposalDecisions(among facts: ArraySlice<Event>) {
-        for event in facts {
+    mutating func noteProposalDecisions(in trace: inout [Event], from first: Int) {
+        for index in first..<trace.endIndex {
+            let event: Event = trace[index]
             guard case .fact(.leader(let decision)) = event.kind,
                 let request = stages.unawaited.requestOfEvent[event.cause]
             else { continue }
             switch decision {
             case .proposalForwarded: stages.unawaited.requestOfEvent[event.number] = request
-            case .proposalAppended(let position, _): follow(position, of: request, at: event.node)
+            case .proposalAppended(let position, _):
+                follow(position, of: request, at: event.node)
+                trace[index].take(stages.requests.follow(request, to: event.node, as: position))
             default: break
             }
         }

@@ -16,7 +16,27 @@ package struct EventNarrator: Localizing {
         naming(LocalMessage(event.kind), in: plainSentence(event))
     }
 
+    /// An event as the subject of a stop, without the local message behind it.
+    func plainSentence(ofStop event: Event) -> String {
+        RepairFormatter(l10n).row(of: event) ?? plainSentence(event)
+    }
+
+    /// Describes a vote that is lost, or that arrives twice; nil for any other event.
+    private func mishap(ofVote event: Event) -> String? {
+        switch event.kind {
+        case .network(.lost(_, let kind, _, _, _)) where event.milestone == .voteLost:
+            let descriptor: EventDescriptor = event.kind.descriptor
+            return say(
+                kind == .voteResponse ? "event.voteLost" : "event.preVoteLost", count: nil,
+                values(of: descriptor.operands, count: nil))
+        case .fact(.election(.voteCounted(let voter, _, _, _, _, _))) where event.isRepeat:
+            return say("event.voteRepeated", ["node": event.node, "voter": voter])
+        default: return nil
+        }
+    }
+
     private func plainSentence(_ event: Event) -> String {
+        if let mishap = mishap(ofVote: event) { return mishap }
         if event.milestone == .installed, case .loop(.persisted) = event.kind {
             return say("event.logReplaced", ["node": event.node])
         }
@@ -169,6 +189,11 @@ package struct EventNarrator: Localizing {
     private func plainSentence(of row: EventRow, in events: some EventCollection) -> String {
         let headline = events[row.headline]
         if let stage = RepairFormatter(l10n).row(of: headline) { return stage }
+        let later = (row.headline..<row.events.upperBound).lazy.map { events[$0] }
+        if let answer = StepDownAnswer(headline, followedBy: later) { return answer.sentence(l10n) }
+        if headline.milestone == .replied, let read = row.read {
+            return UserRequestFormatter(read, l10n).result
+        }
         if row.commandCount > 1, case .order(.proposed) = headline.kind {
             return say(
                 "event.commandsProposed", ["count": row.commandCount, "node": headline.node])

@@ -6,11 +6,13 @@ struct AttachedHeadline: Localizing {
     let world: Simulation
     let l10n: Localizer
 
-    func headline(after events: Window<Event>) -> Headline {
+    /// - Parameter subject: the news of the stop that the cursor is at.
+    func headline(after events: Window<Event>, about subject: Event?) -> Headline {
         let format = HeadlineFormatter(l10n)
         // Earlier news may no longer be true.
         let step = events.reversed().prefix { $0.step == events.last?.step }.reversed()
-        let news = step.compactMap { event in
+        if let subject, let claim = claim(onlyAt: subject, events) { return format.headline(claim) }
+        let news = (subject.map { [$0] } ?? Array(step)).compactMap { event in
             HeadlineTopic(event).map { HeadlineEvent(topic: $0, event: event) }
         }
         let ranked = news.sorted { $0.topic.rawValue < $1.topic.rawValue }
@@ -33,6 +35,14 @@ struct AttachedHeadline: Localizing {
         guard let change = step.last(where: { $0.kind.isPlainNews }) else { return state }
         return Headline(
             text: EventNarrator(l10n).sentence(change), more: state.text)
+    }
+
+    /// The claim about a vote that no topic tells.
+    private func claim(onlyAt subject: Event, _ events: Window<Event>) -> HeadlineClaim? {
+        if let answer = StepDownAnswer(subject, in: events) { return .stepDown(answer) }
+        let isVote: Bool = subject.milestone == .voteGranted || subject.milestone == .voteLost
+        guard isVote, HeadlineEvent(about: subject, in: world, events) == nil else { return nil }
+        return .happened(subject)
     }
 
     /// If the rules allow the next step, says that only the code has yet to take it.

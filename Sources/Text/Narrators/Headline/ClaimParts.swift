@@ -130,6 +130,14 @@ package struct UncommittedEntries: Sendable {
             in: world)
     }
 
+    /// Looks at one uncommitted entry in the leader's log, and leaves out the others.
+    init(only entry: Position, of raft: Raft, in world: Simulation) {
+        leader = raft.id
+        term = raft.term
+        isStale = world.isDeposed(raft.id)
+        open = (entry.index...entry.index, raft.log.entries[entry.index], wait(for: entry, world))
+    }
+
     /// - Returns: nil unless the leader's log, commitIndex and matchIndex are known.
     init?(of leader: NodeState, in world: Simulation) {
         guard let term = leader.term, let log = leader.log, let commit = leader.commit,

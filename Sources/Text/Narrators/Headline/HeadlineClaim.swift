@@ -5,6 +5,8 @@ import RaftSim
 package enum HeadlineClaim: Sendable {
     /// News that needs nothing but its event.
     case event(HeadlineEvent)
+    /// At a stop whose event has no headline of its own: that it has happened, in History's words.
+    case happened(Event)
     case crash(NodeID, CrashLoss)
     /// The node crashed with the only copy of this request's entry.
     case commandLost(NodeID, RequestRecord)
@@ -19,6 +21,7 @@ package enum HeadlineClaim: Sendable {
     case victory(HeadlineEvent, voters: NodeSet)
     case campaign(CampaignProgress)
     case vote(VoteClaim)
+    case stepDown(StepDownAnswer)
     /// Several candidates in one term.
     case contest([CampaignProgress])
     /// The leader is the first to commit these entries.
@@ -26,6 +29,7 @@ package enum HeadlineClaim: Sendable {
     /// The leader, and every member that it reaches, have applied the entry that it committed.
     case applied(LogIndex, by: NodeSet)
     case backlog(UncommittedEntries)
+    case write(WriteClaim)
     /// A follower deletes entries; the entries of the `lost` requests can never be committed.
     /// - Parameter hasCaughtUp: whether it has since acknowledged the leader's whole log.
     case deletion(HeadlineEvent, lost: [RequestRecord], hasCaughtUp: Bool)
@@ -61,10 +65,58 @@ package enum HeadlineClaim: Sendable {
     /// What can be done about a node that lacks entries which it had acknowledged.
     package enum Remedy: Sendable { case notMember, replace, noMajority, unknown }
 
-    package init(of world: Simulation, _ access: SimulatorAccess, _ events: Window<Event>) {
-        let news = HeadlineTopic.newest(in: events, of: world, access)
-        guard let news else {
+    /// - Parameter subject: the stop that the cursor is at.
+    package init(
+        of world: Simulation, _ access: SimulatorAccess, _ events: Window<Event>,
+        at subject: StopSubject? = nil
+    ) {
+        if let news = subject?.news {
+            self.init(about: news, world, access, events)
+            return
+        }
+        guard let news = HeadlineTopic.newest(in: events, of: world, access) else {
             self = Self.state(of: world, access)
+            return
+        }
+        self.init(news, world, access, events)
+        // At the last change before a lull, an earlier step's news would pass for this step's.
+        if let change = subject?.event, news.event.step != change.step, !sumsUp {
+            self = Self.state(of: world, access)
+        }
+    }
+
+    /// Whether it says how things stand after its news, rather than what the news was.
+    private var sumsUp: Bool {
+        switch self {
+        case .applied, .backlog, .campaign, .contest, .deletion(_, _, hasCaughtUp: true), .held,
+            .transfer, .stalledTransfer, .readWaits, .readResult:
+            true
+        case .stage(.announcement(let announcement)): !announcement.followers.isEmpty
+        default: false
+        }
+    }
+
+    private init(
+        about subject: Event, _ world: Simulation, _ access: SimulatorAccess,
+        _ events: Window<Event>
+    ) {
+        if let write = WriteClaim(subject, in: world, access) {
+            self = .write(write)
+        } else if let news = HeadlineEvent(about: subject, in: world, events),
+            news.holds(in: world, access)
+        {
+            self.init(news, world, access, events)
+        } else {
+            self = .happened(subject)
+        }
+    }
+
+    private init(
+        _ news: HeadlineEvent, _ world: Simulation, _ access: SimulatorAccess,
+        _ events: Window<Event>
+    ) {
+        if let answer = StepDownAnswer(news.event, in: events) {
+            self = .stepDown(answer)
             return
         }
         let claim: Self = Self.claim(news, world, access).onlyNewCommits(events)

@@ -19,14 +19,14 @@ package struct HeadlineEvent: Sendable {
         switch event.kind {
         case .fact(.election(.voteGranted)), .fact(.election(.voteCounted)): true
         case .fact(.follower(.conflictTruncated)): false
-        default: event.isRepeat || event.milestone?.holdsPlayback == false
+        default: event.isRepeat || event.milestone?.replacesEarlierNews == true
         }
     }
 
     /// A stage of an election or a repair is a stop of its own, so it replaces even more important
     /// news from an earlier step at its instant.
     fileprivate func isStage(after earlier: Event) -> Bool {
-        event.milestone?.holdsPlayback == false && event.step > earlier.step
+        event.milestone?.replacesEarlierNews == true && event.step > earlier.step
     }
 
     fileprivate var isAboutOneVoter: Bool {
@@ -40,7 +40,7 @@ package struct HeadlineEvent: Sendable {
 
     /// Whether the topic's texts describe the present. Nodes are read field by field here, because
     /// this runs for every frame and a copy of a node is large.
-    fileprivate func holds(in world: Simulation, _ access: SimulatorAccess) -> Bool {
+    func holds(in world: Simulation, _ access: SimulatorAccess) -> Bool {
         if topic == .stage { return StageClaim(event, in: world) != nil }
         switch event.kind {
         case .network(let change): return holds(change, in: world)
@@ -165,6 +165,22 @@ package struct HeadlineEvent: Sendable {
     }
 }
 
+extension HeadlineEvent {
+    /// - Returns: nil if no topic's texts would tell this very event.
+    init?(about subject: Event, in world: Simulation, _ events: Window<Event>) {
+        guard let topic = HeadlineTopic(subject), subject.milestone != .voteLost else { return nil }
+        // A node that works through its queue may commit several times in one step.
+        let sameStep = events.reversed().drop { $0.number >= subject.number }.prefix {
+            $0.step == subject.step
+        }
+        var merged: Event = subject
+        for earlier in sameStep { merged.kind = earlier.merged(with: merged)?.kind ?? merged.kind }
+        self.init(topic: topic, event: merged)
+        // A vote that can no longer count would be told as the state of the campaign.
+        if subject.milestone == .voteGranted, VoteClaim(self, in: world) == nil { return nil }
+    }
+}
+
 extension HeadlineTopic {
     /// How many events to search backward.
     static let searchLimit = 512
@@ -214,7 +230,7 @@ extension HeadlineTopic {
                 news.holds(in: world, access)
             {
                 best = HeadlineEvent(
-                    topic: topic, event: best.map { event.merged(with: $0.event) } ?? event)
+                    topic: topic, event: best.flatMap { event.merged(with: $0.event) } ?? event)
             }
         }
         return best
@@ -264,11 +280,12 @@ extension Event {
     }
 
     /// Merges this commit with a later one by the same node at the same moment.
-    fileprivate func merged(with later: Event) -> Event {
+    /// - Returns: nil for any other two events.
+    fileprivate func merged(with later: Event) -> Event? {
         guard node == later.node,
             case .fact(.leader(.commitAdvanced(let from, _, _, _))) = kind,
             case .fact(.leader(.commitAdvanced(_, let to, let term, let holders))) = later.kind
-        else { return self }
+        else { return nil }
         var event = self
         event.kind = .fact(
             .leader(.commitAdvanced(from: from, to: to, term: term, holders: holders)))
@@ -281,7 +298,7 @@ extension Simulation {
         snapshotAttempts.contains { $0.attempt.receiver == id && !$0.attempt.isOver }
     }
 
-    fileprivate func leads(_ id: NodeID, in term: Term) -> Bool {
+    func leads(_ id: NodeID, in term: Term) -> Bool {
         leaders.contains { $0.id == id && $0.term == term }
     }
 }

@@ -16,10 +16,13 @@ package struct HeadlineFormatter: Localizing {
 
     package init(_ l10n: Localizer) { self.l10n = l10n }
 
-    /// - Parameter tellsNext: whether it may say who starts the next election.
-    package func headline(of world: Simulation, _ events: Window<Event>, tellsNext: Bool = true)
-        -> Headline
-    {
+    /// - Parameters:
+    ///   - subject: the stop that the cursor is at.
+    ///   - tellsNext: whether it may say who starts the next election.
+    package func headline(
+        of world: Simulation, _ events: Window<Event>, at subject: StopSubject? = nil,
+        tellsNext: Bool = true
+    ) -> Headline {
         switch (world.verdict, world.source) {
         case (.violated(let violation), _):
             let what = say(.member("\(violation.invariant)", of: "headline.broken"))
@@ -29,11 +32,14 @@ package struct HeadlineFormatter: Localizing {
                 isViolation: true)
         case (.found(let finding, isStopped: true), _): return headline(stoppedBy: finding)
         case (_, .attached):
-            return AttachedHeadline(world: world, l10n: l10n).headline(after: events)
+            return AttachedHeadline(world: world, l10n: l10n).headline(
+                after: events, about: subject?.news)
         case (_, .log), (_, .simulated): break
         }
-        guard let access = world.access else { return loggedHeadline(world, events) }
-        let claim = HeadlineClaim(of: world, access, events)
+        guard let access = world.access else {
+            return loggedHeadline(world, events, about: subject?.news)
+        }
+        let claim = HeadlineClaim(of: world, access, events, at: subject)
         if !tellsNext, case .nextTimeout(let nodes) = claim, !nodes.isEmpty {
             return Headline(text: say("headline.whoIsNext"), more: say("headline.whoIsNextMore"))
         }
@@ -48,9 +54,12 @@ package struct HeadlineFormatter: Localizing {
     }
 
     /// The headline for a log: its last event. A log has no timers or messages pending.
-    private func loggedHeadline(_ world: Simulation, _ events: Window<Event>) -> Headline {
+    private func loggedHeadline(_ world: Simulation, _ events: Window<Event>, about subject: Event?)
+        -> Headline
+    {
         let state = ObservedNarrator(l10n).leadership(world)
-        guard let last = events.last(where: { $0.kind.finding == nil }) else {
+        let news: Event? = subject?.kind.finding == nil ? subject : nil
+        guard let last = news ?? events.last(where: { $0.kind.finding == nil }) else {
             return Headline(text: state)
         }
         return Headline(text: EventNarrator(l10n).sentence(last), more: state)
@@ -107,7 +116,32 @@ package struct HeadlineFormatter: Localizing {
             var headline = headline(.handsOver, [("node", leader), ("next", next)])
             if isCaughtUp { headline.more = say("headline.isCaughtUp", ["next": next]) }
             return headline
-        default: return headline(ofRead: claim) ?? headline(ofState: claim)
+        default:
+            return headline(ofStop: claim) ?? headline(ofRead: claim) ?? headline(ofState: claim)
+        }
+    }
+
+    /// The room for a headline beside the badge, on a screen of 80 columns.
+    private static let usualColumns = 68
+
+    private func headline(ofStop claim: HeadlineClaim) -> Headline? {
+        switch claim {
+        case .happened(let event):
+            let text: String = l10n.fitting(Self.usualColumns, .unicode, tried: l10n.brevity) {
+                EventNarrator($0).plainSentence(ofStop: event)
+            }
+            return Headline(text: text.capitalizedFirst)
+        case .stepDown(let vote):
+            let explained: Event = vote.isGranted ? vote.stepDown : vote.answer
+            let reason: Headline? = HeadlineTopic(explained).map {
+                headline(HeadlineEvent(topic: $0, event: explained))
+            }
+            return Headline(text: vote.sentence(l10n), more: reason?.more ?? "")
+        case .write(let write):
+            return Headline(
+                text: text(of: write.request, write.stage, at: write.entry.index, on: write.node),
+                more: write.backlog.map { headline($0).more } ?? "")
+        default: return nil
         }
     }
 
@@ -375,22 +409,23 @@ package struct HeadlineFormatter: Localizing {
         }
         var headline = headline(.pending, [("what", what), ("copies", more)])
         if let (request, stage) = backlog.newRequest {
-            headline.text = text(of: request, stage, at: first.index)
+            headline.text = text(of: request, stage, at: first.index, on: leader)
         }
         return headline
     }
 
     private func text(
-        of request: UserRequest, _ stage: UncommittedEntries.Stage, at index: LogIndex
+        of request: UserRequest, _ stage: UncommittedEntries.Stage, at index: LogIndex,
+        on node: NodeID
     ) -> String {
         let command: String = UserRequestFormatter(request, l10n).command
         return switch stage {
         case .appended:
             say(
                 "headline.writeAppended",
-                ["node": request.node, "command": command, "index": index])
-        case .persisted: say("headline.writePersisted", ["node": request.node, "command": command])
-        case .sent: say("headline.writeSent", ["node": request.node, "command": command])
+                ["node": node, "command": command, "index": index])
+        case .persisted: say("headline.writePersisted", ["node": node, "command": command])
+        case .sent: say("headline.writeSent", ["node": node, "command": command])
         }
     }
 

@@ -6,9 +6,9 @@ package enum HeadlineSubject: Sendable {
     /// There is no news, so it describes the cluster.
     case state
 
-    package init(of world: Simulation, _ events: Window<Event>) {
+    package init(of world: Simulation, _ events: Window<Event>, at subject: StopSubject?) {
         // A violation stops the cluster, and an observed one has only the news of its last step.
-        guard let access = world.access, !world.verdict.isStopped else {
+        guard subject?.news == nil, let access = world.access, !world.verdict.isStopped else {
             self = .thisStep
             return
         }

@@ -9,8 +9,10 @@ package struct BranchEvents: Sendable {
     package let rows: Rows
     package let events: Events
 
+    /// - Parameter subject: the index of an event that its row is about, whatever else is in it.
     package init(
-        latest: borrowing EventList, timeline: borrowing Timeline, history: borrowing History
+        latest: borrowing EventList, timeline: borrowing Timeline, history: borrowing History,
+        subject: Int?
     ) {
         var limit: Int?
         if let first = latest.rows.first {
@@ -18,7 +20,7 @@ package struct BranchEvents: Sendable {
         }
         rows = Rows(
             earlier: timeline.rows, earlierCount: timeline.rowCount(within: limit ?? history.moves),
-            latest: latest.rows)
+            latest: latest.rows, subject: subject)
         events = Events(earlier: timeline.events, latest: history.events)
     }
 
@@ -30,6 +32,7 @@ package struct BranchEvents: Sendable {
         package let earlier: [Timeline.Row]
         fileprivate let earlierCount: Int
         fileprivate let latest: Window<EventRow>
+        fileprivate let subject: Int?
 
         package var startIndex: Int { latest.startIndex - earlierCount }
         package var endIndex: Int { latest.endIndex }
@@ -37,7 +40,8 @@ package struct BranchEvents: Sendable {
         package var firstLatest: Int { latest.startIndex }
 
         package subscript(number: Int) -> EventRow {
-            number < latest.startIndex ? earlier[timelineIndex(of: number)].row : latest[number]
+            number < latest.startIndex
+                ? earlier[timelineIndex(of: number)].row : latest[number].about(subject)
         }
 
         /// The index of an earlier row in the timeline.

@@ -14,6 +14,16 @@ package struct EventRow: Hashable, Sendable {
     package var input: Input?
     /// How many commands were proposed at once.
     package var commandCount = 1
+    /// The user's read that the row answers, because its event lacks the value.
+    package var read: UserRequest?
+
+    /// The same row with this event as its headline, if the event is one of its own.
+    func about(_ event: Int?) -> EventRow {
+        guard let event, events.contains(event) else { return self }
+        var row: EventRow = self
+        row.headline = event
+        return row
+    }
 }
 
 /// Events, by the indexes that rows name.
@@ -32,15 +42,15 @@ package struct EventList: Sendable {
 
     /// Adds the history's new events, and drops the rows that were undone or are too old.
     package mutating func follow(_ history: History) {
-        follow(history.events, journal: history.journal, version: history.eventsVersion)
+        follow(history.events, of: history, version: history.eventsVersion)
     }
 
     /// The same, for events that the caller has collected.
     /// - Parameters:
-    ///   - journal: the inputs on the events' branch, which hold the proposed commands.
+    ///   - history: is on the events' branch. It has the proposed commands, and their results.
     ///   - new: a version number that changes when the events do not continue the previous ones.
     package mutating func follow(
-        _ events: Window<Event>, journal: [JournalEntry] = [], version new: Int = 0
+        _ events: Window<Event>, of history: History, version new: Int = 0
     ) {
         if new != version || events.startIndex > seen {
             rows.restart(at: rows.endIndex)
@@ -57,8 +67,23 @@ package struct EventList: Sendable {
         }
         // New rows are compared with earlier ones, so drop the rows whose events are gone.
         forget(before: events.startIndex)
-        for index in seen..<events.endIndex { add(index, of: events, journal) }
+        let journal: [JournalEntry] = history.journal
+        for index in seen..<events.endIndex {
+            add(index, of: events, journal)
+            guard events[index].milestone == .replied else { continue }
+            noteReply(index, to: history.world.userRequest(of: events[index]), in: events)
+        }
         seen = events.endIndex
+    }
+
+    /// Of several replies in one row, a read's has the most to say.
+    private mutating func noteReply(
+        _ index: Int, to request: UserRequest?, in events: Window<Event>
+    ) {
+        guard let request, request.hasValue else { return }
+        let row: Int = rows.endIndex - 1
+        rows[row].read = request
+        if events[rows[row].headline].milestone == .replied { rows[row].headline = index }
     }
 
     private mutating func forget(before first: Int) {

@@ -9,6 +9,8 @@ package struct EventRowContext: Sendable {
     package let rowIndex: Int
     /// Whether the events extend to the present moment.
     package let reachesPresent: Bool
+    /// The index of an event that its row is about, whatever else is in it.
+    package var subject: Int?
 
     package init(events: Window<Event>, rows: Window<EventRow>, place: Int, reachNow: Bool) {
         self.events = events
@@ -17,7 +19,7 @@ package struct EventRowContext: Sendable {
         self.reachesPresent = reachNow
     }
 
-    package var row: EventRow { rows[rowIndex] }
+    package var row: EventRow { rows[rowIndex].about(subject) }
 }
 
 extension EventRowContext {
@@ -56,7 +58,7 @@ package struct ReplayedEvents: Sendable {
             return move < min(key.move + ReplayedEvents.margin.after, history.moves)
         }
         var list = EventList()
-        list.follow(events, journal: history.journal)
+        list.follow(events, of: history)
         let index = list.rows.firstIndex { row in
             let first = row.events.lowerBound
             return moves[first] == key.move && events[first] == key.first

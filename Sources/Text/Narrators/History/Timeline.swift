@@ -178,7 +178,7 @@ package struct Timeline: Sendable {
         }
         forget(from: processedMoves + 1)
         var list = EventList()
-        list.follow(events, journal: history.journal)
+        list.follow(events, of: history)
         for row in list.rows where row.level == .story {
             let start = movesOfEvents[row.events.lowerBound]
             let end = movesOfEvents[row.events.upperBound - 1]

@@ -112,7 +112,7 @@ package struct SnapshotFormatter: Localizing {
         case .generating: say("snapshot.generating", ["sender": sender, "receiver": receiver])
         case .generated: say("snapshot.generated", ["sender": sender, "receiver": receiver])
         case .chosen: say("snapshot.chosen", ["sender": sender, "receiver": receiver])
-        case .sending where progress.receivedChunks == 0:
+        case .sending where progress.receivedChunks == 0 || isAlreadyThere:
             say("snapshot.sending", ["sender": sender, "receiver": receiver])
         case .sending:
             say("snapshot.receiving", ["sender": sender, "receiver": receiver, "at": tally])
@@ -127,8 +127,15 @@ package struct SnapshotFormatter: Localizing {
         }
     }
 
+    /// Whether the receiver has kept the same snapshot from an earlier transfer.
+    private var isAlreadyThere: Bool {
+        attempt.stage == .sending && progress.receivedChunks == attempt.chunkCount
+    }
+
     private var tally: String {
-        guard attempt.stage == .sending, let count = attempt.chunkCount else { return "" }
+        guard attempt.stage == .sending, !isAlreadyThere, let count = attempt.chunkCount else {
+            return ""
+        }
         return say("snapshot.tally", count: count, ["received": progress.receivedChunks])
     }
 
@@ -150,6 +157,7 @@ package struct SnapshotFormatter: Localizing {
             attempt.neededIndex.map { say("snapshot.cause", ["sender": sender, "index": $0]) }
         case .generated:
             attempt.position.map { say("snapshot.isCopy", ["sender": sender, "index": $0.index]) }
+        case .sending where isAlreadyThere: nil
         case .sending:
             restart ?? attempt.position.map { say("snapshot.unusable", ["index": $0.index]) }
         case .received: nil

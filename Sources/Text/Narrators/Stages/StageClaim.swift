@@ -4,9 +4,9 @@ import RaftSim
 package enum StageClaim: Sendable {
     /// - Parameter appliedBy: the nodes that have applied the request's entry.
     case ending(UserRequest, appliedBy: NodeSet)
-    case commitLearned(UserRequest, by: NodeID, from: NodeID, in: MessageKind)
+    case commitLearned(UserRequest, Position, by: NodeID, from: NodeID, in: MessageKind)
     case commitSaved(NodeID, entry: LogIndex)
-    case appliedByFollowers(UserRequest, NodeSet)
+    case appliedByFollowers(UserRequest, Position, NodeSet)
     case announcement(Announcement)
     case repair(RepairClaim)
     case compactionProposed(Compaction)
@@ -31,6 +31,7 @@ package enum StageClaim: Sendable {
         return switch event.milestone {
         // Until its commit, a write is the leader's backlog.
         case nil, .proposed, .persisted, .entrySent, .copied, .committed, .commitReported: false
+        case .voteLost: false
         default: true
         }
     }
@@ -67,18 +68,19 @@ package enum StageClaim: Sendable {
     }
 
     private static func commit(savedIn event: Event, _ world: Simulation) -> StageClaim? {
-        guard let record = world.latestUserRequest, record.node == event.node,
-            let entry = record.position, world.isSavedButUnapplied(entry, at: record.node)
+        guard let entry = world.entry(of: event)?.position,
+            world.isSavedButUnapplied(entry, at: event.node)
         else { return nil }
-        return .commitSaved(record.node, entry: entry.index)
+        return .commitSaved(event.node, entry: entry.index)
     }
 
     private static func commit(learnedIn event: Event, _ world: Simulation) -> StageClaim? {
         guard case .fact(.follower(.commitLearned(_, let to, _, _, let from, let by))) = event.kind,
-            let record = world.latestUserRequest, let entry = record.position, entry.index <= to,
+            let request = world.userRequest(of: event),
+            let entry = world.entry(of: event)?.position, entry.index <= to,
             world.state(of: event.node).isUp, world.has(entry, at: event.node)
         else { return nil }
-        return .commitLearned(UserRequest(record), by: event.node, from: from, in: by)
+        return .commitLearned(request, entry, by: event.node, from: from, in: by)
     }
 
     private static func snapshot(after event: Event, _ world: Simulation) -> StageClaim? {
@@ -97,11 +99,15 @@ package enum StageClaim: Sendable {
                 .ending(UserRequest($0), appliedBy: $0.position.map(world.appliers) ?? [])
             }
         }
-        guard event.milestone == .appliedByFollowers, let record = world.latestUserRequest,
-            let followers = record.position.map(world.appliers)?.subtracting([record.node]),
-            followers.contains(event.node)
-        else { return nil }
-        return .appliedByFollowers(UserRequest(record), followers)
+        guard let request = world.userRequest(of: event) else { return nil }
+        // A read that bypasses the log is answered once its node has applied enough.
+        if event.milestone == .replied { return .ending(request, appliedBy: []) }
+        guard event.milestone == .appliedByFollowers, let entry = world.entry(of: event) else {
+            return nil
+        }
+        let followers: NodeSet = world.appliers(of: entry.position).subtracting([entry.leader])
+        guard followers.contains(event.node) else { return nil }
+        return .appliedByFollowers(request, entry.position, followers)
     }
 
     private static func compaction(after event: Event, _ world: Simulation) -> StageClaim? {

@@ -15,14 +15,14 @@ package struct StageFormatter: Localizing {
                     "ending.appliedBy", count: nodes.count, ["nodes": l10n.names(nodes)])
             }
             return headline
-        case .appliedByFollowers(let request, let nodes):
+        case .appliedByFollowers(let request, _, let nodes):
             let command: String = UserRequestFormatter(request, l10n).command
             return Headline(
                 text: say(
                     "ending.followersApplied", count: nodes.count,
                     ["nodes": l10n.names(nodes), "command": command]),
                 more: say("ending.followersApply"))
-        case .commitLearned(let request, let node, let leader, let kind):
+        case .commitLearned(let request, _, let node, let leader, let kind):
             let command = UserRequestFormatter(request, l10n).command
             return Headline(
                 text: say("ending.learnsOfCommit", ["node": node, "command": command]),
@@ -69,7 +69,7 @@ package struct StageFormatter: Localizing {
                 "headline.isFollowed", count: followers.count,
                 ["node": node, "term": term, "nodes": l10n.names(followers)])
         guard !voters.isEmpty else { return Headline(text: text) }
-        // Playback passes the victory too quickly to read this there.
+        // A tick or a pause usually ends here, and not at the victory itself.
         return Headline(
             text: text,
             more: say("headline.more.leads", count: voters.count, ["grants": l10n.names(voters)]))

@@ -44,6 +44,11 @@ package struct UserRequestFormatter: Localizing {
         }
     }
 
+    /// What a read has returned, as a row of History.
+    var result: String {
+        say("ending.returns", ["node": request.node, "command": command, "reply": reply])
+    }
+
     /// The most characters of a command or a value, which the user may make arbitrarily long.
     private static let maxLength = 24
 

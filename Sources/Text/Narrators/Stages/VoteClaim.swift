@@ -10,8 +10,10 @@ package struct VoteClaim: Sendable {
     /// - Returns: nil unless the news is another node's vote, and is still the latest about it.
     init?(_ news: HeadlineEvent, in world: Simulation) {
         switch news.event.kind {
-        case .fact(.election(.voteGranted)): (voter, isCounted) = (news.event.node, false)
-        case .fact(.election(.voteCounted(let node, true, _, _, _, _))):
+        case .fact(.election(.voteGranted(_, _, let term, let candidate, _)))
+        where world.campaigns.latest(of: candidate)?.term == term:
+            (voter, isCounted) = (news.event.node, false)
+        case .fact(.election(.voteCounted(let node, true, _, _, _, _))) where !news.event.isRepeat:
             (voter, isCounted) = (node, true)
         default: return nil
         }

@@ -68,10 +68,39 @@ extension History {
             return finder.undecided?.moves ?? finder.moves < cursor
         }
         if hasEnded { finder.finish() }
-        // The moves at the first instant may belong to news before `start`.
-        return finder.stops.filter {
-            $0.moves < cursor && (start == 0 || $0.event.time != firstInstant)
+        let stops: [StepStop] = finder.stops.filter { $0.moves < cursor }
+        guard start > 0, let firstInstant else { return stops }
+        // The first moves may belong to news before `start`, such as a vote that waits for a write.
+        return Array(
+            stops.drop { $0.event.time <= firstInstant + ($0.isLastChange ? finder.lull : .zero) })
+    }
+
+    /// The stop of `StepTarget.stages` that the cursor is at, however it has come there.
+    var stopAtCursor: StepStop? {
+        guard events.last?.time == world.now else { return nil }
+        let recent: [[Event]] = movesSinceNews
+        var finder = StopFinder(.stages, in: world, after: moves - recent.count)
+        for move in recent { finder.read(move) }
+        let cursor: Int = moves
+        if finder.mayStop(atMove: cursor) {
+            let hasEnded = scan(after: cursor) { events in
+                finder.read(events)
+                return finder.mayStop(atMove: cursor)
+            }
+            if hasEnded { finder.finish() }
         }
+        return finder.stops.last { $0.moves == cursor }
+    }
+
+    /// The moves from the last one with news up to the cursor. Earlier ones can't affect its stop.
+    private var movesSinceNews: [[Event]] {
+        var recent: [[Event]] = []
+        for number in (max(0, moves - History.recalledMoves)..<moves).reversed() {
+            let move: [Event] = events(ofMove: number + 1)
+            recent.append(move)
+            if !MoveNews(in: move).events.isEmpty { break }
+        }
+        return recent.reversed()
     }
 }
 

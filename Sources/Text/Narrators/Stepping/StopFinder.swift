@@ -6,6 +6,7 @@ import RaftSim
 ///   stop, and so do commands that are proposed together.
 /// - With `StepTarget.stages`, the stop comes after the node has sent its messages, or has told
 ///   Raft what it applied, if it does that at the same instant and no other news intervenes.
+///   A granted vote waits for its reply even if that takes a disk write.
 /// - With that target, the last change of a node before a lull or an action is a stop too.
 ///
 /// The stops depend only on the events, so they are the same in both directions, and on a replay.
@@ -15,10 +16,10 @@ package struct StopFinder: Sendable {
     package private(set) var moves: Int
 
     private let target: StepTarget
-    private let lull: Duration
+    let lull: Duration
     /// Observed nodes have no phases to wait for.
     private let isObserved: Bool
-    /// A stop that later moves at its instant may still postpone.
+    /// A stop that later moves may still postpone.
     private var open: OpenStop?
     /// The last change since the previous stop.
     private var lastChange: StepStop?
@@ -34,6 +35,15 @@ package struct StopFinder: Sendable {
         let trigger: Event
         /// The phase of that node's ready loop that belongs to the stop.
         let lastPhase: LoopEvent?
+        /// The number of the event that has granted a vote, until the reply is sent.
+        let unsentVote: Int?
+
+        /// Whether a move shows the effect of the stop's news.
+        func isCompleted(by move: [Event]) -> Bool {
+            if let unsentVote { return move.contains { $0.sendsReply(to: unsentVote) } }
+            guard let lastPhase else { return false }
+            return move[0].node == trigger.node && move[0].kind == .loop(lastPhase)
+        }
     }
 
     package init(_ target: StepTarget, in world: Simulation, after moves: Int) {
@@ -49,6 +59,9 @@ package struct StopFinder: Sendable {
     /// The first move read so far that later ones may yet make a stop.
     package var undecided: StepStop? { open?.stop ?? lastChange }
 
+    /// Whether it depends on later moves if this one is a stop.
+    func mayStop(atMove move: Int) -> Bool { open?.stop.moves == move || lastChange?.moves == move }
+
     package mutating func read(_ events: [Event]) {
         moves += 1
         guard let trigger = events.first, !postponeOpenStop(to: events, trigger) else { return }
@@ -57,11 +70,11 @@ package struct StopFinder: Sendable {
             finish()
         }
         if let news = target.news(in: events) {
-            lastChange = nil
-            let stop = StepStop(moves: moves, event: news)
-            open = OpenStop(stop: stop, trigger: trigger, lastPhase: phase(after: trigger))
+            openStop(for: news, in: events)
             if isObserved { finish() }
-        } else if target == .stages, let change = events.last(where: \.changesNode) {
+        } else if target == .stages, let change = events.last(where: \.changesNode),
+            !events.contains(where: \.isAftermathOfElection)
+        {
             lastChange = StepStop(moves: moves, event: change, isLastChange: true)
         }
     }
@@ -75,31 +88,42 @@ package struct StopFinder: Sendable {
     /// - Returns: whether this move has become part of the open stop.
     private mutating func postponeOpenStop(to events: [Event], _ trigger: Event) -> Bool {
         guard let current = open else { return false }
-        guard trigger.time == current.trigger.time else {
+        let patience: Duration = current.unsentVote == nil ? .zero : lull
+        guard trigger.time <= current.trigger.time + patience else {
             closeOpenStop()
             return false
         }
+        let news: Event? = target.news(in: events)
         if trigger.sharesStop(with: current.trigger) {
-            open?.stop.moves = moves
-            lastChange = nil
+            openStop(for: news ?? current.stop.event, in: events)
             return true
         }
-        let hasNews = target.news(in: events) != nil || events.contains { $0.level == .story }
-        guard !hasNews, !trigger.isUsersAction else {
+        guard news == nil, !trigger.isUsersAction else {
             closeOpenStop()
             return false
         }
-        guard let phase = current.lastPhase, trigger.node == current.trigger.node,
-            trigger.kind == .loop(phase)
-        else { return false }
+        guard current.isCompleted(by: events) else { return false }
         open?.stop.moves = moves
         lastChange = nil
         closeOpenStop()
         return true
     }
 
+    private mutating func openStop(for news: Event, in move: [Event]) {
+        lastChange = nil
+        open = OpenStop(
+            stop: StepStop(moves: moves, event: news), trigger: move[0],
+            lastPhase: phase(after: move[0]), unsentVote: unsentVote(in: move))
+    }
+
     private mutating func closeOpenStop() {
         if let stop = open.take()?.stop { stops.append(stop) }
+    }
+
+    private func unsentVote(in move: [Event]) -> Int? {
+        guard target == .stages, let vote = move.last(where: { $0.milestone == .voteGranted })
+        else { return nil }
+        return move.contains { $0.sendsReply(to: vote.number) } ? nil : vote.number
     }
 
     /// The phase that shows the effect of a move with news.
@@ -126,8 +150,20 @@ extension Event {
         }
     }
 
+    /// Whether it is a minor vote or defeat. A leader's message or the next election follows those,
+    /// so the change that they make is never the last.
+    fileprivate var isAftermathOfElection: Bool {
+        guard isMinor, case .fact(.election(let fact)) = kind else { return false }
+        guard case .roleChanged(let change) = fact else { return true }
+        return change.leader == .none
+    }
+
+    fileprivate func sendsReply(to decision: Int) -> Bool {
+        if case .network(.sent) = kind { cause == decision } else { false }
+    }
+
     /// For the first event of a move, whether a user or a script has acted on the cluster.
-    fileprivate var isUsersAction: Bool {
+    var isUsersAction: Bool {
         switch kind {
         case .network(.sent), .network(.delivered), .network(.lost): false
         case .order, .cluster, .network, .client(.clientSent): cause == 0
@@ -137,7 +173,7 @@ extension Event {
     }
 
     /// Whether the user sees this event and an earlier one at the same instant as one.
-    fileprivate func sharesStop(with earlier: Event) -> Bool {
+    func sharesStop(with earlier: Event) -> Bool {
         switch (kind, earlier.kind) {
         case (.timer(.electionTimedOut), .timer(.electionTimedOut)): true
         case (.order(.proposed), .order(.proposed)): node == earlier.node

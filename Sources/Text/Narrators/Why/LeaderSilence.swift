@@ -52,7 +52,7 @@ struct LeaderSilence: Localizing {
             wasFollowed && !isResetByAction && lastChunk == nil && lastMessage == nil
         return say(
             isResetLastContact ? "why.reason.silence" : "why.reason.unheard",
-            ["node": node, "leader": leader, "step": reset.step])
+            ["node": node, "leader": leader, "step": l10n.step(of: reset)])
     }
 
     /// An action such as `timers align` resets the timer without a message from the leader.

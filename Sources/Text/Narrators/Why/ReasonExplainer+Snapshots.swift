@@ -91,7 +91,8 @@ extension ReasonExplainer {
         return loss.map {
             Reason(
                 sentence: say(
-                    "why.reason.sentBefore", ["node": event.node, "step": previous.step]), event: $0
+                    "why.reason.sentBefore", ["node": event.node, "step": l10n.step(of: previous)]),
+                event: $0
             )
         }
     }

@@ -111,7 +111,8 @@ package struct ReasonExplainer: Localizing {
             guard later.node == node, later.mayLoseState else { return false }
             return world(after: move(of: later) - 1).state(of: node).vote != NodeID.none
         }
-        let sentence = say("why.reason.forgotVote", ["node": node, "step": first.event.step])
+        let sentence = say(
+            "why.reason.forgotVote", ["node": node, "step": l10n.step(of: first.event)])
         return loss.map { Reason(sentence: sentence, event: $0) }
     }
 
@@ -151,7 +152,7 @@ package struct ReasonExplainer: Localizing {
             guard partition != nil || !isUp else { return nil }
             let sentence =
                 isUp
-                ? say("why.reason.stillCut", ["step": cut.step])
+                ? say("why.reason.stillCut", ["step": l10n.step(of: cut)])
                 : say("why.reason.alsoDown", ["node": to])
             return Reason(sentence: sentence, event: partition ?? cut)
         case .dropped:
@@ -203,7 +204,7 @@ package struct ReasonExplainer: Localizing {
                 of: history.current, before: end, where: { world, _ in isAcknowledged(world) }),
             let reply = history.lastEvent(upTo: first, where: { $0.kind.isFact })?.event
         else { return nil }
-        let sentence = say("why.reason.lateCommit", ["index": index, "step": reply.step])
+        let sentence = say("why.reason.lateCommit", ["index": index, "step": l10n.step(of: reply)])
         return Reason(sentence: sentence, event: reply)
     }
 
@@ -276,7 +277,7 @@ extension ReasonExplainer.Reason {
         let rest = others.filter { seen.insert($0.onset).inserted }.prefix(2).map {
             l10n.say(
                 "why.reason.also",
-                ["step": $0.step, "event": EventNarrator(l10n).sentence($0)])
+                ["step": l10n.step(of: $0), "event": EventNarrator(l10n).sentence($0)])
         }
         let cause = WhyExplainer(l10n).cause(WhyCause(kind: .earlier, event: event))
         return ([sentence, cause] + rest).joined(separator: " ")

@@ -49,21 +49,22 @@ package struct WhyExplainer: Localizing {
         switch cause.kind {
         case .message(let number, let kind, let from):
             let location =
-                (cause.sent ?? event).map { " " + say("why.atStep", ["step": $0.step]) } ?? ""
+                (cause.sent ?? event).map { " " + say("why.atStep", ["step": l10n.step(of: $0)]) }
+                ?? ""
             return say(
                 "why.becauseOfSentBy",
                 ["number": number, "kind": l10n.name(kind), "from": from, "place": location])
         case .request(let number):
             return say("why.becauseOfRequest", ["number": number])
-                + (event.map { say("why.step", ["step": $0.step]) } ?? ".")
+                + (event.map { say("why.step", ["step": l10n.step(of: $0)]) } ?? ".")
         case .timer:
-            return event.map { say("why.becauseNothingHasSet", ["step": $0.step]) }
+            return event.map { say("why.becauseNothingHasSet", ["step": l10n.step(of: $0)]) }
                 ?? say("why.becauseNobodyWasHeard")
         case .earlier:
             guard let event else { return noCause }
             let sentence = EventNarrator(l10n).sentence(event)
             return withoutDoubledPunctuation(
-                say("why.becauseOfStep", ["step": event.step, "kind": sentence]))
+                say("why.becauseOfStep", ["step": l10n.step(of: event), "kind": sentence]))
         case .outside: return noCause
         }
     }
@@ -73,7 +74,7 @@ package struct WhyExplainer: Localizing {
         guard case .network(.delivered(_, _, let from)) = subject.kind, let sent = cause.sent,
             let event = cause.event, event.number != sent.number
         else { return self.cause(cause) }
-        let sending = say("why.sentAt", ["from": from, "step": sent.step])
+        let sending = say("why.sentAt", ["from": from, "step": l10n.step(of: sent)])
         // What attached code reports in a step need not be why it sent the message.
         if case .observed = event.kind { return sending }
         return sending + " "

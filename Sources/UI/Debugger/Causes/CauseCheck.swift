@@ -242,7 +242,7 @@ package struct CauseCheck: Sendable {
                 return l10n.say(
                     "why.check.either",
                     [
-                        "effect": name, "step": fault.event.step, "fault": sentence,
+                        "effect": name, "step": l10n.step(of: fault.event), "fault": sentence,
                         "similar": similar,
                     ])
             }
@@ -252,7 +252,7 @@ package struct CauseCheck: Sendable {
                 + l10n.say(
                     action.isEmpty || recurrence != nil
                         ? "why.check.fault" : "why.check.otherFault",
-                    ["effect": name, "step": fault.event.step, "fault": sentence])
+                    ["effect": name, "step": l10n.step(of: fault.event), "fault": sentence])
         case _ where action.isEmpty: return nil
         case nil: return l10n.say("why.check.running", ["effect": name])
         case .unchecked: return l10n.say("why.check.unchecked", ["effect": name])

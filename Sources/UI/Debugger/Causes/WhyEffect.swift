@@ -86,7 +86,7 @@ package struct WhyEffect: Sendable {
     package func name(_ l10n: Localizer) -> String {
         isAbsence
             ? l10n.say("why.check.stall", ["index": signature.entries?.upperBound ?? 0])
-            : l10n.say("why.check.event", ["step": event.step])
+            : l10n.say("why.check.event", ["step": l10n.step(of: event)])
     }
 
     /// The times that count as about the same. A randomized timeout may be twice the shortest one.

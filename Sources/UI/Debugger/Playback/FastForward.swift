@@ -67,7 +67,7 @@ extension Event {
     /// Whether a viewer at this level of detail sees something happen.
     fileprivate func isNews(_ detail: Detail, _ rules: RuleSet) -> Bool {
         switch kind {
-        case _ where milestone?.holdsPlayback == true: true
+        case _ where milestone?.replacesEarlierNews == false: true
         // A leader finds this again with every heartbeat.
         case .fact(.leader(.commitHeldBack)): false
         case .transfer: !kind.isIdle(under: rules)

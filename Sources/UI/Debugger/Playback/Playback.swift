@@ -11,6 +11,8 @@ package struct Playback: Sendable {
     package var detail = Detail.story
     /// What the last step changed.
     package var changes: StepChanges?
+    /// The last place at which the player has looked for a stop, and what it found.
+    var foundSubject: (place: ExactPlace, subject: StopSubject?)?
     /// What happens next if the user changes nothing, and whether it is shown.
     package var forecast: UpcomingEvents?
     package var isForecastShown = true

@@ -8,8 +8,23 @@ extension Player {
 
     /// Everything that happened up to the cursor.
     package var story: BranchEvents {
-        BranchEvents(latest: latest, timeline: timeline, history: history)
+        BranchEvents(latest: latest, timeline: timeline, history: history, subject: subjectIndex)
     }
+
+    /// What the screen is about; nil away from a stop, and at the finer levels of detail.
+    package var subject: StopSubject? {
+        guard let found = playback.foundSubject, playback.detail == .story,
+            found.place == history.exactPlace
+        else { return nil }
+        return found.subject
+    }
+
+    private var subjectIndex: Int? {
+        subject.flatMap { history.events.index(ofNumber: $0.event.number) }
+    }
+
+    /// History lists this row even if the story otherwise leaves it out.
+    package var subjectRow: Int? { subjectIndex.flatMap(row(ofEvent:)) }
 
     /// The moves in which a row happened.
     package func moves(ofRow number: Int) -> ClosedRange<Int> {
@@ -27,9 +42,10 @@ extension Player {
         let rows = story.rows
         let events = history.events
         let (recent, detail) = (latest.rows, playback.detail)
+        let subjectRow: Int? = subjectRow
         let shown = recent.indices.filter { number in
             let row = recent[number]
-            return row.level <= detail
+            return (row.level <= detail || number == subjectRow)
                 && (filter.isEmpty || filter.shows(row, of: events, l10n))
         }
         return VisibleRows(
@@ -71,8 +87,10 @@ extension Player {
     /// A row together with the rows and events around it.
     package func context(ofRow number: Int, cached: ReplayedEvents? = nil) -> EventRowContext {
         guard number < story.rows.firstLatest else {
-            return EventRowContext(
+            var context = EventRowContext(
                 events: history.events, rows: latest.rows, place: number, reachNow: true)
+            context.subject = subjectIndex
+            return context
         }
         return replayedEvents(ofRow: number, cached: cached)?.context
             ?? EventRowContext(alone: story.rows[number], of: story.events)

@@ -63,6 +63,7 @@ package struct Player: Sendable {
     /// Discards the rows, after `runner` was replaced by another session.
     package mutating func resetRows(filter: HistoryFilter, _ l10n: Localizer) {
         (latest, timeline, stepOrigins) = (EventList(), Timeline(), [])
+        playback.foundSubject = nil
         filterRows(filter, l10n)
     }
 
@@ -83,6 +84,16 @@ package struct Player: Sendable {
         if areRowsCurrent { rowsRevision = $runner }
         return lines
     }
+
+    /// Finds out whether the cursor is at a stop, unless that is known.
+    package mutating func findSubject() {
+        let place: ExactPlace = history.exactPlace
+        guard playback.foundSubject?.place != place else { return }
+        playback.foundSubject = (place, StopSubject(in: history))
+    }
+
+    /// Treats the cursor's place like any between two stops, until the cursor moves.
+    package mutating func ignoreSubject() { playback.foundSubject = (history.exactPlace, nil) }
 
     /// Updates the forecast if it is out of date. While playing there is no time for that.
     package mutating func updateForecast(rows count: Int) {
@@ -200,7 +211,8 @@ package struct Player: Sendable {
 
     /// Runs until a condition becomes true, first through recorded moves, then new ones.
     package mutating func run(until condition: Condition, _ l10n: Localizer) -> Notice {
-        let (start, time) = (history.moves, world.now)
+        let time = world.now
+        stepOrigins = []
         playback.jumps.leave(history.exactPlace)
         playback.isPlaying = false
         let limit = world.now + Command.patience
@@ -211,7 +223,6 @@ package struct Player: Sendable {
             let holds = runner.holds(condition, since: sent)
             if holds, !held {
                 findChanges(l10n)
-                stepOrigins.append(start)
                 return Notice(
                     longSpan(since: time, l10n).map {
                         l10n.say("notice.stoppedAfter", ["condition": condition, "span": $0])
@@ -254,7 +265,7 @@ package struct Player: Sendable {
 
     // MARK: Commands
 
-    /// Runs a script line so that one step back undoes it.
+    /// Runs a script line. One step back undoes an action, but not all that a `run` has passed.
     package mutating func run(_ line: ParsedLine, with commands: CommandRunner) -> CommandOutcome? {
         let (origin, changes) = (history.moves, StepChanges(before: world))
         let (place, actions) = (history.exactPlace, history.actionCount)
@@ -262,8 +273,10 @@ package struct Player: Sendable {
         guard history.moves > origin else { return outcome }
         if history.actionCount > actions {
             playback.jumps.leave(place, actingOn: history.current)
+            if !playback.isPlaying { stepOrigins.append(origin) }
+        } else {
+            stepOrigins = []
         }
-        if !playback.isPlaying { stepOrigins.append(origin) }
         playback.changes = playback.isPlaying ? nil : changes
         return outcome
     }
@@ -271,20 +284,25 @@ package struct Player: Sendable {
     /// The state that `joinSteps` needs.
     package struct Checkpoint {
         fileprivate let origin: ExactPlace
+        fileprivate let time: VirtualTime
         fileprivate let jumps: JumpHistory
         fileprivate let stepOrigins: [Int]
     }
 
     package var checkpoint: Checkpoint {
-        Checkpoint(origin: history.exactPlace, jumps: playback.jumps, stepOrigins: stepOrigins)
+        Checkpoint(
+            origin: history.exactPlace, time: world.now, jumps: playback.jumps,
+            stepOrigins: stepOrigins)
     }
 
-    /// Makes one step back undo everything since `start`.
+    /// Makes everything since `start` one action. If no time has passed, it is also one step.
     package mutating func joinSteps(since start: Checkpoint) {
         guard history.moves > start.origin.place.moves else { return }
         playback.jumps = start.jumps
         playback.jumps.leave(start.origin, actingOn: history.current)
-        if !playback.isPlaying { stepOrigins = start.stepOrigins + [start.origin.place.moves] }
+        if !playback.isPlaying, world.now == start.time {
+            stepOrigins = start.stepOrigins + [start.origin.place.moves]
+        }
     }
 
     /// Makes the last step begin at an earlier move.
@@ -312,14 +330,9 @@ package struct Player: Sendable {
     }
 
     /// Steps forward to the next stop. Without one it stays: heartbeats are not worth recording.
-    /// - Returns: nil for a step along a path that a search found.
-    package mutating func stepForward(to target: StepTarget, _ l10n: Localizer) throws(NoStop)
-        -> StepStop?
-    {
-        if !target.isAboutOneNode, stepAlongSearchPath(l10n) { return nil }
-        let stop = try history.nextStop(target)
-        step(toMove: stop.moves, l10n)
-        return stop
+    package mutating func stepForward(to target: StepTarget, _ l10n: Localizer) throws(NoStop) {
+        if !target.isAboutOneNode, stepAlongSearchPath(l10n) { return }
+        step(toMove: try history.nextStop(target).moves, l10n)
     }
 
     private mutating func step(toMove end: Int, _ l10n: Localizer) {

@@ -25,7 +25,7 @@ struct StageHold: Sendable {
     mutating func note(since first: Int, in history: History) {
         let new: Range<Int> = history.events.indices.suffix(max(0, history.events.endIndex - first))
         let milestones = new.compactMap { history.events[$0].milestone }
-        guard let milestone = milestones.last(where: \.holdsPlayback) else { return }
+        guard let milestone = milestones.last(where: { !$0.replacesEarlierNews }) else { return }
         // A workload fills the log again and again.
         if milestone.isAboutCompaction, history.world.workload != nil { return }
         if Self.innerStagesOfWrite.contains(milestone), BatchPace.applies(to: history.world) {

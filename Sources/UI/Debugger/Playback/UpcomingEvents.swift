@@ -56,7 +56,7 @@ package struct UpcomingEvents: Sendable {
         hasEnded = wantsMore
         if hasEnded { finder.finish() }
         var list = EventList()
-        list.follow(events, journal: history.journal)
+        list.follow(events, of: history)
         self.outlook = outlook
         self.events = events
         allRows = list.rows
@@ -89,7 +89,7 @@ extension EventList {
     fileprivate func row(for stop: StepStop, in events: Window<Event>) -> EventRow? {
         guard let index = stop.subject(in: events) else { return nil }
         guard var row = rows.first(where: { $0.events.contains(index) }) else { return nil }
-        if row.level != .story { row.headline = index }
+        row.headline = index
         return row
     }
 }

@@ -5,7 +5,8 @@ import Scenes
 /// Which campaigns have a column in the ballot grid, and how wide each is.
 ///
 /// Columns get narrower first. Then past campaigns are folded away, the oldest first, and then the
-/// current ones with the worst chances. The campaign under the cursor always has a column.
+/// current ones with the worst chances. The campaign under the cursor always has a column, and
+/// without a cursor, that of the stop's subject.
 package struct BallotColumns {
     package struct Column {
         package let campaign: Campaign
@@ -47,7 +48,7 @@ package struct BallotColumns {
                 campaign.id == selected
                     ? 3 : !column.isCurrent ? 0 : column.isOpen || campaign.outcome == .won ? 2 : 1,
                 campaign.rank,
-                campaign.votes.granted.count, -campaign.id
+                campaign.supporters.count, -campaign.id
             )
         }
         var (spare, kept) = (end - start, Set<Int>())

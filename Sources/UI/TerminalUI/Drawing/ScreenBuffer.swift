@@ -30,9 +30,14 @@ package struct ScreenBuffer: Equatable, Sendable {
 
     /// A copy of those rows of some areas that are not empty, one below the other.
     package func compacting(_ areas: [Rect]) -> ScreenBuffer {
-        let rows: [ArraySlice<Cell>] = areas.flatMap { $0.y..<$0.maxY }.map { y in
-            cells[(y * size.width)..<((y + 1) * size.width)]
-        }.filter { row in row.contains { $0.scalar != " " } }
+        var rows: [ArraySlice<Cell>] = []
+        for area in areas {
+            for y in area.y..<area.maxY {
+                let start: Int = y * size.width
+                let row: ArraySlice<Cell> = cells[start...].prefix(size.width)
+                if row.contains(where: { $0.scalar != " " }) { rows.append(row) }
+            }
+        }
         var copy = ScreenBuffer(size: Size(width: size.width, height: rows.count), glyphs: glyphs)
         copy.cells = Array(rows.joined())
         return copy

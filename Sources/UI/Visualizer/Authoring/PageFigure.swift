@@ -106,9 +106,9 @@ extension Model {
     fileprivate var headlineInFigure: Headline? {
         let hasOwnHeadline: Bool = focusedPage?.focus.headline != nil || input.overlay != nil
         guard !hasOpenQuestion, !hasOwnHeadline,
-            HeadlineSubject(of: world, history.events) == .thisStep
+            headlineSubject == .thisStep
         else { return nil }
-        return HeadlineFormatter(l10n).headline(of: world, history.events, tellsNext: false)
+        return headline(l10n, tellsNext: false)
     }
 
     /// A `look` at History or at the log lasts for many pages, so only a page's own view counts.

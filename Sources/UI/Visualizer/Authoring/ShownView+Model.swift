@@ -32,11 +32,16 @@ extension ShownView {
         case .history: number = model.selectedRow.flatMap(model.age(ofRow:))
         case .why:
             let chain = model.why.path.steps(to: model.selectedRow, at: model.history.place)
-            let start: Int? = chain.first.flatMap { $0.from ?? model.story.lastRow(at: $0.detail) }
-            let row: Int? = start ?? model.explainedRowNumber
-            let isUsual: Bool = row == model.story.lastRow(at: model.world.options.detail)
-            number = isUsual ? nil : row.flatMap(model.age(ofRow:))
-            causeCount = start == nil ? 0 : chain.count
+            // A cause may have raised the level of detail, which hides the subject.
+            var origin: Model = model
+            if let first = chain.first {
+                origin.playback.detail = first.detail
+                origin.selectedRow = first.from
+            }
+            let row: Int? = origin.explainedRowNumber
+            let isUsual: Bool = origin.explainedRow == origin.lastListedRow
+            number = isUsual ? nil : row.flatMap(origin.age(ofRow:))
+            causeCount = chain.count
         case .nodes, .network, .snapshots, .loop, .disk, .clients, .invariants, .time: break
         }
     }
@@ -49,6 +54,13 @@ extension Model {
         if view.pane == .why || view.pane == .history {
             synchronize()
             scanWholeBranch()
+            // Without a number, a view is of the story's last row, even at a stop for another event.
+            player.findSubject()
+            let shown: Int? =
+                view.number.map { latestEventNumber - $0 }
+                ?? lastListedRow.map { story.events[$0.headline].number }
+            let selectsEvent: Bool = view.pane == .why || view.number != nil
+            if selectsEvent, shown != player.subject?.event.number { player.ignoreSubject() }
             selectedRow = view.number.flatMap {
                 player.row(ofEventNumbered: latestEventNumber - $0)
             }
@@ -70,6 +82,13 @@ extension Model {
         let showsSide: Bool = selection.focus == .messages || isBesideNodes
         let name: String = showsSide ? selection.side.rawValue : selection.focus.rawValue
         return ShownView.Pane(rawValue: name) ?? .nodes
+    }
+
+    /// The last row at the script's level of detail, as it is away from a stop.
+    fileprivate var lastListedRow: EventRow? {
+        story.lastRow(at: world.options.detail).map { number in
+            latest.rows.indices.contains(number) ? latest.rows[number] : story.rows[number]
+        }
     }
 
     private var latestEventNumber: Int { history.events.last?.number ?? 0 }

@@ -36,6 +36,7 @@ package struct LinearApp: Sendable {
         self.model.playback.isPlaying = false
         self.model.handle(.resize(LinearApp.size))
         self.model.glyphs = .ascii
+        self.model.l10n.listsSteps = true
         self.model.preferences.usesMouse = nil
         changes = LinearChangeTracker(self.model)
     }
@@ -222,19 +223,24 @@ package struct LinearApp: Sendable {
         }
         if action == .editor { return [format.line(.note, l10n.say("linear.noEditor"))] }
         let wasPlaying = model.playback.isPlaying
-        let (moves, row) = (model.history.moves, model.story.lastRow(at: model.playback.detail))
+        let moves: Int = model.history.moves
         // The Source pane has the breakpoints, at which continuing stops.
         if model.source?.perform(action, in: &model) != true { model.update(action) }
-        let isStepWithoutRow =
-            action == .stepForward && model.history.moves > moves
-            && model.story.lastRow(at: model.playback.detail) == row
-        if isStepWithoutRow { return stage() }
+        if action == .stepForward, model.history.moves > moves, !isSubjectTheLastRow {
+            return changes.report(of: model) + stage()
+        }
         return action == .playOrPause ? [] : settle(wasPlaying: wasPlaying)
     }
 
-    /// Describes a stop that History doesn't list, such as the inner stages of a write.
+    private var isSubjectTheLastRow: Bool {
+        guard let row = model.player.subjectRow else { return true }
+        return row == model.story.lastRow(at: .story)
+            && model.story.rows[row] == model.latest.rows[row]
+    }
+
+    /// Describes a stop that the story doesn't end with, such as the inner stages of a write.
     private func stage() -> [String] {
-        let headline = HeadlineFormatter(l10n).headline(of: model.world, model.history.events)
+        let headline = model.headline(l10n)
         return [LinearPresenter(model).statusLine(), headline.text].map { format.line(.now, $0) }
     }
 

@@ -12,7 +12,7 @@ struct LinearNodePresenter: ModelLocalizing {
 
     /// The headline for this moment, then the nodes and campaigns in the order of the screen.
     func nodes() -> [String] {
-        let headline = HeadlineFormatter(l10n).headline(of: model.world, model.history.events)
+        let headline = model.headline(l10n)
         let viewModel = model.overview
         let nodes = viewModel.groups.flatMap(Array.init)
         let more = headline.more.isEmpty ? "" : " " + headline.more.capitalizedFirst

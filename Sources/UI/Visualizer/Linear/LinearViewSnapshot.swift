@@ -40,7 +40,7 @@ extension LinearApp {
         let isBack = changes.takeJump()
         if moved, !isUnderWay, lines.isEmpty && !didReportPosition || isBack {
             lines.append(format.line(.now, LinearPresenter(model).statusLine()))
-            if let row = model.story.lastRow(at: model.playback.detail) {
+            if let row = model.player.subjectRow ?? model.story.lastRow(at: model.playback.detail) {
                 let viewModel = model.viewModel(of: model.story.rows[row])
                 lines.append(format.line(.last, format.sentence(viewModel)))
             }

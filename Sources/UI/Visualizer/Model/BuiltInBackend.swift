@@ -13,8 +13,7 @@ struct BuiltInBackend: ClusterBackend {
             return model.showNotice(model.player.stopFull(model.l10n))
         }
         do {
-            guard let stop = try model.player.stepForward(to: target, model.l10n) else { return }
-            model.showLastChange(at: stop)
+            try model.player.stepForward(to: target, model.l10n)
         } catch {
             model.showNotice(error)
         }

@@ -71,8 +71,11 @@ extension Model {
         lessonState.presentation?.pause()
     }
 
-    /// Highlights what the last row before the cursor changed.
-    package mutating func highlightChanges() { player.findChanges(l10n) }
+    /// Highlights what the last row before the cursor changed, and the subject of a stop there.
+    package mutating func highlightChanges() {
+        player.findChanges(l10n)
+        player.findSubject()
+    }
 
     /// Runs work that simulates or replays many moves. If that takes long, the user sees its
     /// progress, and can stop it between two moves.

@@ -59,14 +59,6 @@ extension Model {
                 : l10n.say("notice.skippedBack", ["span": span]))
     }
 
-    /// Says what a step has changed, if neither History nor the headline has to.
-    package mutating func showLastChange(at stop: StepStop) {
-        guard stop.isLastChange, let index = stop.subject(in: history.events) else { return }
-        var brief = l10n
-        brief.brevity = 1
-        showNotice(EventNarrator(brief).sentence(history.events[index]))
-    }
-
     /// Says why no step was taken.
     package mutating func showNotice(_ reason: NoStop) {
         let play = l10n.key(.playOrPause)

@@ -45,6 +45,17 @@ extension Model {
 
     package var menu: [MenuItem] { ActionMenuViewModel(model: self).items }
 
+    /// The two lines about the present moment.
+    /// - Parameter tellsNext: whether they may say who starts the next election.
+    func headline(_ l10n: Localizer, tellsNext: Bool = true) -> Headline {
+        HeadlineFormatter(l10n).headline(
+            of: world, history.events, at: player.subject, tellsNext: tellsNext)
+    }
+
+    var headlineSubject: HeadlineSubject {
+        HeadlineSubject(of: world, history.events, at: player.subject)
+    }
+
     // MARK: Nodes and messages
 
     /// The node that the user selected last; nil while it does not exist, as before it was added.
@@ -152,7 +163,7 @@ extension Model {
     /// The number of the row that the Why pane explains.
     var explainedRowNumber: Int? {
         if let selectedRow, story.rows.indices.contains(selectedRow) { return selectedRow }
-        return player.newestRow
+        return player.subjectRow ?? player.newestRow
     }
 
     var explainedRow: EventRow? { explainedRowNumber.map { story.rows[$0] } }

@@ -101,6 +101,7 @@ package struct Model: Sendable {
         input.commandHistory = old.input.commandHistory
         lessonState.offeredTour = old.lessonState.offeredTour
         lessonState.catalog = old.lessonState.catalog
+        l10n.listsSteps = old.l10n.listsSteps
         setCatalog(old.l10n.catalog)
     }
 
@@ -135,10 +136,13 @@ package struct Model: Sendable {
         showAnswer()
         findAwaited()
         followLesson()
+        if !playback.isPlaying { player.findSubject() }
     }
 
-    /// Updates the forecast, with as many rows as the History pane may have room for.
+    /// Looks ahead: for whether the cursor is at a stop, and for as many rows of the forecast as
+    /// the History pane may have room for.
     mutating func updateForecast() {
+        if !playback.isPlaying { player.findSubject() }
         let isTall = size.height >= 30 || selection.isZoomed
         player.updateForecast(rows: isTall ? HistoryView.maxForecastRows : 1)
     }

@@ -86,7 +86,9 @@ struct PanesMode: Mode {
     /// The keys whose target the selection has changed.
     private func targetedActions(in model: Model) -> [Action] {
         if model.selection.isAmongLinks { return [.menu, .nextView, .fault] }
-        if model.messageInFocus != nil { return [.fault, .deliver, .menu] }
+        if model.messageInFocus != nil {
+            return model.isAmongMessages ? [.fault, .deliver, .menu] : [.menu, .deliver, .fault]
+        }
         if model.selection.focus == .messages { return [.nextView] }
         return model.selectedNode != nil || model.selectedCampaign != nil ? [.fault, .undo] : []
     }

@@ -42,6 +42,7 @@ extension Model {
     var viewpoint: Viewpoint {
         var viewpoint = lessonViewpoint
         viewpoint.changes = playback.changes
+        viewpoint.subject = player.subject
         viewpoint.cursor.node = selectedNode
         viewpoint.cursor.indexInView = selection.logIndexInFocus(in: world)
         if selection.focus == .log {

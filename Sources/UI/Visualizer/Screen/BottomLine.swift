@@ -140,6 +140,10 @@ struct BottomLine: View, ModelLocalizing {
         case .playOrPause where model.playback.isPlaying: return say("status.pause")
         case .propose, .fault, .undo, .isolate: return targetedHint(for: action)
         case .deliver: return targetedHint(for: action)
+        // In the ballot grid, the key that elsewhere drops a message crashes a node.
+        case .menu where model.selectedCampaign != nil:
+            return model.messageInFocus.map { say("status.dropOrDelay", ["message": $0]) }
+                ?? ActionFormatter(l10n).hint(action)
         case .menu where model.selection.isAmongLinks: return say("status.links")
         case .nextStop where model.lessonState.tour != nil:
             return say(model.lessonState.hasLeftTour ? "status.toTheTour" : "status.skipPage")

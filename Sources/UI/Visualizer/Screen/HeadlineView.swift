@@ -30,9 +30,7 @@ struct HeadlineView: View {
         let badge =
             model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1
         func current(_ l10n: Localizer) -> Headline {
-            HeadlineFormatter(l10n).headline(
-                of: model.world, model.history.events, tellsNext: model.playback.revealsNextElection
-            )
+            model.headline(l10n, tellsNext: model.playback.revealsNextElection)
         }
         var headline = current(model.l10n)
         if !headline.isViolation, TextMetrics.width(headline.more) > rect.width - 2 {
@@ -67,7 +65,7 @@ struct HeadlineView: View {
         switch model.lessonState.exportedPage {
         case nil: false
         case .question: true
-        case .caption: HeadlineSubject(of: model.world, model.history.events) == .earlierStep
+        case .caption: model.headlineSubject == .earlierStep
         }
     }
 

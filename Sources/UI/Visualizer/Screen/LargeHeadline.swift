@@ -84,9 +84,7 @@ struct LargeHeadline: View {
         let news = (0...1).map { brevity in
             var l10n = l10n
             l10n.brevity = brevity
-            return HeadlineFormatter(l10n).headline(
-                of: world, model.history.events, tellsNext: model.playback.revealsNextElection
-            ).text
+            return model.headline(l10n, tellsNext: model.playback.revealsNextElection).text
         }
         return (news, state, .text)
     }

@@ -41,7 +41,7 @@ struct PanesView: ModelLocalizing {
             let why = slot.pane == .why ? WhyView(model: present, saying: old?.why) : nil
             if cache.screen != nil { buffer.fill(slot.rect) }
             if layout.isTitled(slot.pane) {
-                _ = title(of: slot.pane, why).render(in: slot.rect, on: &buffer)
+                _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
             }
             let marks = renderContents(of: slot, why, on: &buffer)
             return PaneCache.Entry(
@@ -113,14 +113,15 @@ struct PanesView: ModelLocalizing {
         return DrawnMarks()
     }
 
-    private func title(of pane: PaneName, _ why: WhyView?) -> PaneFrame {
+    private func title(of slot: ScreenLayout.Slot, _ why: WhyView?) -> PaneFrame {
+        let pane: PaneName = slot.pane
         if pane == .history, let card { return title(of: card) }
         let note =
             switch pane {
             case .messages: model.selection.side.pane(in: model.world).note(model)
             case .snapshots: SideView.snapshots.pane(in: model.world).note(model)
             case .history: historyNote
-            case .why: why?.sources ?? ""
+            case .why: why?.note(in: layout.inside(slot)) ?? ""
             case .invariants: say("screen.checkedAfterEveryStep")
             case .nodes, .log, .time: ""
             }

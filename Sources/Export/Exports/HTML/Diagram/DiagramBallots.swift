@@ -17,9 +17,13 @@ struct DiagramBallots {
         guard let ballots = scene.ballots else { return nil }
         self.ballots = ballots
         nodes = NodeSet(first: scene.nodes.count)
-        let current: [Campaign] = ballots.campaigns.filter(\.isCurrent).map(\.campaign)
+        let current: [Campaign] = ballots.campaigns
+            .filter { $0.isCurrent || $0.campaign.id == ballots.subject }.map(\.campaign)
+        func weight(_ campaign: Campaign) -> Int {
+            campaign.id == ballots.subject ? .max : campaign.supporters.count
+        }
         let strongest: [Int] =
-            current.sorted { $0.votes.granted.count > $1.votes.granted.count }
+            current.sorted { weight($0) > weight($1) }
             .prefix(Self.maxCampaigns).map(\.id)
         campaigns = current.filter { strongest.contains($0.id) }
     }

@@ -78,11 +78,12 @@ struct HistoryView: View {
         }
         let lines = HistoryLine.shown(of: model, rows: rows, in: body.height)
         let story = model.story
+        let current: Int? = HistoryLine.current(of: model, among: rows)
         for (index, line) in lines.enumerated() {
             switch line {
             case .entry(let entry): render(entry, in: body.row(index), on: &buffer)
             case .row(let row):
-                let isNow = row == rows.last && model.selectedRow == nil
+                let isNow = row == current && model.selectedRow == nil
                 render(row, of: story, isNow: isNow, ladder, in: body.row(index), on: &buffer)
             }
         }
@@ -234,7 +235,8 @@ enum HistoryLine: Hashable {
     /// The lines that fit, ending with the newest, or scrolled back to start with the selection.
     static func shown(of model: Model, rows: VisibleRows, in height: Int) -> [HistoryLine] {
         guard height > 0 else { return [] }
-        let end = min(rows.count, (model.selectedRow.flatMap(rows.offset) ?? rows.count) + height)
+        let anchor: Int? = model.selectedRow ?? model.player.subjectRow
+        let end = min(rows.count, (anchor.flatMap(rows.offset) ?? rows.count) + height)
         // An audience sees the events. Actions and captions appear once a line is selected.
         let isWatched = model.lessonState.presentation != nil || model.preferences.isExport
         let isFocused =
@@ -242,8 +244,14 @@ enum HistoryLine: Hashable {
         let lines = lines(
             max(0, end - height)..<end, of: rows, model,
             hasEntries: height >= minHeight || isFocused, isFocused: isFocused)
-        let selected = selected(in: model).flatMap(lines.lastIndex) ?? lines.count
+        let kept: HistoryLine? = selected(in: model) ?? anchor.map(HistoryLine.row)
+        let selected = kept.flatMap(lines.lastIndex) ?? lines.count
         return lines.prefix(selected + height).suffix(height)
+    }
+
+    /// The row that has the pointer while none is selected. Minor events may follow the subject.
+    static func current(of model: Model, among rows: VisibleRows) -> Int? {
+        model.player.subjectRow.flatMap(rows.offset).map { rows[$0] } ?? rows.last
     }
 
     static func selected(in model: Model) -> HistoryLine? {

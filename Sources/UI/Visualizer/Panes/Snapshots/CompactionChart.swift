@@ -55,8 +55,12 @@ struct CompactionChart: Localizing {
     private func stage(_ step: Step, from start: VirtualTime?) -> StageChart.Stage {
         let node: NodeID = compaction.node
         if let end = step.end {
+            // A later leader may have committed the command.
+            let committer: NodeID? =
+                step.kind == .commit ? compaction.entry.flatMap(world.committer) : nil
             return StageChart.Stage(
-                kind: step.kind, node: node, progress: .passed, span: StageChart.span(start, end),
+                kind: step.kind, node: committer ?? node, progress: .passed,
+                span: StageChart.span(start, end),
                 details: step.result)
         }
         guard start != nil, !isAbandoned else {

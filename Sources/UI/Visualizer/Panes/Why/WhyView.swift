@@ -19,6 +19,21 @@ struct WhyView: View, ModelLocalizing {
     }
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
+        buffer.write(page(in: rect, buffer.glyphs).lines, in: rect.inset(columns: 1))
+    }
+
+    /// What the pane's title says: how to see the lines that don't fit, and the rules' sources.
+    func note(in rect: Rect) -> String {
+        let canZoom: Bool =
+            model.selection.focus == .why && !model.selection.isZoomed
+            && model.preferences.showsKeys
+        guard canZoom, page(in: rect, model.glyphs).omitsLines else { return sources }
+        let offer: String = say("why.zoomShowsMore", ["key": l10n.key(.zoom)])
+        let both: String = sources.isEmpty ? offer : "\(sources)  \(offer)"
+        return TextMetrics.fitting([both, offer], columns: rect.width / 2, glyphs: model.glyphs)
+    }
+
+    private func page(in rect: Rect, _ glyphs: Glyphs) -> WhyPage {
         var paragraphs = paragraphs
         // A focused page has only the decision, its comparison and its rule. An event that is no
         // decision would be left without any explanation.
@@ -31,12 +46,11 @@ struct WhyView: View, ModelLocalizing {
         if rect.height <= 3, let index = model.explainedRowNumber,
             let whole = paragraphs.firstIndex(where: { $0.isRow })
         {
-            paragraphs[whole].text = l10n.fitting(rect.width - 2, buffer.glyphs) {
+            paragraphs[whole].text = l10n.fitting(rect.width - 2, glyphs) {
                 EventNarrator($0).sentence(of: model.story.rows[index], in: model.story.events)
             }
         }
-        let page = WhyPage(paragraphs, columns: rect.width - 2, rows: rect.height, buffer.glyphs)
-        buffer.write(page.lines, in: rect.inset(columns: 1))
+        return WhyPage(paragraphs, columns: rect.width - 2, rows: rect.height, glyphs)
     }
 
     /// The sources of the rules, for the pane's title: the deciding rule's first, each one once.
@@ -76,7 +90,10 @@ struct WhyView: View, ModelLocalizing {
             WhyParagraph(viewModel.causeSentence, .whyCause, rank: viewModel.hasReason ? 2 : 5))
         let deciding = decidingStep(of: viewModel)
         result += viewModel.steps.enumerated().map { index, step in
-            let rank = index == deciding ? 1 : step.operands.isEmpty && deciding != nil ? 6 : 4
+            var rank = index == deciding ? 1 : step.operands.isEmpty && deciding != nil ? 6 : 4
+            // A difference from the paper outranks the effects, except on a lesson's focused page.
+            let isDeparture: Bool = index >= viewModel.steps.count - viewModel.departureCount
+            if isDeparture, model.focusedPage == nil { rank = 2 }
             return WhyParagraph(
                 step, number: viewModel.steps.count > 1 ? index + 1 : nil, rank: rank)
         }
@@ -187,6 +204,8 @@ struct WhyParagraph {
 /// and shown in causal order.
 struct WhyPage {
     private(set) var lines: [StyledLine] = []
+    /// Whether a part of the explanation has found no room. The offered keys don't count.
+    private(set) var omitsLines = false
 
     /// The minimum width at which operands get their own column next to the outcome.
     private static let columnsForTable = 64
@@ -221,6 +240,9 @@ struct WhyPage {
             let isRenumbered = paragraph.number != paragraphs[index].number
             lines += isRenumbered ? WhyPage.lines(of: paragraph, columns, glyphs) : blocks[index]
         }
+        omitsLines =
+            lines.count > rows
+            || paragraphs.indices.contains { !shown.contains($0) && paragraphs[$0].style != .hint }
         lines = Array(lines.prefix(rows))
     }
 

@@ -17,6 +17,8 @@ struct WhyViewModel: Sendable {
     let hasReason: Bool
     /// The decisions, in causal order.
     let steps: [WhyStep]
+    /// How many of the last steps point out a difference from the paper.
+    let departureCount: Int
     /// Which nodes the leader knows to have the committed entry, and since when.
     let holders: [String]
     /// The rules of the decisions, the deciding one first.
@@ -65,12 +67,12 @@ struct WhyViewModel: Sendable {
         }
         // Leave out a decision that only repeats the row's own sentence.
         let headline = sentence
+        let order: [WhyStep] =
+            race.flatMap(ElectionExplainer(l10n).order).map { [WhyStep("", $0)] } ?? []
+        let departures: [WhyStep] = Self.departures(in: row, events, world, l10n)
         steps =
-            (race.flatMap(ElectionExplainer(l10n).order).map { [WhyStep("", $0)] } ?? [])
-            + decisions.filter { !$0.operands.isEmpty || $0.outcome != headline }
-            + (DepartureExplainer(l10n, in: world)?.notes(
-                on: events.related(in: row).map { events[$0] }) ?? [])
-            .map { WhyStep("", $0) }
+            order + decisions.filter { !$0.operands.isEmpty || $0.outcome != headline } + departures
+        departureCount = departures.count
         holders = WhyViewModel.holders(of: row, events, l10n)
         let decided = WhyViewModel.rules(facts.map(\.fact), first: viewModel.rule)
             .filter { $0 != .probeThenReplicate || !world.follows(.nextOnReply) }
@@ -87,6 +89,15 @@ struct WhyViewModel: Sendable {
             if case .network(.sent(let number, _, _)) = event.kind { number } else { nil }
         }
         message = sent.first { player.world.network.flight($0) != nil }
+    }
+
+    private static func departures(
+        in row: EventRow, _ events: Window<Event>, _ world: Simulation, _ l10n: Localizer
+    ) -> [WhyStep] {
+        guard let explainer = DepartureExplainer(l10n, in: world) else { return [] }
+        return explainer.notes(on: events.related(in: row).map { events[$0] }).map {
+            WhyStep("", $0)
+        }
     }
 
     /// Describes an event inside a row. It names no local message: a no-op is not proposed.

@@ -1,0 +1,38 @@
+import RaftSim
+
+/// What every view is about while the cursor is at a stop: the headline tells its event, History
+/// marks it, Why explains it, and its campaign has a ballot column.
+package struct StopSubject: Sendable {
+    package let event: Event
+    /// The event, unless it is merely the last change before a lull. The headline then sums up.
+    package let news: Event?
+    /// The ID of the campaign that the event belongs to.
+    package let campaign: Int?
+
+    /// - Returns: nil if the cursor is not at a stop.
+    package init?(in history: History) {
+        guard let stop = history.stopAtCursor, let index = stop.subject(in: history.events) else {
+            return nil
+        }
+        event = history.events[index]
+        news = stop.isLastChange ? nil : event
+        campaign = event.candidate.flatMap { history.world.campaigns.latest(of: $0)?.id }
+    }
+}
+
+extension Event {
+    /// The node whose campaign it is about.
+    fileprivate var candidate: NodeID? {
+        switch kind {
+        case .fact(.election(.voteGranted(_, _, _, let candidate, _))),
+            .fact(.election(.voteRefused(_, _, _, let candidate, _, _, _))),
+            .fact(.election(.voteIgnored(let candidate, _, _, _, _))),
+            .observed(.voted(let candidate, _)):
+            candidate
+        case .network(.lost(_, _, _, let candidate, _)): candidate
+        case .fact(.election(.roleChanged(let change))) where change.isStepDown: change.cause
+        case .fact(.election), .observed(.became): node
+        default: nil
+        }
+    }
+}
