@@ -1,7 +1,6 @@
 """The WebAssembly engine of live pages behaves exactly like the program, for every script."""
 
 import json
-import math
 import re
 import subprocess
 from pathlib import Path
@@ -91,7 +90,7 @@ def compare_headline(program, engine, variant):
     """
     engine.ask("run", COMMANDS[variant % len(COMMANDS)])
     for _ in range(variant % 4):
-        engine.ask("pass", math.floor(engine.ask("look")["time"] * 1000 + 0.5) + 500_000)
+        engine.ask("play", 6_000_000)
     engine.ask("run", "step 1")
     view = engine.ask("look")
     options = "--frame - --size 200x30 --no-captions --fps 1 --speed 1x".split()

@@ -16,7 +16,8 @@ struct AnimatedSVGTests {
             "cluster nodes=3 seed=7\nsay First\nrun until leader\nsay Second")
         settings.size = Size(width: 80, height: 24)
         settings.framesPerSecond = 2
-        for scene in ScreenAnimation(script, span: script.whole, settings: settings) {
+        let rehearsed = ScreenAnimation.rehearsed(settings, for: script, script.whole)
+        for scene in ScreenAnimation(script, span: script.whole, settings: rehearsed) {
             if case .frame(let screen) = scene.change { frames.append((scene.time, screen)) }
         }
     }

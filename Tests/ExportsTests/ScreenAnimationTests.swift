@@ -87,10 +87,10 @@ struct ScreenAnimationTests {
             }
             return try #require(all.last?.time)
         }
-        // The first timer expires after 200 ms, or 5 s at 1/25 speed; voting takes about 1 s.
+        // The wait for the first timer is one stretch, which lasts six seconds at most.
         let short = try length(500_000)
         let long = try length(20_000_000)
-        #expect(long - short == 4_500_000)
+        #expect(long - short == 5_500_000)
     }
 
     @Test("`look` moves the focus and zooms")
@@ -155,10 +155,11 @@ struct ScreenAnimationTests {
         #expect(try length("20s") <= length("1ms") + 1_100_000)
     }
 
-    @Test("the wait for a timeout in a partition is shown in full, but not a follower's downtime")
+    @Test("a chosen speed shows a partition's wait in full, but not a follower's downtime")
     func lostHeartbeats() throws {
         func isCapped(after fault: String) throws -> Bool {
-            let script = "cluster nodes=3 seed=1\nrun until leader\nrun 100ms\n\(fault)\nrun "
+            let script =
+                "cluster nodes=3 seed=1 speed=1/100\nrun until leader\nrun 100ms\n\(fault)\nrun "
             let lengths = try ["60ms", "120ms"].map { span in
                 try scenes(script + span) { $0.hasFrames = false }.last?.time
             }

@@ -84,7 +84,7 @@ struct CauseTests {
     /// The wrong answers that `why` gives for the rows of the event list.
     private func wrongAnswers(to witness: CauseWitness) -> [String] {
         var story = EventList()
-        story.follow(witness.events)
+        story.follow(witness.events, of: History(setup: ClusterSetup()))
         let finder = CauseFinder(events: witness.events)
         return story.rows.compactMap { row in
             let headline = witness.events[row.headline]

@@ -6,10 +6,11 @@ import Testing
 @Suite("Sanitizing output")
 struct PlainTextTests {
     /// Control characters, and characters that reorder, hide or join text.
-    static let hostile: [UInt32] =
-        Array(0x00...0x1F) + Array(0x7F...0x9F) + [0xAD, 0x61C, 0x180E, 0x2028, 0x2029, 0xFEFF]
-        + Array(0x200B...0x200F) + Array(0x202A...0x202E) + Array(0x2060...0x206F)
-        + Array(0xFFF9...0xFFFB) + Array(0xE0000...0xE007F)
+    static let hostile: [UInt32] = hostileRanges.flatMap { $0 }
+    private static let hostileRanges: [ClosedRange<UInt32>] = [
+        0x00...0x1F, 0x7F...0x9F, 0xAD...0xAD, 0x61C...0x61C, 0x180E...0x180E, 0x200B...0x200F,
+        0x2028...0x202E, 0x2060...0x206F, 0xFEFF...0xFEFF, 0xFFF9...0xFFFB, 0xE0000...0xE007F,
+    ]
 
     @Test("every unsafe character except line feed is escaped")
     func lines() throws {

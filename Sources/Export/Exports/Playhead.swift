@@ -86,6 +86,20 @@ struct Playhead {
         return rest.dropFirst().prefix { key($0) == first }.count
     }
 
+    /// Where the moves toward the next caption end; nil if no caption follows. They may end early,
+    /// at a jump.
+    var movesToNextCaption: Int? {
+        guard let caption = legs.firstIndex(where: { $0.page?.captions.isEmpty == false }) else {
+            return nil
+        }
+        var end: Int = history.moves
+        for leg in legs[..<caption] {
+            if case .jump = leg { break }
+            if case .moves(let last) = leg { end = last }
+        }
+        return min(end, history.tipMoves)
+    }
+
     /// Whether all of these events also occur in an idle cluster.
     func areIdle(_ events: some Sequence<Event>) -> Bool {
         let rules = history.world.options.rules

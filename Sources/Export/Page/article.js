@@ -174,7 +174,7 @@ function showControls() {
 }
 
 function headlineOf(scene) {
-  if (article.live) return [article.live.view.headline, article.live.view.more];
+  if (article.live) return article.live.headline;
   const [headline, detail] = !isComparing() ? [scene.headline, scene.detail] : [
     say('sideBySide'), article.sides.map((side) => `${side.name}: ${side.scene.headline}.`).join(' ')];
   return [headline, isAsking() ? say('asking') : detail];
@@ -195,7 +195,7 @@ function draw(moment = article.live ?? article.transition) {
   showSaid(moment.scene);
   stage.showSideView(live ? null : moments[article.at].querySelector('.side'), transition.isOver);
   if (isComparing()) stage.showComparison(article.sides, data.legend);
-  else stage.showScene(moment, live?.legend ?? data.legend);
+  else stage.showScene(moment, live?.legend ?? data.legend, live?.isRunning);
   showTouches(moment.scene);
 }
 

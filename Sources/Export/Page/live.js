@@ -1,7 +1,9 @@
 // The live cluster of a reader who has taken over.
 
-// How long the clock pauses at a new headline, in real milliseconds, so that it can be read.
-const READING = 1100;
+// With reduced motion, how long each picture stays, in real milliseconds.
+const STILL_TIME = 2000;
+// Real milliseconds in which playback is sure to reach the next main event.
+const LONGEST_STRETCH = 6100;
 // How many of the latest headlines are listed and saved.
 const TRAIL_LENGTH = 100;
 
@@ -58,20 +60,18 @@ class Live {
     this.scene = decodeScene(this.view.scene);
   }
 
-  // Slow while a message with news is in flight, but none takes longer than a second to arrive.
-  pace() {
-    const fast = FAST * Math.max(1, this.view.longestTimeout / 300);
-    const spans = newsInFlight(this.scene).map(({ duration }) => duration / 1e6);
-    return Math.min(fast, Math.max(SLOW, Math.min(...spans)));
+  // The headline's two parts. While the clock runs, it is one short sentence.
+  get headline() {
+    const { commentary, headline, more } = this.view;
+    return this.isRunning && commentary ? [commentary, ''] : [headline, more];
   }
 
   // MARK: Time
 
   noteNews() {
     this.newsAt = this.view.time;
-    this.standing = READING;
+    this.standing = STILL_TIME;
     this.isAtNews = true;
-    this.headlineRead = this.view.headline;
     // Why nothing more happens, once the engine has said so.
     this.rest = null;
   }
@@ -90,31 +90,20 @@ class Live {
 
   get isSolved() { return this.goalsReached > 0 && this.goalsReached === this.view.goals.length; }
 
-  // Asks the engine to move on. Returns whether that ends a page of the tour, or the run.
+  // Asks the engine to move on. Returns whether that reaches a main event, or ends a page of the
+  // tour or the run.
   advance(...request) {
     if (this.isAtNews) this.keep();
     this.isAtNews = false;
     const { goalsReached } = this;
-    this.engine.ask(...request);
+    const { isAtMainEvent } = this.engine.ask(...request);
     this.look();
     const isEnd = followMinute(this) || this.view.isBroken || this.goalsReached > goalsReached;
     if (isEnd) this.isRunning = false;
-    return isEnd;
+    return isEnd || Boolean(isAtMainEvent);
   }
 
-  // Advances by at most `span` milliseconds. Returns whether there is a new headline to rest at.
-  pass(span) {
-    const { time, news } = this.view;
-    const isEnd = this.advance('pass', Math.round((time + span) * 1000));
-    const isNew = this.view.news > news && this.view.headline !== this.headlineRead;
-    if (isEnd || (isNew && !this.view.isPassing)) {
-      this.noteNews();
-      this.addToTrail();
-    }
-    return this.isAtNews;
-  }
-
-  // After two election timeouts without a new headline, playback asks whether any is to come.
+  // After two election timeouts without a main event, playback asks whether any is to come.
   get isQuiet() { return this.view.time >= this.newsAt + 2 * this.view.longestTimeout; }
 
   // Stops the clock if there is nothing to step to. Returns whether it did.
@@ -127,15 +116,15 @@ class Live {
     return true;
   }
 
-  passToNews() {
-    while (!this.isQuiet && !this.pass(this.view.longestTimeout / 20));
-  }
-
+  // `passed` is in real milliseconds. With reduced motion, the picture jumps between main events.
   play(passed) {
     this.standing -= passed;
-    if (this.standing > 0) return;
-    if (stillness.matches) this.passToNews();
-    else this.pass(passed * this.pace());
+    if (stillness.matches && this.standing > 0) return;
+    const span = stillness.matches ? LONGEST_STRETCH : passed;
+    if (this.advance('play', Math.round(span * 1000))) {
+      this.noteNews();
+      this.addToTrail();
+    }
     if (this.isQuiet) this.restIfIdle();
   }
 

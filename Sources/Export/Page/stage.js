@@ -65,9 +65,10 @@ class Stage {
   /**
    * @param {{scene: Scene, time?: number, timerTime?: number}} moment
    * @param {Legend} legend
+   * @param {boolean} [isPlaying] Whether marks come and go faster than their legend could be read.
    */
-  showScene({ scene, time, timerTime }, legend) {
-    this.fill('legend', drawLegend(scene, legend));
+  showScene({ scene, time, timerTime }, legend, isPlaying = false) {
+    this.fill('legend', isPlaying ? drawFixedLegend(legend) : drawLegend(scene, legend));
     this.fill('states', this.statesOf(scene, ''));
     this.diagram ??= new Diagram(partOfStage('drawing'), partOfStage('board'));
     this.diagram.show(scene, legend, time, timerTime);

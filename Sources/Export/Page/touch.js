@@ -145,7 +145,7 @@ function showCluster(live) {
   $('rest').textContent = live.isSolved ? say('handIn') : live.rest ?? say('paused');
   // A playground says beside the picture what a reader can do while the clock is paused.
   $('rest').classList.toggle('shown', data.live.isPlayground ? Boolean(live.rest) : !live.isRunning);
-  const spoken = live.rest ?? `${view.headline} ${view.more} ${live.isRunning ? '' : goal}`;
+  const spoken = live.rest ?? `${live.headline.join(' ')} ${live.isRunning ? '' : goal}`;
   if ((live.isAtNews || live.rest) && $('news').textContent !== spoken) $('news').textContent = spoken;
   if (data.live.isPlayground) showMinute(live);
 }

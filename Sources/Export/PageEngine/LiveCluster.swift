@@ -14,6 +14,8 @@ struct LiveCluster {
 
     private(set) var runner: SessionRunner
     private(set) var goals: [Goal] = []
+    /// Nil until playback starts.
+    private var pacer: Pacer?
 
     init() {
         runner = SessionRunner(keepsEvents: false, limits: nil)
@@ -64,21 +66,39 @@ struct LiveCluster {
         checkGoals()
     }
 
-    /// Advances the clock, but stops at the first instant with an event that deserves a headline.
-    mutating func pass(to time: VirtualTime) {
-        guard var history = runner.history.take() else { return }
+    /// Plays for some real microseconds, but not beyond the instant of the next main event.
+    /// - Returns: whether it has reached one.
+    mutating func play(for microseconds: Microseconds) -> Bool {
+        guard var pacer = pacerAtCursor, var history = runner.history.take() else { return false }
         defer {
             runner.history = history
+            self.pacer = pacer
             checkGoals()
         }
-        var end = max(time, history.world.now)
-        while let due = history.nextStepTime(), due <= end, history.stepForward() {
-            let topics = history.lastMove.compactMap { HeadlineTopic(history.events[$0]) }
-            // The winner's first message may leave at the same instant, and replace this headline.
-            if topics.contains(.leads) { return }
-            if !topics.isEmpty { end = history.world.now }
+        var budget = Double(microseconds)
+        while !history.world.verdict.isStopped,
+            let allowance = pacer.allowance(
+                for: &budget, in: history, Stretch.Settings(), Tempo(.auto))
+        {
+            let hasMoved: Bool = history.play(allowance)
+            if pacer.follow(history, after: allowance, budget: &budget) {
+                // Simultaneous candidates share a sentence.
+                pacer.playRestOfInstant(in: &history)
+                return true
+            }
+            guard hasMoved || allowance.isClockOnly && history.world.now == allowance.end else {
+                break
+            }
         }
-        history.advance(to: end)
+        return false
+    }
+
+    /// What the headline says if the clock runs.
+    var commentary: Commentary? { pacerAtCursor?.commentary }
+
+    private var pacerAtCursor: Pacer? {
+        guard let history = runner.history else { return nil }
+        return pacer?.isAtCursor(of: history) == true ? pacer : Pacer(at: history)
     }
 
     /// Goes to the next stop, as `s` does in the terminal.
@@ -116,5 +136,17 @@ struct LiveCluster {
         var runner = runner
         runner.noteProgress(now: true)
         return runner.takeRecord().joined(separator: "\n") + "\n"
+    }
+}
+
+extension Pacer {
+    /// Makes the moves at the present instant, unless another main event is among them.
+    fileprivate mutating func playRestOfInstant(in history: inout History) {
+        _ = slowdown(in: history, Stretch.Settings())
+        while timeOfRest != history.world.now, history.nextMoveTime() == history.world.now,
+            history.stepForward()
+        {
+            follow(history)
+        }
     }
 }

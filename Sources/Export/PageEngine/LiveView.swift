@@ -27,9 +27,11 @@ struct LiveView {
         json.object("scene") { writer.write(scene, of: world, to: &$0) }
 
         writeHeadline(of: history, at: viewpoint.subject, to: &json)
-        let news = news(in: history)
-        json.field("news", news?.event.number ?? 0)
-        json.field("isPassing", news?.isPassing ?? false)
+        if let told = cluster.commentary.flatMap({
+            CommentaryFormatter(l10n).headline($0, in: history)
+        }) {
+            json.field("commentary", TextMetrics.escaped(told.text))
+        }
         json.array("forbidden", of: cluster.runner.forbidden) { $0.value($1) }
         json.array("goals", of: cluster.goals) { json, goal in
             json.object { json in
@@ -40,15 +42,15 @@ struct LiveView {
         }
     }
 
-    /// Writes the headlines that a command such as `run 1s` has passed.
+    /// Writes the headlines of the main events that a command such as `run 1s` has passed.
     func writeHeadlines(since moves: Int, to json: inout JSONText) {
         guard var history = cluster.runner.history else { return }
         let end = history.moves
         history.go(toMove: max(moves, end - Self.maxReplayedMoves))
+        var pacer = Pacer(at: history)
         json.array("headlines") { json in
             while history.moves < end, history.stepForward() {
-                let isNews = history.lastMove.contains { HeadlineTopic(history.events[$0]) != nil }
-                guard isNews, news(in: history)?.isPassing == false else { continue }
+                guard pacer.follow(history) else { continue }
                 json.object { writeHeadline(of: history, at: nil, to: &$0) }
             }
         }
@@ -64,12 +66,4 @@ struct LiveView {
         json.field("isBroken", headline.isViolation)
     }
 
-    private func news(in history: History) -> HeadlineEvent? {
-        access(to: history.world).flatMap {
-            HeadlineTopic.newest(in: history.events, of: history.world, $0)
-        }
-    }
-
-    /// Swift 6.3's optimizer crashes if it inlines this.
-    @inline(never) private func access(to world: Simulation) -> SimulatorAccess? { world.access }
 }

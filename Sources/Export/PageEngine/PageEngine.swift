@@ -29,7 +29,7 @@ struct PageEngine {
                 json.field("problem", TextMetrics.escaped(problem))
             }
         case "reach": cluster.reach(step: Int(number(1)), at: VirtualTime(microseconds: number(2)))
-        case "pass": cluster.pass(to: VirtualTime(microseconds: number(1)))
+        case "play": json.field("isAtMainEvent", cluster.play(for: number(1)))
         case "step": cluster.step()
         case "rest":
             let rest = cluster.rest

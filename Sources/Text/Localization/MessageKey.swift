@@ -119,7 +119,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "rows": [
             "answer", "chunk", "chunks", "command", "commit", "compacts", "deleted",
-            "deletedSeveral", "entries", "entry", "entryNumber", "frozen", "has", "heartbeat",
+            "deletedSeveral", "entries", "entry", "entryNumber", "fastForward", "frozen", "has",
+            "heartbeat",
             "heartbeatIn", "held", "lacks", "loads", "logEnds", "makesSnapshot", "manyLead",
             "mayRead", "more", "myVote", "noVote", "notOnDisk", "notWritten", "preVote", "read",
             "ready", "snapshot", "stillLeader", "timeoutNow", "transferLeader", "truncated", "upTo",

@@ -6,12 +6,17 @@ import TerminalUI
 /// The rows below the table that explain the marks on the screen. If they are too few, the labels
 /// get shorter, and then the least important marks are left to the help.
 package struct Legend: View {
-    let marks: DrawnMarks
+    package enum Contents {
+        /// What is on the screen now, with the longest labels that fit, or else with the shortest.
+        case drawn(DrawnMarks, isBrief: Bool)
+        /// For a moving picture, marks that hold still, the most important first.
+        case fixed([LegendSymbol])
+    }
+
+    let contents: Contents
     let scene: Scene
     let hasTints: Bool
     let hasBareTerms: Bool
-    /// While the cluster moves, the labels are always short, so that they hold still.
-    let isMoving: Bool
 
     private struct Item {
         let symbol: LegendSymbol
@@ -36,10 +41,13 @@ package struct Legend: View {
     package func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard !rect.isEmpty else { return }
         var items = items
-        var brevity = isMoving ? Self.greatestBrevity : 0
+        var brevity: Int = Self.greatestBrevity
+        if case .drawn(_, isBrief: false) = contents { brevity = 0 }
         while true {
             if let lines = lines(of: items, brevity, in: rect.size) {
-                return buffer.write(lines, in: rect)
+                guard case .fixed = contents else { return buffer.write(lines, in: rect) }
+                // A ballot's tally may take the upper row, so the commonest marks are in the last.
+                return buffer.write(lines.reversed(), in: rect)
             }
             if brevity < Self.greatestBrevity { brevity += 1 } else { items.removeLast() }
         }
@@ -47,17 +55,33 @@ package struct Legend: View {
 
     /// The most important first.
     private var items: [Item] {
+        switch contents {
+        case .drawn(let marks, _): items(for: marks)
+        case .fixed(let symbols): symbols.filter { !Self.obvious.contains($0) }.map(fixedItem)
+        }
+    }
+
+    /// Its sample is from the first term, and a message has its name in the cluster's wording.
+    private func fixedItem(_ symbol: LegendSymbol) -> Item {
+        var item: Item = item(symbol, term: 1)
+        if scene.l10n.wording != .paper, let kind = symbol.messageKind {
+            item.labels = [scene.l10n.name(kind)]
+        }
+        return item
+    }
+
+    private func items(for marks: DrawnMarks) -> [Item] {
         let symbols = marks.symbols.subtracting(Self.obvious)
-        let messages = messageItems
+        let messages = messageItems(for: marks)
         return LegendSymbol.allCases.flatMap { symbol in
-            (symbols.contains(symbol) ? [item(symbol)] : [])
+            (symbols.contains(symbol) ? [item(symbol, term: scene.exampleTerm(of: symbol))] : [])
                 + messages.filter { $0.symbol == symbol }
         }
     }
 
-    private func item(_ symbol: LegendSymbol) -> Item {
+    private func item(_ symbol: LegendSymbol, term: Term) -> Item {
         let sample = symbol.sample(
-            term: scene.exampleTerm(of: symbol), scene.l10n, scene.glyphs, hasTints: hasTints,
+            term: term, scene.l10n, scene.glyphs, hasTints: hasTints,
             isBare: hasBareTerms)
         let meanings = symbol.meanings(scene.l10n)
         let labels = Array(meanings.suffix(max(1, meanings.count - 1)))
@@ -68,7 +92,7 @@ package struct Legend: View {
     }
 
     /// One item for each kind of message. Kinds that look alike share one.
-    private var messageItems: [Item] {
+    private func messageItems(for marks: DrawnMarks) -> [Item] {
         var items: [Item] = []
         var named: [DrawnMarks.Message] = []
         for message in marks.messages
@@ -102,5 +126,18 @@ package struct Legend: View {
             free[row] -= width
         }
         return lines
+    }
+}
+
+extension LegendSymbol {
+    fileprivate var messageKind: MessageKind? {
+        switch self {
+        case .appendEntries: .append
+        case .appendReply: .appendResponse
+        case .requestVote: .vote
+        case .voteReply: .voteResponse
+        case .installSnapshot: .snapshot
+        default: nil
+        }
     }
 }

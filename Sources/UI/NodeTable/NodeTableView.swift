@@ -108,11 +108,23 @@ package struct NodeTableView: Localizing {
         }
     }
 
-    /// - Parameter isMoving: whether the marks come and go faster than they could be read.
-    package func legend(of marks: DrawnMarks, isMoving: Bool) -> Legend {
-        Legend(
-            marks: marks, scene: scene, hasTints: hasTints, hasBareTerms: hasBareTerms,
-            isMoving: isMoving)
+    package func legend(of contents: Legend.Contents) -> Legend {
+        var isBare: Bool = hasBareTerms
+        // Logs without cells would make a fixed legend change with the first entry.
+        if case .fixed = contents, !scene.isFocused { isBare = false }
+        return Legend(contents: contents, scene: scene, hasTints: hasTints, hasBareTerms: isBare)
+    }
+
+    /// The marks that a moving cluster shows most often, the commonest first.
+    package var commonMarks: [LegendSymbol] {
+        let ballots: [LegendSymbol] = [.counted, .ballotRequest, .ballotReply]
+        // A lesson about elections has no entries.
+        if scene.isFocused, scene.lastIndex == 0 { return ballots }
+        var marks: [LegendSymbol] = [.term, .committed, .stored]
+        if scene.marksCommitted { marks.append(shape.lines == 1 ? .underlinedApplied : .applied) }
+        if scene.messages != nil { marks += [.appendEntries, .noEntries] }
+        if scene.appearance.hasDetailedLegend { marks.append(.memory) }
+        return marks + [.inFlight, .countedCopy, .acknowledged]
     }
 
     private var wiring: Wiring? {

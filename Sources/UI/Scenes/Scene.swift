@@ -57,6 +57,9 @@ package struct Scene: Localizing {
     package var appearance: SourceAppearance { cluster.world.source.appearance }
     /// Whether it is a lesson's page with a `focus`. That has less in it, and spells more out.
     package var isFocused: Bool { viewpoint.page != nil }
+    /// Whether the cluster is playing.
+    package var isMoving: Bool { viewpoint.isMoving }
+
     /// The forms of a line below the nodes.
     package var footnote: [String] { pageNotes?.footnote ?? [] }
 

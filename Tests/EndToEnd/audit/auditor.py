@@ -4,7 +4,7 @@ import tempfile
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from . import pictures, small_frames
+from . import commentary, pictures, small_frames
 from .catalog import Catalog
 from .closeup import look_closely
 from .episodes import play
@@ -58,7 +58,10 @@ def audit_session(program: Program, catalog: Catalog, session: Session, report: 
             text = sentence.line.text
             statement = Statement(sentence.key, session, answer.moment, answer.question, text)
             report.add(statement, judge(sentence, truths[answer.moment.number]))
-    for examiner in (small_frames,) if session.is_closeup else (pictures, small_frames):
+    examiners = [small_frames] if session.is_closeup else [pictures, small_frames]
+    if not session.is_closeup or session.is_played:
+        examiners.append(commentary)
+    for examiner in examiners:
         for statement, verdict in examiner.judge(program, catalog, session, truths):
             report.add(statement, verdict)
 

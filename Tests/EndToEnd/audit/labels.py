@@ -34,7 +34,7 @@ VALUES = {
 class LabelReader:
     def __init__(self, catalog: Catalog, keys: re.Pattern[str] = KEYS) -> None:
         self.patterns = [
-            (key, _pattern(variant))
+            (key, pattern_of(variant, VALUES))
             for key in filter(keys.fullmatch, catalog.keys)
             for variants in catalog.messages[key].values()
             # A snapshot's shortest labels, such as "link cut", have other uses too.
@@ -62,9 +62,15 @@ class LabelReader:
                     yield sentence
 
 
-def _pattern(variant: str) -> re.Pattern[str]:
+def pattern_of(variant: str, values: dict[str, str]) -> re.Pattern[str]:
+    """A placeholder that `values` lacks stands for a number or a node."""
+    seen = set()
+
     def group(name: str) -> str:
-        value = VALUES.get(name, r"n?\d+")
+        if name in seen:
+            return f"(?P={name})"
+        seen.add(name)
+        value = values.get(name, r"n?\d+")
         return f"(?P<{name}>{value})"
 
     parts = enumerate(PLACEHOLDER.split(variant))

@@ -44,6 +44,36 @@ def align_the_timers(player: Player) -> None:
     player.do("run 300ms")
 
 
+def lose_and_repeat_votes(player: Player, options: str = "") -> None:
+    player.do(f"cluster nodes=5 seed=1 ordered=on detail=messages {options}")
+    _do(player, "crash n4", "crash n5")
+    player.cut(3, 1)
+    _do(player, "link n2 -> n1 duplicate=100%", "campaign n1")
+    _watch(player, 1, 24)
+
+
+def lose_and_repeat_pre_votes(player: Player) -> None:
+    lose_and_repeat_votes(player, "prevote=on")
+
+
+def depose_two_leaders(player: Player) -> None:
+    _elect(player)
+    _do(player, "crash n3", "campaign n2")
+    _watch(player, 1, 8)
+    _do(player, "run 40ms", "restart n3", "campaign n3", "campaign n3")
+    _watch(player, 2, 16)
+
+
+def play_simultaneous_campaigns(player: Player, options: str = "") -> None:
+    player.session.is_played = True
+    _do(player, f"cluster nodes=3 seed=1 {options}", "timers align", "run 400ms")
+    player.glance(1)
+
+
+def play_simultaneous_pre_votes(player: Player) -> None:
+    play_simultaneous_campaigns(player, "prevote=on")
+
+
 def follow_the_labs_loop(player: Player) -> None:
     _elect(player, "tinykv engine=11")
     _do(player, "crash n3", "propose n1 put k1 1", "run until n1.commit == 7")
@@ -259,6 +289,11 @@ SCENES = {
         "snapshot.label.loading",
         "loop.labAwaitsLoad",
     },
+    lose_and_repeat_votes: {"event.voteLost", "event.voteRepeated"},
+    lose_and_repeat_pre_votes: {"event.preVoteLost", "event.voteRepeated"},
+    depose_two_leaders: {"event.stepsDownAndVotes", "event.stepsDownAndRefuses"},
+    play_simultaneous_campaigns: {"playback.campaign"},
+    play_simultaneous_pre_votes: {"playback.preVote"},
     step_on_lossy_links: {"notice.unchanged"},
     step_without_nodes: {"notice.nothingHappens"},
     skip_the_last_changes: {"notice.stillChanging"},

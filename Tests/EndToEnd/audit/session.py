@@ -17,6 +17,8 @@ class Session:
     seed: int
     is_walkthrough: bool = False
     is_closeup: bool = False
+    # Whether a closeup or a scene also has its playback judged, as other sessions do.
+    is_played: bool = False
     moments: list[Moment] = field(default_factory=list)
     # The moments that deserve every question, each with the node to ask about.
     highlights: dict[int, int] = field(default_factory=dict)

@@ -28,11 +28,15 @@ struct FrameAudit {
             let rows = model.story.rows[first...].filter {
                 $0.level == .story && $0.time == model.history.events.last?.time
             }
-            let events = rows.map { model.story.events[$0.headline] }
+            var events = rows.map { model.story.events[$0.headline] }
+            // A vote's stop comes after the vote, when the reply is sent.
+            let subject = model.player.subject?.news
+            if let subject, subject.milestone == .voteGranted { events.append(subject) }
             if let forecast, let next = forecast.rows.first,
                 case let promised = forecast.events[next.headline],
                 model.history.events.event(numbered: promised.number) != promised
-                    || promised.milestone != nil && promised.time != model.history.events.last?.time
+                    || promised.milestone != nil && promised != subject
+                        && promised.time != model.history.events.last?.time
             {
                 wrong.append("\(promised) is next, but it ends at step \(model.world.steps)")
             }

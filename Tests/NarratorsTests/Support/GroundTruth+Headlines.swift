@@ -60,6 +60,9 @@ extension GroundTruth {
                 } ?? false
             }
         case .backlog(let backlog): return confirms(backlog)
+        case .write(let write): return confirms(write)
+        case .stepDown(let vote): return confirms(vote)
+        case .happened(let event): return events.contains(event)
         case .deletion(let news, let lost, let hasCaughtUp):
             let id = news.event.node
             return confirms(news) && !lost.contains { isCommitted($0.position ?? .zero) }

@@ -8,12 +8,10 @@ extension GroundTruth {
     func confirms(_ claim: StageClaim) -> Bool {
         switch claim {
         case .ending(let request, let nodes): return !request.isWaiting && nodes.allSatisfy(isUp)
-        case .appliedByFollowers(_, let nodes):
-            guard let entry = world.latestUserRequest?.position else { return false }
+        case .appliedByFollowers(_, let entry, let nodes):
             return isCommitted(entry)
                 && nodes.allSatisfy { node($0).peer.machine.position.index >= entry.index }
-        case .commitLearned(_, let id, _, _):
-            guard let entry = world.latestUserRequest?.position else { return false }
+        case .commitLearned(_, let entry, let id, _, _):
             return isCommitted(entry) && raft(id).log.committed >= entry.index
         case .commitSaved(let id, let index):
             let peer = node(id).peer
@@ -51,6 +49,19 @@ extension GroundTruth {
         case .deleted(let id, let index): return log(id).base.index >= index
         case .snapshot(let snapshot, _): return confirms(snapshot)
         }
+    }
+
+    func confirms(_ write: WriteClaim) -> Bool {
+        switch write.stage {
+        case .appended, .sent: has(write.node, write.entry)
+        case .persisted: hasOnDisk(write.node, write.entry)
+        }
+    }
+
+    func confirms(_ vote: StepDownAnswer) -> Bool {
+        let state = raft(vote.stepDown.node)
+        return state.role == .follower && state.term == vote.term
+            && (state.vote == vote.candidate) == vote.isGranted
     }
 
     func confirms(_ snapshot: SnapshotProgress) -> Bool {

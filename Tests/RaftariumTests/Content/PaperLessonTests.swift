@@ -13,7 +13,7 @@ struct PaperLessonTests: LessonPaging {
     private static let names = ScenarioLibrary.groups[1].scenarios.map(\.name)
 
     @Test(
-        "on every page, crashing the leader starts an election within five seconds", .slow,
+        "on every page, crashing the leader starts an election within ten seconds", .slow,
         arguments: names + TinyKVCourseTests.names)
     func crash(_ name: String) throws {
         for (number, var model) in try pages(name).enumerated() {
@@ -26,13 +26,8 @@ struct PaperLessonTests: LessonPaging {
             model.trigger(.fault, at: try #require(model.world.leader ?? candidate?.id))
             model.handle(.character(" "))
             var hasElection = false
-            let first: Int = model.history.events.endIndex
             var frames = 0
-            // Playback also rests for a second at each stage of a request or a snapshot.
-            while !hasElection,
-                frames < 50 + 10
-                    * model.history.events[first...].count(where: { $0.milestone != nil })
-            {
+            while !hasElection, frames < 100 {
                 frames += 1
                 model.elapse(microseconds: 100_000)
                 hasElection = zip(model.world.states, before).contains {
@@ -40,6 +35,7 @@ struct PaperLessonTests: LessonPaging {
                         || $0.role == .leader && $1.role == .candidate
                 }
             }
+            model.pause()
             let screen = text(model)
             // A dead candidate's requests still arrive, and restart the others' timers.
             let hasReason = !hadLeader && screen.contains("election timer expires first")

@@ -156,6 +156,7 @@ struct MouseAndPromptTests {
         ] {
             model.perform(line)
         }
+        model.pause()
         #expect(model.world.nodes[3...].allSatisfy { $0.peer.raft.log.entries.lastIndex == 2 })
         #expect(screen(model).text.split(separator: "\n")[4].hasSuffix("┤  ■□"))
     }

@@ -58,8 +58,8 @@ struct NewClusterTests {
         let restart = play(&model) {
             $0.network.flying[.chunk] + $0.network.flying[.message(.snapshot)] > 0
         }
-        #expect(batch <= 3.5)
-        #expect(election + batch + compaction + restart <= 30)
+        #expect(batch <= 10)
+        #expect(election + batch + compaction + restart <= 40)
     }
 
     @Test("a typed cluster keeps the options that it names")

@@ -76,7 +76,7 @@ struct NewcomerTests {
         let start = "1e:run 2ms\n4l"
         let before: Model = model("", start: start)
         let message: Int = try #require(before.messageInFocus)
-        #expect(screen(of: before).text.contains("x crash n4  D deliver m\(message)"))
+        #expect(screen(of: before).text.contains("a drop or delay m\(message)"))
         for keys in ["D", "aD", "a-"] {
             #expect(model(keys, start: start).world.network.flight(message) == nil)
         }

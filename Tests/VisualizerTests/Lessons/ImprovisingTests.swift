@@ -25,9 +25,8 @@ struct ImprovisingTests {
         while frames < 30, model.world.states.allSatisfy({ $0.term == 0 }) {
             model.elapse(microseconds: 100_000)
             frames += 1
-            if frames == 15 { #expect(screen(of: model).text.contains("skipping idle time")) }
         }
-        #expect((20..<30).contains(frames) && !model.player.isSkipping)
+        #expect((20..<30).contains(frames))
     }
 
     @Test("a cluster in which only heartbeats follow keeps its speed")

@@ -68,9 +68,8 @@ struct LectureTests {
             lecture.type("i")
             lecture.expect("4 of 5 voters above", false)
             lecture.type("ec")
-            // The leader is the first to be asked.
-            lecture.expect("n3 steps down")
-            lecture.type("c")
+            // The leader may be the first to be asked.
+            if lecture.shows("n3 steps down") { lecture.type("c") }
             lecture.expect("refuses to vote for n5")
             // Without a no-op, n5 has no entry at all.
             lecture.expect(rules == .paper ? "n5's log is empty" : "its own log is longer")

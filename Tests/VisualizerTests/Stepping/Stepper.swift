@@ -28,7 +28,12 @@ struct Stepper {
     var isCalledIdle: Bool { notice.contains("idle") }
 
     var headline: String {
-        HeadlineFormatter(model.l10n).headline(of: model.world, model.history.events).text
+        model.shownHeadline(model.l10n).text
+    }
+
+    /// The row of History that has the pointer, as it is drawn.
+    var markedRow: String {
+        String(screen(of: model).text.split(separator: "\n").last { $0.hasPrefix("►") } ?? "")
     }
 
     /// - Returns: whether the cursor has moved.

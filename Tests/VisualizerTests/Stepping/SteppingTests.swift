@@ -29,11 +29,11 @@ struct SteppingTests {
         #expect(
             stops.map(\.0) == [
                 "n2 starts an election for term 1", "n4 votes for n2 in term 1",
-                "n2 counts n1's vote in term 1", "n2 leads term 1",
+                "n3 votes for n2 in term 1", "n2 counts n1's vote in term 1", "n2 leads term 1",
                 "n2 leads term 1, and sends its first AppendEntries", "n2 commits entry 1",
                 "n1, n2, n3, n4 and n5 have applied entry 1",
             ])
-        #expect(stops.prefix(4).map(\.1) == [0, 1, 2, 3])
+        #expect(stops.prefix(5).map(\.1) == [0, 1, 1, 2, 3])
         #expect(user.isCalledIdle && user.model.world.states.allSatisfy { $0.applied == 1 })
     }
 
@@ -110,7 +110,7 @@ struct SteppingTests {
     @Test("a stop without a row in History is named, also in linear mode")
     func withoutRow() throws {
         var user = try Stepper("cluster nodes=3 seed=7")
-        #expect(user.stops(reading: \.notice).last?.hasSuffix("applies entry 1") == true)
+        #expect(user.stops(reading: \.markedRow).last?.contains("applies entry 1") == true)
         var app = LinearApp(model: user.model)
         _ = app.answer("propose leader put x 1")
         #expect(app.answer("step").contains("Now: n2 has written x=1 to its disk."))
@@ -160,7 +160,7 @@ struct SteppingTests {
         #expect(triggers.count == 6 && !triggers.contains(.loop(.sending)))
     }
 
-    @Test("playback doesn't rest at the stages of an election or a repair")
+    @Test("an explicit speed keeps its ratio, and doesn't rest")
     func playback() throws {
         var user = try Stepper(Self.conflict(stale: 1, newer: 2))
         let start = user.model.world.now

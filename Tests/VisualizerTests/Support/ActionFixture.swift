@@ -77,8 +77,12 @@ struct ActionFixture: Sendable {
             ActionFixture(
                 session: leader, holds: { $0.playback.isPlaying != $1.playback.isPlaying },
                 disabled: stopped)
-        case .slower: ActionFixture(session: leader, holds: { $0.divisor < $1.divisor })
-        case .faster: ActionFixture(session: leader, holds: { $0.divisor > $1.divisor })
+        case .slower:
+            ActionFixture(
+                session: leader, holds: { $0.playback.tempo.slowdown < $1.playback.tempo.slowdown })
+        case .faster:
+            ActionFixture(
+                session: leader, holds: { $0.playback.tempo.slowdown > $1.playback.tempo.slowdown })
         case .stepForward, .storyForward:
             ActionFixture(
                 session: leader + "\npropose leader put x 1", holds: moved(by: 1),

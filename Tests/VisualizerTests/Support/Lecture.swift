@@ -114,8 +114,16 @@ struct Lecture {
         for _ in 0..<seconds * 10 { model.elapse(microseconds: 100_000) }
     }
 
-    /// Whether `text` is shown, in large letters or as plain text.
+    /// Whether `text` is shown, or would be if the teacher paused to read it out.
     func shows(_ text: String) -> Bool {
+        if shows(text, on: model) { return true }
+        var paused = model
+        paused.pause()
+        return model.playback.isPlaying && shows(text, on: paused)
+    }
+
+    /// Whether `text` is shown, in large letters or as plain text.
+    private func shows(_ text: String, on model: Model) -> Bool {
         if screen(of: model).text.contains(text) { return true }
         let reader = HallScreenReader(model)
         return reader.shows(text) || reader.shows(BigText.capitals(text))

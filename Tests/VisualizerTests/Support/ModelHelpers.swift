@@ -14,6 +14,8 @@ func modelAfter(
     var model = Model(setup: ClusterSetup(nodeCount: nodes), size: size)
     model.handle(.character(" "))
     for line in session.split(separator: "\n") { model.perform(String(line)) }
+    // A new cluster starts playing.
+    model.pause()
     return model
 }
 

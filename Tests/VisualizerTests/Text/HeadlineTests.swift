@@ -86,12 +86,12 @@ struct HeadlineTests {
         #expect(text(of: model) == "n4 cannot reach n5")
     }
 
-    @Test("when several voters refuse at one moment, each step's headline names its own voter")
+    @Test("when several voters refuse at one moment, each row's headline names its own voter")
     func simultaneousRefusals() {
         var model = modelAfter(Self.tie)
         var refusals = 0
         while model.world.leader == nil {
-            press("s", on: &model)
+            press("c", on: &model)
             guard let row = model.explainedRow.map(model.headline), row.contains("refuses") else {
                 continue
             }

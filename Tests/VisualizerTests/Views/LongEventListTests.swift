@@ -33,8 +33,8 @@ struct LongEventListTests {
         #expect(model.visibleRows.allSatisfy { model.story.rows[$0].step < 200 })
         model.filter(by: "")
         press("C", on: &model)
-        let crash = try #require(model.story.lastRow(at: .story))
-        #expect(model.headline(of: model.story.rows[crash]).contains("n1"))
+        let previous = try #require(model.story.lastRow(at: .story))
+        #expect(model.headline(of: model.story.rows[previous]).contains("answers request 1"))
         #expect(model.history.stepCount > 20 && model.history.stepCount < 2_000)
     }
 

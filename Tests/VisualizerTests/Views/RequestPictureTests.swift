@@ -17,7 +17,7 @@ struct RequestPictureTests {
 
     private let stages: [String] = [
         "n3 has written x=1 to its disk", "n3 has sent x=1 for replication",
-        "The write x=1 is not committed yet", "n3 commits entry 2",
+        "n5 has written x=1 to its disk", "n3 commits entry 2",
         "n3 replies \"OK\" to the client that sent x=1", "n2 learns that x=1 is committed",
         "n1, n2, n4 and n5 have applied x=1 too",
     ]
@@ -32,25 +32,13 @@ struct RequestPictureTests {
         }
     }
 
-    @Test("playback rests at each stage but the first follower's commit")
-    func playback() {
-        var model: Model = model("propose n3 put x 1")
-        model.player.play()
-        var frames: [String: Int] = [:]
-        for _ in 0..<120 {
-            model.elapse(microseconds: StageHold.duration / 10)
-            frames[model.headline.text, default: 0] += 1
-        }
-        #expect(stages.filter { frames[$0, default: 0] < 9 } == ["n2 learns that x=1 is committed"])
-    }
-
     @Test("a burst has the stages of one write, and a workload has none")
     func manyWrites() {
         let burst: String = (1...10).map { "propose n3 put x \($0); " }.joined()
         #expect(model(burst + "run 50ms").history.events.count { $0.milestone == .replied } == 1)
         let workload: Model = model("workload clients=2; run 100ms")
         #expect(workload.world.requests.successCount > 0)
-        let election: [Milestone] = [.voteGranted, .voteCounted, .leaderAnnounced]
+        let election: [Milestone] = [.voteGranted, .voteGranted, .voteCounted, .leaderAnnounced]
         #expect(workload.history.events.compactMap(\.milestone) == election)
     }
 

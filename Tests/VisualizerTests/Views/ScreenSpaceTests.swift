@@ -28,6 +28,7 @@ struct ScreenSpaceTests {
         press(" ", on: &model)
         for line in Self.splitVote.split(separator: "\n") { model.perform(String(line)) }
         model.size = Size(width: width, height: height)
+        model.pause()
         // Dismiss the notice of the last command.
         press("z", on: &model)
         press("z", on: &model)

@@ -192,7 +192,7 @@ struct SnapshotPictureTests {
 }
 
 extension Model {
-    var headline: Headline { HeadlineFormatter(l10n).headline(of: world, history.events) }
+    var headline: Headline { shownHeadline(l10n) }
 
     var table: NodeTableView {
         get throws { try #require(layout.flatMap { NodeTableView(self, $0) }) }

@@ -1,4 +1,5 @@
 import RaftSim
+import Scenes
 import TerminalUI
 import Visualizer
 
@@ -35,6 +36,12 @@ struct CaptionedScreen {
 
     private static func lines(_ caption: ExportCaption, _ width: Int) -> [String] {
         TextMetrics.wrap(TextMetrics.unshaped(caption.text), columns: max(1, width - 4))
+    }
+
+    func symbols(of model: Model) -> Set<LegendSymbol> {
+        var model = model
+        model.handle(.resize(Size(width: size.width, height: size.height - captionRows)))
+        return model.drawnSymbols
     }
 
     func frame(of model: Model, _ glyphs: Glyphs) -> ScreenBuffer {

@@ -1,12 +1,14 @@
+import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 import Visualizer
 
 /// Plays a script as an animation: the frames, captions and marks in real time. The same script
 /// always produces the same animation, frame by frame.
 ///
-/// Virtual time passes as it does on the screen (slowly while something is happening). Idle
-/// stretches are shortened, and a page's picture stays until its caption has been read.
+/// Virtual time passes as it does on the screen, from one main event to the next. Idle time
+/// is limited, and a page's picture stays until its caption has been read.
 package struct ScreenAnimation: Sequence, IteratorProtocol {
     package struct Settings: Hashable, Sendable {
         package var size = Size(width: 120, height: 40)
@@ -18,6 +20,8 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         package var speed: Speed?
         /// An extra speed-up factor for the simulation. It does not shorten captions.
         var speedup = 1
+        /// What the legend lists while the cluster moves.
+        var marks: [LegendSymbol]?
         /// Whether captions are drawn above the screen. If not, they appear only as subtitles.
         package var hasCaptions = true
         /// Whether frames are drawn. If not, the animation yields only captions and marks.
@@ -51,6 +55,14 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     private var camera: PageCamera
     private let closingMark: Narrated?
     private var screen: CaptionedScreen
+    /// Is at `moment`. Nil if only the last frame is wanted.
+    private var pacer: Pacer?
+    /// Whether a caption has been shown, so that the way to the next one needs no sentences.
+    private var hasShownCaption = false
+    /// Set during a rehearsal.
+    private var census: MarkCensus?
+    /// The command of the next move, which appears together with its effect.
+    private var nextCommand: String?
     private var queue: [Scene] = []
     private var isFinished = false
     private var isPlaying = true
@@ -72,6 +84,8 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         playhead = Playhead(script, span, reportsProgress: settings.hasFrames)
         moment = (span.start, playhead.history.world.now)
         camera = PageCamera(script, span, settings: settings)
+        camera.model.preferences.marksOfAnimation = settings.marks
+        pacer = Pacer(at: playhead.history)
         closingMark = span.closingMark
         screen = CaptionedScreen(script, settings.size, hasCaptions: settings.hasCaptions)
         for name in script.legs[..<span.firstLeg].compactMap(\.mark) { screen.enter(name) }
@@ -83,9 +97,10 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     }
 
     private mutating func advance() {
-        let slowdown = slowdown
-        // Once the idle limit is used up, idle moves take no time.
-        switch playhead.next(skippingIdle: idle >= settings.idleLimit) {
+        let slowdown: Double = nextSlowdown()
+        // Once the idle limit is used up, idle moves take no time. In a long wait, they are a blur.
+        let isBlurred: Bool = speed == .auto && slowdown < 1
+        switch playhead.next(skippingIdle: idle >= settings.idleLimit || isBlurred) {
         case .item(let item):
             catchUp(slowdown)
             show(item)
@@ -97,21 +112,28 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
             leavePage()
             burst = playhead.restOfBurst
             let command = ":" + input.readable(camera.model.l10n)
-            screen.command =
+            nextCommand =
                 burst == 0
                 ? command
                 : camera.model.l10n.say("export.burst", ["command": command, "count": burst])
-            (isDirty, idle) = (true, 0)
-            hold(ScreenAnimation.commandHold)
+            if speed != .auto {
+                idle = 0
+                showCommand()
+                hold(ScreenAnimation.commandHold)
+            }
         case .move(let events): move(events, slowdown)
-        case .switchBranch, .skip: arrive()
+        case .skip: catchUp(slowdown)
+        case .switchBranch: arrive()
         case .jump:
+            finishSentence()
             leavePage()
             screen.caption = nil
             screen.command = camera.model.l10n.say("export.goesBack")
             arrive()
+            if pacer != nil { pacer = Pacer(at: playhead.history) }
             pause(ScreenAnimation.commandHold)
         case nil:
+            finishSentence()
             isPlaying = false
             isDirty = true
             hold(ScreenAnimation.finalHold)
@@ -130,13 +152,31 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
 
     // MARK: Time
 
-    /// The microseconds of animation that a microsecond of virtual time takes, as a fraction.
-    private var slowdown: (times: Int, over: Int) {
-        switch settings.speed ?? playhead.history.world.options.speed {
-        case .times(let factor): (1, factor)
-        case .fraction(let divisor): (divisor, 1)
-        case .auto: (playhead.history.world.autoDivisor, 1)
-        }
+    private var speed: Speed { settings.speed ?? playhead.history.world.options.speed }
+
+    /// The microseconds of animation that a microsecond of virtual time takes, up to the next move.
+    private mutating func nextSlowdown() -> Double {
+        var pace = Stretch.Settings()
+        pace.speed = speed
+        pace.longestGap = Double(settings.idleLimit)
+        pace.caption = hasShownCaption ? playhead.movesToNextCaption : nil
+        // An explicit speed keeps its ratio, up to the idle limit.
+        pace.keepsGaps = speed != .auto
+        return pacer?.slowdown(in: playhead.history, pace) ?? 0
+    }
+
+    private mutating func showCommand() {
+        guard let command = nextCommand.take() else { return }
+        screen.command = command
+        isDirty = true
+    }
+
+    /// Rests until the present sentence has been read.
+    private mutating func finishSentence() {
+        let rest: Double = pacer?.restBeforeNextEvent ?? 0
+        pacer?.spend(rest)
+        moving += Int(rest)
+        hold(Int(rest) / settings.speedup)
     }
 
     /// Catches up with the playhead.
@@ -146,21 +186,21 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     }
 
     /// Plays the time that has passed without a move.
-    private mutating func catchUp(_ slowdown: (times: Int, over: Int)) {
+    private mutating func catchUp(_ slowdown: Double) {
         guard playhead.history.world.now != moment.time else { return }
         let end: Int = playhead.history.events.endIndex
         move(end..<end, slowdown)
     }
 
     /// Plays the time up to the move that the playhead has just made.
-    private mutating func move(_ new: Range<Int>, _ slowdown: (times: Int, over: Int)) {
+    private mutating func move(_ new: Range<Int>, _ slowdown: Double) {
         leavePage()
         let (start, events) = (moment.time, playhead.history.events[new])
         // At the tip the clock may have run past the last event, so use that event's time.
         let end = (playhead.history.isAtTip ? events.last?.time : nil) ?? playhead.history.world.now
         let span = Swift.max(0, end.microseconds - start.microseconds)
         let real = Swift.min(
-            span * slowdown.times / slowdown.over, Swift.max(0, settings.idleLimit - idle))
+            Int(Double(span) * slowdown), Swift.max(0, settings.idleLimit - idle))
         // The wait for a timeout is the point of a partition, so it is not cut short.
         let isCutOff = events.contains {
             if case .network(.lost(_, _, _, _, .linkCut)) = $0.kind { true } else { false }
@@ -176,6 +216,25 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
             draw(at: nextFrame)
         }
         now = target
+        pacer?.spend(Double(real))
+        showMove()
+    }
+
+    /// Shows the effect of the playhead's move, with its command and its sentence.
+    private mutating func showMove() {
+        var next: Pacer? = pacer
+        let isMainEvent: Bool = next?.follow(playhead.history) == true
+        // A command that only moves a message along, as at the manual pace, has no sentence.
+        let isUntoldCommand: Bool = nextCommand != nil && !isMainEvent
+        if isMainEvent {
+            finishSentence()
+        } else if isUntoldCommand {
+            showCommand()
+            hold(ScreenAnimation.commandHold)
+            next?.spend(Double(ScreenAnimation.commandHold))
+        }
+        pacer = next
+        showCommand()
         arrive()
         isDirty = true
     }
@@ -196,13 +255,23 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         nextFrame = (time / interval + 1) * interval
         guard isDirty else { return }
         isDirty = false
+        if isPlaying, census?.isDue(at: time) == true {
+            aimCamera()
+            let symbols: Set<LegendSymbol> = screen.symbols(of: camera.model)
+            census?.add(symbols, at: time)
+        }
         guard settings.hasFrames else { return }
         queue.append(Scene(time: time, change: .frame(frame())))
     }
 
-    private mutating func frame() -> ScreenBuffer {
+    private mutating func aimCamera() {
         camera.model.playback.isPlaying = isPlaying
+        camera.model.playback.commentary = pacer?.commentary
         camera.model.show(moment.place, at: moment.time, speed: settings.speed)
+    }
+
+    private mutating func frame() -> ScreenBuffer {
+        aimCamera()
         camera.model.scanWholeBranch()
         return screen.frame(of: camera.model, settings.glyphs)
     }
@@ -210,17 +279,19 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     /// The target length of an animation, in microseconds, when no speed was given.
     static let targetLength = 180_000_000
 
-    /// Speeds up the simulation if the animation would last longer than `targetLength`.
-    static func spedUp(
+    /// Plays the animation once without frames. That finds the marks for its legend, and speeds up
+    /// the simulation if it would last longer than `targetLength`.
+    static func rehearsed(
         _ settings: Settings, for script: ExportSource, _ span: ExportSource.Span
     ) -> Settings {
-        guard settings.speed == nil else { return settings }
         var settings = settings
         settings.hasFrames = false
         var play = ScreenAnimation(script, span: span, settings: settings)
+        play.census = MarkCensus()
         while play.next() != nil {}
         settings.hasFrames = true
-        guard play.now > targetLength else { return settings }
+        settings.marks = play.census?.marks
+        guard settings.speed == nil, play.now > targetLength else { return settings }
         // Captions and pauses keep their length; only the rest is sped up.
         let left = Swift.max(targetLength - (play.now - play.moving), targetLength / 3)
         settings.speedup = (play.moving + left - 1) / left
@@ -242,6 +313,9 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
 
     /// Holds a page's picture until its captions are read, and for as long as its `wait` says.
     private mutating func show(_ page: ScriptPage) {
+        finishSentence()
+        if !page.captions.isEmpty { hasShownCaption = true }
+        camera.model.playback.commentary = nil
         camera.show(page)
         isDirty = true
         let start: Int = now
@@ -288,7 +362,7 @@ extension ScreenAnimation {
             size: settings.size, title: script.title, idleLimit: targetLength, theme: theme,
             depth: depth)
         var shown: ScreenBuffer?
-        let settings = ScreenAnimation.spedUp(settings, for: script, span)
+        let settings = ScreenAnimation.rehearsed(settings, for: script, span)
         for scene in ScreenAnimation(script, span: span, settings: settings) {
             switch scene.change {
             case .frame(let frame):
@@ -309,7 +383,7 @@ extension ScreenAnimation {
     package static func subtitles(
         _ script: ExportSource, span: ExportSource.Span, settings: Settings
     ) -> String {
-        var settings = ScreenAnimation.spedUp(settings, for: script, span)
+        var settings = ScreenAnimation.rehearsed(settings, for: script, span)
         settings.hasFrames = false
         var subtitles = WebVTTWriter(title: script.title)
         var shown: (text: String, start: Int)?
@@ -332,6 +406,7 @@ extension ScreenAnimation {
         var settings = settings
         settings.hasFrames = false
         var animation = ScreenAnimation(script, span: span, settings: settings)
+        animation.pacer = nil
         // Narration and the last command leave traces on the screen; other moves can be skipped.
         while !animation.isFinished {
             animation.playhead.skipMoves()

@@ -62,7 +62,7 @@ package struct AnimatedSVG {
         }
         var last: ScreenBuffer?
         var isNeeded = true
-        let settings = ScreenAnimation.spedUp(settings, for: script, span)
+        let settings = ScreenAnimation.rehearsed(settings, for: script, span)
         for scene in ScreenAnimation(script, span: span, settings: settings) {
             length = max(length, scene.time)
             if case .caption = scene.change { isNeeded = true }

@@ -282,6 +282,27 @@ function drawLegend({ nodes, columns }, legend) {
     samples.set(state, sample + samples.get(state));
   }
   if (columns.some((column) => column.acknowledgments)) add('acknowledged', '■□');
+  return labeledSamples(samples, legend);
+}
+
+/**
+ * The legend of a cluster that plays: the commonest marks, whether or not they are drawn.
+ * @param {Legend} legend
+ */
+function drawFixedLegend(legend) {
+  /** @type {(state: string) => string} */
+  const cell = (state) => tag('i', { class: `cell ${state}`, ...colored(termColor(1)) }, '');
+  return labeledSamples(new Map([
+    ['committed', cell('committed')], ['stored', cell('stored')],
+    ['underlinedApplied', tag('i', {}, '━')], ['timer', tag('i', {}, '◯')],
+  ]), legend);
+}
+
+/**
+ * @param {Map<string, string>} samples The HTML of each symbol's sample.
+ * @param {Legend} legend
+ */
+function labeledSamples(samples, legend) {
   return Object.entries(legend).filter(([symbol]) => samples.has(symbol))
     .map(([symbol, label]) => tag('span', {}, `${samples.get(symbol)} ${escaped(label)}`)).join('');
 }

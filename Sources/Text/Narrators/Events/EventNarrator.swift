@@ -24,11 +24,13 @@ package struct EventNarrator: Localizing {
     /// Describes a vote that is lost, or that arrives twice; nil for any other event.
     private func mishap(ofVote event: Event) -> String? {
         switch event.kind {
-        case .network(.lost(_, let kind, _, _, _)) where event.milestone == .voteLost:
-            let descriptor: EventDescriptor = event.kind.descriptor
+        case .network(.lost(_, let kind, let from, let to, let loss))
+        where event.milestone == .voteLost:
+            let reason: MessageKey =
+                loss == .dropped ? l10n.source.phrases.dropped : .member("\(loss)", of: "loss")
             return say(
-                kind == .voteResponse ? "event.voteLost" : "event.preVoteLost", count: nil,
-                values(of: descriptor.operands, count: nil))
+                kind == .voteResponse ? "event.voteLost" : "event.preVoteLost",
+                ["from": from, "to": to, "reason": say(reason)])
         case .fact(.election(.voteCounted(let voter, _, _, _, _, _))) where event.isRepeat:
             return say("event.voteRepeated", ["node": event.node, "voter": voter])
         default: return nil

@@ -14,15 +14,6 @@ package struct HeadlineEvent: Sendable {
         return event.node
     }
 
-    /// Whether playback goes on without a rest to read it.
-    package var isPassing: Bool {
-        switch event.kind {
-        case .fact(.election(.voteGranted)), .fact(.election(.voteCounted)): true
-        case .fact(.follower(.conflictTruncated)): false
-        default: event.isRepeat || event.milestone?.replacesEarlierNews == true
-        }
-    }
-
     /// A stage of an election or a repair is a stop of its own, so it replaces even more important
     /// news from an earlier step at its instant.
     fileprivate func isStage(after earlier: Event) -> Bool {

@@ -157,7 +157,7 @@ package struct SnapshotFormatter: Localizing {
             attempt.neededIndex.map { say("snapshot.cause", ["sender": sender, "index": $0]) }
         case .generated:
             attempt.position.map { say("snapshot.isCopy", ["sender": sender, "index": $0.index]) }
-        case .sending where isAlreadyThere: nil
+        case .sending where isAlreadyThere: restart
         case .sending:
             restart ?? attempt.position.map { say("snapshot.unusable", ["index": $0.index]) }
         case .received: nil

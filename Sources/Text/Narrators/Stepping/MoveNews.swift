@@ -17,7 +17,10 @@ struct MoveNews {
     }
 
     /// The one that the screen is about. Of equally important events, the last has the outcome.
-    var subject: Event? { events.reversed().min { $0.importance < $1.importance } }
+    func subject(among isEligible: (Event) -> Bool = { _ in true }) -> Event? {
+        guard !events.isEmpty else { return nil }
+        return events.reversed().filter(isEligible).min { $0.importance < $1.importance }
+    }
 }
 
 extension Event {
@@ -39,6 +42,7 @@ extension Event {
         if milestone == .voteGranted { return .decidingVote }
         guard let topic = HeadlineTopic(self) else { return milestone == nil ? .other : .stage }
         if topic == .givesUp || topic == .followsAnother { return .withdrawal }
+        if topic == .stage, milestone == nil { return .stage }
         let isUpheaval: Bool = topic.rawValue <= HeadlineTopic.termLost.rawValue
         return isUpheaval ? .upheaval(rank: topic.rawValue) : .news(rank: topic.rawValue)
     }

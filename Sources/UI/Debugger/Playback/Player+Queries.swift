@@ -14,9 +14,16 @@ extension Player {
     /// What the screen is about; nil away from a stop, and at the finer levels of detail.
     package var subject: StopSubject? {
         guard let found = playback.foundSubject, playback.detail == .story,
+            playback.runningCommentary == nil,
             found.place == history.exactPlace
         else { return nil }
         return found.subject
+    }
+
+    /// The row of the main event that playback is telling.
+    package var toldRow: Int? {
+        guard case .event(let main) = playback.runningCommentary else { return nil }
+        return row(ofEventNumbered: main.event.number)
     }
 
     private var subjectIndex: Int? {

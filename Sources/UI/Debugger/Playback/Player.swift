@@ -14,8 +14,8 @@ package struct Player: Sendable {
     @Versioned package private(set) var latest = EventList()
     /// The story-level events of the whole branch.
     @Versioned package var timeline = Timeline()
-    private var fastForward = FastForward()
-    private var stageHold = StageHold()
+    /// Nil until playback starts.
+    @Shared private var pacer: Pacer?
     /// The revision of `runner` that `latest` and `timeline` reflect.
     private var rowsRevision: Revision?
     /// The moves at which forward steps began, so that stepping back undoes exactly those steps.
@@ -64,6 +64,7 @@ package struct Player: Sendable {
     package mutating func resetRows(filter: HistoryFilter, _ l10n: Localizer) {
         (latest, timeline, stepOrigins) = (EventList(), Timeline(), [])
         playback.foundSubject = nil
+        pacer = nil
         filterRows(filter, l10n)
     }
 
@@ -106,21 +107,7 @@ package struct Player: Sendable {
 
     // MARK: Playing
 
-    /// Real seconds per virtual second at this moment.
-    package func divisor(gap: Int) -> Int {
-        // Between captions, the lesson sets the pace.
-        let limit: Int = gap == 0 && BatchPace.applies(to: world) ? BatchPace.divisor : .max
-        return playback.divisor(auto: min(world.autoDivisor, limit), gap: gap)
-    }
-
-    /// Whether playback is hurrying through idle time.
-    package var isSkipping: Bool {
-        playback.isPlaying && fastForward.span * divisor(gap: 0) > FastForward.duration
-    }
-
     package mutating func play() {
-        stageHold = StageHold()
-        fastForward = FastForward()
         playback.isPlaying = true
         playback.changes = nil
         stepOrigins = []
@@ -133,46 +120,48 @@ package struct Player: Sendable {
         findChanges(l10n)
     }
 
-    /// Plays up to the next move, and deducts the real microseconds that this takes from `budget`.
-    /// - Parameters:
-    ///   - skipLimit: the move up to which idle time may be skipped; nil if it may not.
-    ///   - attached: the user's code, if the steps beyond the tip have to come from it.
-    /// - Returns: false if the budget ran out first.
-    package mutating func playMove(
-        budget: inout Int, gap: Int, skipLimit: Int?, attached: (any AttachedNodes)?
-    ) -> Bool {
-        guard stageHold.wait(&budget) else { return false }
-        let holdsStages: Bool = playback.holdsStages(gap: gap)
-        if let skipLimit {
-            fastForward.plan(
-                history, playback, upTo: skipLimit, isBlind: attached != nil && history.isAtTip)
-        } else {
-            fastForward = FastForward()
-        }
-        let (now, event) = (world.now, history.events.endIndex)
-        var (divisor, factor) = (self.divisor(gap: gap), playback.factor(gap: gap))
-        if fastForward.span * divisor > FastForward.duration * factor {
-            (divisor, factor) = (FastForward.duration, fastForward.span)
-        }
-        let span = budget * factor / divisor
-        guard span > 0 else { return false }
-        let due = playMove(
-            until: now + Duration(microseconds: span), isSingleStep: holdsStages, attached: attached
-        )
-        if holdsStages { stageHold.note(since: event, in: history) }
-        let spent =
-            max(0, due.map { $0.microseconds - now.microseconds } ?? span) * divisor / factor
-        budget -= spent
-        fastForward.note(spent, since: event, history, playback.detail)
-        return due != nil
+    /// Starts a new stretch if the cursor is not where playback has left it, as after an action.
+    package mutating func followCursor() {
+        guard pacer?.isAtCursor(of: history) != true else { return }
+        pacer = Pacer(at: history)
+        playback.commentary = pacer?.commentary
     }
 
-    /// Plays up to the next move, or up to `end` if that comes first.
-    /// - Parameter isSingleStep: whether steps at the same instant are separate moves.
-    /// - Returns: the time of the move; nil if there was none.
+    /// Plays up to the next move, and deducts the real microseconds that this takes from `budget`.
+    /// - Parameter attached: the user's code, if the steps beyond the tip have to come from it.
+    /// - Returns: false if the budget ran out first.
     package mutating func playMove(
-        until end: VirtualTime, isSingleStep: Bool = false, attached: (any AttachedNodes)?
-    ) -> VirtualTime? {
+        budget: inout Double, pace: Stretch.Settings, attached: (any AttachedNodes)?
+    ) -> Bool {
+        followCursor()
+        guard var pacer = self.pacer.take() else { return false }
+        defer {
+            playback.commentary = pacer.commentary
+            self.pacer = pacer
+        }
+        var pace: Stretch.Settings = pace
+        pace.speed = playback.speed
+        pace.isBlind = attached != nil && history.isAtTip
+        while let allowance = pacer.allowance(for: &budget, in: history, pace, playback.tempo) {
+            let sent: SentCounts = world.network.sentByKind
+            let isExtended: Bool =
+                pace.isBlind && attached?.extend(&runner, until: allowance.end) == true
+            let hasMoved: Bool = isExtended || runner.history?.play(allowance) == true
+            pacer.follow(history, after: allowance, budget: &budget)
+            if hasMoved {
+                playback.sentBefore = sent
+                return true
+            }
+            guard allowance.isClockOnly, world.now == allowance.end else { break }
+        }
+        return false
+    }
+
+    /// Without a clock, plays the moves of the next instant, or up to `end` if that comes first.
+    /// - Returns: the time of those moves; nil if there were none.
+    package mutating func playMove(until end: VirtualTime, attached: (any AttachedNodes)?)
+        -> VirtualTime?
+    {
         if let attached, history.isAtTip {
             playback.sentBefore = world.network.sentByKind
             if attached.extend(&runner, until: end) { return world.now }
@@ -182,7 +171,7 @@ package struct Player: Sendable {
             return nil
         }
         playback.sentBefore = world.network.sentByKind
-        if due > world.now, !isSingleStep {
+        if due > world.now {
             runner.history?.advance(to: due)
         } else {
             runner.history?.stepForward()

@@ -6,7 +6,8 @@ import TerminalUI
 /// The packets on one line between a node, at the left, and a leader, at the right.
 ///
 /// A packet's name trails its head, and both move with the elapsed fraction of its flight. When
-/// space is short, names get shorter, then heads lose their text, then names are dropped.
+/// space is short, names get shorter, then heads lose their text, then names are dropped. While
+/// the cluster plays, the names go first, so that a third of the wire stays free to travel on.
 struct Wire {
     struct Placed {
         let packet: Packet
@@ -24,7 +25,8 @@ struct Wire {
     private let start: Int
     private let end: Int
 
-    init(_ packets: [Packet], _ start: Int, _ end: Int, _ y: Int, _ glyphs: Glyphs) {
+    init(_ packets: [Packet], _ start: Int, _ end: Int, _ y: Int, _ glyphs: Glyphs, isMoving: Bool)
+    {
         (self.start, self.end, self.y) = (start, end, y)
         let order = packets.enumerated().sorted {
             ($1.element.rank, $0.offset) < ($0.element.rank, $1.offset)
@@ -32,12 +34,13 @@ struct Wire {
         placed = order.prefix(max(1, (end - start) / 3)).map { Placed(packet: $0.element) }
         hidden = packets.count - placed.count
         let room = end - start - (hidden > 0 ? 3 : 0)
-        assignLabels(in: room, glyphs)
+        assignLabels(in: room, glyphs, isMoving: isMoving)
         spread(to: start + room)
     }
 
     /// Allocates the space: first heads, then a short name for each, then the longest names.
-    private mutating func assignLabels(in room: Int, _ glyphs: Glyphs) {
+    private mutating func assignLabels(in room: Int, _ glyphs: Glyphs, isMoving: Bool) {
+        let travel: Int = isMoving ? (room + 2) / 3 : 0
         var spare = room - placed.reduce(0) { $0 + $1.width }
         func take(_ index: Int, head: String, name: String, keeping reserve: Int = 0) -> Bool {
             // A packet that never has a head has a dot instead.
@@ -53,13 +56,14 @@ struct Wire {
         for index in placed.indices { _ = take(index, head: placed[index].packet.head, name: "") }
         for index in placed.indices {
             let name = placed[index].packet.names.last ?? ""
-            guard !take(index, head: placed[index].head, name: name) else { continue }
+            guard !take(index, head: placed[index].head, name: name, keeping: travel), !isMoving
+            else { continue }
             // A request's name says more than its head, but a reply's head is the answer.
             if placed[index].packet.isOutbound { _ = take(index, head: "", name: name) }
         }
         for index in placed.indices where !placed[index].name.isEmpty {
             // Some of the wire stays free, so that the packet is seen to move.
-            let reserve = placed[index].packet.rank == .heartbeat ? room / 4 : 2
+            let reserve = max(travel, placed[index].packet.rank == .heartbeat ? room / 4 : 2)
             _ = placed[index].packet.names.first {
                 take(index, head: placed[index].head, name: $0, keeping: reserve)
             }

@@ -110,7 +110,7 @@ struct Wiring {
             packets[2] = [packets[0].remove(at: moved)]
         }
         for (line, packets) in packets.enumerated() where !packets.isEmpty {
-            wires.append(Wire(packets, start, end, y + line, glyphs))
+            wires.append(Wire(packets, start, end, y + line, glyphs, isMoving: scene.isMoving))
         }
     }
 

@@ -54,7 +54,7 @@ extension Model {
         if view.pane == .why || view.pane == .history {
             synchronize()
             scanWholeBranch()
-            // Without a number, a view is of the story's last row, even at a stop for another event.
+            // Without a number, a view is of the story's last row, whatever the stop is for.
             player.findSubject()
             let shown: Int? =
                 view.number.map { latestEventNumber - $0 }

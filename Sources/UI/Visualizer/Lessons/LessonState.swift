@@ -65,9 +65,6 @@ package struct LessonState: Sendable {
         }
     }
 
-    /// The gap between captions that playback is crossing (see `Playback`).
-    var captionGap: Int { presentation?.captionGap ?? 0 }
-
     /// Whether History names a chapter. Later ones would give too much away, and an exercise's
     /// chapters only separate its setup from its task.
     func names(chapter name: String) -> Bool {

@@ -20,7 +20,8 @@ extension Model {
             if isFresh { _ = runner.takeRecord() }
             let (old, words) = (playback, l10n.wording)
             restart(tour.cluster)
-            prefer(speed: old.speed, detail: old.detail, words: words)
+            prefer(speed: nil, detail: old.detail, words: words)
+            playback.tempo = old.tempo
             synchronize()
         }
         lessonState.presentation = nil

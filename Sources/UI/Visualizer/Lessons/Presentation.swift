@@ -40,8 +40,6 @@ struct Presentation: Sendable {
     private(set) var isPlaying = false
     /// Whether the last page has been read and the lesson's conclusion is shown.
     private(set) var isConcluded = false
-    /// Virtual microseconds from the last caption to the next one.
-    private var gap = 0
 
     init(_ script: PresentedScript) {
         self.script = script
@@ -77,12 +75,15 @@ struct Presentation: Sendable {
         return FocusedPage(focus: focus)
     }
 
-    /// The move up to which playback may skip idle time; nil while a caption is being read.
-    var skipLimit: Int? {
-        guard isPlaying, let next = nextStop else { return .max }
-        let items = script.items[next.items]
-        guard let first = items.firstIndex(where: \.isSay) else { return next.place.moves }
-        return first < presentedCount ? nil : items[first].place.moves
+    /// How playback gets to the next `say` before the next stop, or else to that stop.
+    var pace: Stretch.Settings {
+        var pace = Stretch.Settings()
+        guard isPlaying, let next = nextStop else { return pace }
+        let says: [Int] = next.items.filter { script.items[$0].isSay }
+        let coming: Place? = says.first { $0 >= presentedCount }.map { script.items[$0].place }
+        pace.caption = coming?.branch == next.place.branch ? coming?.moves : next.place.moves
+        pace.keepsGaps = says.contains { $0 < presentedCount }
+        return pace
     }
 
     /// The index of the first item that belongs to what is shown now.
@@ -91,9 +92,6 @@ struct Presentation: Sendable {
         let items = script.stops[stop].items
         return isAtStop ? items.lowerBound : items.upperBound
     }
-
-    /// The gap between captions that playback is crossing (see `Playback`); 0 if it is not playing.
-    var captionGap: Int { isPlaying ? gap : 0 }
 
     /// Whether the cursor is on the script: at its current place, or later on the same branch.
     func isOnScript(_ here: Place) -> Bool {
@@ -151,20 +149,7 @@ struct Presentation: Sendable {
         {
             end += 1
         }
-        let cues = present(upTo: end)
-        // A mark or a `look` is not a caption, so the audience is still waiting for the next one.
-        if items[start..<end].contains(where: \.isSay) { measureGap(in: history) }
-        return cues
-    }
-
-    /// Measures the virtual time until the next `say` before the next stop, or else to that stop.
-    mutating func measureGap(in history: History) {
-        guard isPlaying, let next = nextStop else { return }
-        let items = script.items[max(presentedCount, next.items.lowerBound)..<next.items.upperBound]
-        let caption = items.first(where: \.isSay)?.place
-        let end = caption.flatMap { $0.branch == next.place.branch ? $0 : nil } ?? next.place
-        guard let time = history.world(at: end)?.now else { return }
-        gap = max(0, time.microseconds - history.world.now.microseconds)
+        return present(upTo: end)
     }
 
     /// Moves to a stop and presents all its items.

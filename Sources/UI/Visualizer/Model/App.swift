@@ -65,9 +65,14 @@ package struct App<Screen: Terminal> {
             longTask.reset(afterKey: key != nil)
             let start = TableAnimation.Start(place: model.history.place, time: model.world.now)
             let now = clock()
-            model.elapse(microseconds: now - last)
-            last = now
+            // A key acts on the picture that the user has seen, and its effect is the next frame.
+            let wasPlaying: Bool = model.playback.isPlaying
             if let key { handle(key) }
+            let isUndisturbed: Bool =
+                wasPlaying && model.history.place == start.place && !model.hasQuit
+            if isUndisturbed { model.elapse(microseconds: now - last) }
+            // The time that a key's work has taken is not played.
+            last = isUndisturbed || key == nil ? now : clock()
             pollWatchedLog()
             search()
             model.scanBranch()

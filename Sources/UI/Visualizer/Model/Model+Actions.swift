@@ -40,7 +40,7 @@ extension Model {
     private mutating func performUnclaimed(_ action: Action) {
         switch action {
         case .playOrPause: playOrPause()
-        case .slower, .faster: changeSpeed(by: action == .slower ? -1 : 1)
+        case .slower, .faster: showNotice(playback.changeSpeed(isFaster: action == .faster, l10n))
         case .stepForward, .stepBack: step(forward: action == .stepForward)
         case .nodeForward, .nodeBack: step(forward: action == .nodeForward, at: target)
         case .storyForward, .storyBack: continueStory(forward: action == .storyForward)

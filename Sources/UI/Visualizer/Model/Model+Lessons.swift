@@ -129,10 +129,6 @@ extension Model {
                 player.play()
                 playback.readingTimeLeft = playback.readingTimeLeft.map { _ in 0 }
                 followPresentation()
-                updatePresentation { presentation, history in
-                    presentation.measureGap(in: history)
-                    return []
-                }
             case .announceReturn: showNotice(l10n.say("notice.backToScript"))
             }
         }

@@ -12,10 +12,6 @@ extension Model {
         player.halt(l10n)
     }
 
-    mutating func changeSpeed(by change: Int) {
-        showNotice(playback.changeSpeed(by: change, from: divisor, l10n))
-    }
-
     /// Lets real time pass while playing.
     /// - Parameter microseconds: since the last call.
     package mutating func elapse(microseconds: Int) {
@@ -24,12 +20,10 @@ extension Model {
         var budget = playback.budget(after: microseconds)
         // The speed may change with every move, so play them one at a time.
         for _ in 0..<10_000 {
-            let limit: Int? = isPresenting ? lessonState.presentation?.skipLimit : .max
-            guard
-                player.playMove(
-                    budget: &budget, gap: lessonState.captionGap, skipLimit: limit,
-                    attached: backend.nodes)
-            else { break }
+            let pace: Stretch.Settings = lessonState.presentation?.pace ?? Stretch.Settings()
+            guard player.playMove(budget: &budget, pace: pace, attached: backend.nodes) else {
+                break
+            }
             synchronize()
             if !playback.isPlaying || stopsHere() || playback.readingTimeLeft ?? 0 > 0 { break }
         }
@@ -74,7 +68,7 @@ extension Model {
     /// Highlights what the last row before the cursor changed, and the subject of a stop there.
     package mutating func highlightChanges() {
         player.findChanges(l10n)
-        player.findSubject()
+        findSubject()
     }
 
     /// Runs work that simulates or replays many moves. If that takes long, the user sees its

@@ -40,9 +40,6 @@ extension Model {
     /// Whether pale cells can be shown by their background. A lecture hall needs brackets.
     var hasTints: Bool { preferences.hasTints && arrangement != .hall }
 
-    /// Real seconds per virtual second at this moment.
-    package var divisor: Int { player.divisor(gap: lessonState.captionGap) }
-
     package var menu: [MenuItem] { ActionMenuViewModel(model: self).items }
 
     /// The two lines about the present moment.
@@ -50,6 +47,14 @@ extension Model {
     func headline(_ l10n: Localizer, tellsNext: Bool = true) -> Headline {
         HeadlineFormatter(l10n).headline(
             of: world, history.events, at: player.subject, tellsNext: tellsNext)
+    }
+
+    /// The headline on the screen, which is one short sentence while the cluster moves.
+    func shownHeadline(_ l10n: Localizer) -> Headline {
+        let told: Headline? = playback.runningCommentary.flatMap {
+            CommentaryFormatter(l10n).headline($0, in: history)
+        }
+        return told ?? headline(l10n, tellsNext: playback.revealsNextElection)
     }
 
     var headlineSubject: HeadlineSubject {
@@ -163,7 +168,7 @@ extension Model {
     /// The number of the row that the Why pane explains.
     var explainedRowNumber: Int? {
         if let selectedRow, story.rows.indices.contains(selectedRow) { return selectedRow }
-        return player.subjectRow ?? player.newestRow
+        return player.toldRow ?? player.subjectRow ?? player.newestRow
     }
 
     var explainedRow: EventRow? { explainedRowNumber.map { story.rows[$0] } }

@@ -136,13 +136,26 @@ package struct Model: Sendable {
         showAnswer()
         findAwaited()
         followLesson()
-        if !playback.isPlaying { player.findSubject() }
+        if !playback.isPlaying { findSubject() }
     }
 
-    /// Looks ahead: for whether the cursor is at a stop, and for as many rows of the forecast as
+    /// A page's caption is about the story's last event, and not about a small change after it.
+    mutating func findSubject() {
+        player.findSubject()
+        let isAtPage: Bool =
+            lessonState.exportedPage != nil
+            || isOnScript && lessonState.presentation?.isAtStop == true
+        if isAtPage, let subject = player.subject, subject.news == nil { player.ignoreSubject() }
+    }
+
+    /// Finds what to tell at the cursor, and updates the forecast, with as many rows as
     /// the History pane may have room for.
     mutating func updateForecast() {
-        if !playback.isPlaying { player.findSubject() }
+        if !playback.isPlaying {
+            findSubject()
+        } else if !preferences.isExport {
+            player.followCursor()
+        }
         let isTall = size.height >= 30 || selection.isZoomed
         player.updateForecast(rows: isTall ? HistoryView.maxForecastRows : 1)
     }

@@ -3,6 +3,7 @@ import HelpSearch
 import Localization
 import Narrators
 import RaftSim
+import Scenes
 import TerminalUI
 
 /// How the user has set up the screen. It affects neither a running cluster nor its recording.
@@ -23,6 +24,8 @@ package struct Preferences: Sendable {
     package var showsHints = true
     /// Whether the screen is drawn for a reader, who has no keys and only one branch.
     var isExport = false
+    /// What the legend lists while an exported animation moves, the commonest first.
+    package var marksOfAnimation: [LegendSymbol]?
     /// Whether the frame is a figure in an article, where nothing plays.
     var isFigure = false
     /// Whether bytes and milliseconds of each frame are shown.

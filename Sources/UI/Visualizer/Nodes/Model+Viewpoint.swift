@@ -43,6 +43,7 @@ extension Model {
         var viewpoint = lessonViewpoint
         viewpoint.changes = playback.changes
         viewpoint.subject = player.subject
+        viewpoint.isMoving = playback.runningCommentary != nil
         viewpoint.cursor.node = selectedNode
         viewpoint.cursor.indexInView = selection.logIndexInFocus(in: world)
         if selection.focus == .log {

@@ -29,13 +29,10 @@ struct HeadlineView: View {
         // Leave room for the badge at the end of the first row.
         let badge =
             model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1
-        func current(_ l10n: Localizer) -> Headline {
-            model.headline(l10n, tellsNext: model.playback.revealsNextElection)
-        }
-        var headline = current(model.l10n)
+        var headline = model.shownHeadline(model.l10n)
         if !headline.isViolation, TextMetrics.width(headline.more) > rect.width - 2 {
             headline.more = model.l10n.fitting(rect.width - 2, buffer.glyphs, tried: 1) {
-                current($0).more
+                model.shownHeadline($0).more
             }
         }
         let style: StyleRole = headline.isViolation ? .invariantBroken : .text

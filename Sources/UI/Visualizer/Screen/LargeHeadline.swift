@@ -78,13 +78,14 @@ struct LargeHeadline: View {
             world.currentLeader.map { l10n.say("rows.leads", ["node": $0]) }
             ?? l10n.say("rows.nobodyLeads")
         guard own.isEmpty else { return (own, state, .text) }
-        if world.leaders.count == 2, world.currentLeader != nil {
+        let isTelling: Bool = model.player.toldRow != nil
+        if !isTelling, world.leaders.count == 2, world.currentLeader != nil {
             return ([], l10n.say("rows.twoLead"), .roleLeader)
         }
-        let news = (0...1).map { brevity in
+        let news = (0...(isTelling ? 3 : 1)).map { brevity in
             var l10n = l10n
             l10n.brevity = brevity
-            return model.headline(l10n, tellsNext: model.playback.revealsNextElection).text
+            return model.shownHeadline(l10n).text
         }
         return (news, state, .text)
     }

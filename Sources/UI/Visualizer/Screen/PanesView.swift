@@ -50,17 +50,20 @@ struct PanesView: ModelLocalizing {
         }
         if let table, new.contains(.nodes) || new.contains(.time) {
             buffer.fill(layout.legend)
-            table.legend(of: DrawnMarks(panes.map(\.marks)), isMoving: isMoving)
+            table.legend(of: legendContents(of: table, drawn: DrawnMarks(panes.map(\.marks))))
                 .render(in: layout.legend, on: &buffer)
         }
         cache.store(panes, new: new, on: buffer)
         table?.renderCursor(on: &buffer)
     }
 
-    /// Whether symbols come and go faster than their legend could be read.
-    private var isMoving: Bool {
-        let isReading: Bool = model.playback.readingTimeLeft ?? 0 > 0
-        return model.playback.isPlaying && !isReading && !model.world.isObserved
+    /// While the cluster moves, marks come and go faster than their legend could be read.
+    private func legendContents(of table: NodeTableView, drawn: DrawnMarks) -> Legend.Contents {
+        guard model.playback.runningCommentary == nil else {
+            return .fixed(model.preferences.marksOfAnimation ?? table.commonMarks)
+        }
+        let isExportedStill: Bool = model.preferences.isExport && model.playback.isPlaying
+        return .drawn(drawn, isBrief: isExportedStill && !model.world.isObserved)
     }
 
     private func title(of card: CardView) -> PaneFrame {
@@ -176,5 +179,12 @@ struct PanesView: ModelLocalizing {
             return say("screen.explainsRow", ["key": l10n.key(.why), "mark": model.glyphs.now])
         }
         return parts.joined(separator: "  ")
+    }
+}
+
+extension Model {
+    /// The symbols that the table and the timeline show now.
+    package var drawnSymbols: Set<LegendSymbol> {
+        layout.map { PanesView(model: self, layout: $0).symbols } ?? []
     }
 }

@@ -113,21 +113,14 @@ struct StatusLine: View, ModelLocalizing {
     private func settings(within room: Int, _ canvas: Canvas) -> [StyledLine.Span] {
         guard !model.preferences.isFigure, model.focusedPage == nil || model.playback.isPlaying
         else { return [] }
-        if model.player.isSkipping {
-            return [StyledLine.Span(canvas.fitting(forms("rows.fastForward"), room - 2), .text)]
-        }
         var parts: [StyledLine.Span] = []
         if model.runner.isRecorded, model.recording.problem == nil, !model.isPresenting {
             parts.append(StyledLine.Span(say("status.recording"), .textDim))
         }
-        // The automatic speed changes with every message, so a number would only distract.
-        let speeds: [String] =
-            model.playback.speed == .auto
-            ? forms("status.slowMotion") : SpeedFormatter(l10n).slowdowns(model.divisor)
+        let speeds: [String] = SpeedFormatter(l10n).labels(model.playback.tempo)
         let speed: String = canvas.fitting(
             speeds, parts.reduce(room - 2) { $0 - canvas.width($1.text) - 2 })
-        let isRealTime: Bool = model.playback.speed == .auto && model.divisor == 1
-        return speed.isEmpty || isRealTime ? parts : parts + [StyledLine.Span(speed, .textDim)]
+        return speed.isEmpty ? parts : parts + [StyledLine.Span(speed, .textDim)]
     }
 
     /// The other parts on the right, least important first.

@@ -32,6 +32,8 @@ def _pending(headline: Sentence, truth: Truth) -> list[tuple[Node, Entry]]:
         return entry.index == counts(headline.text)[0]
 
     owners = headline.ids("what" if "what" in headline else "node")
+    if headline.key == "headline.writePersisted":
+        owners = set()  # The node may be a follower.
     leaders = [leader for leader in truth.now.leaders if not owners or leader.id in owners]
     return [
         (leader, entry)

@@ -98,6 +98,11 @@ def has_begun(s: Sentence, truth: Truth) -> bool:
 def compaction_is_at_this_stage(s: Sentence, truth: Truth) -> bool:
     index, node = title_of(s, "chart.compaction")["index"], truth.nodes[s["node"]]
     commands = _commands(node.id, index, truth)
+    if s.values["stage"] == "commit" and s.key == "chart.spokenDone":
+        # The node that has committed the command may be a later leader than its proposer.
+        proposed = (entry for id in truth.nodes for entry in _commands(id, index, truth))
+        commits = (commit for entry in proposed for commit in truth.history.commits(entry))
+        return any(each["node"] == node.id and each["step"] <= truth.now.step for each in commits)
     is_done = {
         "propose": bool(commands),
         "commit": any(map(truth.is_committed, commands)),

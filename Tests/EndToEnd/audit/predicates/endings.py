@@ -1,9 +1,10 @@
 """The user's request in the headlines and in the picture, from its entry to its reply."""
 
-from ..cluster import matching
-from ..sentence import Sentence
+from ..cluster import Entry, matching
+from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
-from ..user_requests import UserRequest, user_requests
+from ..user_requests import UserRequest, proposal_of, user_requests
+from .narration import is_hypothetical
 from .nodes import described_node
 from .registry import claim
 
@@ -33,24 +34,29 @@ def _have_applied(ids: set[int], request: UserRequest, truth: Truth) -> bool:
     return all(last and truth.history.includes(last, request.entry) for last in machines)
 
 
+def _entries(s: Sentence, truth: Truth) -> list[Entry]:
+    """The entries of a sentence's command, at whichever node it was proposed."""
+    requests = (each for each in user_requests(truth) if each.command == s.values["command"])
+    proposals = (proposal_of(request.number, truth) for request in requests if request.number)
+    return [Entry(*proposal["at"]) for proposal in proposals if proposal]
+
+
 # Before the reply
 
 
 @claim("headline.writeAppended")
 def is_appended(s: Sentence, truth: Truth) -> bool:
-    entry = truth.entry_at(s["node"], s["index"])
-    return entry is not None and any(request.entry == entry for request in _meant(s, truth))
+    return truth.entry_at(s["node"], s["index"]) in _entries(s, truth)
 
 
 @claim("headline.writePersisted")
 def is_persisted(s: Sentence, truth: Truth) -> bool:
-    return any(truth.has_on_disk(s["node"], request.entry) for request in _meant(s, truth))
+    return any(truth.has_on_disk(s["node"], entry) for entry in _entries(s, truth))
 
 
 @claim("headline.writeSent")
 def is_sent(s: Sentence, truth: Truth) -> bool:
-    entries = [request.entry for request in _meant(s, truth) if request.entry]
-    return any(truth.may_have_sent(s["node"], entry) for entry in entries)
+    return any(truth.may_have_sent(s["node"], entry) for entry in _entries(s, truth))
 
 
 @claim("ending.label.waits")
@@ -68,6 +74,13 @@ def is_waiting(s: Sentence, truth: Truth) -> bool:
 @claim("ending.replies", "ending.label.reply")
 def has_this_reply(s: Sentence, truth: Truth) -> bool:
     return any(request.has_reply(s.values["reply"]) for request in _meant(s, truth))
+
+
+@claim("ending.returns")
+def has_returned_this_value(s: Sentence, truth: Truth) -> bool:
+    if is_hypothetical(s):
+        raise CannotJudge
+    return has_this_reply(s, truth)
 
 
 @claim("ending.label.stale")
@@ -116,9 +129,12 @@ def is_applied_by(s: Sentence, truth: Truth) -> bool:
 
 @claim("ending.followersApplied")
 def is_applied_by_others_too(s: Sentence, truth: Truth) -> bool:
-    others = s.ids("nodes")
-    requests = (request for request in _meant(s, truth) if request.node not in others)
-    return any(_have_applied(others, request, truth) for request in requests)
+    machines = [truth.nodes[id].machine for id in s.ids("nodes")]
+    return any(
+        truth.history.winners[entry.term] not in s.ids("nodes")
+        and all(last and truth.history.includes(last, entry) for last in machines)
+        for entry in _entries(s, truth)
+    )
 
 
 # At the followers
@@ -127,10 +143,8 @@ def is_applied_by_others_too(s: Sentence, truth: Truth) -> bool:
 @claim("ending.learnsOfCommit")
 def knows_of_the_commit(s: Sentence, truth: Truth) -> bool:
     return any(
-        request.command == s.values["command"]
-        and truth.is_committed(request.entry)
-        and truth.nodes[s["node"]].commit >= request.entry.index
-        for request in user_requests(truth)
+        truth.is_committed(entry) and truth.nodes[s["node"]].commit >= entry.index
+        for entry in _entries(s, truth)
     )
 
 

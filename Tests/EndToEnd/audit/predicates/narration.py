@@ -100,7 +100,8 @@ def _events_at_its_time(s: Sentence, kind: str, truth: Truth) -> list[Record]:
 
 def _agrees(s: Sentence, placeholder: str, event: Record, field: str) -> bool:
     value = event.get(field)
-    if placeholder == "count":
+    # Playback's short forms omit a count even in the plural.
+    if placeholder == "count" and ("count" in s or s.answer.question != "play"):
         return s.count == (len(value) if isinstance(value, list) else value)
     if placeholder not in s:
         return True  # A shorter variant omits it.

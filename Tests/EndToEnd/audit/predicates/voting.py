@@ -57,7 +57,42 @@ def has_voted(s: Sentence, truth: Truth) -> bool:
     return truth.nodes[s["node"]].vote == chosen != s.context(*REASONS)["candidate"]
 
 
+narrates("event.voteLost", "lost", "from to", type="MsgVoteResp")
+narrates("event.preVoteLost", "lost", "from to", type="MsgPreVoteResp")
+narrates("event.voteRepeated", "voteCounted", "node voter", granted=True)
+
+
+@claim("event.voteLost", "event.preVoteLost")
+def lost_reply_was_a_yes(s: Sentence, truth: Truth) -> bool:
+    grants = {grant["event"] for grant in truth.history.events("voteGranted", node=s["from"])}
+    replies = {sent["m"] for sent in truth.history.events("sent") if sent.get("because") in grants}
+    replies |= {copy["copy"] for copy in truth.history.events("duplicated") if copy["m"] in replies}
+    return any(loss["m"] in replies for loss in recorded(s, truth))
+
+
+@claim("event.voteRepeated")
+def was_counted_before(s: Sentence, truth: Truth) -> bool:
+    counts = truth.history.events("voteCounted", node=s["node"], voter=s["voter"], granted=True)
+    return any(
+        earlier["event"] < count["event"] and earlier["term"] == count["term"]
+        for count in recorded(s, truth)
+        for earlier in counts
+    )
+
+
 # Leaders
+
+narrates("event.stepsDownAndVotes", "voteGranted", "node candidate term", preVote=False)
+narrates("event.stepsDownAndRefuses", "voteRefused", "node candidate term", preVote=False)
+
+
+@claim("event.stepsDownAndVotes", "event.stepsDownAndRefuses")
+def steps_down_in_the_same_step(s: Sentence, truth: Truth) -> bool:
+    return any(
+        truth.history.at(answer["step"], kind="roleChanged", node=s["node"], from_="leader")
+        for answer in recorded(s, truth)
+    )
+
 
 narrates("event.announces", "sent")
 narrates("event.replicates", "sent", type="MsgApp")

@@ -115,13 +115,7 @@ struct CommitExplanationTests {
         "with the figure-8 bug, an older entry is not described as from the current term")
     func figure8Broken() throws {
         let model = modelAfter("break figure-8\n" + WhyScripts.figure8)
-        let row = try #require(
-            model.story.rows.lastIndex { row in
-                if case .fact(.leader(.commitAdvanced)) = model.history.events[row.headline].kind {
-                    return true
-                }
-                return false
-            })
+        let row = try #require(model.explainedRowNumber)
         let said = WhyViewModel(row, in: model).steps.map(\.outcome).joined(separator: "\n")
         #expect(said.contains(/entry 2 is known to be on .* but is from term 2, not 4/))
         #expect(!said.contains("current term, so commitIndex advances"))

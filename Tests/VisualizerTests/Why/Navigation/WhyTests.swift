@@ -127,14 +127,15 @@ struct WhyTests {
         #expect(model.selection.focus == .nodes && model.layout?.rect(of: .history) != nil)
     }
 
-    @Test("during playback, the first line shows the current headline")
+    @Test("wherever playback is paused, the first lines show the current headline")
     func commentary() {
-        var model = Model(size: Size(width: 80, height: 24))
+        var playing = Model(size: Size(width: 80, height: 24))
         var said: [String] = []
         for _ in 0..<70 {
-            model.elapse(microseconds: 100_000)
-            let headline = HeadlineFormatter(model.l10n).headline(
-                of: model.world, model.history.events)
+            playing.elapse(microseconds: 100_000)
+            var model = playing
+            press(" ", on: &model)
+            let headline = model.headline
             let lines = screen(of: model).text.split(separator: "\n")
             #expect(lines[0].hasPrefix(" " + headline.text))
             #expect(lines[1].hasPrefix(" " + headline.more) || headline.more.isEmpty)

@@ -105,8 +105,10 @@ struct WhyView: View, ModelLocalizing {
             let text = formatter.statementWithSource(rule)
             return WhyParagraph(text, .whyRule, rank: index == 0 ? 3 : 7, startsGroup: index == 0)
         }
+        // A difference from the paper takes their room, and not that of the deciding rule.
+        let yieldsRoom: Bool = viewModel.departureCount > 0 && model.focusedPage == nil
         result += viewModel.effects.map {
-            WhyParagraph($0, rank: 2, startsGroup: $0 == viewModel.effects.first)
+            WhyParagraph($0, rank: yieldsRoom ? 3 : 2, startsGroup: $0 == viewModel.effects.first)
         }
         return result + hint(offers(viewModel))
     }

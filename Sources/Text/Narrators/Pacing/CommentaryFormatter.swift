@@ -1,0 +1,80 @@
+import RaftSim
+import TerminalUI
+
+/// The one short sentence of a moving picture. It reports an event and never a state, so the
+/// picture can't contradict it.
+package struct CommentaryFormatter: Localizing {
+    package let l10n: Localizer
+
+    /// As many characters as can be read in `Stretch.readingTime`.
+    private static let columns = 40
+    /// More nodes than this are counted rather than named.
+    private static let mostNames = 4
+
+    package init(_ l10n: Localizer) {
+        var plain: Localizer = l10n
+        plain.namesLocalMessages = false
+        self.l10n = plain
+    }
+
+    /// - Returns: nil if the usual two lines apply.
+    package func headline(_ commentary: Commentary, in history: History) -> Headline? {
+        guard !history.world.verdict.isStopped else { return nil }
+        switch commentary {
+        case .state: return nil
+        case .silence: return Headline(text: "")
+        case .noLeader:
+            return Headline(
+                text: say(history.world.isObserved ? "seen.nobodyLeads" : "live.nobodyLeads"))
+        case .event(let main):
+            let text: String = l10n.fitting(Self.columns, .unicode, tried: l10n.brevity) {
+                let formatter = CommentaryFormatter($0)
+                return formatter.ownSentence(main, in: history.world)
+                    ?? formatter.row(of: main, in: history)
+            }
+            return Headline(text: text.capitalizedFirst)
+        }
+    }
+
+    /// Nil if History's sentence will do.
+    private func ownSentence(_ main: MainEvent, in world: Simulation) -> String? {
+        let node: NodeID = main.event.node
+        let nodes: String = l10n.names(main.nodes, most: Self.mostNames)
+        switch main.event.kind {
+        case .fact(.election(.roleChanged(let change))) where main.nodes.count > 1:
+            return change.to == .candidate
+                ? say("playback.campaign", ["nodes": nodes, "term": change.term])
+                : say("playback.preVote", ["nodes": nodes])
+        case .fact(.leader(.commitAdvanced(let from, let to, _, _))):
+            return say(
+                "playback.commits", count: to.index - from, ["node": node, "index": to.index])
+        case .fact(.follower(.appendRejected(_, _, _, let leader))):
+            return say(
+                "playback.rejects",
+                ["node": node, "leader": leader, "kind": l10n.name(MessageKind.append)])
+        case .loop(.applied) where main.kind == .stage(.appliedByFollowers):
+            return world.entry(of: main.event).map {
+                say(
+                    "playback.applied", count: main.nodes.count,
+                    ["nodes": nodes, "index": $0.position.index])
+            }
+        case .client(.answered(_, .forwarded(let leader))):
+            return say("fact.proposalForwarded", ["node": node, "leader": leader])
+        case .client(.answered(_, .result))
+        where world.userRequest(of: main.event)?.hasValue == false:
+            return say("playback.confirms", ["node": node])
+        default: return nil
+        }
+    }
+
+    private func row(of main: MainEvent, in history: History) -> String {
+        var events = Window<Event>()
+        for event in main.surroundings { events.append(event) }
+        var list = EventList()
+        list.follow(events, of: history)
+        guard let index = events.index(ofNumber: main.event.number),
+            let row = list.rows.first(where: { $0.events.contains(index) })
+        else { return EventNarrator(l10n).sentence(main.event) }
+        return EventNarrator(l10n).sentence(of: row.about(index), in: events)
+    }
+}

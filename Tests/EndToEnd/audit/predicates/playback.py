@@ -1,0 +1,34 @@
+"""The short sentences that the headline has while a cluster plays."""
+
+from ..cluster import Record
+from ..sentence import Sentence, counts, node_ids
+from ..truth import Truth
+from .narration import narrated, narrates
+
+narrates("playback.campaign", "roleChanged", "term", to="candidate")
+narrates("playback.preVote", "roleChanged", "", to="precandidate")
+narrates("playback.commits", "commitAdvanced", "node index=to")
+narrates("playback.rejects", "appendRejected", "node leader")
+narrates("playback.applied", "applied", "")
+narrates("playback.confirms", "answered", answer="result")
+
+# The screen's clock has whole milliseconds.
+ROUNDING_MS = 1
+
+
+def has_just_happened(s: Sentence, truth: Truth, since_ms: int, until_ms: int) -> bool:
+    """Whether a sentence's event is between two frames, and true of all nodes that it names."""
+    events = [event for event in narrated(s, truth) if event["time_ms"] <= until_ms + ROUNDING_MS]
+    if s.key == "playback.applied":
+        events = [event for event in events if event["to"] >= s["index"]]
+    recent = [event for event in events if event["time_ms"] >= since_ms - ROUNDING_MS]
+    if "nodes" not in s:
+        return bool(recent)
+    # Followers apply an entry one after the other, but candidates must have started together.
+    return bool(recent) and _are_among(s.values["nodes"], events if "index" in s else recent)
+
+
+def _are_among(names: str, events: list[Record]) -> bool:
+    """Reads "n1 and n2" or "5 nodes"."""
+    actors = {event["node"] for event in events}
+    return set(node_ids(names)) <= actors and all(count <= len(actors) for count in counts(names))

@@ -1,0 +1,160 @@
+import Debugger
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Narrators
+@testable import Visualizer
+
+@Suite("Playback glides from one main event to the next")
+struct PlaybackTests {
+    private static let fresh = "cluster nodes=5 seed=11 ordered=on\n"
+    private static let led = fresh + "run 1s\n"
+
+    @Test(
+        "in a random story, each sentence can be read, and each new leader is told", .slow,
+        arguments: RuleSet.allCases)
+    func randomStory(under rules: RuleSet) throws {
+        for seed in requestedSeeds("PLAY_RUNS") ?? sample(2, of: 1...40) {
+            var random = Random(seed: UInt64(seed))
+            let count = 3 + random.next(below: 3)
+            let options = ["prevote=on", "ordered=on", "gc-limit=3", "disk=0", "loss=5%"]
+                .filter { _ in random.next(below: 3) == 0 }.joined(separator: " ")
+            var story =
+                "cluster nodes=\(count) seed=\(seed) rules=\(rules.rawValue) engine=11 \(options)"
+            var viewer = try Viewer(story)
+            for _ in 0..<8 {
+                viewer.watch(for: Double(1 + random.next(below: 16)))
+                let action = Self.action(in: viewer.model.world, &random)
+                story += "; \(action)"
+                viewer.act(action)
+            }
+            viewer.watch(for: 10)
+            check(viewer, "\(story)")
+        }
+    }
+
+    private static func action(in world: Simulation, _ random: inout Random) -> String {
+        let node = NodeID(1 + random.next(below: world.nodes.count))
+        let down = world.nodes.first { !$0.isUp }?.id
+        let actions = [
+            "crash leader", "isolate leader", "heal", "heal", "campaign \(node)",
+            "partition \(node)",
+            down.map { "restart \($0)" } ?? "crash \(node)", "restart \(down ?? node)",
+            "propose leader put x 1", "propose leader put y 2", "propose \(node) get x",
+            "read \(node) x", "transfer leader \(node)", "change leader r\(node.rawValue)",
+        ]
+        return actions[random.next(below: actions.count)]
+    }
+
+    private func check(_ viewer: Viewer, _ story: Comment) {
+        for shown in viewer.shown.dropLast() where !shown.wasCutShort {
+            let text = shown.headline.text + shown.headline.more
+            #expect(
+                shown.seconds + 1.5 * Viewer.frame >= Double(text.count) / 20, "\(text): \(story)")
+        }
+        let told = viewer.sentences + [viewer.model.headline.text]
+        for event in viewer.model.history.pastEvents(from: 0) {
+            guard case .fact(.election(.roleChanged(let change))) = event.kind, change.to == .leader
+            else { continue }
+            #expect(told.contains("\(event.node) wins the election for term \(change.term)"), story)
+        }
+    }
+
+    @Test("an election takes two seconds to the first vote, and two more to the victory")
+    func election() throws {
+        var viewer = try Viewer(Self.fresh)
+        viewer.watch(for: 10) { $0.world.states.contains { $0.role == .candidate } }
+        #expect((3.9...4.1).contains(viewer.watch(for: 10) { $0.world.leader != nil }))
+        #expect(viewer.model.headline == Headline(text: "n4 wins the election for term 1"))
+    }
+
+    @Test("an action shows at once, and the two lines return when its story is over")
+    func write() throws {
+        var viewer = try Viewer(Self.led)
+        viewer.act("propose leader put x 1")
+        viewer.watch(for: 20)
+        #expect(
+            viewer.sentences == [
+                "A client asks n4 to set x to 1", "n4 commits entry 2",
+                "n4 replies \"OK\" to the client",
+                "n1, n2, n3 and n5 have applied entry 2",
+            ])
+        #expect(viewer.shown.dropFirst(4).map(\.headline.text) == ["n4 leads, and all logs match"])
+    }
+
+    @Test("candidates that time out together share a sentence")
+    func simultaneous() throws {
+        var viewer = try Viewer("cluster nodes=3 seed=7\ntimers align")
+        viewer.watch(for: 5)
+        #expect(
+            viewer.sentences.dropFirst() == [
+                "n1, n2 and n3 campaign in term 1", "Nobody can win term 1",
+            ])
+    }
+
+    @Test("the legend stands still, and pausing keeps the moment and brings the second line back")
+    func legendAndPause() throws {
+        var viewer = try Viewer(Self.fresh)
+        var legends: Set<String> = []
+        for _ in 0..<8 {
+            viewer.watch(for: 1)
+            // A ballot's tally may cover the upper row.
+            let legend = try #require(viewer.model.layout).legend
+            legends.insert(screen(of: viewer.model).text(in: legend.row(legend.height - 1)))
+        }
+        #expect(legends.count == 1)
+        let place = viewer.model.history.exactPlace
+        press(" ", on: &viewer.model)
+        #expect(viewer.model.history.exactPlace == place)
+        #expect(!viewer.model.headline.more.isEmpty)
+    }
+
+    @Test("at 80 columns, an entry passes at least six places on its wire")
+    func travel() throws {
+        var viewer = try Viewer(Self.led + "propose leader put x 1")
+        var columns: Set<Int> = []
+        for _ in 0..<16 {
+            viewer.watch(for: Viewer.frame)
+            for line in screen(of: viewer.model).text.split(separator: "\n")
+            where line.contains("◄ x=1") {
+                columns.insert(line.prefix { $0 != "◄" }.count)
+            }
+        }
+        #expect(columns.count >= 6)
+    }
+
+    @Test(
+        "each speed key halves or doubles the time of an election",
+        arguments: [("<", 12.0), (">", 3), ("><", 6), ("<<>>", 6)])
+    func speedKeys(keys: String, seconds: Double) throws {
+        var viewer = try Viewer(Self.fresh, keys: keys)
+        #expect(abs(viewer.watch(for: 20) { $0.world.leader != nil } - seconds) < 0.2)
+    }
+
+    @Test(
+        "the label says which way the speed has changed, and the ends change nothing",
+        arguments: [
+            ("auto", "<", "1/2 speed", "half the usual speed"),
+            ("auto", "<<<<<", "1/16 speed", "already the slowest"),
+            ("auto", ">>>>>>>>", "real time", "already the fastest"),
+            ("auto", ">>>>>>>><", "64x speed", "64 times the usual speed"),
+            ("1/25", ">", "12.5x slower", "1 s = 80 ms"),
+            ("4x", "<", "2 times faster", "1 s = 2000 ms"),
+            ("4x", "<>>", "4 times faster", "already the fastest"),
+        ])
+    func labels(speed: String, keys: String, label: String, notice: String) throws {
+        var user = try Stepper("cluster nodes=3 speed=\(speed)\nrun 1s")
+        press(keys, on: &user.model)
+        #expect(screen(of: user.model).text.contains(label))
+        #expect(user.notice.contains(notice))
+    }
+
+    @Test("the fastest speed is real time")
+    func realTime() throws {
+        var viewer = try Viewer(Self.fresh, keys: ">>>>>>>")
+        viewer.model.elapse(microseconds: 500_000)
+        #expect(viewer.model.world.now == .start + .milliseconds(500))
+    }
+}

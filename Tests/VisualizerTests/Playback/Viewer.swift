@@ -1,0 +1,53 @@
+import Debugger
+import Narrators
+import RaftSim
+
+@testable import Visualizer
+
+/// A user who lets a cluster play on a simulated clock, and notes how long each headline stays.
+struct Viewer {
+    struct Shown {
+        let headline: Headline
+        var seconds: Double = 0
+        var wasCutShort = false
+    }
+
+    static let frame = 0.05
+
+    var model: Model
+    private(set) var shown: [Shown] = []
+
+    var sentences: [String] { shown.filter { $0.headline.more.isEmpty }.map(\.headline.text) }
+
+    /// Opens a script at its end, and presses some keys and then the one that plays.
+    init(_ script: String, keys: String = "") throws {
+        model = try Stepper(script).model
+        press(keys + " ", on: &model)
+    }
+
+    mutating func act(_ line: String) {
+        look()
+        press(":\(line)\n", on: &model)
+        shown[shown.count - 1].wasCutShort = true
+    }
+
+    private mutating func look() {
+        let headline: Headline = model.shownHeadline(model.l10n)
+        if headline != shown.last?.headline { shown.append(Shown(headline: headline)) }
+    }
+
+    /// - Returns: the seconds that it has played.
+    @discardableResult
+    mutating func watch(for seconds: Double, until isDone: (Model) -> Bool = { _ in false })
+        -> Double
+    {
+        var played: Double = 0
+        while played < seconds, !isDone(model) {
+            look()
+            shown[shown.count - 1].seconds += Self.frame
+            model.elapse(microseconds: Int(Self.frame * 1_000_000))
+            played += Self.frame
+        }
+        return played
+    }
+}
