@@ -121,6 +121,7 @@ class Live {
     this.standing -= passed;
     if (stillness.matches && this.standing > 0) return;
     const span = stillness.matches ? LONGEST_STRETCH : passed;
+    this.standing = STILL_TIME;
     if (this.advance('play', Math.round(span * 1000))) {
       this.noteNews();
       this.addToTrail();

@@ -38,7 +38,8 @@ struct PaperLessonTests: LessonPaging {
             model.pause()
             let screen = text(model)
             // A dead candidate's requests still arrive, and restart the others' timers.
-            let hasReason = !hadLeader && screen.contains("election timer expires first")
+            let hasReason =
+                !hadLeader && screen.contains(/timer expires first|look at the election timers/)
             #expect(
                 hasReason || hasElection && screen.contains(/candidate|wins/),
                 "page \(number + 1)\n\(screen)")

@@ -81,7 +81,7 @@ struct PlaybackTests {
                 "n4 replies \"OK\" to the client",
                 "n1, n2, n3 and n5 have applied entry 2",
             ])
-        #expect(viewer.shown.dropFirst(4).map(\.headline.text) == ["n4 leads, and all logs match"])
+        #expect(viewer.shown.dropFirst(5).map(\.headline.text) == ["n4 leads, and all logs match"])
     }
 
     @Test("candidates that time out together share a sentence")
@@ -90,8 +90,24 @@ struct PlaybackTests {
         viewer.watch(for: 5)
         #expect(
             viewer.sentences.dropFirst() == [
-                "n1, n2 and n3 campaign in term 1", "Nobody can win term 1",
+                "n1, n2 and n3 campaign in term 1", "Nobody can win term 1: the vote is split",
             ])
+    }
+
+    @Test("each of two overlapping writes is told to its end")
+    func overlappingWrites() throws {
+        var viewer = try Viewer(Self.led + "\npropose leader put x 1\nrun 5ms")
+        viewer.act("propose leader put y 2")
+        viewer.watch(for: 20)
+        #expect(viewer.sentences.contains("n4 commits entry 3"))
+        #expect(viewer.sentences.contains { $0.hasSuffix("applied entry 3") })
+    }
+
+    @Test("setting the speed undoes the speed keys")
+    func speedSetAgain() throws {
+        var viewer = try Viewer(Self.led, keys: ">>")
+        viewer.act("set speed=auto")
+        #expect(viewer.model.playback.tempo.doublings == 0)
     }
 
     @Test("the legend stands still, and pausing keeps the moment and brings the second line back")

@@ -314,7 +314,11 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     /// Holds a page's picture until its captions are read, and for as long as its `wait` says.
     private mutating func show(_ page: ScriptPage) {
         finishSentence()
-        if !page.captions.isEmpty { hasShownCaption = true }
+        if !page.captions.isEmpty {
+            hasShownCaption = true
+            // The caption takes the place of the sentence about its moment.
+            pacer?.spend(Stretch.readingTime)
+        }
         camera.model.playback.commentary = nil
         camera.show(page)
         isDirty = true

@@ -39,6 +39,7 @@ package struct EventNarrator: Localizing {
 
     private func plainSentence(_ event: Event) -> String {
         if let mishap = mishap(ofVote: event) { return mishap }
+        if event.milestone == .commitSaved { return say("event.commitSaved", ["node": event.node]) }
         if event.milestone == .installed, case .loop(.persisted) = event.kind {
             return say("event.logReplaced", ["node": event.node])
         }

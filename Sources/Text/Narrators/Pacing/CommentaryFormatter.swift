@@ -52,6 +52,13 @@ package struct CommentaryFormatter: Localizing {
             return say(
                 "playback.rejects",
                 ["node": node, "leader": leader, "kind": l10n.name(MessageKind.append)])
+        // The rivals may have started too closely together to be told.
+        case .termLost(let term, let tally) where tally.isFinal:
+            return say("playback.splitVote", ["term": term])
+        case .fact(.follower(.conflictTruncated(_, let first, let last, _))):
+            return say(
+                "playback.deletes", count: last - first.index + 1, ["node": node, "index": last])
+        case .client(.answered(_, .notLeader)): return say("playback.notLeader", ["node": node])
         case .loop(.applied) where main.kind == .stage(.appliedByFollowers):
             return world.entry(of: main.event).map {
                 say(
@@ -59,7 +66,7 @@ package struct CommentaryFormatter: Localizing {
                     ["nodes": nodes, "index": $0.position.index])
             }
         case .client(.answered(_, .forwarded(let leader))):
-            return say("fact.proposalForwarded", ["node": node, "leader": leader])
+            return say("playback.forwards", ["node": node, "leader": leader])
         case .client(.answered(_, .result))
         where world.userRequest(of: main.event)?.hasValue == false:
             return say("playback.confirms", ["node": node])

@@ -7,8 +7,8 @@ struct MainEventFinder: Sendable {
     let rules: RuleSet
 
     private var hasWorkload: Bool
-    /// When each kind was last told, since the last action.
-    private var toldAt: [MainEvent.Kind: VirtualTime] = [:]
+    /// The last event of each kind that was told since the last action.
+    private var told: [MainEvent.Kind: Event] = [:]
 
     init(in world: Simulation) {
         heartbeatInterval = world.options.tick * world.options.heartbeat
@@ -21,12 +21,12 @@ struct MainEventFinder: Sendable {
     mutating func read(_ move: [Event]) -> Finding {
         guard let found = MainEvent(in: move, hasWorkload: hasWorkload) else { return .nothing }
         if latest?.absorb(found) == true { return .moreOfLatest }
-        if found.followsAction { toldAt = [:] }
+        if found.followsAction { told = [:] }
         if case .order(.workloadChanged(let clients)) = found.event.kind {
             hasWorkload = clients > 0
         }
         guard !isRepetition(found) else { return .nothing }
-        toldAt[found.kind] = found.event.time
+        told[found.kind] = found.event
         latest = found
         return .new
     }
@@ -43,7 +43,9 @@ struct MainEventFinder: Sendable {
 
     private func isRepetition(_ found: MainEvent) -> Bool {
         let changesLeader: Bool = found.kind == .victory || found.kind == .stepDown
-        guard !changesLeader, let last = toldAt[found.kind] else { return false }
-        return found.event.time < last + heartbeatInterval
+        guard !changesLeader, let last = told[found.kind] else { return false }
+        let isAboutAnotherRequest: Bool =
+            found.event.request != 0 && found.event.request != last.request
+        return !isAboutAnotherRequest && found.event.time < last.time + heartbeatInterval
     }
 }

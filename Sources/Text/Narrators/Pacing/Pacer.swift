@@ -61,7 +61,7 @@ package struct Pacer: Sendable {
 
     /// Real time divided by virtual time, from the cursor to the next move.
     package mutating func slowdown(in history: History, _ wanted: Stretch.Settings) -> Double {
-        if wanted != settings { stretch = nil }
+        if wanted != settings || history.current != place.branch { stretch = nil }
         settings = wanted
         if stretch == nil {
             stretch = Stretch(

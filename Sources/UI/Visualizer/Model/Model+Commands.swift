@@ -135,6 +135,10 @@ extension Model {
             why.request = world.requests.count
         }
         applyOptions(changedFrom: options)
+        // Naming the speed that is already set undoes the speed keys.
+        if case .set(let settings) = line.script, settings.contains(where: { $0.name == "speed" }) {
+            playback.speed = world.options.speed
+        }
         switch outcome {
         case .done(let line):
             confirm(line, text: echo, branchedFrom: history.current > branch ? parent : nil)

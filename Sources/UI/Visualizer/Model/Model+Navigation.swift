@@ -24,13 +24,20 @@ extension Model {
             guard player.playMove(budget: &budget, pace: pace, attached: backend.nodes) else {
                 break
             }
-            synchronize()
+            if !isReplayingWait { synchronize() }
             if !playback.isPlaying || stopsHere() || playback.readingTimeLeft ?? 0 > 0 { break }
         }
         playback.carryOver(budget)
         synchronize()
         if player.isFull { showNotice(player.stopFull(l10n)) }
         updateForecast()
+    }
+
+    /// A long recorded wait has thousands of moves in a frame, and none of them changes a view.
+    private var isReplayingWait: Bool {
+        guard !history.isAtTip, !lessonState.hasCaptions else { return false }
+        let rules: RuleSet = world.options.rules
+        return history.events(ofMove: history.moves).allSatisfy { $0.kind.isIdle(under: rules) }
     }
 
     /// Plays one move without a clock, for linear mode.

@@ -48,6 +48,7 @@ qualifies("fact.refused.staleTerm", reason="staleTerm")
 # Replication
 narrates("fact.appendAccepted", "appendAccepted", "node leader previous last")
 narrates("fact.appendAcceptedEmpty", "appendAccepted", "node leader previous", appended=0)
+narrates("event.commitSaved", "persisted")
 narrates("fact.conflictDeleted", "conflictTruncated", "node leader newTerm")
 narrates("fact.rejectionTaken", "rejectionTaken", "node peer rejected next")
 narrates("fact.steppedBack", "rejectionTaken", "node peer rejected next")

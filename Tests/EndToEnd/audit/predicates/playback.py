@@ -11,6 +11,10 @@ narrates("playback.commits", "commitAdvanced", "node index=to")
 narrates("playback.rejects", "appendRejected", "node leader")
 narrates("playback.applied", "applied", "")
 narrates("playback.confirms", "answered", answer="result")
+narrates("playback.notLeader", "answered", answer="notLeader")
+narrates("playback.forwards", "proposalForwarded", "node leader")
+narrates("playback.splitVote", "termLost", "term")
+narrates("playback.deletes", "conflictTruncated", "node index=through")
 
 # The screen's clock has whole milliseconds.
 ROUNDING_MS = 1
