@@ -103,6 +103,16 @@ struct PlaybackTests {
         #expect(viewer.sentences.contains { $0.hasSuffix("applied entry 3") })
     }
 
+    @Test("a workload is told by its commits, and its clients' requests are no actions")
+    func workload() throws {
+        var viewer = try Viewer(Self.led)
+        viewer.act("workload clients=3")
+        viewer.watch(for: 20)
+        let told = viewer.sentences.dropFirst()
+        #expect((3...5).contains(told.count))
+        #expect(told.allSatisfy { $0.hasPrefix("n4 commits") })
+    }
+
     @Test("setting the speed undoes the speed keys")
     func speedSetAgain() throws {
         var viewer = try Viewer(Self.led, keys: ">>")

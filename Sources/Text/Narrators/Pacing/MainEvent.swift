@@ -13,6 +13,8 @@ package struct MainEvent: Sendable {
 
     package let kind: Kind
     package let event: Event
+    /// Whether a user or a script has caused it directly.
+    let followsAction: Bool
     /// All events of its move, and of the moves that are seen as one with it.
     private(set) var surroundings: [Event]
     /// The nodes that have done the same together, such as simultaneous candidates.
@@ -25,7 +27,8 @@ package struct MainEvent: Sendable {
         let news = MoveNews(in: move)
         let best: Event? = news.subject { $0.mainKind(hasWorkload: hasWorkload) != nil }
         let bestKind: Kind? = best?.mainKind(hasWorkload: hasWorkload)
-        if trigger.isToldAsAction, bestKind != .victory, bestKind != .campaign {
+        followsAction = trigger.isToldAsAction(hasWorkload: hasWorkload)
+        if followsAction, bestKind != .victory, bestKind != .campaign {
             kind = .action
             event = best ?? trigger
         } else if let best, let bestKind {
@@ -37,9 +40,6 @@ package struct MainEvent: Sendable {
         surroundings = move
         nodes = event.node == .none ? [] : [event.node]
     }
-
-    /// Whether a user or a script has caused it directly.
-    package var followsAction: Bool { surroundings[0].isToldAsAction }
 
     /// Takes in a later event, if a viewer sees the two as one.
     /// - Returns: whether it did.
@@ -66,7 +66,8 @@ package struct MainEvent: Sendable {
 
 extension Event {
     /// For the first event of a move, whether it is an action other than the cluster's setup.
-    fileprivate var isToldAsAction: Bool {
+    func isToldAsAction(hasWorkload: Bool) -> Bool {
+        if hasWorkload, case .client = kind { return false }
         if case .network(.lost(_, _, _, _, .dropped)) = kind { return true }
         return isUsersAction && level ?? .phases < .phases
     }
@@ -86,6 +87,7 @@ extension Event {
         case .observed(.became(.candidate, _)): return .campaign
         case .observed(.became(.preCandidate, _)): return .preVote
         case .observed(.voted): return .vote
+        case .client where hasWorkload && milestone == nil: return nil
         default: break
         }
         if let milestone {

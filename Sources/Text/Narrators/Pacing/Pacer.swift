@@ -209,7 +209,9 @@ extension History {
             let move: [Event] = events(ofMove: number + 1)
             guard let trigger = move.first else { continue }
             guard world.now - trigger.time <= span else { break }
-            if trigger.isUsersAction { span = world.now - trigger.time }
+            if trigger.isToldAsAction(hasWorkload: world.workload != nil) {
+                span = world.now - trigger.time
+            }
             recent.append(move)
         }
         return recent.reversed()
