@@ -47,6 +47,10 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         package let change: Change
     }
 
+    /// While the cluster moves, only one frame in this many is drawn.
+    var frameStride = 1
+    private(set) var skippedFrames = 0
+
     private let settings: Settings
     private var playhead: Playhead
     /// Where the animation is. While it plays the time before a move, `playhead` is one move ahead.
@@ -208,7 +212,13 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         idle = playhead.areIdle(events) && !isCutOff ? idle + real : 0
         moving += real
         let (length, target) = (real / settings.speedup, now + real / settings.speedup)
+        let interval: Int = 1_000_000 / settings.framesPerSecond
         while nextFrame < target {
+            guard (nextFrame / interval).isMultiple(of: frameStride) else {
+                nextFrame += interval
+                skippedFrames += 1
+                continue
+            }
             let part = (nextFrame - now).multipliedFullWidth(by: span)
             let passed = length == 0 ? 0 : length.dividingFullWidth(part).quotient
             moment.time = start + Duration(microseconds: Swift.max(0, passed))

@@ -14,11 +14,17 @@ package struct AnimatedSVG {
         let columns: Range<Int>?
         var drawings: [String] = []
         var numbers: [DrawingKey: Int] = [:]
+        /// How many elements each drawing has.
+        var weights: [Int] = []
+        var totalWeight = 0
 
         mutating func number(of drawing: String) -> Int {
             if let known = numbers[DrawingKey(text: drawing)] { return known }
             numbers[DrawingKey(text: drawing)] = drawings.count
             drawings.append(drawing)
+            // Each element is one line.
+            weights.append(drawing.utf8.count { $0 == UInt8(ascii: "\n") })
+            totalWeight += weights[weights.count - 1]
             return drawings.count - 1
         }
     }
@@ -36,6 +42,8 @@ package struct AnimatedSVG {
     private static let tileColumns = 40
     /// Chromium loads this many elements in about a second.
     package static let elementLimit = 8_000
+    /// Beyond this, drawing fewer frames saves next to no time.
+    private static let mostHalvings = 4
 
     private let renderer: ScreenSVG
     private let size: Size
@@ -63,16 +71,26 @@ package struct AnimatedSVG {
         var last: ScreenBuffer?
         var isNeeded = true
         let settings = ScreenAnimation.rehearsed(settings, for: script, span)
-        for scene in ScreenAnimation(script, span: span, settings: settings) {
+        var animation = ScreenAnimation(script, span: span, settings: settings)
+        while let scene = animation.next() {
             length = max(length, scene.time)
             if case .caption = scene.change { isNeeded = true }
             guard case .frame(let screen) = scene.change, screen != last else { continue }
             let drawings: [Int] = draw(screen, after: last)
             frames.append(Frame(time: scene.time, drawings: drawings, isNeeded: isNeeded))
             (last, isNeeded) = (screen, false)
+            animation.frameStride = strideWorthDrawing(within: elementLimit)
         }
         if let last = frames.indices.last { frames[last].isNeeded = true }
-        dropFrames(toKeep: elementLimit)
+        dropFrames(toKeep: elementLimit, interval: 1_000_000 / settings.framesPerSecond)
+        droppedFrames += animation.skippedFrames
+    }
+
+    /// At twice the limit, every second frame is going to be dropped, so it need not be drawn.
+    /// The same holds again each time that the remaining frames add another limit.
+    private func strideWorthDrawing(within limit: Int) -> Int {
+        let weight: Int = tiles.reduce(0) { $0 + $1.totalWeight }
+        return 1 << min(max(0, weight / limit - 1), Self.mostHalvings)
     }
 
     private mutating func draw(_ screen: ScreenBuffer, after last: ScreenBuffer?) -> [Int] {
@@ -89,23 +107,22 @@ package struct AnimatedSVG {
     }
 
     /// Lowers the frame rate until the drawings have at most `limit` elements.
-    private mutating func dropFrames(toKeep limit: Int) {
-        // Each element is one line.
-        let elements: [[Int]] = tiles.map {
-            $0.drawings.map { $0.utf8.count { $0 == UInt8(ascii: "\n") } }
-        }
+    /// - Parameter interval: the microseconds between two frames at the full rate.
+    private mutating func dropFrames(toKeep limit: Int, interval: Int) {
         func weight(_ frames: [Frame]) -> Int {
-            elements.indices.reduce(0) { sum, tile in
-                Set(frames.map { $0.drawings[tile] }).reduce(sum) { $0 + elements[tile][$1] }
+            tiles.indices.reduce(0) { sum, tile in
+                Set(frames.map { $0.drawings[tile] }).reduce(sum) { $0 + tiles[tile].weights[$1] }
             }
         }
         let all: [Frame] = frames
-        var stride = 1
-        while weight(frames) > limit, stride < all.count {
-            stride += max(1, stride / 4)
-            frames = all.indices.filter { all[$0].isNeeded || $0.isMultiple(of: stride) }.map {
-                all[$0]
+        var period: Int = interval
+        while weight(frames) > limit, period <= length {
+            period += max(1, period / interval / 4) * interval
+            // The last frame of a period is the one that stays if the picture then rests.
+            let kept: [Int] = all.indices.filter { index in
+                all[index].isNeeded || all[index].time / period < all[index + 1].time / period
             }
+            frames = kept.map { all[$0] }
         }
         droppedFrames = all.count - frames.count
     }
