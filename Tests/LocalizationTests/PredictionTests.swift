@@ -18,7 +18,7 @@ struct PredictionTests {
         ],
         "one vote per term, if isSafetyGuaranteed": [
             "ballot.cannotWin", "ballot.hopeless", "ballot.jointLost", "ballot.nobodyCanWin",
-            "event.termLost", "event.termLostAlike",
+            "event.termLost", "event.termLostAlike", "playback.splitVote",
             "why.askForVotesAt", "why.votesAreSplit", "why.someCanWin", "why.nobodyCanWin",
             "why.candidateCannotWin",
         ],

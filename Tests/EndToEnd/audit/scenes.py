@@ -74,6 +74,14 @@ def play_simultaneous_pre_votes(player: Player) -> None:
     play_simultaneous_campaigns(player, "prevote=on")
 
 
+def play_a_lost_write(player: Player) -> None:
+    player.session.is_played = True
+    _elect(player, "paper")
+    _do(player, "propose n2 put k1 1", "run 10ms", "isolate n1", "propose n1 put k1 2")
+    _do(player, "campaign n2", "run 40ms", "propose n2 put k1 3", "run 40ms", "heal", "run 200ms")
+    player.glance(1)
+
+
 def follow_the_labs_loop(player: Player) -> None:
     _elect(player, "tinykv engine=11")
     _do(player, "crash n3", "propose n1 put k1 1", "run until n1.commit == 7")
@@ -284,6 +292,7 @@ SCENES = {
     step_when_idle: {"notice.onlyHeartbeats", "headline.haveApplied"},
     follow_the_labs_loop: {
         "ending.savedCommit",
+        "event.commitSaved",
         "snapshot.loading",
         "snapshot.loopWaits",
         "snapshot.label.loading",
@@ -292,7 +301,8 @@ SCENES = {
     lose_and_repeat_votes: {"event.voteLost", "event.voteRepeated"},
     lose_and_repeat_pre_votes: {"event.preVoteLost", "event.voteRepeated"},
     depose_two_leaders: {"event.stepsDownAndVotes", "event.stepsDownAndRefuses"},
-    play_simultaneous_campaigns: {"playback.campaign"},
+    play_simultaneous_campaigns: {"playback.campaign", "playback.splitVote"},
+    play_a_lost_write: {"playback.notLeader", "playback.deletes"},
     play_simultaneous_pre_votes: {"playback.preVote"},
     step_on_lossy_links: {"notice.unchanged"},
     step_without_nodes: {"notice.nothingHappens"},

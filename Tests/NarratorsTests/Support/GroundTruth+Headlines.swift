@@ -63,6 +63,8 @@ extension GroundTruth {
         case .write(let write): return confirms(write)
         case .stepDown(let vote): return confirms(vote)
         case .happened(let event): return events.contains(event)
+        case .staleVictory(let event, let term):
+            return events.contains(event) && leaders.keys.contains { $0 > term }
         case .deletion(let news, let lost, let hasCaughtUp):
             let id = news.event.node
             return confirms(news) && !lost.contains { isCommitted($0.position ?? .zero) }

@@ -7,6 +7,8 @@ package enum HeadlineClaim: Sendable {
     case event(HeadlineEvent)
     /// At a stop whose event has no headline of its own: that it has happened, in History's words.
     case happened(Event)
+    /// A node has won a term that a later leader has already left behind.
+    case staleVictory(Event, Term)
     case crash(NodeID, CrashLoss)
     /// The node crashed with the only copy of this request's entry.
     case commandLost(NodeID, RequestRecord)
@@ -105,7 +107,19 @@ package enum HeadlineClaim: Sendable {
         } else if let news = HeadlineEvent(about: subject, in: world, events),
             news.holds(in: world, access)
         {
-            self.init(news, world, access, events)
+            // A restart with an empty disk is told as the loss of that disk.
+            let newest: HeadlineEvent? =
+                news.topic == .restarted ? HeadlineTopic.newest(in: events, of: world, access) : nil
+            if let loss = newest, loss.topic == .wiped, loss.event.node == subject.node {
+                self.init(loss, world, access, events)
+            } else {
+                self.init(news, world, access, events)
+            }
+        } else if case .fact(.election(.roleChanged(let change))) = subject.kind,
+            world.leads(subject.node, in: change.term), change.to == .leader,
+            world.isDeposed(subject.node)
+        {
+            self = .staleVictory(subject, change.term)
         } else {
             self = .happened(subject)
         }

@@ -131,6 +131,10 @@ package struct HeadlineFormatter: Localizing {
                 EventNarrator($0).plainSentence(ofStop: event)
             }
             return Headline(text: text.capitalizedFirst)
+        case .staleVictory(let event, let term):
+            var headline: Headline = headline(.happened(event))
+            headline.more = say("headline.isStale", ["node": event.node, "term": term])
+            return headline
         case .stepDown(let vote):
             let explained: Event = vote.isGranted ? vote.stepDown : vote.answer
             let reason: Headline? = HeadlineTopic(explained).map {

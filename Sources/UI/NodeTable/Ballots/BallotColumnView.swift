@@ -92,7 +92,9 @@ struct BallotColumnView {
             canvas.symbols.insert(.lostBallot)
         case (.yes, .decided), (.no, .decided):
             guard campaign.isComplete, voter != campaign.candidate else { break }
-            forms = forms.map { "\($0)\(glyphs.ellipsis)" }
+            // A "yes" is short enough to have a margin even in a narrow column.
+            let margin: String = ballot.answer == .yes && column.isNarrow ? " " : ""
+            forms = forms.map { "\(margin)\($0)\(glyphs.ellipsis)" }
             canvas.symbols.insert(.unsentReply)
         default: break
         }

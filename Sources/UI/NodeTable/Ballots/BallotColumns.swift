@@ -17,6 +17,8 @@ package struct BallotColumns {
         package var width = BallotColumns.narrowest
         /// The last screen column, where the line to the candidate runs.
         var trunk: Int { x + width - 1 }
+        /// Whether it has no blank between itself and its left neighbor.
+        var isNarrow = true
     }
 
     package private(set) var shown: [Column]
@@ -71,6 +73,7 @@ package struct BallotColumns {
             shown[index].x = index > 0 ? shown[index - 1].trunk + 1 : start
             // A column that can spare it starts with a blank.
             guard shown[index].width > Self.narrowest + 2 else { continue }
+            shown[index].isNarrow = false
             shown[index].x += 1
             shown[index].width -= 1
         }

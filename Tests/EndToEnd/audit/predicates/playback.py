@@ -12,7 +12,7 @@ narrates("playback.rejects", "appendRejected", "node leader")
 narrates("playback.applied", "applied", "")
 narrates("playback.confirms", "answered", answer="result")
 narrates("playback.notLeader", "answered", answer="notLeader")
-narrates("playback.forwards", "proposalForwarded", "node leader")
+narrates("playback.forwards", "proposalForwarded", "node leader=to")
 narrates("playback.splitVote", "termLost", "term")
 narrates("playback.deletes", "conflictTruncated", "node index=through")
 
@@ -23,8 +23,16 @@ ROUNDING_MS = 1
 def has_just_happened(s: Sentence, truth: Truth, since_ms: int, until_ms: int) -> bool:
     """Whether a sentence's event is between two frames, and true of all nodes that it names."""
     events = [event for event in narrated(s, truth) if event["time_ms"] <= until_ms + ROUNDING_MS]
+    if s.key == "playback.splitVote" and s["term"] in truth.history.winners:
+        return False
     if s.key == "playback.applied":
         events = [event for event in events if event["to"] >= s["index"]]
+        # A node also applies an entry by loading a snapshot that covers it.
+        events += [
+            load
+            for load in truth.past("snapshotApplied")
+            if load["snapshot"][0] >= s["index"] and load["time_ms"] <= until_ms + ROUNDING_MS
+        ]
     recent = [event for event in events if event["time_ms"] >= since_ms - ROUNDING_MS]
     if "nodes" not in s:
         return bool(recent)
