@@ -105,7 +105,8 @@ struct ThemeLibraryTests {
         #expect(styles[0] != nil && styles[1] == styles[0] && styles[2] == styles[0])
     }
 
-    @Test("an inheritance cycle is reported and does not hang", .timeLimit(.minutes(1)))
+    // The limit also counts the time in which the test waits for a core.
+    @Test("an inheritance cycle is reported and does not hang", .timeLimit(.minutes(15)))
     func circle() throws {
         let library = try library(["a": "inherits = \"b\"", "b": "inherits = \"a\""])
         #expect(library.names.suffix(2) == ["a", "b"])

@@ -32,6 +32,7 @@ struct WhyTests {
         #expect(text.contains("Then "))
         #expect(text.contains("Try: w its cause"))
         #expect(WhyView(model: model).sources.hasPrefix("§5.4.1"))
+        press("z", on: &model)
         #expect(screen(of: model).text.contains("§5.4.1, §5.1"))
     }
 
