@@ -26,6 +26,9 @@ package struct Pacer: Sendable {
     private var readingTimeLeft: Double = 0
     private var lastActivity: VirtualTime?
     private var hasSettled: Bool
+    /// Whether the last move was at a main event's instant. Another may then belong to that event,
+    /// such as a second candidate's, so the frame must not end between them.
+    private var isWithinEvent = false
 
     /// The slowdown while no message is in flight and no node is busy, if nothing lies ahead.
     private static let idleSlowdown: Double = 25
@@ -98,6 +101,8 @@ package struct Pacer: Sendable {
             let hasArrived: Bool = number + 1 >= stretch?.lastMove ?? 0
             if hasArrived || isNew && settings.caption == nil { stretch = nil }
         }
+        isWithinEvent =
+            history.moves > place.moves && finder.latest?.event.time == history.world.now
         place = history.place
         now = history.world.now
         let hasNothingAhead: Bool = stretch != nil && stretch?.end == nil
@@ -155,8 +160,8 @@ extension Pacer {
             budget -= rest / tempo.factor
             guard restBeforeNextEvent == 0 else { return nil }
         }
-        let span = Microseconds(budget / slowdown)
-        guard span > 0 else { return nil }
+        let span = max(0, Microseconds(budget / slowdown))
+        guard span > 0 || isWithinEvent else { return nil }
         var end: VirtualTime = now + Duration(microseconds: span)
         var isClockOnly = false
         if let restsAt, restsAt > now, restsAt <= end {
