@@ -57,6 +57,6 @@ struct StoreOrderTests {
         guard let task = simulated.firstIndex(of: "task generate"), simulated[task - 1] == "ready",
             simulated[task + 1].hasPrefix("advance ")
         else { return simulated }
-        return simulated[..<(task - 1)] + [simulated[task]] + simulated[(task + 2)...]
+        return Array(simulated[..<(task - 1)]) + [simulated[task]] + Array(simulated[(task + 2)...])
     }
 }
