@@ -25,10 +25,11 @@ package struct Tempo: Equatable, Sendable {
 
     var factor: Double { doublings < 0 ? 1 / Double(1 << -doublings) : Double(1 << doublings) }
 
-    /// Applies the viewer's change to a slowdown. Doubling stops at real time.
+    /// Applies the viewer's change to a slowdown. Doubling stops at real time, except in a long
+    /// wait, which passes faster than that anyway.
     func adjusting(_ slowdown: Double) -> Double {
-        let fastest: Double = min(slowdown, 1)
-        return hasReachedRealTime ? fastest : max(slowdown / factor, fastest)
+        guard slowdown >= 1 else { return slowdown / factor }
+        return hasReachedRealTime ? 1 : max(slowdown / factor, 1)
     }
 
     private var hasReachedRealTime: Bool { doublings > 0 && speed.slowdown <= factor }

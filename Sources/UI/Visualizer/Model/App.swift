@@ -61,7 +61,9 @@ package struct App<Screen: Terminal> {
                 record()
                 draw()
             }
-            let key = pending.take() ?? longTask.takeKey() ?? terminal.nextKey(timeout: timeout)
+            let key =
+                pending.take() ?? longTask.takeKey()
+                ?? terminal.nextKey(timeout: timeout(since: last))
             longTask.reset(afterKey: key != nil)
             let start = TableAnimation.Start(place: model.history.place, time: model.world.now)
             let now = clock()
@@ -140,8 +142,12 @@ package struct App<Screen: Terminal> {
 
     /// Milliseconds to wait for a key; nil means no limit. While paused, the loop wakes only to
     /// remove a notice, do background work, poll a watched cluster or retry a failed write.
-    private var timeout: Int? {
-        if model.playback.isPlaying { return frameInterval / 1000 }
+    private func timeout(since frameStart: Int) -> Int? {
+        if model.playback.isPlaying {
+            // Drawing counts toward the interval, but a slow machine still gets some rest.
+            let spent: Int = min(clock() - frameStart, frameInterval / 2)
+            return (frameInterval - spent) / 1000
+        }
         // A search, or the scan of a long branch, continues in small pieces without a key press.
         if model.timeline.isBehind || model.isSearching { return 1 }
         if model.backend.isBuilding { return 50 }
