@@ -12,6 +12,7 @@ package struct Canvas {
     package let hasTints: Bool
     package var symbols: Set<LegendSymbol> = []
     var unnamedMessages: [DrawnMarks.Message] = []
+    var labels: [WholeLabel] = []
 
     package var glyphs: Glyphs { buffer.glyphs }
 
@@ -24,6 +25,7 @@ package struct Canvas {
         // The canvas holds the only reference to the cells now, so drawing does not copy them.
         buffer = ScreenBuffer(size: Size(width: 0, height: 0))
         body(&canvas)
+        for label in canvas.labels { label.removeIfOverprinted(on: &canvas) }
         buffer = canvas.buffer
         return DrawnMarks(symbols: canvas.symbols, messages: canvas.unnamedMessages)
     }
@@ -48,6 +50,23 @@ package struct Canvas {
         let x = end - width(text)
         put(text, x, y, style, modifiers)
         return x
+    }
+
+    /// Writes text, unless it would touch other text.
+    mutating func putApart(
+        _ text: String, _ x: Int, _ y: Int, _ style: StyleRole, _ modifiers: Modifiers = []
+    ) {
+        guard isBlank(x - 1..<x + width(text) + 1, y) else { return }
+        put(text, x, y, style, modifiers)
+    }
+
+    func isBlank(_ columns: Range<Int>, _ y: Int) -> Bool {
+        columns.clamped(to: area.x..<area.maxX).allSatisfy { buffer[$0, y].style == .background }
+    }
+
+    /// Marks what was just drawn as a label that has to be whole or absent.
+    mutating func keepWhole(_ columns: Range<Int>, _ y: Int) {
+        labels.append(WholeLabel(columns.clamped(to: area.x..<area.maxX), y, in: buffer))
     }
 
     /// Writes text in the middle of the columns from `x` to just before `end`.

@@ -23,6 +23,8 @@ package struct Legend: View {
         let sample: [StyledLine.Span]
         /// The longest first.
         var labels: [String]
+        /// False if it also stands for messages that only look the same.
+        var hasOneSymbol = true
 
         var sampleText: String { sample.map(\.text).joined() }
 
@@ -40,17 +42,28 @@ package struct Legend: View {
 
     package func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard !rect.isEmpty else { return }
-        var items = items
-        var brevity: Int = Self.greatestBrevity
-        if case .drawn(_, isBrief: false) = contents { brevity = 0 }
-        while true {
-            if let lines = lines(of: items, brevity, in: rect.size) {
-                guard case .fixed = contents else { return buffer.write(lines, in: rect) }
-                // A ballot's tally may take the upper row, so the commonest marks are in the last.
-                return buffer.write(lines.reversed(), in: rect)
+        let items: [Item] = items
+        var whole: [StyledLine]?
+        if case .drawn(_, isBrief: false) = contents {
+            for brevity in 0..<Self.greatestBrevity where whole == nil {
+                whole = lines(of: items, brevity, in: rect.size)
             }
-            if brevity < Self.greatestBrevity { brevity += 1 } else { items.removeLast() }
         }
+        let lines: [StyledLine] = whole ?? briefest(of: items, in: rect.size)
+        guard case .fixed = contents else { return buffer.write(lines, in: rect) }
+        // A ballot's tally may take the upper row, so the commonest marks are in the last.
+        buffer.write(lines.reversed(), in: rect)
+    }
+
+    /// Each item that still fits beside the more important ones, with its shortest label.
+    private func briefest(of items: [Item], in size: Size) -> [StyledLine] {
+        if let all = lines(of: items, Self.greatestBrevity, in: size) { return all }
+        var kept: [Item] = []
+        for item in items
+        where rows(of: inOrder(kept + [item]), Self.greatestBrevity, in: size) != nil {
+            kept.append(item)
+        }
+        return lines(of: kept, Self.greatestBrevity, in: size) ?? []
     }
 
     /// The most important first.
@@ -74,8 +87,9 @@ package struct Legend: View {
         let symbols = marks.symbols.subtracting(Self.obvious)
         let messages = messageItems(for: marks)
         return LegendSymbol.allCases.flatMap { symbol in
-            (symbols.contains(symbol) ? [item(symbol, term: scene.exampleTerm(of: symbol))] : [])
-                + messages.filter { $0.symbol == symbol }
+            let drawn: [Item] = messages.filter { $0.symbol == symbol }
+            guard drawn.isEmpty, symbols.contains(symbol) else { return drawn }
+            return [item(symbol, term: scene.exampleTerm(of: symbol))]
         }
     }
 
@@ -100,30 +114,55 @@ package struct Legend: View {
             named.append(message)
             let item = Item(symbol: message.symbol, sample: message.sample, labels: [message.name])
             if let alike = items.firstIndex(where: { $0.sampleText == item.sampleText }) {
+                if items[alike].symbol != item.symbol { items[alike].hasOneSymbol = false }
                 let names = items[alike].labels[0].split(separator: "/").map(String.init)
                 items[alike].labels = [(names + [message.name]).uniqued().joined(separator: "/")]
             } else {
                 items.append(item)
             }
         }
-        return items
+        return items.map(abbreviated)
     }
 
-    /// Puts each item into the first row that has room for it; nil if one finds none.
-    private func lines(of items: [Item], _ brevity: Int, in size: Size) -> [StyledLine]? {
-        let ordered =
-            Self.lasting.compactMap { symbol in items.first { $0.symbol == symbol } }
+    /// Adds a label without the RPC's name, where a reader can do without it.
+    private func abbreviated(_ item: Item) -> Item {
+        var brief: Item = item
+        if item.symbol == .appendReply, scene.l10n.wording == .paper {
+            brief.labels += [item.labels[0], scene.l10n.say("wire.reply")]
+        } else if item.symbol == .noEntries, item.labels[0].contains("/"), item.hasOneSymbol {
+            brief.labels = item.symbol.meanings(scene.l10n).suffix(1)
+        }
+        return brief
+    }
+
+    private func inOrder(_ items: [Item]) -> [Item] {
+        Self.lasting.compactMap { symbol in items.first { $0.symbol == symbol } }
             + items.filter { !Self.lasting.contains($0.symbol) }
-        var lines = Array(repeating: StyledLine(), count: size.height)
+    }
+
+    /// For each item, the first row that has room for it; nil if one finds none.
+    private func rows(of items: [Item], _ brevity: Int, in size: Size) -> [Int]? {
+        var rows: [Int] = []
         // The first item of a row needs only one of the two blanks before it.
         var free = Array(repeating: size.width + 1, count: size.height)
-        for item in ordered {
-            let label = " " + item.label(brevity)
-            let width = 2 + TextMetrics.width(item.sampleText + label, glyphs: scene.glyphs)
+        for item in items {
+            let text = "  \(item.sampleText) \(item.label(brevity))"
+            let width: Int = TextMetrics.width(text, glyphs: scene.glyphs)
             guard let row = free.firstIndex(where: { $0 >= width }) else { return nil }
-            let gap = StyledLine.Span(free[row] > size.width ? " " : "  ")
-            lines[row].spans += [gap] + item.sample + [StyledLine.Span(label, .textDim)]
+            rows.append(row)
             free[row] -= width
+        }
+        return rows
+    }
+
+    private func lines(of items: [Item], _ brevity: Int, in size: Size) -> [StyledLine]? {
+        let ordered: [Item] = inOrder(items)
+        guard let rows = rows(of: ordered, brevity, in: size) else { return nil }
+        var lines = Array(repeating: StyledLine(), count: size.height)
+        for (item, row) in zip(ordered, rows) {
+            let gap = StyledLine.Span(lines[row].spans.isEmpty ? " " : "  ")
+            lines[row].spans +=
+                [gap] + item.sample + [StyledLine.Span(" " + item.label(brevity), .textDim)]
         }
         return lines
     }

@@ -3,8 +3,8 @@ import RaftCore
 /// How tall the table of nodes is. It depends on the screen and the number of nodes, not on what
 /// the logs hold, so the rows stay in place while the cluster runs.
 package struct NodeTableMetrics: Hashable {
-    /// The lines of a node's band: 1 has the cells, 2 adds the rail, 3 a second line of cells, and
-    /// 4 a blank line.
+    /// The lines of a node's band: 1 has the cells, 2 adds the rail, 3 a second line of cells,
+    /// 4 a blank line between the bands, and 5 one at the top of each.
     package let lines: Int
     /// How many nodes there is room for.
     package let shown: Int
@@ -12,6 +12,15 @@ package struct NodeTableMetrics: Hashable {
     package let height: Int
 
     package static let headings = 2
+    package static let spacedLines = 4
+    package static let paddedLines = 5
+
+    var isSpaced: Bool { lines >= Self.spacedLines }
+    /// The blank lines of a band above the node's name.
+    var padding: Int { lines == Self.paddedLines ? 1 : 0 }
+
+    /// The rows of the band of a node whose name is in row `y`.
+    func band(at y: Int) -> Range<Int> { y - padding..<y + min(3, lines) }
 
     /// The line of a band that runs below its cells, or its only line.
     static func rail(of lines: Int) -> Int { min(2, lines - 1) }
@@ -28,7 +37,7 @@ package struct NodeTableMetrics: Hashable {
 
     /// The rows of a table that shows all these nodes. The last node needs no blank line.
     package static func height(nodes: Int, walls: Int, lines: Int) -> Int {
-        headings + nodes * lines + walls - (lines == 4 ? 1 : 0)
+        headings + nodes * lines + walls - (lines >= spacedLines ? 1 : 0)
     }
 }
 
@@ -48,7 +57,7 @@ package struct NodeTableLayout {
                 y += 1
             }
             for node in group.intersection(shown) {
-                nodes.append((node, y))
+                nodes.append((node, y + metrics.padding))
                 y += metrics.lines
             }
         }

@@ -102,17 +102,12 @@ package struct NodeTableView: Localizing {
 
     /// Whether the cells are too narrow for the `t` before a term.
     var hasBareTerms: Bool {
-        guard let axis else { return false }
-        return axis.columns.allSatisfy {
-            $0.kind != .entries || axis.hasBareTerm(in: $0, onPage: scene.isFocused)
-        }
+        guard let axis, axis.hasPageCells else { return false }
+        return axis.columns.allSatisfy { !$0.isCell || axis.hasBareTerm(in: $0) }
     }
 
     package func legend(of contents: Legend.Contents) -> Legend {
-        var isBare: Bool = hasBareTerms
-        // Logs without cells would make a fixed legend change with the first entry.
-        if case .fixed = contents, !scene.isFocused { isBare = false }
-        return Legend(contents: contents, scene: scene, hasTints: hasTints, hasBareTerms: isBare)
+        Legend(contents: contents, scene: scene, hasTints: hasTints, hasBareTerms: hasBareTerms)
     }
 
     /// The marks that a moving cluster shows most often, the commonest first.
@@ -124,7 +119,7 @@ package struct NodeTableView: Localizing {
         if scene.marksCommitted { marks.append(shape.lines == 1 ? .underlinedApplied : .applied) }
         if scene.messages != nil { marks += [.appendEntries, .noEntries] }
         if scene.appearance.hasDetailedLegend { marks.append(.memory) }
-        return marks + [.inFlight, .countedCopy, .acknowledged]
+        return marks + [.inFlight, .countedCopy, .acknowledged, .folded, .installSnapshot]
     }
 
     private var wiring: Wiring? {
@@ -139,7 +134,7 @@ package struct NodeTableView: Localizing {
 
     @discardableResult
     package func render(on buffer: inout ScreenBuffer) -> DrawnMarks {
-        Canvas.draw(in: rect, on: &buffer, hasTints: hasTints) { canvas in
+        let marks = Canvas.draw(in: rect, on: &buffer, hasTints: hasTints) { canvas in
             let summary = NodeSummary(scene, columns)
             let grid = axis.map { LogGrid(scene, $0, lines: shape.lines) }
             let headings = axis.map {
@@ -170,15 +165,12 @@ package struct NodeTableView: Localizing {
             let notes = NodeNotes(
                 scene: scene, axis: axis, lines: shape.lines, grid: columns.grid,
                 ballots: ballots?.shown.first?.x, wires: wires)
-            for (index, (id, y)) in rows.nodes.enumerated() {
+            for (id, y) in rows.nodes {
                 if shape.lines == 1 || wiring?.showsAnswer(of: id) != true {
                     notes.drawAnswer(of: scene[id], y, on: &canvas)
                 }
                 let note: [String]? = store?.draw(scene[id], y, on: &canvas)
                 notes.draw(of: scene[id], note ?? [], y, on: &canvas)
-                guard shape.lines == 4 || shape.lines > 1 && index % 2 == 0 else { continue }
-                let band = Rect(x: 0, y: y, width: rect.width, height: min(3, shape.lines))
-                canvas.overlay(band, style: .row)
             }
             headings?.drawConfigurations(rect.y + 1, on: &canvas)
             let free = canvas.freeColumns(NodeTableColumns.name, rect.width, rect.y + shape.height)
@@ -190,7 +182,28 @@ package struct NodeTableView: Localizing {
             drawHidden(on: &canvas)
             grid?.noteMissingEntries(in: rows, on: &canvas)
             if let wiring { drawTitle(of: wiring, on: &canvas) }
+            if let axis, hasEmptySlots { bands.drawEmptySlots(after: axis, on: &canvas) }
         }
+        shadeBands(on: &buffer)
+        return marks
+    }
+
+    /// Shades whatever has been drawn in the nodes' bands.
+    package func shadeBands(on buffer: inout ScreenBuffer) {
+        Canvas.draw(in: rect, on: &buffer, hasTints: hasTints) { bands.shade(on: &$0) }
+    }
+
+    private var bands: NodeBands {
+        var end: Int = shape.isSpaced ? wires : rect.width
+        if shape.isSpaced, !scene.isFocused, wires == rect.width, let last = ballots?.shown.last {
+            // The boxes keep their edge while an election hides the wires.
+            end = max(last.trunk + 1, rect.width - TableWidths.margin(inTableOf: rect.width))
+        }
+        return NodeBands(layout: layout.moved(by: rect.y), metrics: shape, end: end)
+    }
+
+    private var hasEmptySlots: Bool {
+        shape.padding > 0 && hasTints && ballots == nil && scene.marksMissing && scene.lastIndex > 0
     }
 
     private func storeLayer(beside wiring: Wiring?) -> StoreLayer? {
@@ -258,14 +271,16 @@ package struct NodeTableView: Localizing {
             .textDim)
     }
 
-    /// Marks the selected node in its own colors. Only this is redrawn when the selection moves.
+    /// Marks the selected node. Only this is redrawn when the selection moves.
     package func renderCursor(on buffer: inout ScreenBuffer) {
         guard let node = scene.cursor.row, let point = point(of: node) else { return }
-        let name = TextMetrics.truncated(
-            l10n.name(node), columns: columns.nameWidth, glyphs: buffer.glyphs)
-        let cell = buffer[point.x, point.y]
-        buffer.put("\(buffer.glyphs.now)", at: Point(x: rect.x, y: point.y), style: .cursor)
-        buffer.put(name, at: point, style: cell.style, modifiers: cell.modifiers.union(.underlined))
+        let rows: Range<Int> = shape.band(at: point.y)
+        let bar = Rect(x: rect.x, y: rows.lowerBound, width: 1, height: rows.count)
+        buffer.fill(bar.intersection(rect), style: .cursor, modifiers: .solid)
+        let area = Rect(x: point.x, y: point.y, width: columns.roleEnd - point.x, height: 1)
+        buffer.put(
+            "\(buffer.glyphs.now) \(buffer.text(in: area)) ", at: Point(x: rect.x, y: point.y),
+            style: .cursor, modifiers: [.solid, .bold], maxWidth: columns.roleEnd)
     }
 
     // MARK: Pointing
@@ -280,8 +295,8 @@ package struct NodeTableView: Localizing {
 
     /// What is at a point of the table.
     package func target(at point: Point) -> Target? {
-        guard let (node, _) = layout.nodes.last(where: { rect.y + $0.y <= point.y }),
-            let top = layout.y(of: node), point.y < rect.y + top + shape.lines
+        let row: Int = point.y - rect.y + shape.padding
+        guard let (node, top) = layout.nodes.last(where: { $0.y <= row }), row < top + shape.lines
         else { return nil }
         if let index = axis?.index(at: point.x) { return .entry(node, index) }
         if let column = ballots?.shown.first(where: { ($0.x...$0.trunk).contains(point.x) }) {

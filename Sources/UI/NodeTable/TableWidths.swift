@@ -6,38 +6,34 @@ import Scenes
 ///     summary | logs | aside | wires
 ///
 /// The aside holds the ballots or, where a band has only one line, the words that would be below
-/// the log. The wires and the aside claim their widths first, and the logs may use the rest
-/// (`logRoom`). What the logs leave goes to the aside and then to the wires (`wires(besideLogs:)`).
+/// the log. Wires and ballots share one margin, and the logs may use the rest (`logRoom`). What
+/// the logs leave goes to the aside, and then to the wires (`wires(besideLogs:)`).
 struct TableWidths {
-    /// The width that a part wants.
-    struct Claim {
-        /// What it keeps if a lesson needs the rest to give every entry a cell.
+    /// The width that the aside and the wires keep together.
+    private struct Margin {
+        /// If the entries that must have cells need the rest.
         var least = 0
-        /// What it keeps beside long logs.
+        /// Beside long logs.
         var usual = 0
-        /// What it has beside short ones.
+        /// Before cells get wider.
         var preferred = 0
-
-        static func exactly(_ width: Int) -> Claim {
-            Claim(least: width, usual: width, preferred: width)
-        }
     }
 
     private let total: Int
-    /// What the logs keep however many campaigns there are: room for their last entries.
-    private let logFloor: Int
-    private var wireClaim: Claim
-    private var asideClaim = Claim()
+    private let tableWidth: Int
+    private var margin = Margin()
+    /// What the aside gets before the wires grow.
+    private var aside = 0
     /// The widths that the wires can have, longest first. They are few, so that the wires don't
     /// move with every new entry.
-    private var wireStops: [Int]
+    private var wireStops: [Int] = []
 
     /// An arrow and the trunk.
     static let shortestWires = 6
-    private static let wireStep = 10
-    /// On a wide screen, the wires leave this much to short logs, for their data and notes.
-    private static let shortLogs = 35
-    private static let floorEntries = 3
+    /// A command such as `x=1` has some way to travel.
+    private static let shortWires = 14
+    /// How many past campaigns matter more than long wires.
+    private static let mostPastCampaigns = 2
     /// `12: missing`, with a blank on each side.
     private static let checkSummary = 13
 
@@ -50,82 +46,104 @@ struct TableWidths {
         hasWires: Bool
     ) {
         self.total = total
-        logFloor =
-            min(scene.lastIndex, Self.floorEntries) * ColumnWidth.narrowCell + LogAxis.slot + 1
-        wireClaim = hasWires ? Self.wireClaim(inTableOf: tableWidth) : Claim()
-        if wireClaim.usual > wireClaim.least, lines > 1, scene.hasSnapshots {
-            // A snapshot starts as a tile on its sender's wire.
-            wireClaim.usual = max(wireClaim.usual, WireHead.tileWidth + 1)
-        }
-        wireStops = [wireClaim.preferred, wireClaim.usual]
+        self.tableWidth = tableWidth
         if scene.isFocused, ballots == nil || scene.messages == nil {
-            reserveForAllPages(of: scene, tableWidth: tableWidth)
-        } else if let ballots {
+            reserveForAllPages(of: scene)
+            return
+        }
+        // The margin stays while ballots replace the wires, so that the cells hold still.
+        var usual: Int = hasWires || ballots != nil ? Self.margin(inTableOf: tableWidth) : 0
+        if usual > Self.shortestWires, lines > 1, scene.hasSnapshots {
+            // A snapshot starts as a tile on its sender's wire.
+            usual = max(usual, WireHead.tileWidth + 1)
+        }
+        if hasWires {
+            // On a narrow screen, messages need more than the margin to be seen traveling.
+            let longest: Int = tableWidth < 100 ? longWires : usual
+            wireStops = [longest, usual, min(usual, Self.shortWires), Self.shortestWires]
+        }
+        margin = Margin(least: wireStops.last ?? 0, usual: usual, preferred: usual)
+        if let ballots {
             makeRoom(for: ballots, in: scene)
-        } else {
-            if lines == 1 { asideClaim = Self.claimOfWords(in: scene, tableWidth: tableWidth) }
-            let longest = hasWires ? max(wireClaim.preferred, total - Self.shortLogs) : 0
-            wireStops = stride(from: wireClaim.usual, through: longest, by: Self.wireStep)
-                .reversed()
+        } else if lines == 1 {
+            aside = Self.widthOfWords(in: scene, tableWidth: tableWidth)
+            margin.usual += aside
+            margin.preferred += aside
         }
     }
 
     var logRoom: LogAxis.Room {
-        func rest(_ wires: Int, _ aside: Int) -> Int {
-            let shared = total - wires
-            return max(1, max(shared - aside, min(logFloor, shared)) - LogAxis.slot)
-        }
+        func rest(_ margin: Int) -> Int { max(1, total - margin) }
         return LogAxis.Room(
-            modest: rest(wireClaim.preferred, asideClaim.preferred),
-            usual: rest(wireClaim.usual, asideClaim.usual),
-            utmost: rest(wireClaim.least, asideClaim.least))
+            modest: rest(margin.preferred), usual: rest(margin.usual), utmost: rest(margin.least),
+            besideLongWires: rest(max(margin.preferred, wireStops.first ?? 0)), wideCell: ColumnWidth.wideCell(inTableOf: tableWidth))
     }
 
     /// The width of the wires, once the logs' width is known.
     func wires(besideLogs logs: Int) -> Int {
-        wireStops.first { logs + asideClaim.preferred + $0 <= total } ?? wireClaim.least
+        wireStops.first { logs + aside + $0 <= total } ?? wireStops.last ?? 0
     }
 
-    /// The usual width has room for a message's arrow below 80 columns, then for its contents, and
-    /// from 100 columns for its name too.
-    static func wireClaim(inTableOf width: Int) -> Claim {
+    /// Room for a message's arrow below 80 columns, then for its contents, and from 100 columns for
+    /// its name too.
+    static func margin(inTableOf width: Int) -> Int {
         switch width {
-        case ..<80: Claim(least: shortestWires, usual: shortestWires, preferred: 16)
-        case ..<100: Claim(least: shortestWires, usual: 12, preferred: 22)
-        case ..<160: Claim(least: 14, usual: 24, preferred: width * 3 / 10)
-        default: Claim(least: 24, usual: 34, preferred: width * 3 / 10)
+        case ..<80: shortestWires
+        case ..<100: 11
+        case ..<120: 23
+        case ..<160: 28
+        default: 40
+        }
+    }
+
+    /// The wires' width beside short logs, on a focused page or a narrow screen.
+    private var longWires: Int {
+        switch tableWidth {
+        case ..<80: 16
+        case ..<100: 22
+        default: tableWidth * 3 / 10
         }
     }
 
     /// On a lesson's pages, ballots and wires take turns in one place, so the cells hold still.
-    private mutating func reserveForAllPages(of scene: Scene, tableWidth: Int) {
-        wireClaim = Self.wireClaim(inTableOf: tableWidth)
-        if scene.ballots == nil, !scene.reservation.hasMessages {
-            wireClaim.usual = wireClaim.least
-        } else {
-            wireClaim.usual = wireClaim.preferred * 2 / 3
-            wireClaim.least = BallotColumns.narrowest
-        }
-        wireStops = scene.messages == nil ? [0] : [wireClaim.preferred, wireClaim.usual]
+    private mutating func reserveForAllPages(of scene: Scene) {
+        let isUsed: Bool = scene.ballots != nil || scene.reservation.hasMessages
+        let unused: Int = tableWidth < 100 ? Self.shortestWires : Self.shortWires
+        let usual: Int = isUsed ? longWires * 2 / 3 : unused
+        let least: Int = isUsed ? BallotColumns.narrowest : unused
+        margin = Margin(
+            least: least + LogAxis.slot, usual: usual + LogAxis.slot,
+            preferred: longWires + LogAxis.slot)
+        if scene.messages != nil { wireStops = [longWires, usual, least] }
     }
 
     /// The ballots show the messages of an election, so the wires give way before the logs do.
     private mutating func makeRoom(for ballots: BallotColumns, in scene: Scene) {
-        let arrows = min(Self.shortestWires, wireClaim.least)
-        guard total > logFloor + BallotColumns.narrowest + arrows else { return }
-        wireStops.append(wireClaim.least)
-        wireClaim = Claim(least: arrows, usual: wireClaim.least, preferred: wireClaim.least)
-        asideClaim = ballots.claim
-        // A leader's logs are changing, which matters more than a campaign on the side.
-        if scene.ballots?.isBesideLeader == true, !scene.entriesOfInterest.includesAll {
-            asideClaim = .exactly(BallotColumns.narrowest + 1)
-        }
+        // A blank separates them from the wires.
+        let arrows: Int = wireStops.last.map { $0 + 1 } ?? 0
+        let newestEntry: Int = 2 * ColumnWidth.narrowCell
+        guard total >= newestEntry + BallotColumns.narrowest + arrows else { return }
+        // A leader's logs are changing, which matters more than a campaign that cannot win.
+        let isAside: Bool = scene.ballots?.isBesideLeader == true && !scene.isFocused
+        let count: Int = ballots.shown.count(where: isAside ? \.isOpen : \.isCurrent)
+        let reserved: Int = count > 1 ? 2 * BallotColumns.narrowest : BallotColumns.usual
+        margin.least = BallotColumns.narrowest + arrows
+        margin.usual = max(margin.usual, reserved)
+        margin.preferred = max(margin.usual, count * BallotColumns.narrowest + arrows)
+        let past: Int = isAside ? 0 : min(Self.mostPastCampaigns, ballots.shown.count - count)
+        aside = max(
+            count * BallotColumns.usual + past * BallotColumns.narrowest,
+            BallotColumns.narrowest + 1)
+        guard scene.isFocused else { return }
+        // A page that shows ballots is about them.
+        margin.usual = max(1, count) * BallotColumns.usual + arrows
+        margin.preferred = margin.usual
+        margin.least += LogAxis.slot
     }
 
-    private static func claimOfWords(in scene: Scene, tableWidth: Int) -> Claim {
+    private static func widthOfWords(in scene: Scene, tableWidth: Int) -> Int {
         let hasData = scene.nodes.contains { $0.data?.map.isEmpty == false }
         let data = hasData ? DataLine.columnWidth(in: tableWidth) : 0
-        let width = max(data, scene.nodes.contains(where: \.isUnderRepair) ? checkSummary : 0)
-        return Claim(least: 0, usual: width, preferred: width)
+        return max(data, scene.nodes.contains(where: \.isUnderRepair) ? checkSummary : 0)
     }
 }

@@ -11,10 +11,11 @@ package enum LegendSymbol: String, CaseIterable {
     case chunkReceived, chunkInFlight, chunkLost, chunkUnsent, undeleted, pendingApplied
     case memory, inFlight, countedCopy, acknowledged, matchIndex
     // Help describes these kinds of messages. The legend names the very ones that are drawn.
-    case appendEntries, severalEntries, installSnapshot, requestVote, appendReply, voteReply
+    case appendEntries, severalEntries, noEntries, installSnapshot
+    case requestVote, appendReply, voteReply
     case snapshotReply, held, message, moreMessages
-    case committed, stored, applied, underlinedApplied, compacted, folded, narrowFold, unknown
-    case elided, noEntries, heartbeatReply, missing, candidate, crash, noLeader, timer
+    case committed, folded, stored, applied, underlinedApplied, compacted, unknown
+    case heartbeatReply, missing, candidate, crash, noLeader, timer
 
     package init(_ state: EntryState) {
         self =

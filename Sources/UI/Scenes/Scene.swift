@@ -115,8 +115,9 @@ package struct Scene: Localizing {
         package let probed: [LogIndex]
         /// Where logs begin to conflict.
         package let conflicting: [LogIndex]
-        /// Whether a caption may refer to any single entry.
-        package let includesAll: Bool
+        package let nextToCommit: LogIndex
+        /// That of the user's latest write, unless it was one of a batch.
+        package let latestWrite: LogIndex?
     }
 
     package var entriesOfInterest: EntriesOfInterest {
@@ -124,7 +125,7 @@ package struct Scene: Localizing {
             selected: cursor.indexInView, named: viewpoint.page?.focus.entries,
             probed: nodes.compactMap { $0.check?.probed.index }.filter { $0 > 0 },
             conflicting: nodes.compactMap { $0.log.conflict },
-            includesAll: isFocused || viewpoint.isPresenting)
+            nextToCommit: committed + 1, latestWrite: cluster.latestSingleWrite)
     }
 
     /// Who has acknowledged an entry that the newest leader has yet to commit; nil if there is no

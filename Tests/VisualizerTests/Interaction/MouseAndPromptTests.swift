@@ -158,7 +158,7 @@ struct MouseAndPromptTests {
         }
         model.pause()
         #expect(model.world.nodes[3...].allSatisfy { $0.peer.raft.log.entries.lastIndex == 2 })
-        #expect(screen(model).text.split(separator: "\n")[4].hasSuffix("┤  ■□"))
+        #expect(screen(model).text.split(separator: "\n")[4].hasSuffix("┤   ■□"))
     }
 
     @Test("the wheel scrolls the pane under the pointer without moving the focus")

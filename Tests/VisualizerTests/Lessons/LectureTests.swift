@@ -125,7 +125,7 @@ struct LectureTests {
         lecture.point("crash between writing and sending", most: 7) { lecture in
             lecture.type(" p\n")
             // The leader has the entry only in memory.
-            lecture.expect("(t1)")
+            lecture.expect("( t1 )")
             lecture.type("x")
             lecture.expect("crashes, and the write x=1 is lost")
             lecture.expect("before the disk write")

@@ -64,61 +64,39 @@ private struct GridReader {
         // An entry is drawn as applied one step before the Raft module is told so.
         let pending = model.world.nodes[node.id.arrayIndex].pendingAdvance?.applied ?? 0
         let applied = max(node.applied, min(pending, node.commit))
-        var blocks: [(columns: Range<Int>, indices: ClosedRange<Int>, isCell: Bool)] = []
-        for column in axis.columns where column.kind != .elided {
-            let (first, last) = (column.indices.lowerBound, column.indices.upperBound)
-            expect(
-                column.indices.allSatisfy { truth[$0 - 1] == truth[first - 1] },
-                "\(node.id): the fold \(column.indices) joins entries that differ")
-            let isApplied = first <= applied
-            expect(
-                column.kind == .gap || isApplied == (last <= applied),
-                "\(node.id): the fold \(column.indices) hides the applied index")
-            if let before = blocks.last,
-                !before.isCell && !column.isCell || last <= node.log.base.index,
-                before.indices.upperBound + 1 == first, truth[first - 2] == truth[first - 1],
-                lines > 1 || isApplied == (first - 1 <= applied)
-            {
-                blocks[blocks.count - 1].columns = before.columns.lowerBound..<column.end
-                blocks[blocks.count - 1].indices = before.indices.lowerBound...last
-            } else {
-                blocks.append((column.x..<column.end, column.indices, column.isCell))
-            }
-            checkApplied(isApplied, column, node, y)
-        }
-        // Adjacent folds name their term only once.
-        var namedTerm: Term?
-        for block in blocks {
-            if block.isCell { namedTerm = nil }
-            let (term, seen) = truth[block.indices.lowerBound - 1]
-            let found = read(block.columns, y)
-            // A snapshot has its own tests.
-            if table.scene[node.id].incomingSnapshot != nil { continue }
+        // A snapshot has its own tests.
+        guard table.scene[node.id].incomingSnapshot == nil else { return }
+        let compacted = node.log.base.index
+        for column in axis.columns where column.indices.upperBound > compacted {
+            let first = max(column.indices.lowerBound, compacted + 1)
+            // A fold looks like its newest entry.
+            let (term, seen) = truth[
+                max(first, min(column.indices.upperBound, node.log.lastIndex)) - 1]
+            let x = first > column.indices.lowerBound ? column.end - 1 : column.x
+            let found = read(x..<column.end, y)
+            if column.isCell { checkApplied(first <= applied, column, node, y) }
             if seen == .absent, table.scene[node.id].needsSnapshot { continue }
             expect(
                 found.seen == seen,
-                "\(node.id) \(block.indices) is \(seen), but looks \(found.seen)")
+                "\(node.id) \(column.indices) is \(seen), but looks \(found.seen)")
             guard term > 0 else { continue }
-            expect(found.styles == [.term(term)], "\(node.id) \(block.indices) has \(found.styles)")
-            let isHidden = lines == 1 && seen == .conflicting && !block.isCell
             expect(
-                found.text.contains("\(term)") || isHidden || namedTerm == term
-                    || block.columns.count <= String(term).count + (term > 9 ? 1 : 0),
-                "\(node.id) \(block.indices) of term \(term) reads \(found.text)")
-            if !block.isCell, found.text.contains("\(term)") { namedTerm = term }
-            let edge: [Cell] = [-1, 0].map { buffer[block.columns.upperBound + $0, y] }
+                found.styles == [.term(term)], "\(node.id) \(column.indices) has \(found.styles)")
             expect(
-                !edge.allSatisfy { Character($0.scalar).isNumber },
-                "\(node.id) \(block.indices) runs into the next term")
+                found.text.contains(column.isCell ? "t\(term)" : "\(model.glyphs.ellipsis)"),
+                "\(node.id) \(column.indices) of term \(term) reads \(found.text)")
         }
+        guard compacted > 0, table.scene[node.id].undeletedEntries == nil else { return }
+        let shown = table.scene[node.id].log.compacted
+        let range = read(axis.start..<axis.rangeEnd(at: shown), y)
+        expect(
+            range.text.contains((1...shown).text(model.glyphs)),
+            "\(node.id)'s compacted range reads \(range.text)")
     }
 
     private mutating func checkApplied(
         _ isApplied: Bool, _ column: LogAxis.Column, _ node: NodeStatus, _ y: Int
     ) {
-        guard column.kind == .entries, column.indices.lowerBound > node.log.base.index else {
-            return
-        }
         let cells = (column.x..<axis.rangeEnd(at: column.indices.upperBound)).map {
             buffer[$0, y + (lines == 1 ? 0 : lines > 2 ? 2 : 1)]
         }
@@ -142,20 +120,10 @@ private struct GridReader {
         let all = columns.map { buffer[$0, y] }
         let cells = all.filter { StyleRole.logTerms.contains($0.style) }
         let text = String(String.UnicodeScalarView(all.map(\.scalar)))
-        // A tight cell has its `!` in place of the blank after it.
-        let isTight =
-            columns.count > 3 && all.last?.isBlank == false
-            && columns.upperBound < buffer.size.width
-        let isMarked = text.contains("!") || isTight && buffer[columns.upperBound, y].scalar == "!"
+        let isMarked = text.contains("!") || buffer[columns.upperBound, y].scalar == "!"
         let hasEntry = cells.contains { Character($0.scalar) != model.glyphs.inFlight }
-        // The hall layout brightens the fill. A note to the right of a log may have the same style.
-        let isCompacted =
-            columns.lowerBound <= axis.start + 1
-            && all.contains { [.logSnapshot, .messageSnapshot, .noticeWarning].contains($0.style) }
         let seen: Seen =
-            if isCompacted {
-                .compacted
-            } else if !hasEntry {
+            if !hasEntry {
                 .absent
             } else if isMarked {
                 .conflicting
@@ -178,8 +146,8 @@ private struct GridReader {
             guard x >= axis.start, x < axis.end - 1, let first = Int(match.1) else { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
             expect(
-                axis.headed.contains {
-                    $0.indices == indices && (0..<$0.width).contains(x - $0.x)
+                axis.columns.contains {
+                    $0.indices == indices && ($0.x..<$0.end).overlaps(x..<x + match.0.count)
                 },
                 "the label \(indices) is above another column")
         }
@@ -195,7 +163,7 @@ private struct GridReader {
         }
     }
 
-    /// Every index has one column, and entries are folded or elided only for lack of room.
+    /// Every index has one column, and entries are folded only for lack of room.
     private mutating func checkRoom(_ layout: ScreenLayout) {
         let ends = [0] + axis.columns.map(\.indices.upperBound)
         expect(
@@ -205,37 +173,14 @@ private struct GridReader {
         if let column = table.ballots?.shown.first {
             return expect(axis.last == 0 || axis.end <= column.x, "the ballots cover the logs")
         }
-        let wires =
-            layout.parts == .all ? TableWidths.wireClaim(inTableOf: buffer.size.width).usual : 0
-        let room = buffer.size.width - wires - axis.start - 1
-        // The wires give up more, if every entry then keeps a cell of three columns.
-        let least =
-            layout.parts == .all ? TableWidths.wireClaim(inTableOf: buffer.size.width).least : 0
-        let isNarrow = axis.columns.allSatisfy { $0.kind != .entries || $0.width == 3 }
-        expect(
-            axis.end - 1 - axis.start <= room + (isNarrow ? wires - least : 0),
-            "the grid is too wide")
-        let shown = table.layout.nodes.map { logs[$0.id.arrayIndex].log }
-        let held = (1..<axis.last + 1).count { index in
-            shown.contains { $0.firstIndex <= index && index <= $0.lastIndex }
-        }
-        let gaps = axis.columns.count { $0.kind == .gap }
-        let isFolded = axis.columns.contains { $0.kind != .gap && $0.indices.count > 1 }
-        let isElided = axis.columns.contains { $0.kind == .elided }
-        // Old entries are folded to leave the new ones room for their commands.
-        let widestCell = axis.columns.filter(\.isCell).map(\.width).reduce(ColumnWidth.cell, max)
-        expect(
-            !isFolded || isElided || table.scene.hasSnapshots || lines == 1
-                || widestCell * (held + 1) + 10 * gaps > room,
-            "\(held) entries are folded in \(room) columns")
-        guard isElided, !table.scene.hasSnapshots, lines > 1 else { return }
-        var pieces: Set<LogIndex> = []
-        for (node, _) in table.layout.nodes {
-            let (status, truth) = (logs[node.arrayIndex], truth(of: logs[node.arrayIndex]))
-            pieces.formUnion([status.applied, status.commit, status.stable, axis.last])
-            pieces.formUnion((1..<axis.last).filter { truth[$0 - 1] != truth[$0] })
-        }
-        expect(pieces.count + 12 > room, "\(pieces.count) pieces are elided in \(room) columns")
+        expect(axis.end <= table.wires || axis.columns.count < 2, "the logs cover the wires")
+        guard axis.columns.contains(where: { $0.kind == .fold }) else { return }
+        let wide = axis.columns.count { $0.isCell && $0.width >= ColumnWidth.tallCell }
+        expect(wide <= 1, "\(wide) cells have commands beside a fold")
+        guard lines > 1, table.ballots == nil else { return }
+        // One more cell may split a fold in two.
+        let unused = table.wires - axis.end
+        expect(unused < 2 * ColumnWidth.cell, "entries are folded beside \(unused) free columns")
     }
 }
 
@@ -295,16 +240,63 @@ struct LogGridTests {
     }
 
     @Test(
-        "many short terms are elided only after the narrowest fold", arguments: [60, 80, 120, 250])
-    func manyTerms(width: Int) throws {
-        let elections = (0..<40).map { "campaign n\($0 % 3 + 1)\nrun 60ms" }
+        "random stories always show the next commit, the first conflict and the newest entry",
+        arguments: [(80, 24, 60), (120, 30, 85), (160, 45, 95)])
+    func essentialEntries(width: Int, height: Int, leastPercent: Int) throws {
+        var (entries, cells) = (0, 0)
+        for seed in requestedSeeds("GRID_RUNS") ?? sample(2, of: 1...20) {
+            var random = Random(seed: UInt64(seed))
+            var model = modelAfter(
+                "cluster nodes=5 seed=\(seed) gc-limit=10 bandwidth=200KiB chunk=1KiB ordered=on"
+                    + "\nrun 600ms",
+                size: Size(width: width, height: height))
+            model.pin(.rows)
+            for turn in 0..<80 {
+                let node = random.next(in: 1...5)
+                let actions = [
+                    "p\n", "p\n", "P", "P", "\(node)x", "X", "X", "i", "H", "H", "\(node)e",
+                ]
+                let wait = ":run \(random.next(in: turn % 5 == 4 ? 50...400 : 2...25))ms\n"
+                press(
+                    turn % 5 == 0 ? actions[random.next(below: actions.count)] + "⎋⎋" : wait,
+                    on: &model)
+                model.clearNotice()
+                let reader = try #require(GridReader(model))
+                try #require(reader.faults == [], "\(reader.buffer.text)")
+                let logs = reader.table.scene.nodes.map(\.log)
+                let held = Set(logs.compactMap(\.knownRange).joined())
+                let ruler = reader.buffer.text(in: try #require(model.layout?.table).row(0))
+                let numbered = held.filter { index in
+                    reader.axis.column(of: index)?.isCell == true
+                        && ruler.split(separator: " ").contains("\(index)")
+                }
+                let essential = [
+                    reader.table.scene.committed + 1, logs.compactMap(\.conflict).min(), held.max(),
+                ]
+                try #require(
+                    held.intersection(essential.compactMap(\.self)).isSubset(of: numbered),
+                    "\(reader.buffer.text)")
+                entries += held.count
+                cells += numbered.count
+            }
+        }
+        if requestedSeeds("GRID_RUNS") != nil {
+            print("\(width)x\(height): \(cells) of \(entries) entries have cells")
+        }
+        #expect(100 * cells >= leastPercent * entries)
+    }
+
+    @Test(
+        "beside a fold, a single write has its command and a batch has none",
+        arguments: ["n1", "n2"])
+    func latestWrite(node: String) {
         var model = modelAfter(
-            "cluster nodes=3 gc-limit=10000\nworkload clients=2 puts=100%\n"
-                + elections.joined(separator: "\n"), size: Size(width: width, height: 30))
-        model.pin(.rows)
-        let reader = try #require(GridReader(model))
-        #expect(reader.faults == [])
-        #expect(reader.axis.columns.contains { $0.kind == .elided } == (width <= 80))
+            "cluster nodes=5 gc-limit=1000\ncampaign n1\nrun 60ms",
+            size: Size(width: 80, height: 24))
+        press("PP:run 200ms\n", on: &model)
+        #expect(screen(of: model).text.contains(/LEADER.* … ( ?t1){11} ═/))
+        press(":propose \(node) put q 7\n:run 60ms\n", on: &model)
+        #expect(screen(of: model).text.contains(/LEADER.* … .*t1 q=7/))
     }
 
     @Test("the cursor's entry keeps a cell wherever it is in a long log")

@@ -48,7 +48,7 @@ struct NodeDetailsTests {
     func card() throws {
         var wide = model(NodeDetailsTests.proposed, 200, 60)
         let layout = try #require(wide.layout)
-        #expect(layout.slots.map(\.pane) == [.nodes, .time, .history, .why])
+        #expect(layout.slots.map(\.pane) == [.nodes, .time, .history])
         press("5", on: &wide)
         #expect(wide.layout?.slots == layout.slots && !screen(of: wide).text.contains("Node n5"))
         press("\n", on: &wide)

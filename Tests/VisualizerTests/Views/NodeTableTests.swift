@@ -196,7 +196,7 @@ struct NodeTableTests {
             return RootView(model).target(at: Point(x: x, y: y))
         }
         #expect(try target("n2 follower") == .cluster(.node(NodeID(2))))
-        #expect(try target(width < 100 ? "t1[" : "[t1") == .cluster(.entry(NodeID(1), 2)))
+        #expect(try target(width < 100 ? "t1 x" : "t1   ]") == .cluster(.entry(NodeID(1), 2)))
         guard case .cluster(.message(let number))? = try target("◄") else {
             Issue.record("no message there")
             return

@@ -23,12 +23,12 @@ struct OwnClusterTests {
             size: Size(width: 80, height: 24))
     }
 
-    @Test("only the oldest entries are folded, and the data is labeled and sorted")
+    @Test("the newest entries have commands, and the data is labeled and sorted")
     func commands() {
         var model = cluster(writing: "badce")
         model.perform("run 200ms")
         let text = screen(of: model).text
-        #expect(text.contains("t1 ×2 t1 a=1 t1 d=1 t1 c=1 t1 e=1"), "\(text)")
+        #expect(text.contains("t1 t1 t1 a=1 t1 d=1 t1 c=1 t1 e=1"), "\(text)")
         #expect(text.contains("data: a=1 b=1 c=1 d=1 e=1"))
     }
 
@@ -41,7 +41,7 @@ struct OwnClusterTests {
             model.perform("run 2ms")
             model.playback.isPlaying = true
             let layout = try #require(model.layout)
-            plans.insert(try #require(NodeTableView(model, layout)?.axis).headed)
+            plans.insert(try #require(NodeTableView(model, layout)?.axis).columns)
             let (buffer, table) = (screen(of: model), try #require(layout.table))
             for mark in ["▒", "✓", "□"] where buffer.text(in: table).contains(mark) {
                 #expect(buffer.text(in: layout.legend).contains(mark), "\(buffer.text)")

@@ -6,14 +6,13 @@ import Testing
 
 @Suite("The layout of side views")
 struct SideViewLayoutTests {
-    @Test("the title lists the views that follow, and then History", arguments: SideView.allCases)
+    @Test("the title lists the views in one order", arguments: SideView.allCases)
     func title(view: SideView) throws {
         let model = try StoreScene.model("", showing: view)
         let names = ["Messages", "Network", "Snapshots", "Ready", "Disk", "Request", "Clients"]
-        let index = try #require(SideView.allCases.firstIndex(of: view))
-        // The title has room for six names.
-        let others = (names[(index + 1)...] + ["History"]).prefix(6)
-        expectOnScreen("r: " + others.joined(separator: " "), in: model)
+        let current = names[try #require(SideView.allCases.firstIndex(of: view))]
+        let row = (["History"] + names).joined(separator: " ")
+        expectOnScreen(row.replacing(" " + current, with: "▸" + current), in: model)
     }
 
     @Test("with three nodes, every view has nine rows", arguments: SideView.allCases)

@@ -55,7 +55,7 @@ struct SnapshotPictureTests {
             ])
         #expect(try model.band(of: 5).contains(/x=2.*41 keys/))
         press("S", on: &model)
-        #expect(try model.band(of: 5).contains(/installed.*\n.* x=1 .*not loaded/))
+        #expect(try model.band(of: 5).contains(/installed.*\n.* (x=1|1 key) .*not loaded/), "\(screen(of: model).text)")
     }
 
     @Test("a compaction shows its cause, the truncation and the deletion")
@@ -64,7 +64,7 @@ struct SnapshotPictureTests {
         model.perform("run 60ms")
         press("s", on: &model)
         #expect(model.headline.more == "its log had 43 applied entries, and gc-limit is 32")
-        #expect(try model.band(of: 3).contains(/t1.compact/))
+        #expect(try model.band(of: 3).contains("t1(t1)"))
         press("ss", on: &model)
         #expect(try model.band(of: 3).contains("on disk"))
         press("s", on: &model)

@@ -56,7 +56,7 @@ struct TableMarkTests {
             #expect(after[x, name.y] == before[x, name.y])
         }
         #expect(after[axis.left(of: 2) - 1, name.y].scalar == "►")
-        #expect(after[name.x, name.y].style == before[name.x, name.y].style)
+        #expect(after[name.x, name.y].style == .cursor)
     }
 
     @Test("without a leader, entries that differ from committed ones are marked")

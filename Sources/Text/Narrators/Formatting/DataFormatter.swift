@@ -9,6 +9,7 @@ package struct DataFormatter: Localizing {
     /// More pairs than this turn a row into prose.
     private static let maxPairs = 6
     private static let maxPairsOfMany = 2
+    private static let maxListedPairs = 60
     private static let maxShortPairLength = 7
 
     package init(_ l10n: Localizer, naming keys: [[UInt8]]) {
@@ -26,6 +27,17 @@ package struct DataFormatter: Localizing {
         }
         let shortest = choices.suffix(1).filter { !$0.isAll }
         return counted + shortest.map { say("data.first", ["pair": $0.text]) } + [size]
+    }
+
+    /// All pairs, as far as a page has room for them.
+    package func list(_ map: KeyValueMap) -> String {
+        let known: [[UInt8]] = keys.filter { map[$0] != nil } + map.firstKeys(Self.maxListedPairs)
+        let listed = known.uniqued().prefix(Self.maxListedPairs).sorted {
+            $0.lexicographicallyPrecedes($1)
+        }
+        let pairs: String = listed.map { pair($0, map[$0] ?? []) }.joined(separator: " ")
+        guard listed.count < map.count else { return pairs }
+        return say("data.some", ["size": say("grid.keys", count: map.count), "pairs": pairs])
     }
 
     /// Forms that can't be mistaken for commands: `data: x=2 y=1`, `data: x=2… (2 keys)`, `2 keys`.

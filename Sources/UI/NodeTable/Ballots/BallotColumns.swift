@@ -25,22 +25,13 @@ package struct BallotColumns {
     package private(set) var folded: [Campaign] = []
 
     static let narrowest = 13
-    private static let usual = 20
+    static let usual = 20
     private static let roomy = 30
 
     init(_ ballots: SceneBallots) {
         shown = ballots.campaigns.map {
             Column(campaign: $0.campaign, isCurrent: $0.isCurrent, isOpen: $0.isOpen)
         }
-    }
-
-    /// The least and the usual width of the current campaigns, and that with up to two past ones.
-    var claim: TableWidths.Claim {
-        let current = shown.count(where: \.isCurrent)
-        let past = min(2, shown.count - current) * Self.narrowest
-        return TableWidths.Claim(
-            least: current * Self.narrowest + 1, usual: current * Self.usual,
-            preferred: current * Self.usual + past)
     }
 
     package mutating func place(from start: Int, to end: Int, selected: Int?) {

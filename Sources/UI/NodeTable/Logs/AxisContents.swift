@@ -16,11 +16,8 @@ struct AxisContents {
     let cardStart: LogIndex?
     /// Whether a cell has a second line for its command.
     let isTall: Bool
-    let isUnderRepair: Bool
     /// The number of digits in the highest term.
     let termDigits: Int
-    /// The ends of the logs that are not simply following a leader, and so stay where they are.
-    let restingEnds: [LogIndex]
     let l10n: Localizer
     /// The last indices of the snapshots in flight.
     private(set) var snapshots: [LogIndex] = []
@@ -46,39 +43,31 @@ struct AxisContents {
         reservation = scene.reservation
         cardStart = cardStarts.max()
         last = (logs.map(\.last) + snapshots + [reservation.lastIndex]).max() ?? 0
-        isUnderRepair = nodes.contains(where: \.isUnderRepair)
         termDigits = String(logs.map { $0.term(at: $0.last) }.max() ?? 0).count
-        let ledSide = scene.sides.first { scene.leaders.first.map($0.contains) == true } ?? []
-        restingEnds = nodes.filter {
-            !$0.status.isUp || $0.isUnderRepair || !ledSide.contains($0.id)
-        }.map(\.log.last)
     }
 
-    /// The indices after which some log ends or its entries change their state. These move with
-    /// every message.
-    var movingEnds: Set<LogIndex> { Set(logs.flatMap { $0.stateEnds + [$0.last] }) }
-
-    /// Columns of width 1, cut where a log starts, where a snapshot ends, and after each of `cuts`.
-    func pieces(cutAfter cuts: [LogIndex] = []) -> [Column] {
+    /// The runs of held entries and the gaps between them, cut where a log starts and where a
+    /// snapshot ends.
+    var pieces: [Column] {
         var held = Array(Set(logs.compactMap(\.knownRange)))
         let longest = logs.map(\.last).max() ?? 0
         if reservation.lastIndex > longest { held.append(longest + 1...reservation.lastIndex) }
         func isHeld(_ index: LogIndex) -> Bool { held.contains { $0.contains(index) } }
-        var ends = Set(logs.map(\.compacted) + snapshots + [0] + cuts.filter(isHeld))
+        var ends = Set(logs.map(\.compacted) + snapshots + [0])
         for range in held {
             ends.insert(range.lowerBound - 1)
             if !isHeld(range.upperBound + 1) { ends.insert(range.upperBound) }
         }
         let sorted = ends.sorted()
         return zip(sorted, sorted.dropFirst()).map { before, end in
-            Column(indices: before + 1...end, kind: isHeld(end) ? .entries : .gap, width: 1)
+            Column(indices: before + 1...end, kind: isHeld(end) ? .cell : .gap, width: 1)
         }
     }
 
     /// A cell of one width for each entry; nil if they don't fit.
     /// - Parameter gapLimit: a gap is as wide as its entries would be, up to this or its label.
-    func cells(of pitch: Int, gapLimit: Int = 0, in room: Int) -> ColumnBudget? {
-        let pieces = pieces()
+    func cells(of pitch: Int, gapLimit: Int, in room: Int) -> ColumnBudget? {
+        let pieces = pieces
         let widths: [Int] = pieces.map {
             let limit = $0.kind == .gap ? max(gapLimit, ColumnWidth.ofLabel($0.indices)) : .max
             return min($0.indices.count * pitch, limit)
@@ -90,6 +79,13 @@ struct AxisContents {
                 : piece.indices.map { Column(indices: $0...$0, width: pitch) }
         }
         return ColumnBudget(columns, room: room)
+    }
+
+    /// The width at which the cells of an index show their terms.
+    func termWidth(at index: LogIndex) -> Int {
+        guard termDigits > 1 else { return ColumnWidth.narrowCell }
+        let holders: [NodeLog] = logs.filter { $0.knownRange?.contains(index) == true }
+        return "t\(holders.map { $0.term(at: index) }.max() ?? 0) ".utf8.count
     }
 
     /// The width at which the cells of an index show their commands, whatever their state.

@@ -70,48 +70,65 @@ struct AxisHeadings {
         }
     }
 
-    /// Labels the columns from right to left. Where labels would touch, every fifth index has one.
+    /// Labels the entries that matter most, and then the others from right to left. Where labels
+    /// would touch, every fifth index has one.
     private func drawIndices(_ y: Int, on canvas: inout Canvas) {
-        var free = canvas.area.maxX + 1
         let interest = scene.entriesOfInterest
-        // A nextIndex may point past the longest log.
-        let beyond = axis.last + 1
-        if scene.ballots == nil, scene.nodes.contains(where: { $0.markers.last?.index == beyond }) {
-            let isCrowded = axis.headed.last?.width ?? 0 <= "\(axis.last)".count
-            if !isCrowded { canvas.put("\(beyond)", axis.left(of: beyond), y, .textDim) }
+        let essential: [LogIndex?] =
+            axis.hasPageCells
+            ? [axis.last] : [interest.nextToCommit, interest.conflicting.min(), axis.last]
+        for case let index? in essential {
+            guard let column = axis.column(of: index), column.isCell else { continue }
+            draw("\(index)", above: column, y, named: interest.named, on: &canvas)
         }
-        for column in axis.headed.reversed() {
-            let label = column.indices.text(canvas.glyphs)
-            let width = canvas.width(label)
-            let index = column.indices.lowerBound
-            let isRound = column.indices.count == 1 && (index % 5 == 0 || index == 1)
-            let isNewest = column.indices.upperBound == axis.last && column.indices.count == 1
-            let hasRoom = width < column.width + (column.indices.count > 1 ? 2 : 0)
-            guard hasRoom || isRound || isNewest && column.isCell else { continue }
-            let x =
-                column.x + max(0, column.end - column.x - width + (column.width == 3 ? 0 : 1)) / 2
-            guard x + width < free else { continue }
-            let isNamed = interest.named?.contains(index) == true
-            canvas.put(
-                label, x, y, isNamed ? .text : .logUncommitted,
-                isNamed ? [.bold, .underlined] : .bold)
-            free = x
+        for column in axis.columns.reversed() {
+            var label: String = column.indices.text(canvas.glyphs)
+            let index: LogIndex = column.indices.lowerBound
+            if column.indices.count > 1 {
+                let room: Int = axis.hasPageCells ? column.width + 1 : column.width - 1
+                if canvas.width(label) > room { label = String(canvas.glyphs.ellipsis) }
+            } else if label.count >= column.width, index % 5 != 0, index > 1 {
+                continue
+            }
+            draw(label, above: column, y, named: interest.named, on: &canvas)
+        }
+        // A nextIndex may point past the longest log.
+        let beyond: LogIndex = axis.last + 1
+        if scene.ballots == nil, scene.nodes.contains(where: { $0.markers.last?.index == beyond }) {
+            canvas.putApart("\(beyond)", axis.left(of: beyond), y, .textDim)
         }
     }
 
-    /// Outside a lesson, a batch of entries with the same acknowledgments has them only once.
+    private func draw(
+        _ label: String, above column: LogAxis.Column, _ y: Int, named: ClosedRange<LogIndex>?,
+        on canvas: inout Canvas
+    ) {
+        let width: Int = canvas.width(label)
+        let room: Int = column.end - column.x
+        let leansLeft: Bool = axis.hasPageCells && column.width == ColumnWidth.narrowCell
+        let centered: Int = column.x + max(0, room - width + (leansLeft ? 0 : 1)) / 2
+        // A long index is centered too, and stays clear of the ballots' heading.
+        let overhang: Int = max(0, width - room) / 2
+        let x: Int = max(axis.start, min(centered - overhang, axis.end - 1 - width))
+        let isNamed: Bool = named?.contains(column.indices.lowerBound) == true
+        canvas.putApart(
+            label, x, y, isNamed ? .text : .logUncommitted, isNamed ? [.bold, .underlined] : .bold)
+    }
+
+    /// A focused page has them above every entry, and others only above the next one to commit.
     private func drawAcknowledgments(_ y: Int, on canvas: inout Canvas) {
-        let repeats = scene.entriesOfInterest.includesAll
-        var drawn: NodeSet?
         for column in axis.columns where column.isCell {
-            guard let (term, nodes, quorum) = scene.acknowledgments(of: column.indices.lowerBound),
-                repeats || nodes != drawn
+            let index: LogIndex = column.indices.lowerBound
+            guard axis.hasPageCells || index == scene.committed + 1,
+                let (term, nodes, quorum) = scene.acknowledgments(of: index)
             else { continue }
             let boxes = QuorumFormatter(l10n).boxes(nodes, of: quorum, canvas.glyphs)
-            guard canvas.width(boxes) <= column.end - column.x, column.width > 3 else { continue }
-            canvas.center(boxes, column.x, column.end, y, .term(term))
+            let spare: Int = column.end - column.x - canvas.width(boxes)
+            if axis.hasPageCells, spare < 0 || column.width <= ColumnWidth.narrowCell { continue }
+            let x: Int = column.x + max(0, spare) / 2
+            let end: Int = canvas.put(boxes, x, y, .term(term))
+            canvas.keepWhole(x..<end, y)
             canvas.symbols.insert(.acknowledged)
-            drawn = nodes
         }
     }
 }

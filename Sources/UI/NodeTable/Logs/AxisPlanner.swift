@@ -1,150 +1,160 @@
-import Narrators
+import RaftCore
 import RaftSim
 import Scenes
 import TerminalUI
 
-/// Chooses the columns of a `LogAxis`: it starts with the least that is true, and gives out the
-/// rest of the width in the order of `columns`.
+/// Chooses the columns of a `LogAxis`. Every entry gets a cell before any gets its command:
 ///
-/// The plan doesn't depend on how far an entry is replicated, committed or applied, so the cells
-/// hold still meanwhile. Its cost depends on the width, not on the length of the logs.
+/// 1. Each entry has a narrow cell, and the compacted range has room for its numbers.
+/// 2. If that doesn't fit, the oldest entries are folded, except those that the moment is about.
+/// 3. If nothing is folded, what is left names the compacted range, and then widens cells.
+///
+/// Its cost depends on the width, not on the length of the logs.
 struct AxisPlanner {
     typealias Column = LogAxis.Column
 
-    let contents: AxisContents
-    let room: Int
+    private let contents: AxisContents
+    private let room: LogAxis.Room
+    /// The runs of indices that some log holds, oldest first.
+    private let held: [ClosedRange<LogIndex>]
+    /// The last index of each different compacted range, lowest first.
+    private let compactedEnds: [LogIndex]
 
     /// A compacted range of up to this many entries, such as TinyKV's first five, gets its name
     /// only after the entries have got their commands.
     private static let fewCompacted = 5
 
-    /// The most important need comes first.
+    init(contents: AxisContents, room: LogAxis.Room) {
+        self.contents = contents
+        self.room = room
+        held = contents.pieces.filter { $0.kind == .cell }.map(\.indices)
+        compactedEnds = Set(contents.logs.map(\.compacted)).filter { $0 > 0 }.sorted()
+    }
+
     var columns: [Column] {
         guard contents.last > 0 else { return [] }
-        var plan = unfolded ?? folded
-        // Every term and the compacted indices can be read.
-        plan.widenEach { _ in contents.termDigits + 1 }
-        for range in compactedRanges { plan.widen(range, to: ColumnWidth.ofLabel(range)) }
-        plan.widenEach { _ in ColumnWidth.cell }
-        // The entries that the moment is about have their commands, and the folds their counts.
-        giveKeyCommands(&plan)
-        plan.widenEach(to: countWidth)
-        // Compaction and snapshots have their labels. Cells above a card add to its width.
-        if let start = contents.cardStart, start > 1 {
-            // The receiver's old data goes below its short log.
-            plan.giveCell(to: start, width: contents.commandWidth(at: start))
-            plan.widen(1...start, to: "data: x=1 ".count)
-        }
-        for range in compactedRanges where range.count > Self.fewCompacted { name(range, &plan) }
-        if let start = contents.cardStart, start < contents.last {
-            plan.giveCells(after: max(start, lastCompacted), width: contents.commandWidth)
-            plan.widen(
-                start + 1...contents.last, to: SnapshotCard.preferredWidth + 1, acceptsLess: true)
-        }
-        // As many entries as possible have their commands, and then at least a cell.
-        let hasAllCommands = plan.giveCells(width: contents.commandWidth)
-        plan.giveCells { _ in ColumnWidth.cell }
-        for range in compactedRanges { name(range, &plan) }
-        return hasAllCommands && contents.interest.includesAll ? padded(plan) : plan.columns
+        let essential: [Column] = cells(for: essentialEntries)
+        // The essential entries may take some of the margin.
+        let needed: Int = min(width(of: essential), room.utmost)
+        let limit: Int = max(room.usual, needed)
+        let wanted: [Column] = cells(for: essentialEntries + sparedEntries + newestEntries)
+        let columns: [Column] = fitting(spellingOutWrite(wanted, essential.count, limit), in: limit)
+        return columns.contains { $0.kind == .fold } ? columns : widened(columns)
     }
 
-    // MARK: Where the plan starts
+    // MARK: Which entries get cells, the most important first
 
-    /// A bare cell for every entry; nil if folds are the better use of the room.
-    private var unfolded: ColumnBudget? {
-        guard let bare = contents.cells(of: ColumnWidth.cell, in: room) else { return nil }
-        if contents.interest.includesAll, contents.cardStart == nil { return bare }
-        var trial = bare
-        // A probe that walks back through folds would move the cells at every step.
-        if contents.isUnderRepair, contents.cardStart == nil, giveKeyCommands(&trial) {
-            return bare
-        }
-        return trial.giveCells(width: contents.commandWidth) ? bare : nil
-    }
-
-    /// The fewest columns in which no log changes its term, with cells for the entries of interest.
-    private var folded: ColumnBudget {
-        let pinned = pinned
-        let (termEnds, lastInexact) = termEnds
-        let moving = contents.movingEnds
-        let cuts = termEnds + contents.restingEnds + pinned.flatMap { [$0 - 1, $0] }
-        func isPinned(_ column: Column) -> Bool {
-            column.kind == .entries && pinned.contains(column.indices.upperBound)
-        }
-        var columns = contents.pieces(cutAfter: cuts)
-        for (position, column) in columns.enumerated() {
-            columns[position].width =
-                isPinned(column) ? ColumnWidth.cell : column.cuts(among: moving).count + 1
-        }
-        var plan = ColumnBudget(columns, room: room)
-        plan.elide(through: lastInexact, except: isPinned)
-        return plan
-    }
-
-    /// The entries that come out of their folds, as many as leave room for a `…` between them.
-    private var pinned: [LogIndex] {
+    private var essentialEntries: [LogIndex?] {
         let interest = contents.interest
-        let selected: [LogIndex] = interest.selected.map { [$0, $0 - 1, $0 + 1] } ?? []
+        return [
+            interest.selected, interest.nextToCommit, interest.conflicting.min(),
+            held.last?.upperBound,
+        ]
+    }
+
+    private var sparedEntries: [LogIndex?] {
+        let interest = contents.interest
         let named: [LogIndex] = interest.named.map { [$0.lowerBound, $0.upperBound] } ?? []
-        let all = selected + interest.probed + named + interest.conflicting + [contents.last]
-        let fitting = (room - 1) / (ColumnWidth.cell + 1)
-        return Array(all.filter { (1...contents.last).contains($0) }.uniqued().prefix(fitting))
+        let neighbors: [LogIndex] = interest.selected.map { [$0 - 1, $0 + 1] } ?? []
+        let others: [LogIndex] = interest.probed + named + interest.conflicting + neighbors
+        return [interest.latestWrite] + others
     }
 
-    /// Where some log changes its term. No more are looked up than could be drawn, so those up to
-    /// `lastInexact` are incomplete.
-    private var termEnds: (ends: [LogIndex], lastInexact: LogIndex) {
-        var seen: Set<[Int]> = []
-        var (all, lastInexact): ([LogIndex], LogIndex) = ([], 0)
-        for log in contents.logs {
-            // Logs with the same bounds and last digest are equal, as most are.
-            let digest = Int(truncatingIfNeeded: log.status.log?.lastDigest ?? 0)
-            guard seen.insert([log.compacted, log.last, digest]).inserted else { continue }
-            let ends = log.termEnds(limit: room + 1)
-            all += ends
-            if ends.count > room { lastInexact = max(lastInexact, ends[room]) }
+    /// No more of each run than could fit.
+    private var newestEntries: [LogIndex?] {
+        held.flatMap { $0.suffix(room.usual / ColumnWidth.narrowCell) }.reversed()
+    }
+
+    private func cells(for entries: [LogIndex?]) -> [Column] {
+        entries.compactMap(\.self).uniqued().filter { isHeld($0...$0) }.map(narrowCell)
+    }
+
+    /// Gives the user's latest write its command, unless that would fold an essential entry.
+    private func spellingOutWrite(_ cells: [Column], _ essentialCount: Int, _ limit: Int)
+        -> [Column]
+    {
+        guard let index = contents.interest.latestWrite,
+            let position = cells.firstIndex(where: { $0.indices.contains(index) })
+        else { return cells }
+        var spelled: [Column] = cells
+        spelled[position].width = wideWidth(at: index)
+        let kept = Array(spelled.prefix(max(essentialCount, position + 1)))
+        return width(of: kept) <= limit ? spelled : cells
+    }
+
+    /// The columns with as many of the first cells as fit.
+    private func fitting(_ cells: [Column], in limit: Int) -> [Column] {
+        let all: [Column] = columns(around: cells)
+        guard all.width > limit else { return all }
+        let count: Int = cells.indices.partitioningIndex { width(of: Array(cells[...$0])) > limit }
+        return columns(around: Array(cells.prefix(count)))
+    }
+
+    // MARK: The columns between the cells
+
+    private func width(of cells: [Column]) -> Int { columns(around: cells).width }
+
+    private func columns(around cells: [Column]) -> [Column] {
+        var columns: [Column] = []
+        var next: LogIndex = 1
+        for cell in cells.sorted(by: { $0.indices.lowerBound < $1.indices.lowerBound }) {
+            let index: LogIndex = cell.indices.lowerBound
+            if next < index { columns.append(column(for: next...index - 1)) }
+            columns.append(cell)
+            next = index + 1
         }
-        return (all, lastInexact)
+        if next <= contents.last { columns.append(column(for: next...contents.last)) }
+
+        var plan = ColumnBudget(columns, room: .max)
+        for end in compactedEnds {
+            // Where the range ends inside a fold, that fold's mark follows its numbers.
+            let isInsideFold: Bool = !columns.contains { $0.indices.upperBound == end }
+            plan.widen(1...end, to: ColumnWidth.ofLabel(1...end) + (isInsideFold ? 1 : 0))
+        }
+        return plan.columns
     }
 
-    // MARK: What the columns want
+    /// One column for indices that have asked for no cell. Folding a single entry saves nothing.
+    private func column(for indices: ClosedRange<LogIndex>) -> Column {
+        let hasEntries: Bool = isHeld(indices)
+        if hasEntries, indices.count == 1 { return narrowCell(at: indices.lowerBound) }
+        return Column(
+            indices: indices, kind: hasEntries ? .fold : .gap, width: ColumnWidth.narrowCell)
+    }
 
-    /// Gives their commands to the selected entry, the conflicting ones and the newest one.
-    /// - Returns: whether all have got them.
-    @discardableResult
-    private func giveKeyCommands(_ plan: inout ColumnBudget) -> Bool {
+    private func isHeld(_ indices: ClosedRange<LogIndex>) -> Bool {
+        held.contains { $0.overlaps(indices) }
+    }
+
+    private func narrowCell(at index: LogIndex) -> Column {
+        Column(indices: index...index, width: contents.termWidth(at: index))
+    }
+
+    // MARK: What is left
+
+    private func widened(_ columns: [Column]) -> [Column] {
+        var plan = ColumnBudget(columns, room: room.modest)
+        for end in compactedEnds where end > Self.fewCompacted { name(1...end, &plan) }
         let interest = contents.interest
-        let indices =
-            [interest.selected].compactMap(\.self) + interest.conflicting + [contents.last]
-        return indices.filter { !plan.giveCell(to: $0, width: contents.commandWidth(at: $0)) }
-            .isEmpty
+        for case let index? in [interest.selected, interest.conflicting.min()] {
+            plan.widenCell(at: index, to: wideWidth(at: index))
+        }
+        guard plan.widenCells(to: wideWidth) else { return plan.columns }
+        // These labels are not worth shorter wires.
+plan = ColumnBudget(plan.columns, room: room.besideLongWires)
+for end in compactedEnds { name(1...end, &plan) }
+        for gap in columns where gap.kind == .gap {
+            plan.widen(gap.indices, to: ColumnWidth.ofLabel(gap.indices))
+        }
+        return plan.columns
     }
 
-    /// The width at which a fold shows its count, and its heading its indices.
-    private func countWidth(of column: Column) -> Int {
-        guard column.indices.count > 1, column.kind == .entries else { return 0 }
-        // A snapshot is about to replace these entries.
-        if contents.cardStart != nil, column.indices.upperBound <= lastCompacted { return 0 }
-        let term = contents.isTall ? 0 : "t ".count + contents.termDigits
-        let count = "x\(column.indices.count) ".count
-        return max(term + count, ColumnWidth.ofLabel(column.indices))
-    }
-
-    private var lastCompacted: LogIndex { compactedRanges.last?.upperBound ?? 0 }
-
-    /// The shortest first.
-    private var compactedRanges: [ClosedRange<LogIndex>] {
-        Set(contents.logs.map(\.compacted)).filter { $0 > 0 }.sorted().map { 1...$0 }
+    private func wideWidth(at index: LogIndex) -> Int {
+        max(room.wideCell, contents.commandWidth(at: index), contents.termWidth(at: index))
     }
 
     private func name(_ compacted: ClosedRange<LogIndex>, _ plan: inout ColumnBudget) {
         let name = LogGrid.name(ofCompacted: compacted.text(.ascii), contents.l10n)
         plan.widen(compacted, to: TextMetrics.width(name) + 1)
-    }
-
-    /// A class reads a lesson from afar, so its cells get some air if all of them can.
-    private func padded(_ plan: ColumnBudget) -> [Column] {
-        var roomy = plan
-        return roomy.widenEach { $0.width + ColumnWidth.brackets } ? roomy.columns : plan.columns
     }
 }

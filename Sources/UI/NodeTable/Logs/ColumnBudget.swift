@@ -10,45 +10,23 @@ struct ColumnBudget {
 
     init(_ columns: [Column], room: Int) {
         self.columns = columns
-        spare = columns.reduce(room) { $0 - $1.width }
+        spare = room - columns.width
     }
 
-    /// Widens each column, newest first, until one cannot have all the width that it wants.
+    mutating func widenCell(at index: LogIndex, to width: Int) {
+        guard let position = columns.firstIndex(where: { $0.isCell && $0.indices.contains(index) })
+        else { return }
+        _ = widen(position, by: width - columns[position].width)
+    }
+
+    /// Widens the cells after an index, newest first, until one cannot have all that it wants.
     /// - Returns: whether all have got it.
     @discardableResult
-    mutating func widenEach(to wanted: (Column) -> Int) -> Bool {
-        columns.indices.reversed().allSatisfy {
-            widen($0, by: wanted(columns[$0]) - columns[$0].width)
-        }
-    }
-
-    /// Gives an entry a cell of at least some width. It must be alone or the newest in its column.
-    /// - Returns: false if that is not possible.
-    @discardableResult
-    mutating func giveCell(to index: LogIndex, width: Int) -> Bool {
-        guard let position = columns.lastIndex(where: { $0.indices.upperBound == index }),
-            case let column = columns[position], column.kind == .entries
-        else { return false }
-        guard column.indices.count > 1 else { return widen(position, by: width - column.width) }
-        // The last entry of a fold needs no room for a count.
-        let kept = column.indices.count == 2 ? min(column.width, ColumnWidth.cell) : column.width
-        let cost = kept + width - column.width
-        guard cost <= spare else { return false }
-        spare -= cost
-        columns[position] = Column(indices: column.indices.lowerBound...index - 1, width: kept)
-        columns.insert(Column(indices: index...index, width: width), at: position + 1)
-        return true
-    }
-
-    /// Gives cells to the entries after an index, newest first, until one doesn't fit.
-    /// - Returns: whether all have got one.
-    @discardableResult
-    mutating func giveCells(after oldest: LogIndex = 0, width: (LogIndex) -> Int) -> Bool {
-        for column in columns.reversed() where column.kind == .entries {
-            for index in column.indices.reversed() {
-                guard index > oldest else { return true }
-                guard giveCell(to: index, width: width(index)) else { return false }
-            }
+    mutating func widenCells(after oldest: LogIndex = 0, to width: (LogIndex) -> Int) -> Bool {
+        for position in columns.indices.reversed() where columns[position].isCell {
+            let index: LogIndex = columns[position].indices.lowerBound
+            guard index > oldest else { return true }
+            guard widen(position, by: width(index) - columns[position].width) else { return false }
         }
         return true
     }
@@ -66,26 +44,6 @@ struct ColumnBudget {
         _ = widen(longest, by: acceptsLess ? min(lacking, spare) : lacking)
     }
 
-    /// Replaces the oldest columns with `…` until the rest fits.
-    /// - Parameters:
-    ///   - last: the columns up to this index are replaced in any case.
-    ///   - isKept: the columns that never are.
-    mutating func elide(through last: LogIndex, except isKept: (Column) -> Bool) {
-        var result: [Column] = []
-        for column in columns {
-            guard spare < 0 || column.indices.upperBound <= last, !isKept(column) else {
-                result.append(column)
-                continue
-            }
-            let before = result.last?.kind == .elided ? result.removeLast() : nil
-            spare += column.width - (before == nil ? 1 : 0)
-            let first = (before ?? column).indices.lowerBound
-            result.append(
-                Column(indices: first...column.indices.upperBound, kind: .elided, width: 1))
-        }
-        columns = result
-    }
-
     private mutating func widen(_ position: Int, by extra: Int) -> Bool {
         guard extra > 0 else { return true }
         guard extra <= spare else { return false }
@@ -93,4 +51,8 @@ struct ColumnBudget {
         spare -= extra
         return true
     }
+}
+
+extension [LogAxis.Column] {
+    var width: Int { reduce(0) { $0 + $1.width } }
 }

@@ -2,7 +2,7 @@ import RaftSim
 
 /// The widths of the columns of a `LogAxis`, each including the blank after it.
 enum ColumnWidth {
-    /// A term without its `t`, between half blocks.
+    /// `t1`, or a fold. On a focused page, a term without its `t` between half blocks.
     static let narrowCell = 3
     /// `t1`, with room for one bracket.
     static let cell = 4
@@ -14,6 +14,15 @@ enum ColumnWidth {
     static let narrowGap = 6
     /// What a pair of brackets adds.
     static let brackets = 2
+
+    /// The least width of a cell with a command. A large window gives the commands some air.
+    static func wideCell(inTableOf width: Int) -> Int {
+        switch width {
+        case ..<160: 5
+        case ..<200: 6
+        default: 8
+        }
+    }
 
     /// Room for a range such as `1–42`.
     static func ofLabel(_ indices: ClosedRange<LogIndex>) -> Int {

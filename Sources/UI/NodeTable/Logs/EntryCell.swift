@@ -2,12 +2,13 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// One entry, or a fold of entries with the same term and state, as a block in its term's color.
+/// One entry as a block in its term's color. On a focused page it holds its own marks; elsewhere
+/// `EntryRow` puts them between the cells.
 struct EntryCell {
     let term: Term
     let state: EntryState
-    /// The command of a single entry, or the forms of a fold's length, longest first.
-    var captions: [String] = []
+    /// Its command or its key, if there may be room for that.
+    var caption: String?
     /// Added to the whole cell, as underlining is for an applied entry that has no bar below it.
     var modifiers: Modifiers = []
     /// Whether its column is so narrow that the term is a bare number.
@@ -18,8 +19,7 @@ struct EntryCell {
     /// The width of `t1 com…`. Less than that doesn't identify a command.
     private static let minShortened = 7
 
-    private var style: StyleRole { .term(term) }
-    private var isFold: Bool { captions.count > 1 }
+    var style: StyleRole { .term(term) }
     private var number: String { term > 0 ? "\(term)" : "?" }
 
     private var attributes: Modifiers {
@@ -54,7 +54,7 @@ struct EntryCell {
             // Where both brackets do not fit beside the term, the closing one is enough.
             if end - x >= number.count + 2 {
                 canvas.put(open, at: x, y, style, attributes)
-                let needsRoom = end - x < 5 || height == 1 && !captions.isEmpty
+                let needsRoom = end - x < 5 || height == 1 && caption != nil
                 left += open == " " && needsRoom && !isNarrow ? 0 : 1
             }
             right -= 1
@@ -66,35 +66,53 @@ struct EntryCell {
             }
         }
         let name = canvas.fitting((isNarrow ? [] : ["t" + number]) + [number, "t"], right - left)
-        let inline = height > 1 ? [] : captions.map { "\(name) \($0)" }
-        let top = canvas.fitting(
-            inline + shortened(right - left, height, canvas) + [name], right - left)
-        // No blank follows a narrow fold, so its term would run into the next cell's.
-        let leansRight: Bool = end - x == 3 && !isNarrow && !isFold
-        let start = left + (right - left - canvas.width(top) + (leansRight ? 1 : 0)) / 2
-        canvas.put(top, start, y, style, attributes)
-        canvas.put(name, start, y, style, termAttributes)
-        guard height > 1, end - x > 2, let shortest = captions.last else { return }
-        let caption = canvas.fitting(captions, end - x)
-        let cut =
-            isFold || end - x < 4
-            ? "" : TextMetrics.truncated(shortest, columns: end - x, glyphs: canvas.glyphs)
-        canvas.center(caption.isEmpty ? cut : caption, x, end, y + 1, style, attributes)
+        let leansRight: Bool = end - x == 3 && !isNarrow
+        drawTerm(name, left..<right, y, height: height, leansRight: leansRight, on: &canvas)
+        if height > 1, end - x > 2 { drawCaption(x, end, y + 1, on: &canvas) }
     }
 
-    /// The term with the start of a long command, if enough of that fits to identify it.
-    private func shortened(_ room: Int, _ height: Int, _ canvas: Canvas) -> [String] {
-        guard height == 1, captions.count == 1, room >= Self.minShortened else { return [] }
-        return [
-            TextMetrics.truncated("t\(number) \(captions[0])", columns: room, glyphs: canvas.glyphs)
-        ]
+    /// Draws `t1` or `t1 x=1`, or the `…` of a fold that ends with this entry.
+    func drawUnmarked(
+        _ columns: Range<Int>, _ y: Int, height: Int, isFold: Bool, on canvas: inout Canvas
+    ) {
+        let (x, end) = (columns.lowerBound, columns.upperBound)
+        canvas.symbols.insert(isFold ? .folded : .term)
+        canvas.symbols.insert(LegendSymbol(state))
+        for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
+        let name: String = isFold ? String(canvas.glyphs.ellipsis) : "t" + number
+        drawTerm(name, columns, y, height: height, leansRight: isFold, on: &canvas)
+        if height > 1 { drawCaption(x, end, y + 1, on: &canvas) }
+    }
+
+    /// Draws the term and, in a cell of one line, as much of the command as identifies it.
+    private func drawTerm(
+        _ name: String, _ columns: Range<Int>, _ y: Int, height: Int, leansRight: Bool,
+        on canvas: inout Canvas
+    ) {
+        var top: String = name
+        if height == 1, let caption, case let whole = "\(name) \(caption)",
+            columns.count >= min(Self.minShortened, canvas.width(whole))
+        {
+            top = TextMetrics.truncated(whole, columns: columns.count, glyphs: canvas.glyphs)
+        }
+        let start =
+            columns.lowerBound + (columns.count - canvas.width(top) + (leansRight ? 1 : 0)) / 2
+        if top != name { canvas.put(top, start, y, style, attributes) }
+        canvas.put(name, start, y, style, termAttributes)
+    }
+
+    private func drawCaption(_ x: Int, _ end: Int, _ y: Int, on canvas: inout Canvas) {
+        guard let caption, end - x >= min(ColumnWidth.cell, canvas.width(caption)) else { return }
+        let text = TextMetrics.truncated(caption, columns: end - x, glyphs: canvas.glyphs)
+        // A key of one letter stands below the term's digit.
+        canvas.center(text, x, end - x == 2 ? end + 1 : end, y, style, attributes)
     }
 
     /// Draws `t1(x=1)` or `t1 x=1!` where only `t1 x=1` fits. Brackets come and go, so they take
     /// the place of the blanks rather than widen the cell.
     /// - Returns: false if the cell doesn't need that, or is too narrow even so.
     private func drawTightly(_ x: Int, _ end: Int, _ y: Int, on canvas: inout Canvas) -> Bool {
-        guard let caption = captions.last, let (open, close) = brackets(canvas) else {
+        guard let caption, let (open, close) = brackets(canvas) else {
             return false
         }
         let isConflict = state == .conflicting
@@ -108,31 +126,6 @@ struct EntryCell {
             close, at: right, y, isConflict ? .logConflict : style,
             isConflict ? [.solid, .bold] : attributes)
         return true
-    }
-
-    /// Draws several entries as one block, or one entry that has a single column. Its label never
-    /// ends in a digit, which would run into the next block's.
-    /// - Parameter isTermKnown: whether the block before it has named the same term.
-    /// - Returns: whether it has named its term.
-    func drawFold(
-        _ x: Int, _ end: Int, _ y: Int, height: Int, isTermKnown: Bool, on canvas: inout Canvas
-    ) -> Bool {
-        canvas.symbols.formUnion([.term, LegendSymbol(state)])
-        let name = "t" + number
-        let labels: [String] = height > 1 ? captions : captions.map { "\(name) \($0)" }
-        let room: Int = end - x
-        if room > name.count, !canvas.fitting(labels, room).isEmpty {
-            canvas.symbols.insert(.folded)
-            draw(x, end, y, height: height, on: &canvas)
-            return true
-        }
-        canvas.symbols.insert(.narrowFold)
-        for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
-        let mark: Character = state == .conflicting ? "!" : canvas.glyphs.ellipsis
-        let names: [String] = isTermKnown ? [""] : [name, number, ""]
-        let label: String = canvas.fitting(names.map { $0 + String(mark) }, end - x)
-        canvas.center(label, x, end, y, style, attributes)
-        return label.count > 1
     }
 
     /// Draws a cell two or three columns wide. Half blocks keep it apart from its neighbors.

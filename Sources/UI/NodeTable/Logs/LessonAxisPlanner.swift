@@ -16,13 +16,8 @@ struct LessonAxisPlanner {
 
     /// The columns of the first option that fits; nil if `AxisPlanner` has to choose them.
     var columns: [Column]? {
-        if contents.reservation.lastIndex > 0 {
-            return first(of: pageOptions).map(widened) ?? first(of: narrowOptions)?.columns
-        }
-        guard contents.interest.includesAll, contents.cardStart == nil,
-            contents.cells(of: ColumnWidth.cell, in: room.usual) == nil
-        else { return nil }
-        return first(of: narrowOptions)?.columns
+        guard contents.reservation.lastIndex > 0 else { return nil }
+        return first(of: pageOptions).map(widened) ?? first(of: narrowOptions)?.columns
     }
 
     private func first(of options: [Option]) -> ColumnBudget? {
@@ -79,9 +74,9 @@ struct LessonAxisPlanner {
             columns[position].width = min(pitch, ColumnWidth.cell)
         }
         plan = ColumnBudget(columns, room: room.usual)
-        plan.giveCells(width: contents.commandWidth)
-        plan.giveCells { $0 > lastUsed ? 0 : contents.commandWidth(at: $0) + ColumnWidth.brackets }
-        plan.giveCells(after: lastUsed) { _ in pitch }
+        plan.widenCells(to: contents.commandWidth)
+        plan.widenCells { $0 > lastUsed ? 0 : contents.commandWidth(at: $0) + ColumnWidth.brackets }
+        plan.widenCells(after: lastUsed) { _ in pitch }
         return plan.columns
     }
 }

@@ -6,58 +6,42 @@ import Scenes
 package struct LogAxis {
     package struct Column: Hashable {
         package enum Kind {
-            /// One entry, or several that are alike in every log.
-            case entries
+            case cell
             /// Indices that no log holds, because they are compacted or not known.
             case gap
-            case elided
+            /// Entries that have no room for cells, with any gaps among them.
+            case fold
         }
 
         package let indices: ClosedRange<LogIndex>
-        package var kind = Kind.entries
-        /// Including the blank after a cell.
+        package var kind = Kind.cell
+        /// Including the blank after it.
         package var width: Int
         package var x = 0
-        var isPartOfFold = false
+        /// The screen column after its last visible one.
+        package var end = 0
 
-        /// Whether it is one entry with room for more than a digit.
-        var isCell: Bool { kind == .entries && indices.count == 1 && width > 1 && !isPartOfFold }
-        /// The column after its last visible one.
-        package var end: Int { x + width - (isCell && width > 3 ? 1 : 0) }
-
-        /// The indices inside a fold after which it has to be split.
-        func cuts(among ends: Set<LogIndex>) -> [LogIndex] {
-            guard kind == .entries else { return [] }
-            return ends.filter { $0 >= indices.lowerBound && $0 < indices.upperBound }.sorted()
-        }
-
-        /// Splits a fold within its own width, so that its neighbors stay in place.
-        fileprivate func split(after ends: Set<LogIndex>) -> [Column] {
-            let bounds = [indices.lowerBound - 1] + cuts(among: ends) + [indices.upperBound]
-            let count = bounds.count - 1
-            guard count > 1 else { return [self] }
-            return (0..<count).map { part in
-                let (left, right) = (width * part / count, width * (part + 1) / count)
-                return Column(
-                    indices: bounds[part] + 1...bounds[part + 1], width: right - left, x: x + left,
-                    isPartOfFold: true)
-            }
-        }
+        var isCell: Bool { kind == .cell }
     }
 
-    /// The width that the columns may take. Only a lesson makes use of more than `usual`, or less.
+    /// The width that the columns may take.
     struct Room {
         /// What leaves the wires and the ballots all that they can use.
         let modest: Int
         let usual: Int
         /// What leaves them the least that they need.
         let utmost: Int
+        /// What leaves the wires their greatest length.
+let besideLongWires: Int
+/// The least width of a cell with a command.
+        let wideCell: Int
     }
 
-    /// The columns as they were planned, each of which has a heading.
-    private(set) var headed: [Column]
-    /// The same, with each fold split until its entries are alike in every log.
-    package let columns: [Column]
+    package private(set) var columns: [Column]
+    /// Whether it has a focused page's cells, which hold their own marks.
+    let hasPageCells: Bool
+    /// The screen column after the grid.
+    package let end: Int
     package let start: Int
     /// The highest index shown.
     package let last: LogIndex
@@ -68,20 +52,21 @@ package struct LogAxis {
     init(_ contents: AxisContents, from start: Int, room: Room) {
         self.start = start
         last = contents.last
-        headed =
-            LessonAxisPlanner(contents: contents, room: room).columns
-            ?? AxisPlanner(contents: contents, room: room.usual).columns
+        let page: [Column]? = LessonAxisPlanner(contents: contents, room: room).columns
+        hasPageCells = page != nil
+        columns = page ?? AxisPlanner(contents: contents, room: room).columns
         var x = start
-        for position in headed.indices {
-            headed[position].x = x
-            x += headed[position].width
+        for (position, column) in columns.enumerated() {
+            let hasBlank: Bool =
+                !hasPageCells || column.isCell && column.width > ColumnWidth.narrowCell
+            columns[position].x = x
+            x += column.width
+            columns[position].end = hasBlank ? x - 1 : x
         }
-        let ends = contents.movingEnds
-        columns = headed.flatMap { $0.split(after: ends) }
+        // In a full grid, the marker makes do with the last blank.
+        let isFull: Bool = !hasPageCells && columns.width >= room.modest
+        end = isFull ? x : x + Self.slot
     }
-
-    /// The screen column after the grid.
-    package var end: Int { (columns.last.map { $0.x + $0.width } ?? start) + LogAxis.slot }
 
     package func column(of index: LogIndex) -> Column? {
         let position = columns.partitioningIndex { $0.indices.upperBound >= index }
@@ -94,20 +79,31 @@ package struct LogAxis {
         return column.x + (index - column.indices.lowerBound) * column.width / column.indices.count
     }
 
+    /// The first screen column that a log leaves free if it ends with an entry.
+    func start(after index: LogIndex) -> Int {
+        column(of: index).map { $0.x + $0.width } ?? left(of: index + 1)
+    }
+
     /// The screen column after an entry; `start` for index 0.
     package func right(of index: LogIndex) -> Int {
-        guard let column = column(of: index), column.isCell else { return left(of: index + 1) }
-        return column.end
+        guard let column = column(of: index) else { return left(of: index + 1) }
+        return column.isCell ? column.end : min(column.end, left(of: index + 1))
     }
 
     /// The screen column after a block that ends with an entry, leaving a blank before the next.
     func rangeEnd(at index: LogIndex) -> Int {
+        if !hasPageCells, let column = column(of: index) {
+            // A fold's mark has its last screen column.
+            return column.end - (index < column.indices.upperBound ? 1 : 0)
+        }
         let needsBlank: Bool = column(of: index).map { !$0.isCell && $0.width > 3 } ?? false
         return right(of: index) - (needsBlank ? 1 : 0)
     }
 
     func middle(of index: LogIndex) -> Int {
-        left(of: index) + max(0, right(of: index) - left(of: index) - 1) / 2
+        let width: Int = right(of: index) - left(of: index)
+        // In `t1`, that is the digit.
+        return left(of: index) + (width == 2 && !hasPageCells ? 1 : max(0, width - 1) / 2)
     }
 
     /// The entry in a screen column; in a fold, the one at that fraction of it.
@@ -126,8 +122,9 @@ extension LogAxis {
 
     /// Whether a cell has its term without the `t`. That is avoided where it can be, because a bare
     /// term beside a range of compacted indexes reads as an index.
-    func hasBareTerm(in column: Column, onPage: Bool) -> Bool {
-        let isFigure: Bool = onPage && columns.count(where: \.isCell) >= Self.columnsOfFigure
+    func hasBareTerm(in column: Column) -> Bool {
+        guard hasPageCells else { return false }
+        let isFigure: Bool = columns.count(where: \.isCell) >= Self.columnsOfFigure
         return column.width <= (isFigure ? ColumnWidth.cell : ColumnWidth.narrowCell)
     }
 }

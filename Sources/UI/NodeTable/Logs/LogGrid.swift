@@ -38,7 +38,9 @@ struct LogGrid {
         // The cursor points at the cell from outside: a cell's fill and color have other meanings.
         if let cursor = scene.cursor.entry, cursor.node == log.status.id {
             let x = axis.left(of: cursor.index) - 1
-            if canvas.buffer[x, y].isBlank, canvas.buffer[x, y].modifiers.isEmpty {
+            if canvas.buffer[x, y].isBlank || !axis.hasPageCells,
+                canvas.buffer[x, y].modifiers.isEmpty
+            {
                 canvas.put(canvas.glyphs.now, at: x, y, .cursor, .bold)
             }
         }
@@ -49,56 +51,27 @@ struct LogGrid {
     ) {
         guard let held = log.knownRange else { return }
         let columns = axis.columns.filter { $0.indices.overlaps(held) }
-        var position = 0
-        // The term that the folds since the last cell have named.
-        var namedTerm: Term?
-        while position < columns.count {
-            let column = columns[position]
-            position += 1
-            guard column.kind != .elided else {
-                canvas.put(canvas.glyphs.ellipsis, at: column.x, y, .textDim)
-                canvas.symbols.insert(.elided)
-                continue
+        var blocks: [EntryRow.Block] = []
+        for column in columns {
+            var cell = cell(at: min(column.indices.upperBound, log.last), log, on: &canvas)
+            if column.isCell { cell.caption = caption(in: column, log, &commands) }
+            cell.isNarrow = axis.hasBareTerm(in: column)
+            if !axis.hasPageCells {
+                let x: Int = column.indices.contains(log.compacted) ? column.end - 1 : column.x
+                // A log that ends inside a fold has only its share of it.
+                let isPartial: Bool = log.last < column.indices.upperBound
+                let end: Int =
+                    isPartial ? min(axis.right(of: log.last), column.end - 1) : column.end
+                blocks.append(
+                    EntryRow.Block(
+                        entry: cell, columns: x..<max(x + 1, end), isFold: !column.isCell))
+            } else if column.width > ColumnWidth.narrowCell {
+                cell.draw(column.x, column.end, y, height: height, on: &canvas)
+            } else {
+                cell.drawNarrow(column.x, column.end, y, height: height, on: &canvas)
             }
-            let first = column.indices.lowerBound
-            var cell = cell(at: first, log, on: &canvas)
-            guard !column.isCell else {
-                namedTerm = nil
-                let mayFitCommand =
-                    column.width >= (height > 1 ? ColumnWidth.cell : ColumnWidth.tallCell)
-                if mayFitCommand { cell.captions = command(at: first, log, &commands) }
-                // On a page, a cell with brackets looks like its neighbors without them.
-                cell.isNarrow = axis.hasBareTerm(in: column, onPage: scene.isFocused)
-                if column.width > 3 {
-                    cell.draw(column.x, column.end, y, height: height, on: &canvas)
-                } else {
-                    cell.drawNarrow(column.x, column.end, y, height: height, on: &canvas)
-                }
-                continue
-            }
-            // Other logs may need this run cut into pieces; this one is alike throughout.
-            var last = column
-            while position < columns.count, columns[position].kind == .entries,
-                !columns[position].isCell,
-                cell.isAlike(self.cell(at: columns[position].indices.lowerBound, log, on: &canvas))
-            {
-                last = columns[position]
-                position += 1
-            }
-            // A blank keeps a fold apart from what follows it.
-            let end: Int = last.end - (last.end - column.x > 3 ? 1 : 0)
-            let indices: ClosedRange<LogIndex> = first...last.indices.upperBound
-            cell.captions =
-                indices.count == 1
-                ? []
-                : [
-                    l10n.say("grid.foldedEntries", ["count": indices.count]),
-                    "\(canvas.glyphs.times)\(indices.count)",
-                ]
-            let hasNamed: Bool = cell.drawFold(
-                column.x, end, y, height: height, isTermKnown: namedTerm == cell.term, on: &canvas)
-            if hasNamed { namedTerm = cell.term }
         }
+        EntryRow(blocks: blocks).draw(y, height: height, on: &canvas)
     }
 
     private func cell(at index: LogIndex, _ log: NodeLog, on canvas: inout Canvas) -> EntryCell {
@@ -112,25 +85,30 @@ struct LogGrid {
         return cell
     }
 
-    private func command(
-        at index: LogIndex, _ log: NodeLog, _ commands: inout [Position: String]
-    ) -> [String] {
+    /// A cell's command. A narrow cell of two lines has only the key.
+    private func caption(
+        in column: LogAxis.Column, _ log: NodeLog, _ commands: inout [Position: String]
+    ) -> String? {
+        let isNarrow: Bool = column.width < ColumnWidth.tallCell
+        guard height > 1 || !isNarrow else { return nil }
+        let index: LogIndex = column.indices.lowerBound
         let position = Position(index: index, term: log.term(at: index))
         // A watched log may know a command that another one does not.
-        if let known = commands[position], log.status.isSimulated { return [known] }
-        guard let command = log.command(at: index, l10n) else { return [] }
-        commands[position] = command
-        return [command]
+        if let known = commands[position], log.status.isSimulated { return known }
+        let caption: String? =
+            isNarrow && !axis.hasPageCells ? log.key(at: index, l10n) : log.command(at: index, l10n)
+        commands[position] = caption
+        return caption
     }
 
     /// Draws the entries that the node lacks: hatched if they are in flight to it, else as dots.
     private func drawMissing(_ node: SceneNode, _ y: Int, on canvas: inout Canvas) {
         let log = node.log
         for column in axis.columns
-        where scene.marksMissing && column.isCell && column.indices.lowerBound > log.last
+        where scene.marksMissing && column.kind != .gap && column.indices.lowerBound > log.last
             && column.indices.lowerBound <= longest
         {
-            let x = axis.middle(of: column.indices.lowerBound)
+            let x = column.isCell ? axis.middle(of: column.indices.lowerBound) : column.end - 1
             canvas.put(canvas.glyphs.missing, at: x, y, .logMissing)
         }
         for message in node.arrivingAppends {
@@ -139,11 +117,11 @@ struct LogGrid {
             )
             guard first <= last else { continue }
             for column in axis.columns
-            where column.kind == .entries && column.indices.overlaps(first...last) {
+            where column.kind != .gap && column.indices.overlaps(first...last)
+                && column.indices.lowerBound > log.last
+            {
                 let part = column.indices.clamped(to: first...last)
-                let x = axis.left(of: part.lowerBound)
-                let end =
-                    axis.right(of: part.upperBound) - (column.isCell && column.width < 4 ? 1 : 0)
+                let (x, end) = (column.x, column.x + column.width - 1)
                 let style = StyleRole.term(
                     message.entries[part.lowerBound - message.index - 1].term)
                 for line in 0..<height {
@@ -190,7 +168,8 @@ struct LogGrid {
                 range
             ]
         // Without a blank after the range, its last digit would run into the next term.
-        let touchesEntry: Bool = end == axis.left(of: log.compacted + 1) && log.knownRange != nil
+        let touchesEntry: Bool =
+            axis.hasPageCells && end == axis.left(of: log.compacted + 1) && log.knownRange != nil
         let label = canvas.fitting(
             names.flatMap { isOnDisk ? [$0] : [" \($0) ", $0] },
             end - axis.start - (touchesEntry ? 1 : 0))
@@ -215,12 +194,5 @@ struct LogGrid {
         } else if canvas.width(label) < canvas.width(name) {
             canvas.symbols.insert(.compacted)
         }
-    }
-}
-
-extension EntryCell {
-    fileprivate func isAlike(_ other: EntryCell) -> Bool {
-        term == other.term && state == other.state && modifiers == other.modifiers
-            && isUnwritten == other.isUnwritten
     }
 }

@@ -28,8 +28,9 @@ struct LogRail {
         let style: StyleRole = check.isRejected ? .messageReplyNo : .term(term)
         canvas.symbols.insert(.probe)
         guard end - x >= question.count + ColumnWidth.brackets else {
-            // It ends with its cell, so that it leaves room for nextIndex.
-            canvas.put(question, max(axis.start, min(x, end - question.count)), y, style, .bold)
+            // It ends with its column, so that it leaves room for nextIndex.
+            let limit: Int = axis.hasPageCells ? end : end + 1
+            canvas.put(question, max(axis.start, min(x, limit - question.count)), y, style, .bold)
             return
         }
         canvas.fill(canvas.glyphs.horizontal, x, end, y, style)
@@ -59,7 +60,7 @@ struct LogRail {
         canvas.put(label, axis.right(of: dropped.upperBound), y, .noticeError, .bold)
         for column in axis.columns where column.isCell && dropped.overlaps(column.indices) {
             let entry = formerLog[column.indices.lowerBound]
-            let isBare: Bool = axis.hasBareTerm(in: column, onPage: true)
+            let isBare: Bool = axis.hasBareTerm(in: column)
             let name = isBare ? "\(entry.term)" : "t\(entry.term)"
             let text = canvas.fitting(
                 ["\(name) \(CommandFormatter(l10n).cell(entry))", name], column.end - column.x)

@@ -13,6 +13,8 @@ struct DataLine {
 
     /// In a narrower table, the logs cannot spare a column for the data.
     private static let minTableWidth = 80
+    /// A check mark any closer would seem to say that the data is verified.
+    private static let checkDistance = 3
 
     /// The width of the column that holds the data where rows have no line for it.
     static func columnWidth(in width: Int) -> Int {
@@ -21,12 +23,16 @@ struct DataLine {
     }
 
     /// Draws the data into the applied line or, if that is too short, into the free space after it.
-    mutating func draw(_ node: SceneNode, onRail span: Range<Int>, _ y: Int, _ canvas: inout Canvas)
-    {
+    /// - Parameter check: the column of a check mark on that line.
+    mutating func draw(
+        _ node: SceneNode, onRail span: Range<Int>, check: Int?, _ y: Int, _ canvas: inout Canvas
+    ) {
         guard let (forms, style) = label(of: node) else { return }
         let line: Range<Int> = canvas.longestRun(
             of: .logApplied, span.lowerBound, span.upperBound, y)
-        let free: Range<Int> = canvas.freeColumns(span.lowerBound, span.upperBound, y)
+        var free: Range<Int> = canvas.freeColumns(span.lowerBound, span.upperBound, y)
+        if free.lowerBound - 1 == check { free = free.dropFirst(Self.checkDistance) }
+        if free.upperBound == check { free = free.dropLast(Self.checkDistance) }
         // A single pair is worth all of a short line. Several would read as the cells' commands.
         let keptEnd: Int = node.data?.map.count == 1 ? 0 : " -".count
         for form in forms {

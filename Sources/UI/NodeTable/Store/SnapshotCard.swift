@@ -31,7 +31,7 @@ struct SnapshotCard {
     /// - Returns: the forms of a note on what the card has no room for.
     func draw(_ y: Int, on canvas: inout Canvas) -> [String] {
         guard !progress.attempt.hasReplacedLog else { return drawInPlaceOfLog(y, on: &canvas) }
-        let start: Int = axis.left(of: log.last + 1)
+        let start: Int = start
         let end: Int = min(limit, max(axis.right(of: index), start + widths.wanted))
         guard end - start >= widths.least else { return drawBelowLog(y, on: &canvas) }
         let tile: Tile = tile(start..<end)
@@ -48,6 +48,15 @@ struct SnapshotCard {
             SnapshotFormatter(progress, brief).restart ?? restart,
             l10n.say("snapshot.label.startedOver"),
         ]
+    }
+
+    /// Right after the log. Short of room, the card covers the cells that it is about to replace,
+    /// but neither the compacted range nor the first conflict.
+    private var start: Int {
+        let afterLog: Int = axis.start(after: log.last)
+        guard !axis.hasPageCells, limit - afterLog < widths.least else { return afterLog }
+        let kept: Int = axis.start(after: log.conflict ?? log.compacted)
+        return max(kept, axis.columns.last { limit - $0.x >= widths.wanted }?.x ?? kept)
     }
 
     private var widths: (least: Int, wanted: Int) {

@@ -28,9 +28,13 @@ struct StoreLayer {
         l10n = scene.l10n
         limit = ballots ?? wires.lowerBound
         dataLine = DataLine(scene.dataFormatter)
-        // The trunk and the margin take two columns. The blank before the wires makes up for one.
+        // The trunk and the margin take two columns. The blank before the wires makes up for one,
+        // unless it belongs to a spaced band, or a full log has its last mark there.
         let trunk: Int = wires.upperBound - 2
-        let start: Int = min(trunk, wires.lowerBound - (ballots == nil ? 1 : 0))
+        let hasBlank: Bool =
+            ballots == nil && lines < NodeTableMetrics.spacedLines
+            && (axis.hasPageCells || axis.end < limit)
+        let start: Int = min(trunk, wires.lowerBound - (hasBlank ? 1 : 0))
         head = WireHead(
             columns: start..<trunk,
             minColumn: ballots != nil ? start : min(start, lines == 2 ? axis.start : axis.end),
@@ -59,8 +63,10 @@ struct StoreLayer {
         // Beside a probe, the data would read as a part of the answer.
         guard node.check == nil else { return note }
         if lines > 1 {
+            let counted: LogMarker? = node.markers.first { $0.symbol == .countedCopy }
             dataLine.draw(
                 node, onRail: axis.start..<max(axis.start, limit),
+                check: counted.map { axis.middle(of: $0.index) },
                 y + NodeTableMetrics.rail(of: lines), &canvas)
         } else {
             dataLine.draw(node, inColumn: axis.end..<max(axis.end, limit), y, &canvas)
@@ -70,7 +76,7 @@ struct StoreLayer {
 
     /// - Returns: the label, if the gap after the log is too narrow for it.
     private func drawNeed(after log: NodeLog, _ y: Int, on canvas: inout Canvas) -> [String]? {
-        let (start, end) = (axis.left(of: log.last + 1), axis.right(of: axis.last))
+        let (start, end) = (axis.start(after: log.last), axis.right(of: axis.last))
         let forms: [String] = l10n.forms("snapshot.label.needed")
         let text: String = canvas.fitting(forms.map { " \($0) " }, end - start)
         guard !text.isEmpty else { return forms }

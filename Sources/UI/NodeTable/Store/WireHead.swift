@@ -46,16 +46,21 @@ struct WireHead {
     }
 
     /// Draws the client below the wire. It takes the place of a tile's second line if it has to,
-    /// but never that of a message or a marker.
+    /// but never that of a message, a cut or a marker.
     func draw(
         _ request: UserRequest, term: Term, besideTile: Bool, _ y: Int, on canvas: inout Canvas
     ) {
         let coversTile: Bool = besideTile && lines < 3
         // A snapshot is newer than the last OK.
         if coversTile, request.isSuccess { return }
-        let isSecondLineFree: Bool = !besideTile && !busyRows.contains(y + 1)
+        func isBusy(_ row: Int) -> Bool {
+            busyRows.contains(row)
+                || !canvas.longestRun(of: .linkCut, columns.lowerBound, columns.upperBound, row)
+                    .isEmpty
+        }
+        let isSecondLineFree: Bool = lines > 1 && !besideTile && !isBusy(y + 1)
         let row: Int = y + min(lines - 1, isSecondLineFree ? 1 : 2)
-        let end: Int = busyRows.contains(row) ? columns.lowerBound : columns.upperBound
+        let end: Int = isBusy(row) ? columns.lowerBound : columns.upperBound
         let free = canvas.freeColumns(minColumn, columns.lowerBound, row, atEnd: true)
         let labels: [String] = UserRequestFormatter(request, l10n).labels
         var text: String = canvas.fitting(
@@ -76,6 +81,7 @@ struct WireHead {
             case .unknown, .refusal(.staleCommand): (.noticeWarning, .bold)
             default: (request.isSuccess ? .term(term) : .messageReplyNo, [.solid, .bold])
             }
-        canvas.put(text, start, row, style, modifiers)
+        let right: Int = canvas.put(text, start, row, style, modifiers)
+        canvas.keepWhole(start..<right, row)
     }
 }

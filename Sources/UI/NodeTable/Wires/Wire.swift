@@ -129,9 +129,13 @@ struct Wire {
         if !packet.isOutbound { parts.reverse() }
         var x = item.x
         for part in parts { x = canvas.put(part.text, x, y, style, part.modifiers) }
+        canvas.keepWhole(item.x..<max(item.x, x), y)
         let isHeld = packet.state == .held
         guard name.isEmpty else {
-            canvas.symbols.insert(isHeld ? .held : .message)
+            // A name doesn't say what the dot or the boxes beside it mean.
+            let isEmptyAppend: Bool = packet.symbol == .noEntries && packet.rank != .heartbeat
+            canvas.symbols.insert(
+                isHeld ? .held : isChunks || isEmptyAppend ? packet.symbol : .message)
             return
         }
         let sample = parts.map {

@@ -165,7 +165,11 @@ struct Wiring {
             guard let cut else { continue }
             // Replies have a line of their own, where requests that pass don't cover the label.
             let row = cut.letsRequestsPass && trunk.siblings == 1 && lines > 1 ? y + 1 : y
-            canvas.center(canvas.fitting(cut.labels, end - start), start, end, row, .linkCut, .bold)
+            guard !busy.contains(row) else { continue }
+            let label: String = canvas.fitting(cut.labels, end - start)
+            let left: Int = start + (end - start - canvas.width(label)) / 2
+            let right: Int = canvas.put(label, left, row, .linkCut, .bold)
+            canvas.keepWhole(left..<right, row)
         }
     }
 

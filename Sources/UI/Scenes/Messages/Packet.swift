@@ -114,6 +114,7 @@ package struct Packet {
             kindName = names[names.count - 1]
         case .append:
             (symbol, detail) = (.noEntries, l10n.say("wire.commit", ["index": message.commit]))
+            if l10n.wording == .paper { kindName = symbol.meanings(l10n).last ?? kindName }
         case .heartbeat: symbol = .noEntries
         case .heartbeatResponse: symbol = .heartbeatReply
         case .appendResponse:

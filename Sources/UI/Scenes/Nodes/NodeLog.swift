@@ -78,23 +78,15 @@ package struct NodeLog {
         return CommandFormatter(l10n).cell(entry)
     }
 
+    /// The key that an entry writes; nil if it is another kind of entry.
+    /// - Precondition: `knownRange` contains the index.
+    package func key(at index: LogIndex, _ l10n: Localizer) -> String? {
+        status.log.flatMap { CommandFormatter(l10n).key(of: $0[index]) }
+    }
+
     /// The indices after which the state of the entries changes.
     package var stateEnds: [LogIndex] {
         [status.commit ?? 0, applied ?? 0, lastWritten, (conflict ?? 1) - 1]
     }
 
-    /// The last index of each term but the newest, newest first and at most `limit` of them.
-    package func termEnds(limit: Int) -> [LogIndex] {
-        guard let knownRange else { return [] }
-        var ends: [LogIndex] = []
-        var index = knownRange.upperBound
-        while ends.count < limit {
-            let term = term(at: index)
-            index =
-                (knownRange.lowerBound..<index).partitioningIndex { self.term(at: $0) >= term } - 1
-            guard index >= knownRange.lowerBound else { break }
-            ends.append(index)
-        }
-        return ends
-    }
 }

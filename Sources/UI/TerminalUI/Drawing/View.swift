@@ -111,8 +111,6 @@ package struct PaneFrame: Hashable, Sendable {
     package var note: String
     /// If the note is a search field, its text up to the cursor.
     package var noteBeforeCursor: String?
-    /// The forms of a text after the title, longest first. It takes only the room that is left.
-    package var subtitles: [String] = []
     package var isFocused: Bool
     package var isBoxed: Bool
 
@@ -137,7 +135,15 @@ package struct PaneFrame: Hashable, Sendable {
         return isBoxed ? rect.inset(columns: 1, rows: 1) : rect.dropFirst(rows: 1)
     }
 
-    /// Draws the title, the note and the subtitle over the frame.
+    /// Draws the rule and the note, for a caller that has its own title up to a column.
+    package func renderRule(in row: Rect, noteFrom x: Int, on buffer: inout ScreenBuffer) {
+        buffer.horizontalRule(
+            at: row.origin, width: row.width, style: isFocused ? .borderFocus : .border,
+            isFocused: isFocused)
+        renderNote(in: row, room: row.maxX - x - 2, on: &buffer)
+    }
+
+    /// Draws the title and the note over the frame.
     private func renderTitle(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0, rect.width > 2 else { return }
         let mark = isFocused ? "\(buffer.glyphs.focus)" : " "
@@ -145,7 +151,10 @@ package struct PaneFrame: Hashable, Sendable {
             "\(mark)\(title) ", at: Point(x: rect.x + 1, y: rect.y),
             style: isFocused ? .titleFocus : .title, modifiers: isFocused ? .bold : [],
             maxWidth: rect.width - 2)
-        var room = rect.width - used - 4
+        renderNote(in: rect, room: rect.width - used - 4, on: &buffer)
+    }
+
+    private func renderNote(in rect: Rect, room: Int, on buffer: inout ScreenBuffer) {
         if !note.isEmpty, room > 4 {
             let text =
                 " " + TextMetrics.truncated(note, columns: room - 2, glyphs: buffer.glyphs) + " "
@@ -155,12 +164,6 @@ package struct PaneFrame: Hashable, Sendable {
                 let column = TextMetrics.width(noteBeforeCursor, glyphs: buffer.glyphs)
                 buffer.textCursor = Point(x: rect.maxX - max(2, width - column), y: rect.y)
             }
-            room -= width
-        }
-        let glyphs = buffer.glyphs
-        let padded = subtitles.lazy.map { " \($0) " }
-        if let subtitle = padded.first(where: { TextMetrics.width($0, glyphs: glyphs) <= room }) {
-            buffer.put(subtitle, at: Point(x: rect.x + used + 2, y: rect.y), style: .textDim)
         }
     }
 }

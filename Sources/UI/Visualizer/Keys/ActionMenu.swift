@@ -50,11 +50,16 @@ struct ActionMenu: View, ModelLocalizing {
         _ = buffer.drawPopup(title, note: say("screen.enterDoesItEsc"), in: grid.box)
         for index in grid.shown {
             let (item, row) = (items[index], grid.rect(of: index))
-            var line = StyledLine(" \(item.key)  ", .hintKey, .bold)
+            let mark: Character = index == selected ? glyphs.now : " "
+            let direct: String = item.directKey.map { "\($0)/" } ?? "  "
+            var line = StyledLine("\(mark)\(direct)\(item.key)  ", .hintKey, .bold)
             line.append(item.title, item.disabledReason == nil ? .menu : .textDim)
             if let reason = item.disabledReason { line.append("  (\(reason))", .textDim) }
+            if index == selected {
+                buffer.fill(row, style: .cursor, modifiers: .solid)
+                line = StyledLine(line.spans.map(\.text).joined(), .cursor, .solid)
+            }
             line.render(in: row, on: &buffer)
-            if index == selected { buffer.overlay(row, style: .selection) }
         }
         let hidden = [
             (glyphs.moreAbove, grid.shown.lowerBound),

@@ -18,6 +18,8 @@ package struct MenuItem: Hashable, Sendable {
     package let effect: Effect
     /// Why it cannot be done now.
     package let disabledReason: String?
+    /// The key that does the same outside the menu, if the menu has no other use for it.
+    package var directKey: Character?
 }
 
 /// The items of the action menu, for the selected message and for the node that keys act on. An
@@ -28,6 +30,33 @@ struct ActionMenuViewModel: ModelLocalizing {
     var world: Simulation { model.world }
 
     var items: [MenuItem] {
+        let listed: [MenuItem] = listedItems
+        let taken: [Character] = listed.map(\.key) + MenuOverlay.ownKeys
+        return listed.map { item in
+            guard let action = action(of: item),
+                let name = model.preferences.keyMap.bindings(to: action).first?.name,
+                name.count == 1, let key = name.first,
+                !taken.contains(key)
+            else { return item }
+            var both: MenuItem = item
+            both.directKey = key
+            return both
+        }
+    }
+
+    /// The action whose key does what an item does.
+    private func action(of item: MenuItem) -> Action? {
+        switch item.effect {
+        case .action(let action): action
+        case .command(.crash): .fault
+        case .command(.restart): .undo
+        case .command(.transfer): .transfer
+        case .draft(let text, _) where text.hasPrefix("propose "): .propose
+        case .command, .commands, .draft: nil
+        }
+    }
+
+    private var listedItems: [MenuItem] {
         let nodeItems = items(forNode: model.target)
         if model.selection.isAmongLinks { return linkItems(of: model.target) + nodeItems }
         guard let number = model.messageInFocus else { return nodeItems }

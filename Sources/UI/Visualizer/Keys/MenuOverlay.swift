@@ -5,6 +5,8 @@ import TerminalUI
 /// not change while the user chooses.
 struct MenuOverlay: KeyedOverlay {
     static let action = Action.menu
+    /// The letters that move in the menu, or close it.
+    static let ownKeys = "jkq"
 
     private var selected = 0
     private let wasPlaying: Bool
@@ -26,7 +28,11 @@ struct MenuOverlay: KeyedOverlay {
         case .escape, .control("c"), .character("q"): return [.close]
         case .enter: return choose(items[selected])
         default:
-            if let item = items.first(where: { key == .character($0.key) }) { return choose(item) }
+            if case .character(let typed) = key,
+                let item = items.first(where: { $0.key == typed || $0.directKey == typed })
+            {
+                return choose(item)
+            }
             // The keys that act on the cluster work here as they do everywhere.
             let action = model.preferences.keyMap.action(of: key)
             guard let action, action.row.group == .cluster else { return nil }

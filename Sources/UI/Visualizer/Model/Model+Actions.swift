@@ -132,6 +132,7 @@ extension Model {
         case .action(let action): return trigger(action)
         case nil: return
         case .pane(let pane), .tab(let pane): selection.focus(on: pane, in: world)
+        case .view(let view): selection.show(side: view)
         case .moment(let moves, let time):
             jump(toMove: moves, clock: time)
             showPosition()

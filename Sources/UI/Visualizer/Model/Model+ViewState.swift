@@ -143,6 +143,9 @@ extension Model {
 
     package var story: BranchEvents { player.story }
     var visibleRows: VisibleRows { player.visibleRows(filter, l10n) }
+    /// Whether History is being studied, and so has a lane for each node if there is room.
+    var wantsLadder: Bool { selection.focus == .history || playback.detail > .story }
+
     var marksHere: [Mark] { player.marksHere }
 
     func moves(ofRow number: Int) -> ClosedRange<Int> { player.moves(ofRow: number) }

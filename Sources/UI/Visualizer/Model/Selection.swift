@@ -116,6 +116,12 @@ package struct Selection: Equatable, Sendable {
         if hasPassedLast, replacesHistory { (focus, isZoomed) = (.nodes, false) }
     }
 
+    /// Shows a side view, or for nil, History below the nodes.
+    mutating func show(side view: SideView?) {
+        guard let view else { return (focus, isZoomed) = (.nodes, false) }
+        (focus, side, sideOffset) = (.messages, view, 0)
+    }
+
     /// Applies a script's `look` command.
     mutating func look(at target: LookTarget, in world: Simulation) {
         switch target {

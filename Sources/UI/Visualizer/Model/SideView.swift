@@ -31,10 +31,9 @@ package enum SideView: String, Sendable, CaseIterable {
         return all[(index + step + all.count) % all.count]
     }
 
-    /// The other views that have data, starting with the next one.
-    func others(in world: Simulation) -> [SideView] {
-        Self.cycle(in: world).indices.map { moved(by: $0 + 1, in: world) }
-            .filter { $0 != self && !$0.lacksData(in: world) }
+    /// The views that have data, in the order in which their key shows them.
+    static func available(in world: Simulation) -> [SideView] {
+        cycle(in: world).filter { !$0.lacksData(in: world) }
     }
 
     private static func cycle(in world: Simulation) -> [SideView] {

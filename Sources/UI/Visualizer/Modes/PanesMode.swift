@@ -94,12 +94,11 @@ struct PanesMode: Mode {
     }
 
     private func usualActions(in model: Model) -> [Action] {
-        let browsing: [Action] = [.search, .filter, .zoom, .nextPane]
         if model.isExperimenting {
             let first: [Action] = [
                 .nextStop, .overrule, .visitedBack, .playOrPause, .stepForward, .tick,
             ]
-            return first + everydayActions(in: model) + browsing
+            return first + everydayActions(in: model)
         }
         if model.isPresenting {
             guard model.focusedPage == nil else {
@@ -113,7 +112,7 @@ struct PanesMode: Mode {
         // Without a leader a proposal goes nowhere, so its hint makes room for the what-if key.
         let prefersWhatIf =
             model.world.currentLeader == nil && Action.whatIf.disabledReason(in: model) == nil
-        return everydayActions(in: model).filter { $0 != .propose || !prefersWhatIf } + browsing
+        return everydayActions(in: model).filter { $0 != .propose || !prefersWhatIf }
     }
 
     /// While there is a fault, the key that repairs it comes before the keys that cause more.
@@ -122,10 +121,7 @@ struct PanesMode: Mode {
         let repairs: [Action] =
             (model.world.partitionGroups.count > 1 ? [.healAll] : []) + (canRestart ? [.undo] : [])
         let rest: [Action] = [
-            .visitedBack, .help, .quit, .whatIf, .fault, .partition, .menu, .nextView, .proposeTen,
-            .tick,
-            .inspect, .inspectMessage,
-            .undo, .detail, .isolate, .campaign, .why, .command,
+            .visitedBack, .help, .quit, .whatIf, .fault, .partition, .menu, .nextView,
         ]
         return [.overrule, .playOrPause, .stepForward, .stepBack, .propose]
             + (repairs.isEmpty || model.isAmongMessages ? [.fault] : repairs) + rest

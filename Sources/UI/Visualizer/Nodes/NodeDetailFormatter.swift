@@ -67,7 +67,7 @@ struct NodeDetailFormatter: Localizing {
 
     func data(of id: NodeID, in world: Simulation) -> [String] {
         guard let map = world.data(of: id)?.map, !map.isEmpty else { return [] }
-        return [DataFormatter(l10n, naming: world.tellingKeys).forms(map)[0]]
+        return [DataFormatter(l10n, naming: world.tellingKeys).list(map)]
     }
 
     private func conflict(_ difference: LogStanding.Difference) -> String {

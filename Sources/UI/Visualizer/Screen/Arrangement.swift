@@ -42,7 +42,7 @@ package enum Arrangement: String, Sendable, CaseIterable {
         switch self {
         case .small, .onePane, .panes: 2
         case .medium: 3
-        case .rows, .hall, .large: 4
+        case .rows, .hall, .large: 5
         }
     }
 }

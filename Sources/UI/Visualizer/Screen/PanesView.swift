@@ -40,7 +40,9 @@ struct PanesView: ModelLocalizing {
             new.insert(slot.pane)
             let why = slot.pane == .why ? WhyView(model: present, saying: old?.why) : nil
             if cache.screen != nil { buffer.fill(slot.rect) }
-            if layout.isTitled(slot.pane) {
+            if let names = ViewNames(of: slot, layout, in: model) {
+                names.render(for: title(of: slot, why), on: &buffer)
+            } else if layout.isTitled(slot.pane) {
                 _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
             }
             let marks = renderContents(of: slot, why, on: &buffer)
@@ -128,31 +130,9 @@ struct PanesView: ModelLocalizing {
             case .invariants: say("screen.checkedAfterEveryStep")
             case .nodes, .log, .time: ""
             }
-        var frame = PaneFrame(
+        return PaneFrame(
             pane.title(side: model.selection.side, l10n), note: note,
             isFocused: model.selection.focus == pane, isBoxed: false)
-        if pane == .messages { frame.subtitles = otherSideViews }
-        return frame
-    }
-
-    /// The other side views in the order in which their key shows them, from the longest form of
-    /// that list to the shortest.
-    private var otherSideViews: [String] {
-        let others = model.selection.side.others(in: model.world)
-        guard model.preferences.showsKeys, !others.isEmpty else { return [] }
-        var names = others.map { say(.member($0.rawValue, of: "view.short")) }
-        if layout.rect(of: .history) == nil {
-            // The cycle ends with History, so the views before this one are left out.
-            let wrap = others.firstIndex(of: .first) ?? others.endIndex
-            names = names[..<wrap] + [say("screen.history")]
-        }
-        let whole = [names.joined(separator: "  ")]
-        let shortened = names.indices.reversed().map { last in
-            let isCut = last < names.count - 1
-            return names[...last].joined(separator: " ") + (isCut ? "\(model.glyphs.ellipsis)" : "")
-        }
-        let key = l10n.key(.nextView)
-        return (whole + shortened).map { "\(key): \($0)" }
     }
 
     /// Level of detail, filter, and whether the newest row is followed.

@@ -14,6 +14,8 @@ enum PointerTarget: Hashable {
     case pastEntry(PastEntry)
     case action(Action)
     case tab(PaneName)
+    /// A view's name in a title row; nil for History.
+    case view(SideView?)
     /// A point on the current branch: a number of moves and, between two moves, a time.
     case moment(moves: Int, time: VirtualTime?)
 }
@@ -36,7 +38,16 @@ extension RootView {
         }
         guard let slot = layout.slot(at: point) else { return nil }
         let inside = layout.inside(slot)
-        guard inside.contains(point) else { return .pane(slot.pane) }
+        guard inside.contains(point) else {
+            let name = ViewNames(of: slot, layout, in: model)?.names.first {
+                $0.rect.contains(point)
+            }
+            // A click on History's own title gives it the focus.
+            guard let name, name.view != nil || slot.pane != .history else {
+                return .pane(slot.pane)
+            }
+            return .view(name.view)
+        }
         return target(at: point, of: slot.pane, in: inside) ?? .pane(slot.pane)
     }
 

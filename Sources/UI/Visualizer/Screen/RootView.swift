@@ -30,6 +30,7 @@ package struct RootView: View {
         view.render(on: &buffer, keeping: &panes)
         if model.isOpening, let table = layout.table, let logs = view.table?.axis?.start {
             OpeningView(model: model).render(in: table.dropFirst(columns: logs), on: &buffer)
+            view.table?.shadeBands(on: &buffer)
         }
         HeadlineView(model: model.pictured).render(in: layout.captions, on: &buffer)
         PauseBadge(model: model).render(in: layout.badge, on: &buffer)

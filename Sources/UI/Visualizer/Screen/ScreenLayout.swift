@@ -80,14 +80,12 @@ package struct ScreenLayout: Sendable {
 
     /// Thresholds in columns.
     private enum Columns {
-        /// On a narrower screen, the cells of a log are too narrow to show their commands.
+        /// On a narrower screen, a node's third line matters less than History's rows.
         static let tallNodes = 100
-        /// A lesson's logs are short, so their commands fit on a narrower screen.
-        static let tallNodesInLesson = 80
+        /// On a narrower screen, the values of that line don't fit.
+        static let leastForTallNodes = 80
         /// On a narrower screen, the timeline is too coarse to be worth a lane for each node.
         static let lanes = 100
-        /// In the `rows` arrangement, History gives up columns to Why only if it has plenty.
-        static let whyBesideHistory = 160
         /// If a side view's diagram leaves it less, Why is not readable.
         static let whyBesideDiagram = 36
     }
@@ -153,26 +151,28 @@ package struct ScreenLayout: Sendable {
             isAlone
             ? needs.wantsTimeline == true : arrangement != .hall && needs.wantsTimeline != false
         let isRoomy = [.rows, .medium, .large].contains(arrangement) && body.width >= Columns.lanes
-        let hasTallNodes = hasTallNodes(columns: body.width, needs)
+        let hasTallNodes = hasTallNodes(in: body, arrangement, needs)
+        // A figure has no window to fill.
+        let mostLines: Int = min(
+            arrangement.maxLines, needs.isFigure ? NodeTableMetrics.spacedLines : .max)
         return RowRequest(
             rows: body.height, nodes: needs.nodes, walls: needs.groups - 1,
-            maxNodeLines: hasTallNodes ? arrangement.maxLines : compactNodeLines,
+            maxNodeLines: hasTallNodes ? mostLines : compactNodeLines,
             hasLegend: needs.hasLegend, hasTimeline: hasTimeline,
             hasLanes: isRoomy && !isAlone && needs.lesson == nil,
             reserved: needs.isTableFocused ? 0 : rowsForPane(among: body.height, needs),
-            askedRows: askedRows(arrangement, columns: body.width, needs))
+            askedRows: askedRows(arrangement, needs))
     }
 
     /// The rows that the focused pane wants; nil if it is shown anyway, because moving the focus to
     /// such a pane should not rearrange the screen.
-    private static func askedRows(_ arrangement: Arrangement, columns: Int, _ needs: Needs) -> Int?
-    {
+    private static func askedRows(_ arrangement: Arrangement, _ needs: Needs) -> Int? {
         if needs.diagramRows != nil { return Rows.askedDiagram }
         let isShownAnyway: Bool =
             switch needs.focus {
             case .nodes, .log: true
             case .history: arrangement != .hall
-            case .why: hasWhyBesideHistory(arrangement, columns: columns)
+            case .why: hasWhyBesideHistory(arrangement)
             case .messages, .snapshots, .invariants: arrangement == .large
             case .time: false
             }
@@ -183,12 +183,8 @@ package struct ScreenLayout: Sendable {
         needs.isZoomed || (arrangement == .hall && needs.focus == .nodes)
     }
 
-    private static func hasWhyBesideHistory(_ arrangement: Arrangement, columns: Int) -> Bool {
-        switch arrangement {
-        case .medium, .large: true
-        case .rows: columns >= Columns.whyBesideHistory
-        case .panes, .onePane, .hall, .small: false
-        }
+    private static func hasWhyBesideHistory(_ arrangement: Arrangement) -> Bool {
+        arrangement == .medium || arrangement == .large
     }
 
     /// The rows that the table leaves for the focused pane. For a diagram, the nodes shrink to a
@@ -220,11 +216,16 @@ package struct ScreenLayout: Sendable {
     }
 
     /// Whether the nodes may take extra lines, such as one for the commands in their logs.
-    private static func hasTallNodes(columns: Int, _ needs: Needs) -> Bool {
-        guard let lesson = needs.lesson else {
-            return columns >= Columns.tallNodes || needs.isFigure
-        }
-        return lesson.longestLog > 0 && columns >= Columns.tallNodesInLesson
+    private static func hasTallNodes(in body: Size, _ arrangement: Arrangement, _ needs: Needs)
+        -> Bool
+    {
+        let isWideEnough: Bool = body.width >= Columns.leastForTallNodes
+        if needs.lesson != nil { return isWideEnough }
+        let table: Int = NodeTableMetrics.height(
+            nodes: needs.nodes, walls: max(1, needs.groups - 1), lines: compactNodeLines + 1)
+        let pane: Int = askedRows(arrangement, needs) ?? Rows.history
+        let hasSpareRows: Bool = body.height >= table + Rows.fullLegend + Rows.timeline + pane
+        return body.width >= Columns.tallNodes || needs.isFigure || isWideEnough && hasSpareRows
     }
 
     private static func order(_ arrangement: Arrangement) -> [PaneName] {
@@ -315,7 +316,7 @@ package struct ScreenLayout: Sendable {
                 Slot(pane: pane == .snapshots ? pane : .messages, rect: columns[1]),
                 Slot(pane: .why, rect: right[0]), Slot(pane: .invariants, rect: right[1]),
             ]
-        } else if Self.hasWhyBesideHistory(arrangement, columns: rect.width), !needs.isFigure {
+        } else if Self.hasWhyBesideHistory(arrangement), !needs.isFigure {
             var columns = rect.columns(twoColumns, gap: 1)
             if pane == .messages, columns[0].width < diagramWidth {
                 let rest = rect.width - diagramWidth - 1

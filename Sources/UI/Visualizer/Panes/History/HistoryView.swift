@@ -34,9 +34,8 @@ struct HistoryView: View {
 
     /// How the pane is divided. The ladder is shown when the pane has the focus or lists messages.
     private func parts(in rect: Rect) -> (ladder: LadderView?, past: Rect, future: Rect) {
-        let isAsked = model.selection.focus == .history || model.playback.detail > .story
         let hasLadder =
-            isAsked && !model.input.isActionListOpen
+            model.wantsLadder && !model.input.isActionListOpen
             && (model.arrangement != .small || model.selection.isZoomed)
         let future = futureRows(in: rect.height)
         return (

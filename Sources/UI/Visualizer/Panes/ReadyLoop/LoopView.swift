@@ -10,7 +10,7 @@ struct LoopView: View, ModelLocalizing {
     private static let mostLinesAbove = 2
     /// The diagram must leave room for the queue and the proposals.
     private static let fewestLines = 2
-    /// SoftState is nil in most rounds, so it must also leave room for the log and a worker.
+    /// An unchanged SoftState must also leave room for the log and a worker.
     private static let linesBeforeSoftState = 4
     /// The explanations start below the most that the loop can need, so that they hold still.
     private static let explanationRow = 16
@@ -44,7 +44,9 @@ struct LoopView: View, ModelLocalizing {
         guard size.width >= ReadyDiagram.leastWidth, spareRows >= Self.fewestLines else {
             return (ReadyCallList(ready: ready), LoopPhase.calls.count)
         }
-        let softState = spareRows > Self.linesBeforeSoftState ? ready.softState : nil
+        let softState = ready.softState.flatMap {
+            !$0.isEmpty || spareRows > Self.linesBeforeSoftState ? $0 : nil
+        }
         let diagram = ReadyDiagram(ready: ready, softState: softState)
         return (diagram, diagram.height)
     }

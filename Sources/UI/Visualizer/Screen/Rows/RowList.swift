@@ -17,9 +17,6 @@ struct RowList {
         case wall
     }
 
-    /// From this height on, a blank line between the nodes helps more than further events do.
-    private static let roomyPane = 18
-
     /// The list, most important first.
     private var steps: [Step] {
         let lanes = Step.timeline(request.timelineWithLanes)
@@ -34,8 +31,9 @@ struct RowList {
                 .legend(Rows.fullLegend),
                 .nodeLines(3),
                 lanes,
-                .pane(Self.roomyPane),
+                .pane(stacksPanes ? 2 * Rows.history : Rows.history),
                 .nodeLines(4),
+                .nodeLines(5),
             ]
         }
         // A pane that the user has asked for moves ahead of the timeline and the legend.
@@ -47,10 +45,9 @@ struct RowList {
             .timeline(Rows.timeline),
             .legend(1),
             .legend(Rows.fullLegend),
-            .pane(Rows.askedPaneBelowLanes),
             lanes,
-            .pane(Self.roomyPane),
             .nodeLines(4),
+            .nodeLines(5),
         ]
     }
 

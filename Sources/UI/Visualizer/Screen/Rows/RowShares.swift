@@ -47,6 +47,8 @@ enum Rows {
     static let pane = 4
     /// Two such panes, one above the other.
     static let stackedPanes = 2 * pane
+    /// History with eight rows. From there on, air between the nodes helps more than older events.
+    static let history = 9
     /// A pane that the user has asked for.
     static let askedPane = 10
     /// A diagram that the user has asked for, with room for its notes.

@@ -15,8 +15,6 @@ struct TableFirstRows {
     /// Whether the page has a footnote above its side view.
     let hasFootnote: Bool
 
-    /// A blank line between the nodes must leave room for the legend, the lanes and a long pane.
-    private static let belowSpacedNodes = 22
     /// The timeline's lanes must leave History its title and two rows.
     private static let historyBelowLanes = 3
 
@@ -49,11 +47,15 @@ struct TableFirstRows {
 
     private func rowsToLeave(lines: Int) -> Int {
         // Only a node's second line matters more than the legend's first row.
-        if fillsScreen { return lines == 2 ? 0 : 1 }
+        if fillsScreen, isTableAlone || lines < NodeTableMetrics.spacedLines {
+            return lines == 2 ? 0 : 1
+        }
+        let timeline: Int = request.hasLanes ? request.timelineWithLanes : Rows.timeline
+        let pane: Int = request.askedRows == nil ? Rows.history : Rows.askedPaneBelowLanes
         return switch lines {
         case 2: Rows.timeline
         case 3: Rows.belowTallNodes
-        default: Self.belowSpacedNodes
+        default: Rows.fullLegend + timeline + pane
         }
     }
 

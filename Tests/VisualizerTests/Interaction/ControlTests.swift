@@ -1,0 +1,83 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import NodeTable
+@testable import Visualizer
+
+@Suite("Controls and their labels")
+struct ControlTests {
+    private let elected = "campaign n1\nrun 60ms"
+
+    @Test(
+        "a click on a view's name opens it, and no name moves sideways", arguments: [80, 100, 160])
+    func viewNames(width: Int) throws {
+        var model = modelAfter(elected, size: Size(width: width, height: 40))
+        model.pin(.rows)
+        press("r", on: &model)
+        func point(of name: String) throws -> Point {
+            let row = try #require(model.layout?.rect(of: .messages)).row(0)
+            let text = screen(of: model).text(in: row)
+            let start = try #require(text.firstRange(of: name)).lowerBound
+            return Point(x: text.distance(from: text.startIndex, to: start), y: row.y)
+        }
+        let column = try point(of: "Clients").x
+        for (name, view) in [("Disk", SideView.disk), ("Network", .network), ("Ready", .loop)] {
+            model.click(RootView(model).target(at: try point(of: name)))
+            #expect(model.selection.side == view)
+            #expect(try point(of: "Clients").x == column)
+        }
+        model.click(RootView(model).target(at: try point(of: "History")))
+        #expect(model.layout?.rect(of: .history) != nil)
+    }
+
+    @Test(
+        "the menu shows an action's direct key, which does the same as its own",
+        arguments: ["x1", "e3", "i8", "f9", "E5"])
+    func directKeys(keys: String) {
+        var direct = modelAfter(elected)
+        press("2a", on: &direct)
+        #expect(screen(of: direct).text.contains("\(keys.prefix(1))/\(keys.suffix(1))  "))
+        var own = direct
+        let moves = own.history.moves
+        press(String(keys.prefix(1)), on: &direct)
+        press(String(keys.suffix(1)), on: &own)
+        #expect(own.history.moves > moves)
+        #expect(screen(of: direct).text == screen(of: own).text)
+    }
+
+    @Test("the selected node has a bar beside its whole band, all of which takes a click")
+    func selectedNode() {
+        var model = modelAfter(elected, size: Size(width: 200, height: 50))
+        model.pin(.rows)
+        press("4", on: &model)
+        let buffer = screen(of: model)
+        let bar = (0..<50).filter {
+            buffer[0, $0].style == .cursor && buffer[0, $0].modifiers.contains(.solid)
+        }
+        #expect(bar.count == 4)
+        for y in bar {
+            #expect(RootView(model).target(at: Point(x: 3, y: y)) == .cluster(.node(NodeID(4))))
+        }
+    }
+
+    @Test("a node's details list all of its data")
+    func data() {
+        var model = modelAfter(elected + "\npropose n1 put name ada\npropose n1 put town bath")
+        press("P:run 300ms\n1\n", on: &model)
+        #expect(screen(of: model).text.contains("name=ada"))
+        #expect(screen(of: model).text.contains("town=bath"))
+    }
+
+    @Test("a label that another one covers in part is removed")
+    func overprinting() {
+        var buffer = ScreenBuffer(size: Size(width: 20, height: 1))
+        Canvas.draw(in: buffer.bounds, on: &buffer, hasTints: true) { canvas in
+            canvas.put("no link   kept", 0, 0, .linkCut)
+            canvas.keepWhole(0..<7, 0)
+            canvas.keepWhole(10..<14, 0)
+            canvas.put("OK", 1, 0, .text)
+        }
+        #expect(buffer.text(in: buffer.bounds) == " OK       kept")
+    }
+}
