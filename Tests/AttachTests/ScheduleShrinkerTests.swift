@@ -1,3 +1,4 @@
+@testable import AttachTrials
 import RaftCore
 import Testing
 

@@ -1,3 +1,4 @@
+@testable import SideViews
 import Exports
 import Narrators
 import RaftSim

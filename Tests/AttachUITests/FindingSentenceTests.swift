@@ -1,3 +1,4 @@
+@testable import AttachTrials
 import Narrators
 import RaftCore
 import Testing

@@ -41,7 +41,7 @@ struct ImportTests {
         #expect(wrong == [])
     }
 
-    @Test("every import is a dependency in the manifest, so that a clean build finds it")
+    @Test("the manifest has exactly the diagram's arrows, and they lead to every import")
     func dependencies() throws {
         let tree = try SourceTree.shared
         let manifest = try Repository.text("Package.swift")
@@ -52,9 +52,22 @@ struct ImportTests {
                 .map { String($0.element.split(separator: "/").last ?? "") }
         }
         let own = Set(targets.compactMap(\.first))
+        func listed(by module: String) -> Set<String> {
+            own.intersection(targets.first { $0.first == module }?.dropFirst() ?? []).subtracting([
+                module
+            ])
+        }
+        func reached(from module: String) -> Set<String> {
+            listed(by: module).reduce([module]) { $0.union(reached(from: $1)) }
+        }
+        let arrows = try ImportTests.arrows()
+        for module in own.intersection(tree.sources.map(\.module)) {
+            #expect(listed(by: module) == Set(arrows[module] ?? []), "\(module)")
+        }
+        let reachable = Dictionary(uniqueKeysWithValues: own.map { ($0, reached(from: $0)) })
         var wrong: [String] = []
         for file in tree.swift {
-            let named = targets.first { $0.first == file.module } ?? []
+            let named = reachable[file.module] ?? []
             for name in ImportTests.modules(importedBy: file) where own.contains(name) {
                 if !named.contains(name) { wrong.append("\(file.path) imports \(name)") }
             }
@@ -80,11 +93,22 @@ struct ImportTests {
         #expect(files.filter { !$0.lines(containing: bypass).isEmpty }.map(\.path) == [])
     }
 
+    @Test("only the list of engines names a later version")
+    func engines() throws {
+        let versions = [
+            "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth", "eleventh",
+        ]
+        let files = try SourceTree.shared.sources.filter { file in
+            versions.contains { !file.lines(containing: " .\($0)").isEmpty }
+        }
+        #expect(files.map(\.path) == ["Sources/Engine/RaftCore/Bugs/Engine.swift"])
+    }
+
     @Test("the pure modules use no clock, global randomness or I/O")
     func purity() throws {
         let pure: Set = [
             "RaftCore", "RaftStore", "RaftSim", "TerminalUI", "Localization", "Visualizer",
-            "Scenes", "NodeTable", "Debugger", "Exports",
+            "Scenes", "NodeTable", "Debugger", "Exports", "SideViews", "AttachTrials",
             "ContentLibrary", "HelpSearch", "LogChecker", "LogEvents", "RaftWorld", "RaftTrials",
             "Forecasts", "Narrators", "Incidents", "LogReports", "IncidentUI", "AttachCore",
         ]

@@ -1,3 +1,4 @@
+@testable import SideViews
 import Localization
 import Narrators
 import RaftSim

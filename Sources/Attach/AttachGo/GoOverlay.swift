@@ -1,3 +1,4 @@
+import AttachTrials
 import AttachCore
 
 /// The files that `go build -overlay` sees in addition to the user's, or in their place.

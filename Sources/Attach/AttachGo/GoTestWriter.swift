@@ -1,3 +1,4 @@
+import AttachTrials
 import AttachCore
 import LogChecker
 import RaftCore

@@ -1,3 +1,4 @@
+import AttachTrials
 import AttachCore
 
 /// The result of fuzzing an attached implementation, or of replaying a schedule on it.

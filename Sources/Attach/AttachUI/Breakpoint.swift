@@ -1,3 +1,4 @@
+import AttachTrials
 import AttachCore
 import Narrators
 

@@ -115,7 +115,7 @@ public struct Raft: Sendable {
         var snapshot: LogIndex
         /// The term in which it was handed out.
         var term: Term
-        /// How many of `writtenAnswers` wait for this write.
+        /// How many of `pendingSelfResponses` wait for this write.
         var answers: Int
     }
 

@@ -225,8 +225,8 @@ extension Raft {
         }
     }
 
-    /// Moves `ownAnswers` to `writtenAnswers` for the first write. The two arrays are swapped, so
-    /// that their storage is reused.
+    /// Moves `selfResponses` to `pendingSelfResponses` for the first write. The two arrays are
+    /// swapped, so that their storage is reused.
     @inline(__always)
     private mutating func handOutOwnAnswers() {
         var answers: [SelfResponse] = []

@@ -12,23 +12,19 @@ package enum RuleSet: String, Hashable, Sendable, CaseIterable {
     /// The switches that are on in the newest engine.
     package var switches: RuleSwitches { switches(in: .newest) }
 
-    /// The engine for a script that names none. Engine 11 takes other steps under TinyKV's rules,
-    /// and scripts may count steps.
-    package var impliedEngine: Engine { self == .tinykv ? .tenth : .newest }
-
     /// The switches that are on. Recordings depend on them, so a change needs a new `Engine`.
     package func switches(in engine: Engine) -> RuleSwitches {
         var switches = firstSwitches
-        if engine >= .tenth { switches.mask |= switchesOfTenthEngine.mask }
-        if engine >= .eleventh { switches.mask |= switchesOfEleventhEngine.mask }
+        if engine.hasRefinedRuleSets { switches.mask |= refinedSwitches.mask }
+        if engine.followsTinyKVLoop { switches.mask |= switchesOfTinyKVLoop.mask }
         return switches
     }
 
-    private var switchesOfEleventhEngine: RuleSwitches {
+    private var switchesOfTinyKVLoop: RuleSwitches {
         self == .tinykv ? [.redirects, .commitSynced, .answersAtApply, .loopAwaitsLoad] : []
     }
 
-    private var switchesOfTenthEngine: RuleSwitches {
+    private var refinedSwitches: RuleSwitches {
         switch self {
         case .default, .etcd: []
         case .paper: [.firstChangeAtOnce, .chunksResetTimer, .nextAfterSnapshot]

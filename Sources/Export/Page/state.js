@@ -49,7 +49,14 @@ function told(value) {
 const marks = rows.filter((row) => row.kind === 'mark');
 
 // A node without a role does not exist yet.
-const emptyNode = (id) => ({ id, log: [], r: '', term: 0, commit: 0, applied: 0, s: 0, b: [0, 0] });
+const emptyNode = (id) => ({
+  id, log: [], letter: '', term: 0, commit: 0, applied: 0, stable: 0, base: [0, 0],
+});
+
+// The fields that PageState.swift abbreviates, because they change at many stops.
+const FIELD_NAMES = {
+  r: 'letter', e: 'deadline', k: 'conflict', s: 'stable', b: 'base', o: 'ballots',
+};
 
 function emptyState() {
   const nodes = Array.from({ length: data.nodes }, (_, place) => emptyNode(place + 1));
@@ -65,7 +72,7 @@ function apply(state, change, facts) {
     const { l: log, ...fields } = change[key];
     state.nodes[key - 1] ??= emptyNode(Number(key));
     const node = state.nodes[key - 1];
-    Object.assign(node, fields);
+    for (const [name, value] of Object.entries(fields)) node[FIELD_NAMES[name] ?? name] = value;
     if (log) {
       node.log = node.log.slice(0, log[0]);
       node.log.length = log[0];
@@ -75,7 +82,7 @@ function apply(state, change, facts) {
 }
 
 // The nodes that exist in this state.
-function present(state) { return state.nodes.filter((node) => node.r); }
+function present(state) { return state.nodes.filter((node) => node.letter); }
 
 function copy(state) { return { ...state, nodes: state.nodes.map((node) => ({ ...node })) }; }
 
@@ -89,7 +96,7 @@ const terms = [];
   const state = emptyState();
   data.stops.forEach(([, , , change, facts], stop) => {
     apply(state, change, facts);
-    roles.push(state.nodes.map((node) => node.r || ' ').join(''));
+    roles.push(state.nodes.map((node) => node.letter || ' ').join(''));
     terms.push(state.nodes.map((node) => node.term));
     if (stop % KEPT_EVERY === 0) kept.push(copy(state));
   });
@@ -110,18 +117,18 @@ const leaderOf = (state) => state.nodes[state.facts.leader - 1];
 const leadership = ({ current, term }) => current.map(
   (id) => say('leads', { node: nameOf(id), term: told(term) })).join('; ');
 
-function lastIndex(node) { return Math.max(node.b[0], node.log.length - 1); }
+function lastIndex(node) { return Math.max(node.base[0], node.log.length - 1); }
 
 // The CSS class that gives an element a term's color.
 const termClass = (term) => termColor(term).replace('term', 'term-');
 
 // How an entry of a node's log is drawn.
 function fillOf(node, index) {
-  if (index > node.s) return 'outlined';
+  if (index > node.stable) return 'outlined';
   return index <= node.commit ? 'solid' : 'pale';
 }
 
-const hasConflictMark = (node, index) => node.k > 0 && index >= node.k;
+const hasConflictMark = (node, index) => node.conflict > 0 && index >= node.conflict;
 
 // The last index in a sorted list whose value is at most `limit`; -1 if there is none.
 function lastAtMost(list, limit, value = (item) => item) {

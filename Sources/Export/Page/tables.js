@@ -15,11 +15,11 @@ const roleClass = (letter, term) => `${BLOCKS[letter] ?? ''} ${termClass(term)}`
 
 function timerCell(node, time) {
   const cell = element('td', { class: 'left' });
-  if (!node.e || node.e.length === 0) {
+  if (!node.deadline || node.deadline.length === 0) {
     cell.append(data.seen ? say('notLogged') : say('noTimer'));
     return cell;
   }
-  const [end, total, kind] = node.e;
+  const [end, total, kind] = node.deadline;
   const left = Math.max(0, end - Math.ceil(time / 1000));
   const fill = element('i');
   fill.style.width = `${Math.round(Math.min(1, left / Math.max(1, total)) * 100)}%`;
@@ -40,13 +40,14 @@ function fieldCell(node, key, time) {
   if (key !== 'role') return element('td', { class: `of-${key}` }, told(node[key]));
   const remarks = REMARKS.map((remark) => told(node[remark])).filter((text) => text).join(', ');
   return element('td', { class: 'role' },
-    element('span', { class: `word ${roleClass(node.r, node.term)}` }, told(node.role)),
-    element('span', { class: 'ballots' }, node.o ? told(node.o) : ''),
+    element('span', { class: `word ${roleClass(node.letter, node.term)}` }, told(node.role)),
+    element('span', { class: 'ballots' }, node.ballots ? told(node.ballots) : ''),
+    element('span', { class: 'storage' }, node.storage ? told(node.storage) : ''),
     element('small', {}, remarks));
 }
 
 const nameCell = (node) => element('th', { scope: 'row' },
-  element('span', { class: roleClass(node.r, node.term) }, nameOf(node.id)));
+  element('span', { class: roleClass(node.letter, node.term) }, nameOf(node.id)));
 
 function showNodes(state, time) {
   const table = document.querySelector('#nodes table');
@@ -62,9 +63,9 @@ const LOG_COLUMNS = 48;
 
 function logCell(node, index, leader) {
   const last = lastIndex(node);
-  if (index <= node.b[0]) {
-    const text = index === node.b[0] ? `..${index} t${node.b[1]}` : '';
-    return element('td', { class: 'gone', title: say('snapshot', { index: node.b[0] }) }, text);
+  if (index <= node.base[0]) {
+    const text = index === node.base[0] ? `..${index} t${node.base[1]}` : '';
+    return element('td', { class: 'gone', title: say('snapshot', { index: node.base[0] }) }, text);
   }
   if (index > last) {
     const isMissing = leader && index <= lastIndex(leader);
@@ -98,7 +99,7 @@ function showLog(state) {
   if (state.facts.copies) {
     foot.append(element('tr', {}, element('th', { scope: 'row' }, say('copies')),
       ...indexes.map((index) => {
-        if (index > lastIndex(leader) || index <= leader.b[0]) return element('td');
+        if (index > lastIndex(leader) || index <= leader.base[0]) return element('td');
         return copiesCell(state.facts.copies, index);
       })));
   }

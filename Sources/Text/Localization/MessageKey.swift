@@ -44,12 +44,16 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "disk": ["disk", "keys", "takingOver", "termVote", "tornBatch", "unsynced"],
         "event": ["commandProposed"],
         "explore": ["deeper", "onlyWatched"],
-        "export": ["waiting"],
+        "export": [
+            "figureLinks", "figureLast", "figureCompacted", "figureSnapshot", "figureNode",
+            "waiting",
+        ],
         "fact": ["appendRejected", "conflictTruncated", "voteCountedAgainst"],
         "firstMinute.key": ["committed", "leader", "patience"],
         "firstMinute.page": ["election", "patience"],
         "grid": [
-            "entries", "inspectMessage", "inspectNode", "leadOneTerm", "lost", "lostSeveral",
+            "foldedEntries", "entries", "inspectMessage", "inspectNode", "leadOneTerm", "lost",
+            "lostSeveral",
             "staleLeader",
             "staleLeaders", "stillOnDisk", "truncated", "votedRival",
         ],
@@ -76,7 +80,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "theTermThereSkips", "whatItSaysAnd", "whatItSaysAndWhat", "whatItSaysLater",
             "whereTheLogsMay",
         ],
-        "legend": ["narrowMemory", "rival", "truncated"],
+        "legend": ["elided", "narrowFold", "narrowMemory", "rival", "truncated"],
         "linear": [
             "beingMadeLeft", "beingSentAs", "beingTakenOverLeft", "chunks", "disk", "fileOn", "it",
             "memory", "name", "ofReceived", "phase", "queue", "request", "round", "sentAgain",

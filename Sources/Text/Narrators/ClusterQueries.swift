@@ -89,15 +89,6 @@ extension Simulation {
         }
     }
 
-    /// Whether an election timer has just expired and its node has not campaigned yet.
-    package var hasElectionTimeout: Bool {
-        violation == nil
-            && nodes.contains { node in
-                guard let timer = timer(of: node.id) else { return false }
-                return timer.kind == .election && timer.left == .zero
-            }
-    }
-
     /// All invariant violations so far, oldest first.
     package var violations: [Violation] { overruled + (violation.map { [$0] } ?? []) }
 }

@@ -1,3 +1,4 @@
+@testable import SideViews
 import TestSupport
 import RaftSim
 

@@ -140,7 +140,7 @@ struct ViewAudit {
         let scene = Scene(model.history, Viewpoint(), model.l10n, .unicode)
         let inGrid = scene[id].incomingSnapshot
         expect(
-            DiagramLabeler(scene).notes(on: scene[id]).first { $0.kind == .chunks }?.text,
+            SceneLabeler(scene).notes(on: scene[id]).first { $0.kind == .chunks }?.text,
             inGrid.flatMap {
                 $0.isOnItsWay && !$0.chunks.isEmpty
                     ? "snapshot: \($0.receivedChunks) of \($0.chunks.count) chunks" : nil

@@ -1,3 +1,4 @@
+@testable import SideViews
 import ContentLibrary
 import Narrators
 import RaftSim
@@ -45,7 +46,7 @@ struct OpeningTests: LessonPaging {
     func lostAtOnce(commands: String) throws {
         var model = Model(setup: ClusterSetup())
         let script = "cluster nodes=3 seed=1 \(commands); isolate n3; run 60ms"
-        for line in script.split(separator: "; ") { model.perform(String(line)) }
+        for line in script.split(separator: "; ") { model.setUp(String(line)) }
         let lost: [LostMessage] = LostMessage.recent(in: model.history)
         try #require(!lost.isEmpty)
         for message in lost { expectInspector(on: message.number, in: model) }

@@ -1,3 +1,4 @@
+@testable import SideViews
 import RaftSim
 import TestSupport
 import Testing

@@ -1,3 +1,5 @@
+@testable import NodeTable
+import Narrators
 import RaftSim
 import TerminalUI
 import TestSupport
@@ -153,5 +155,51 @@ struct KeyConsistencyTests {
         #expect(model.history.moves == 0 && !model.playback.isPlaying)
         press("G", on: &model)
         #expect(!model.world.nodes[0].isUp)
+    }
+
+    @Test(
+        "the screen says what keys act on, and how to get back",
+        arguments: [
+            ("3", "History"), ("3", "esc deselect n3  x crash n3"), ("3", "? help"),
+            ("r", "esc close"),
+            (":stop when leader == n2\n3", "stops when leader == n2"),
+            ("P", "log length 2, compaction limit 32"), ("P..", "log length 11, limit 32"),
+            ("py=2\n", "put y 2"), ("pset y 2\n", "\"put\"?"),
+            ("rrrrrrr", "r: History"), ("rrrrrrrr", "─ History"),
+            (":cut n2 -> n3\n", "the cut is one-way"), (":cut n2 n3\n", "in both directions"),
+            (":propose n1 put \"c3 00000001\" \"x 3 24 y\"\n", "c3/1=c3#24"),
+            ("?", "start an election"), ("?", "split vote"), ("?", "< >"), ("?", "Quit."),
+            ("", "recording"), ("l", "s and S step"), ("3xu", "new branch, take-2"),
+            ("3xp\n:run 50ms\nW", "lets n3 vote for n3"), (":record\n", "raftarium export last"),
+            (":break\n", ":stop when"), (":undo\n", "press u"),
+            (":caption Hi there\n3", "Hi there"),
+        ])
+    func guidance(keys: String, words: String) {
+        #expect(screen(of: modelAfter(keys: keys)).text.contains(words))
+    }
+
+    @Test(
+        "the screen names a fault's effect and the key that repairs it",
+        arguments: [
+            ("isolate n1\npropose n1 put x 3\nrun 20ms", "client waits: x=3"),
+            ("isolate n1", "H heal"), ("crash n2", "X restart n2"),
+            ("disk n2 full", "n2's disk runs out of space"),
+            ("disk n2 latency=9ms", "n2's disk now writes at a different speed"),
+        ])
+    func fault(script: String, words: String) {
+        #expect(screen(of: modelWithLeader(script)).text.contains(words))
+        #expect(!screen(of: modelWithLeader()).text.contains(words))
+    }
+
+    @Test("at 80x24, help opens on the main keys")
+    func help() {
+        var model = modelWithLeader()
+        press("?", on: &model)
+        let text = screen(of: model).text
+        for words in [
+            "Play", "one tick", "or back", "Propose", "Partition", "Crash", "restart", "Why",
+        ] {
+            #expect(text.contains(words))
+        }
     }
 }

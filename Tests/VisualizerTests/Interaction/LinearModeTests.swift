@@ -1,3 +1,4 @@
+@testable import SideViews
 import Foundation
 import RaftSim
 import Narrators
@@ -98,7 +99,7 @@ struct ConversationFixture: CustomStringConvertible, Sendable {
                 v
                 """),
         ConversationFixture(
-            name: "lesson", session: PresentationTests.lesson, isPresented: true,
+            name: "lesson", session: sampleLesson, isPresented: true,
             lines: """
                 next stop
 
@@ -185,7 +186,7 @@ struct ConversationFixture: CustomStringConvertible, Sendable {
     var model: Model {
         get throws {
             isPresented
-                ? try PresentationTests.model(session) : ActionFixture.model(session, nodes: 5)
+                ? try modelPresenting(session) : ActionFixture.model(session, nodes: 5)
         }
     }
 

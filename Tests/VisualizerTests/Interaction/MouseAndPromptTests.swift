@@ -1,3 +1,4 @@
+@testable import NodeTable
 import RaftSim
 import Narrators
 import TerminalUI
@@ -10,12 +11,7 @@ import Testing
 struct MouseAndPromptTests {
     /// A leader with a few entries, paused.
     private func model(_ size: Size = Size(width: 120, height: 40)) -> Model {
-        var model = Model(size: size)
-        for line in ["run until leader", "propose leader put x 1", "run 60ms"] {
-            model.perform(line)
-        }
-        model.handle(.character(" "))
-        return model
+        modelAfter("run until leader\npropose leader put x 1\nrun 60ms", size: size)
     }
 
     private func screen(_ model: Model) -> ScreenBuffer {
@@ -154,7 +150,7 @@ struct MouseAndPromptTests {
             "cluster nodes=5 learners=n4,n5 seed=3", "campaign n1", "run until leader == n1",
             "run 60ms", "isolate n2", "isolate n3", "propose n1 put x 1", "run 60ms",
         ] {
-            model.perform(line)
+            model.setUp(line)
         }
         model.pause()
         #expect(model.world.nodes[3...].allSatisfy { $0.peer.raft.log.entries.lastIndex == 2 })
@@ -276,5 +272,42 @@ struct MouseAndPromptTests {
         let others = try #require(rows.lastIndex { $0.contains(" Time") })
         #expect(here < others)
         #expect(rows.contains { $0.contains("&") && $0.contains("event kind") })
+    }
+
+    @Test("typing replaces a suggestion, but not what was edited or opened for editing")
+    func suggestions() {
+        #expect(modelAfter(keys: "pput y 2").input.prompt?.field.text == "put y 2")
+        #expect(modelAfter(keys: "a4get x").input.prompt?.field.text == "propose n1 get x")
+        #expect(modelAfter(keys: ":say one\n;!").input.prompt?.field.text == "one!")
+        var edited: Model = modelAfter(keys: "p")
+        edited.handle(.backspace)
+        press("7", on: &edited)
+        #expect(edited.input.prompt?.field.text == "put x 7")
+    }
+
+    @Test("ctrl-u clears the search in help")
+    func clearingASearch() {
+        var searching: Model = modelAfter(keys: "?vote")
+        searching.handle(.control("u"))
+        #expect(
+            VisualizerTests.screen(of: searching).text
+                == VisualizerTests.screen(of: modelAfter(keys: "?")).text)
+    }
+
+    @Test("guessed commands work, and are undone as one")
+    func guesses() {
+        #expect(
+            modelAfter(keys: ":crash all\n:restart n2..n3\n").world.nodes.map(\.isUp) == [
+                false, true, true, false, false,
+            ])
+        #expect(modelAfter(keys: ":crash n1..n5\nu").world.nodes.count(where: \.isUp) == 5)
+        #expect(modelAfter(keys: ":set prevote on\n").world.options.prevote)
+    }
+
+    @Test("a node's letter works without its parentheses")
+    func bareName() {
+        var model = modelAfter("cluster nodes=3 names=n1,a,b")
+        press(":campaign b\n", on: &model)
+        #expect(model.world.states[2].role == .candidate)
     }
 }

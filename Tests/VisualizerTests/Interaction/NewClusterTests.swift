@@ -1,3 +1,5 @@
+@testable import NodeTable
+import TestSupport
 import Narrators
 import RaftSim
 import TerminalUI
@@ -66,5 +68,13 @@ struct NewClusterTests {
     func typed() {
         let options = model(":cluster nodes=3 gc-limit=32\n").world.options
         #expect(options.gcLimit == 32 && options.chunk == 1_024)
+    }
+
+    @Test("one batch makes a crashed follower need a snapshot", arguments: RuleSet.allCases)
+    func batchFillsTheLog(rules: RuleSet) {
+        let options = Options.ofTerminalSession.ofNewCluster(under: rules)
+        var model = Model(setup: ClusterSetup(nodeCount: 3, options: options))
+        press(":campaign n1\n:run 60ms\n:crash n3\n1P:run 500ms\n", on: &model)
+        #expect(!model.world.needingSnapshot(among: [NodeID(3)]).isEmpty)
     }
 }

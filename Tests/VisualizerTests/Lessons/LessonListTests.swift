@@ -18,7 +18,7 @@ struct LessonListTests {
     ]
 
     private static func lesson(_ name: String, _ summary: String) -> Lesson {
-        Lesson(name: name, summary: summary, text: { PresentationTests.lesson })
+        Lesson(name: name, summary: summary, text: { sampleLesson })
     }
 
     private func cluster() -> Model {

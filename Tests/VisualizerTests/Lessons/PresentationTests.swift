@@ -1,3 +1,4 @@
+import Narrators
 import RaftSim
 import TerminalUI
 import TestSupport
@@ -7,48 +8,12 @@ import Testing
 
 @Suite("Presenting a walkthrough")
 struct PresentationTests {
-    static let lesson = """
-        raftarium 1
-        title "A crash"
-        cluster nodes=3 seed=7
-        run until leader
-        run 20ms
-        mark "calm"
-        look nodes
-        say "One leader."
-        wait
-        propose leader put x 1
-        run 5ms
-        look log
-        run 30ms
-        say "It is committed."
-        wait
-        mark "the crash"
-        say "Power fails."
-        ask "Who wins?" answer "the longer log"
-        wait
-        crash leader
-        run until leader within 5s
-        look leader
-        say "A new leader."
-        wait
-        run 50ms
-        say "The end."
-        """
-
-    static func model(
-        _ text: String = lesson, size: Size = Size(width: 80, height: 24), presents: Bool = true
-    ) throws -> Model {
-        let session = try Session(script: text)
-        return Model(
-            walkthrough: try Walkthrough(session), size: size, startsPresentation: presents)
-    }
 
     private func said(_ model: Model) -> [String] { model.captions.map(\.text) }
 
     @Test("page down plays to the next wait, and a second press skips there")
     func stops() throws {
-        var model = try Self.model()
+        var model = try modelPresenting()
         #expect(said(model) == ["A crash"])
         #expect(!model.playback.isPlaying && !model.playback.isForecastShown)
         #expect(screen(of: model).text.contains(" 5 pages\n"))
@@ -81,7 +46,7 @@ struct PresentationTests {
 
     @Test("a question hides its answer until the next key press")
     func questions() throws {
-        var model = try Self.model()
+        var model = try modelPresenting()
         for _ in 0..<3 { model.handle(.pageDown) }
         model.handle(.pageDown)
         #expect(said(model) == ["Who wins?", "Power fails."])
@@ -101,7 +66,7 @@ struct PresentationTests {
     @Test("when space is short, the newest sentence and the answer stay visible")
     func shortOfRoom() throws {
         let long = Array(repeating: "many words of old", count: 8).joined(separator: " ")
-        var model = try Self.model(
+        var model = try modelPresenting(
             """
             raftarium 1
             cluster nodes=3 seed=7
@@ -125,7 +90,7 @@ struct PresentationTests {
 
     @Test("input outside the script creates a branch, and page down returns to the script")
     func beside() throws {
-        var model = try Self.model()
+        var model = try modelPresenting()
         for _ in 0..<3 { model.handle(.pageDown) }
         let place = model.history.place
         press("1x", on: &model)
@@ -141,7 +106,7 @@ struct PresentationTests {
 
     @Test("home goes to the start of the scene, then to the previous scene")
     func scenes() throws {
-        var model = try Self.model()
+        var model = try modelPresenting()
         for _ in 0..<7 { model.handle(.pageDown) }
         #expect(said(model) == ["A new leader."])
         let marks = model.runner.marks
@@ -162,7 +127,7 @@ struct PresentationTests {
 
     @Test("manual stepping also advances the script, and the last page is announced")
     func byHand() throws {
-        var model = try Self.model()
+        var model = try modelPresenting()
         model.handle(.pageDown)
         press("dd", on: &model)
         for _ in 0..<200 where model.lessonState.presentation?.stop == 0 { press("s", on: &model) }
@@ -185,7 +150,7 @@ struct PresentationTests {
 
     @Test("an entry's card is hidden until the pending question is answered")
     func cardWaits() throws {
-        var model = try Self.model(
+        var model = try modelPresenting(
             "raftarium 1\ncluster nodes=3\nrun 400ms\nlook log 1\nask \"Safe?\" answer yes\nwait\n")
         for _ in 0..<3 where model.lessonState.presentation?.question == nil {
             model.handle(.pageDown)
@@ -198,7 +163,7 @@ struct PresentationTests {
     @Test("the caption area keeps its height from page to page")
     func stillCaption() throws {
         for size in [Size(width: 80, height: 24), Size(width: 120, height: 40)] {
-            var model = try Self.model(size: size)
+            var model = try modelPresenting(size: size)
             var rows: Set<Int> = []
             for _ in 0..<12 {
                 let text = screen(of: model).text.split(
@@ -212,7 +177,7 @@ struct PresentationTests {
 
     @Test("outside presentation mode, captions appear at their step and are dimmed after it")
     func steppingBy() throws {
-        var model = try Self.model(presents: false)
+        var model = try modelPresenting(presents: false)
         #expect(said(model) == ["The end."])
         #expect(model.captions.map(\.kind) == [.narration])
         press("[", on: &model)
@@ -235,7 +200,7 @@ struct PresentationTests {
             forbid isolate
             forbid partition
             """
-        var model = try Self.model(text, size: Size(width: 120, height: 40), presents: false)
+        var model = try modelPresenting(text, size: Size(width: 120, height: 40), presents: false)
         press("G", on: &model)
         #expect(
             screen(of: model).text.contains("goal: n1.alive == no and n2.alive == no within 5s"))
@@ -267,7 +232,7 @@ struct PresentationTests {
             run until leader
             goal n1.alive == no within 10ms
             """
-        var model = try Self.model(text, size: Size(width: 120, height: 40), presents: false)
+        var model = try modelPresenting(text, size: Size(width: 120, height: 40), presents: false)
         press("G:run 20ms\n1x", on: &model)
         #expect(model.input.notice?.text.contains("goal") != true)
         #expect(screen(of: model).text.contains("too late"))
@@ -284,12 +249,67 @@ struct PresentationTests {
             run 1s
             goal leader == n3 within 10ms
             """
-        var model = try Self.model(text, size: Size(width: 120, height: 40))
+        var model = try modelPresenting(text, size: Size(width: 120, height: 40))
         press("G", on: &model)
         #expect(screen(of: model).text.contains("goal: leader == n3 within 10ms"))
         press(":run 20ms\n", on: &model)
         #expect(screen(of: model).text.contains("too late"))
         press("ggs", on: &model)
         #expect(!screen(of: model).text.contains("too late"))
+    }
+
+    @Test("a lesson names its rules, and has a caption or a headline at every step")
+    func steppingInLesson() throws {
+        var model: Model = try modelPresenting(lesson: "split-vote")
+        model.handle(.resize(Size(width: 80, height: 24)))
+        for _ in 0..<12 {
+            #expect(screen(of: model).text.contains("paper rules"))
+            press("s", on: &model)
+            #expect(model.captions.first?.kind != .title)
+            #expect(screen(of: model).text.prefix(10).contains { $0.isLetter })
+        }
+    }
+
+    @Test("a question stays whole above its answer", arguments: [(20, 1), (3, 20), (35, 20)])
+    func longQuestion(questionWords: Int, answerWords: Int) throws {
+        let question = String(repeating: "word ", count: questionWords) + "who?"
+        let answer = String(repeating: "word ", count: answerWords) + "nobody"
+        var model: Model = try modelPresenting(
+            "raftarium 1\ncluster nodes=3\nask \"\(question)\" answer \"\(answer)\"\n")
+        model.handle(.resize(Size(width: 80, height: 24)))
+        for _ in 0..<2 { model.handle(.pageDown) }
+        let text: String = screen(of: model).text
+        #expect(text.contains("who?") && text.contains("nobody"))
+    }
+
+    @Test("space gives each caption its reading time, and stops at the question")
+    func autoplay() throws {
+        var model: Model = try modelPresenting(lesson: "split-vote")
+        var shown: [CaptionView.Piece: Int] = [:]
+        press(" ", on: &model)
+        for _ in 0..<2_000 where model.playback.isPlaying {
+            if model.lessonState.presentation?.isAtStop == true {
+                shown[model.captions[0], default: 0] += 100_000
+            }
+            model.elapse(microseconds: 100_000)
+        }
+        #expect(
+            model.captions.first?.kind == .question
+                && model.lessonState.presentation?.isAnswered == false)
+        #expect(
+            shown.count == model.lessonState.presentation?.stop
+                && shown.allSatisfy { $0.readingTime <= $1 })
+    }
+
+    @Test("a comparison keeps its page's caption, and the remote leaves it")
+    func remote() throws {
+        var model: Model = try modelPresenting(lesson: "prevote-side-by-side")
+        for _ in 0..<40 where model.input.overlay == nil { model.handle(.right) }
+        #expect(
+            model.input.overlay != nil
+                && screen(of: model).text.contains(model.captions[0].text.prefix(30)))
+        let page: Int = try #require(model.lessonState.presentation?.stop)
+        model.handle(.pageUp)
+        #expect(model.input.overlay == nil && model.lessonState.presentation?.stop == page - 1)
     }
 }

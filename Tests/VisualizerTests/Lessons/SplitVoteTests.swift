@@ -9,11 +9,7 @@ import Testing
 struct SplitVoteTests {
     /// A five-node cluster with a leader, paused, at a typical lecture screen size.
     private static func lecture(seed: UInt64 = 1) -> Model {
-        var model = Model(
-            setup: ClusterSetup(nodeCount: 5, seed: seed), size: Size(width: 120, height: 40))
-        press(" ", on: &model)
-        model.perform("run until leader")
-        return model
+        modelAfter("run until leader", seed: seed)
     }
 
     private func newest(_ model: Model) -> String {
@@ -51,7 +47,7 @@ struct SplitVoteTests {
     func tally() {
         var model = Model(setup: ClusterSetup(nodeCount: 5, seed: 1))
         for line in ["run until leader", "crash leader", "timers align", "run 300ms"] {
-            model.perform(line)
+            model.setUp(line)
         }
         let lost = model.story.rows.filter {
             if case .termLost = model.history.events[$0.headline].kind { return true }
@@ -105,7 +101,7 @@ struct SplitVoteTests {
     func votesThatNeverCome() {
         var model = Model(setup: ClusterSetup(nodeCount: 5, seed: 3))
         for line in ["crash n4", "crash n5", "isolate n3", "campaign n1", "run 20ms"] {
-            model.perform(line)
+            model.setUp(line)
         }
         #expect(model.world.possibleWinners.isEmpty)
         model.perform("heal")

@@ -1,3 +1,4 @@
+@testable import NodeTable
 import Debugger
 import RaftSim
 import TerminalUI
@@ -182,5 +183,28 @@ struct PlaybackTests {
         var viewer = try Viewer(Self.fresh, keys: ">>>>>>>")
         viewer.model.elapse(microseconds: 500_000)
         #expect(viewer.model.world.now == .start + .milliseconds(500))
+    }
+
+    @Test(
+        "at any speed, a long timeout takes less than three seconds",
+        arguments: ["auto", "1/1000", "1x"])
+    func skipping(speed: String) {
+        var model = modelAfter("cluster nodes=3 election=1000 speed=\(speed)")
+        model.player.play()
+        var frames = 0
+        while frames < 30, model.world.states.allSatisfy({ $0.term == 0 }) {
+            model.elapse(microseconds: 100_000)
+            frames += 1
+        }
+        #expect((20..<30).contains(frames))
+    }
+
+    @Test("a cluster in which only heartbeats follow keeps its speed")
+    func healthy() {
+        var model = modelWithLeader("set speed=1/100")
+        let start = model.world.now
+        press(" ", on: &model)
+        for _ in 0..<50 { model.elapse(microseconds: 100_000) }
+        #expect(model.world.now == start + .milliseconds(50))
     }
 }

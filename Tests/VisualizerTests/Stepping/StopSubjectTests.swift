@@ -1,3 +1,4 @@
+@testable import SideViews
 import Debugger
 import RaftSim
 import TerminalUI

@@ -35,7 +35,7 @@ struct ActionFixture: Sendable {
     }
 
     func model() throws -> Model {
-        if isPresented { return try PresentationTests.model(session) }
+        if isPresented { return try modelPresenting(session) }
         var model = ActionFixture.model(session, nodes: nodes)
         if isAttached { (model.backend, model.source) = (EchoingCluster(), EchoingSource()) }
         return model
@@ -47,7 +47,7 @@ struct ActionFixture: Sendable {
         runner.beginRecord()
         var model = Model(runner: runner, otherwise: ClusterSetup())
         model.offer(lessons: LessonListTests.lessons)
-        for line in session.split(separator: "\n") { model.perform(String(line)) }
+        model.setUp(session)
         return model
     }
 
@@ -267,7 +267,7 @@ struct ActionFixture: Sendable {
                 disabled: Disabled(reason: "there is only one branch"))
         case .present:
             ActionFixture(
-                session: PresentationTests.lesson, isPresented: true, before: [.function(5)],
+                session: sampleLesson, isPresented: true, before: [.function(5)],
                 holds: { $0.lessonState.presentation == nil && $1.lessonState.presentation != nil },
                 disabled: Disabled(reason: "no lesson is open"))
         case .nextStop:
@@ -381,7 +381,7 @@ struct ActionFixture: Sendable {
         _ times: Int, _ holds: @escaping @Sendable (Model, Model) -> Bool
     ) -> ActionFixture {
         ActionFixture(
-            session: PresentationTests.lesson, isPresented: true,
+            session: sampleLesson, isPresented: true,
             before: Array(repeating: .pageDown, count: times), holds: holds)
     }
 

@@ -1,3 +1,7 @@
+import Narrators
+import TestSupport
+import ContentLibrary
+import Testing
 import RaftSim
 import TerminalUI
 
@@ -7,17 +11,61 @@ import TerminalUI
 typealias Size = TerminalUI.Size
 typealias Rect = TerminalUI.Rect
 
-/// A paused model that has run the given commands.
-func modelAfter(
-    _ session: String, nodes: Int = 5, size: Size = Size(width: 120, height: 40)
-) -> Model {
-    var model = Model(setup: ClusterSetup(nodeCount: nodes), size: size)
-    model.handle(.character(" "))
-    for line in session.split(separator: "\n") { model.perform(String(line)) }
-    // A new cluster starts playing.
-    model.pause()
+/// The user's screen at 80x24, after n1 was elected and a script has run.
+func modelWithLeader(_ script: String = "") -> Model {
+    var model = modelAfter(
+        "campaign n1\nrun 100ms\n" + script, size: Size(width: 80, height: 24), layout: .rows)
+    model.clearNotice()
     return model
 }
+
+/// A recorded session at 80x24, after some keys.
+func modelAfter(keys: String, start: String = ":campaign n1\n:run 50ms\n") -> Model {
+    var model = modelAfter("", size: Size(width: 80, height: 24), layout: .rows, isRecorded: true)
+    press(start + keys, on: &model)
+    return model
+}
+
+func modelPresenting(
+    _ text: String = sampleLesson, size: Size = Size(width: 80, height: 24), presents: Bool = true
+) throws -> Model {
+    let session = try Session(script: text)
+    return Model(
+        walkthrough: try Walkthrough(session), size: size, startsPresentation: presents)
+}
+
+func modelPresenting(lesson name: String) throws -> Model {
+    try modelPresenting(try #require(ScenarioLibrary.named(name)).text)
+}
+
+let sampleLesson = """
+    raftarium 1
+    title "A crash"
+    cluster nodes=3 seed=7
+    run until leader
+    run 20ms
+    mark "calm"
+    look nodes
+    say "One leader."
+    wait
+    propose leader put x 1
+    run 5ms
+    look log
+    run 30ms
+    say "It is committed."
+    wait
+    mark "the crash"
+    say "Power fails."
+    ask "Who wins?" answer "the longer log"
+    wait
+    crash leader
+    run until leader within 5s
+    look leader
+    say "A new leader."
+    wait
+    run 50ms
+    say "The end."
+    """
 
 /// Presses one key per character; `\n` is enter and `⎋` is escape.
 func press(_ keys: String, on model: inout Model) {
@@ -37,4 +85,9 @@ func screen(of model: Model, glyphs: Glyphs = .unicode) -> ScreenBuffer {
     var buffer = ScreenBuffer(size: model.size, glyphs: glyphs)
     RootView(model).render(in: buffer.bounds, on: &buffer)
     return buffer
+}
+
+/// The sentence of each event so far.
+func eventSentences(of model: Model) -> [String] {
+    model.history.events.map(EventNarrator(model.l10n).sentence)
 }

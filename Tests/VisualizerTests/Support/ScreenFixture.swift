@@ -165,16 +165,16 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
             session: "run until leader\nrun 100ms"),
         ScreenFixture(
             name: "present-80x24", size: Size(width: 80, height: 24), keys: "~~~",
-            isPresented: true, session: PresentationTests.lesson),
+            isPresented: true, session: sampleLesson),
         ScreenFixture(
             name: "present-question-80x24", size: Size(width: 80, height: 24), keys: "~~~~~",
-            isPresented: true, session: PresentationTests.lesson),
+            isPresented: true, session: sampleLesson),
         ScreenFixture(
             name: "present-120x40", size: Size(width: 120, height: 40), keys: "~~~~~~~v",
-            isPresented: true, session: PresentationTests.lesson),
+            isPresented: true, session: sampleLesson),
         ScreenFixture(
             name: "present-beside-80x24-ascii", size: Size(width: 80, height: 24),
-            glyphs: .ascii, keys: "~~~1xs", isPresented: true, session: PresentationTests.lesson),
+            glyphs: .ascii, keys: "~~~1xs", isPresented: true, session: sampleLesson),
         ScreenFixture(
             name: "exercise-80x24", size: Size(width: 80, height: 24), keys: "1x",
             session: "run until leader\nsay \"Your turn.\"\ngoal no leader within 2s\nforbid freeze"
@@ -185,12 +185,12 @@ struct ScreenFixture: CustomStringConvertible, Sendable {
     func drawn(in language: MessageCatalog = .english) throws -> ScreenBuffer {
         var model: Model
         if isPresented {
-            model = try PresentationTests.model(session, size: size)
+            model = try modelPresenting(session, size: size)
             model.setCatalog(language)
         } else {
             model = Model(setup: ClusterSetup(nodeCount: nodes), size: size)
             model.setCatalog(language)
-            for line in session.split(separator: "\n") { model.perform(String(line)) }
+            model.setUp(session)
             model.handle(.character(" "))
         }
         model.glyphs = glyphs

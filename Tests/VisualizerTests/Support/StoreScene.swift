@@ -1,3 +1,4 @@
+@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
@@ -66,9 +67,7 @@ enum StoreScene {
         let setup = try #require(runner.history).world.setup
         var model = Model(setup: setup, size: Size(width: 80, height: 24))
         model.handle(.character(" "))
-        for line in "campaign n1\nrun 100ms\n\(script)\nlook \(view)".split(separator: "\n") {
-            model.perform(String(line))
-        }
+        model.setUp("campaign n1\nrun 100ms\n\(script)\nlook \(view)")
         return model
     }
 }

@@ -1,3 +1,5 @@
+@testable import NodeTable
+import TerminalUI
 import RaftSim
 import Narrators
 import Testing
@@ -103,5 +105,11 @@ struct HeadlineTests {
 
     private func text(of model: Model) -> String {
         HeadlineFormatter(model.l10n).headline(of: model.world, model.history.events).text
+    }
+
+    @Test("the headline is about the last of several actions")
+    func lastAction() {
+        let model = modelWithLeader("crash n3\nrestart n3\ncampaign n2")
+        #expect(screen(of: model).text.hasPrefix(" n2 starts an election"))
     }
 }

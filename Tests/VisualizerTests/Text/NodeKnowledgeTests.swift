@@ -1,3 +1,4 @@
+@testable import SideViews
 import RaftSim
 import Narrators
 import TerminalUI
@@ -163,7 +164,7 @@ struct NodeKnowledgeTests {
         #expect(model.world.configuration.isJoint)
         #expect(headline(model).contains("joint consensus / n1 must apply one more entry"))
         #expect(answer("why not", model).contains("propose a command"))
-        for line in ["propose n1 put x 1", "run 100ms"] { model.perform(line) }
+        for line in ["propose n1 put x 1", "run 100ms"] { model.setUp(line) }
         #expect(!model.world.configuration.isJoint)
     }
 

@@ -37,10 +37,7 @@ struct ComparisonViewTests {
         """
 
     static func model(_ size: Size = Size(width: 120, height: 40)) -> Model {
-        var model = Model(setup: ClusterSetup(nodeCount: 3, seed: 1), size: size)
-        model.handle(.character(" "))
-        for line in futures.split(separator: "\n") { model.perform(String(line)) }
-        return model
+        modelAfter(futures, nodes: 3, size: size)
     }
 
     @Test("at every step, both sides show their branch's state at the same time")

@@ -1,3 +1,4 @@
+@testable import SideViews
 import Narrators
 import RaftSim
 import TerminalUI

@@ -96,7 +96,7 @@ struct HallLayoutTests {
             "break double-vote\ncampaign n1\ncampaign n2\nrun until violation within 1s")
         #expect(broken.world.violation != nil)
         expectToRead("VIOLATION", .single, broken)
-        var lesson = try PresentationTests.model()
+        var lesson = try modelPresenting()
         lesson.handle(.resize(Size(width: 120, height: 30)))
         lesson.pin(.hall)
         for _ in 0..<20 where lesson.lessonState.presentation?.question == nil {

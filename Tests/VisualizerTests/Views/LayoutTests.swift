@@ -80,7 +80,7 @@ struct LayoutFixture: CustomStringConvertible, Sendable {
     /// The model after that script, paused.
     static func world(_ nodes: Int) -> Model {
         var model = Model()
-        for line in session(nodes).split(separator: "\n") { model.perform(String(line)) }
+        model.setUp(session(nodes))
         model.handle(.character(" "))
         return model
     }

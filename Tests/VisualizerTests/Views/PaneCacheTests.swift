@@ -31,8 +31,8 @@ struct PaneCacheTests {
     private func model(_ scene: Scene) throws -> Model {
         var model =
             switch scene {
-            case .lesson: try PresentationTests.model()
-            case .observed: try PresentationTests.model(WatchModeTests.text, presents: false)
+            case .lesson: try modelPresenting()
+            case .observed: try modelPresenting(WatchModeTests.text, presents: false)
             default: ActionFixture.model("", nodes: scene == .many ? 23 : 5)
             }
         model.glyphs = scene == .ascii ? .ascii : .unicode
@@ -45,7 +45,7 @@ struct PaneCacheTests {
             model.handle(.resize(Size(width: 80, height: 20)))
             for line in ["workload clients=2 keys=5 puts=50% rate=100/s", "run 50ms", "mark \"m\""]
             {
-                model.perform(line)
+                model.setUp(line)
             }
             for key in ActionFixture.keys("&zzz\n") { model.handle(key) }
         }

@@ -26,7 +26,7 @@ struct ScreenSpaceTests {
     private func model(_ width: Int, _ height: Int) -> Model {
         var model = Model(size: Size(width: width, height: height))
         press(" ", on: &model)
-        for line in Self.splitVote.split(separator: "\n") { model.perform(String(line)) }
+        model.setUp(Self.splitVote)
         model.size = Size(width: width, height: height)
         model.pause()
         // Dismiss the notice of the last command.
@@ -66,7 +66,7 @@ struct ScreenSpaceTests {
         var model = Model(size: Size(width: 120, height: 40))
         press(" ", on: &model)
         for line in ["cut n1 n2", "heal n1 n2", "cut n1 n2", "run 1ms", "cut n1 n3"] {
-            model.perform(line)
+            model.setUp(line)
         }
         let told = model.story.rows.map { model.headline(of: $0) }
         #expect(

@@ -95,7 +95,7 @@ struct TimelineTests {
         model.playback.isForecastShown = false
         #expect(try !lanes(model).joined().contains(/crashed|isolated|term 2/))
         model.playback.isForecastShown = true
-        for line in ["propose n1 put x 1", "run 900ms"] { model.perform(line) }
+        for line in ["propose n1 put x 1", "run 900ms"] { model.setUp(line) }
         #expect(try !lanes(model).joined().contains(/crashed|isolated|term 2/))
     }
 }

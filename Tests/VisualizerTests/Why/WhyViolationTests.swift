@@ -12,9 +12,7 @@ struct WhyViolationTests {
     private static let double = "break double-vote\ntimers align\nrun until violation within 5s"
 
     private static func doubleVote() -> Model {
-        var model = Model(setup: ClusterSetup(nodeCount: 3, seed: 4))
-        for line in double.split(separator: "\n") { model.perform(String(line)) }
-        return model
+        modelAfter(double, nodes: 3, seed: 4, size: Size(width: 80, height: 24))
     }
 
     private func why(_ model: Model) -> String {

@@ -161,5 +161,5 @@ extension StepChecker {
 
 extension Int? {
     /// Whether both values are known and are not equal.
-    func differs(from other: Int?) -> Bool { self != nil && other != nil && self != other }
+    package func differs(from other: Int?) -> Bool { self != nil && other != nil && self != other }
 }

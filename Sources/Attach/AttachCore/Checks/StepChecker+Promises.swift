@@ -2,7 +2,7 @@ import RaftCore
 
 /// A reply on which another node relies. The cases usually take different paths through a handler,
 /// and each path has to save what it promises.
-enum Promise {
+package enum Promise {
     case voteInNewTerm, voteInKnownTerm, appendedEntries, replacedEntries
     case snapshot, snapshotWithinLog
 }
@@ -33,7 +33,7 @@ extension StepChecker {
 
     /// Whether a node's votedFor no longer shows the vote that it has granted in its current term.
     /// That proves nothing, because the node may remember its vote in another way.
-    func hasChangedVote(_ node: NodeID) -> Bool {
+    package func hasChangedVote(_ node: NodeID) -> Bool {
         guard let state = self[node].state, let shown = state.vote,
             let granted = votes[NodeTerm(node: node, term: state.term)]
         else { return false }

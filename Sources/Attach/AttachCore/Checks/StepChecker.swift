@@ -7,9 +7,9 @@ import RaftCore
 /// Correct implementations differ in what they do and when, so every check is of something that no
 /// correct node can do, and uses only values that the adapter reported. Unlike a log, the steps are
 /// complete and in order, so a finding is certain at once.
-struct StepChecker {
+package struct StepChecker {
     /// What is known about one node.
-    struct NodeRecord {
+    package struct NodeRecord {
         var state: ReportedState?
         /// Whether `state` may be out of date.
         var isBusy = false
@@ -42,7 +42,7 @@ struct StepChecker {
         /// The index of the last snapshot that it has handed to its state machine since then.
         var installed = 0
         /// The highest command number that it has applied.
-        var newestCommand = 0
+        package var newestCommand = 0
     }
 
     /// A step together with the node's state before and after it.
@@ -57,9 +57,9 @@ struct StepChecker {
         var node: NodeID { step.node }
     }
 
-    var nodes: [NodeRecord]
-    var leaders: [Int: NodeID] = [:]
-    var votes: [NodeTerm: NodeID] = [:]
+    package var nodes: [NodeRecord]
+    package var leaders: [Int: NodeID] = [:]
+    package var votes: [NodeTerm: NodeID] = [:]
     /// The candidates that have led, or have received the votes of a majority.
     var winners: Set<NodeTerm> = []
     /// The highest index that each follower has given the leader of a term reason to count on.
@@ -76,7 +76,7 @@ struct StepChecker {
     var entries: [LoggedPosition: KnownEntry] = [:]
     var committed: CommittedLog
     /// The first node to make each kind of promise, in order.
-    var firstPromises: [(promise: Promise, node: NodeID)] = []
+    package var firstPromises: [(promise: Promise, node: NodeID)] = []
     /// Whether an AppendEntries has seemed to end beyond its sender's log, as it does if the code
     /// sends the previous entry along. Then nothing tells what a reply acknowledges.
     var hasMiscountedRequests = false
@@ -97,12 +97,12 @@ struct StepChecker {
         checkedTick = greeting.isMITLab ? greeting.tick : nil
     }
 
-    subscript(node: NodeID) -> NodeRecord {
+    package subscript(node: NodeID) -> NodeRecord {
         get { nodes[node.arrayIndex] }
         _modify { yield &nodes[node.arrayIndex] }
     }
 
-    var majority: Int { nodes.count / 2 + 1 }
+    package var majority: Int { nodes.count / 2 + 1 }
 
     /// - Returns: the findings, with causes before their consequences.
     mutating func check(_ step: NodeStep) -> [AttachFinding] {
@@ -161,7 +161,12 @@ struct StepChecker {
 }
 
 /// A node in one term.
-struct NodeTerm: Hashable {
-    let node: NodeID
+package struct NodeTerm: Hashable {
+    package let node: NodeID
     let term: Int
+
+    package init(node: NodeID, term: Int) {
+        self.node = node
+        self.term = term
+    }
 }

@@ -25,9 +25,9 @@ package final class AnswerTree {
     package private(set) var departures = 0
 
     /// The work so far, in steps. Unlike time, it is the same on every machine.
-    private(set) var cost = 0
+    package private(set) var cost = 0
     /// Cuts the current run short when it returns true, for example because the time is up.
-    let shouldStop: () -> Bool
+    package let shouldStop: () -> Bool
 
     private let reusesAnswers: Bool
     private var exchanges: [(edge: Edge, answer: NodeAnswer)] = []

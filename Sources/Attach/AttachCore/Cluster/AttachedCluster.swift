@@ -14,7 +14,7 @@ package struct AttachedCluster {
         /// Whether a pause has been ordered and not ended, and whether a goroutine waits in one.
         package internal(set) var (hasPause, isWaiting) = (false, false)
         /// The last command that it accepted.
-        var accepted: (index: Int, term: Int?, command: Int)?
+        package var accepted: (index: Int, term: Int?, command: Int)?
         /// How many tasks its store has run since any other request.
         var tasksInARow = 0
         /// How many more messages its store handles before its next Ready; 0 outside a `batch`.
@@ -32,9 +32,9 @@ package struct AttachedCluster {
     /// The first warning of each kind.
     package private(set) var warnings: [AttachFinding] = []
     /// The ignored rules that have been violated.
-    private(set) var skippedRules: Set<String> = []
+    package private(set) var skippedRules: Set<String> = []
     /// Whether a store's Raft has violated one of its own rules before the current step.
-    private(set) var hasRaftViolation = false
+    package private(set) var hasRaftViolation = false
     /// The faults so far that the implementation's own tests never inject.
     package private(set) var harshFaults: Set<HarshFault> = []
 
@@ -47,9 +47,9 @@ package struct AttachedCluster {
     package private(set) var acceptedCount = 0
 
     /// How many more steps the run may take. See `NodeAnswer.cost`.
-    var budget = Int.max
+    package var budget = Int.max
     /// How many ticks a check of progress gives each leader.
-    var deadline = AttachedCluster.patience
+    package var deadline = AttachedCluster.patience
     /// How many cycles of calls have been interrupted since the last check of progress began.
     var cycleCount = 0
     /// The messages since the current check of progress began; nil outside such a check.
@@ -57,8 +57,8 @@ package struct AttachedCluster {
     /// The tick at which each term's leader was elected.
     private(set) var electionTicks: [Int: Int] = [:]
     /// The last message that arrived and was not a reply.
-    private(set) var lastRequest: MessageInFlight?
-    var checker: StepChecker
+    package private(set) var lastRequest: MessageInFlight?
+    package var checker: StepChecker
     /// Nil unless the nodes have stores.
     private var storeChecker: StoreChecker?
     var ticks = 0
@@ -105,7 +105,7 @@ package struct AttachedCluster {
     package subscript(node: NodeID) -> Node { nodes[node.arrayIndex] }
 
     /// Whether the current command may continue.
-    var isRunning: Bool { failure == nil && stepsLeft > 0 && !isCutShort }
+    package var isRunning: Bool { failure == nil && stepsLeft > 0 && !isCutShort }
 
     /// The `ClusterEvent.time` of the next tick.
     package var nextTickTime: Int { (ticks + 1) * greeting.tick * 1_000 }
@@ -118,7 +118,9 @@ package struct AttachedCluster {
     }
 
     /// The live nodes that consider themselves leaders.
-    var leaders: [NodeID] { allNodes.filter { self[$0].isUp && self[$0].state?.role == .leader } }
+    package var leaders: [NodeID] {
+        allNodes.filter { self[$0].isUp && self[$0].state?.role == .leader }
+    }
 
     /// The live leader with the highest term.
     package var leader: NodeID? { leader(among: allNodes) }

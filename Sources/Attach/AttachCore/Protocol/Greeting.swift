@@ -97,9 +97,9 @@ package struct PausePoint: Hashable, Sendable {
     package var location: String?
     package var operation = Operation.lock
     /// How often the fuzzer chooses it, relative to the others.
-    var weight = 1
+    package var weight = 1
     /// If the point counts only after a change of the node's role or term, the role after it.
-    var newRole: Role?
+    package var newRole: Role?
 
     init(_ reader: inout JSONReader) throws(ProtocolError) {
         try reader.object { reader, key throws(ProtocolError) in

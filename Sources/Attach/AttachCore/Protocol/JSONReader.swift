@@ -1,18 +1,18 @@
 /// Reads one line of JSON from left to right, without building a tree.
-struct JSONReader {
+package struct JSONReader {
     private let bytes: UnsafeBufferPointer<UInt8>
     private var offset = 0
 
     /// Numbers are clamped to this, so that an index that wrapped around cannot overflow a check.
     private static let largestNumber = 1 << 56
 
-    init(_ bytes: UnsafeBufferPointer<UInt8>) { self.bytes = bytes }
+    package init(_ bytes: UnsafeBufferPointer<UInt8>) { self.bytes = bytes }
 
     /// A field's name. It matches string literals in a `switch` without creating a string.
-    struct Key {
+    package struct Key {
         let bytes: Slice<UnsafeBufferPointer<UInt8>>
 
-        static func ~= (name: StaticString, key: Key) -> Bool {
+        package static func ~= (name: StaticString, key: Key) -> Bool {
             name.utf8CodeUnitCount == key.bytes.count
                 && name.withUTF8Buffer { $0.elementsEqual(key.bytes) }
         }
@@ -23,7 +23,7 @@ struct JSONReader {
     }
 
     /// Calls `field` for each field that is not null. It must read or skip the value.
-    mutating func object(
+    package mutating func object(
         _ field: (inout JSONReader, Key) throws(ProtocolError) -> Void
     ) throws(ProtocolError) {
         try expect("{")
@@ -36,7 +36,7 @@ struct JSONReader {
         try expect("}")
     }
 
-    mutating func array<Element>(
+    package mutating func array<Element>(
         _ element: (inout JSONReader) throws(ProtocolError) -> Element
     ) throws(ProtocolError) -> [Element] {
         try expect("[")
@@ -49,7 +49,7 @@ struct JSONReader {
 
     /// Reads a value, or skips it if it has another form. Before the protocol had a field, an
     /// adapter was free to use its name for something else.
-    mutating func ifUnderstood<Value>(_ value: (inout JSONReader) throws -> Value)
+    package mutating func ifUnderstood<Value>(_ value: (inout JSONReader) throws -> Value)
         throws(ProtocolError) -> Value?
     {
         var attempt = self
@@ -61,7 +61,7 @@ struct JSONReader {
         return result
     }
 
-    mutating func integers() throws(ProtocolError) -> [Int] {
+    package mutating func integers() throws(ProtocolError) -> [Int] {
         try array { reader throws(ProtocolError) in try reader.integer() }
     }
 
@@ -73,11 +73,11 @@ struct JSONReader {
         return values
     }
 
-    mutating func strings() throws(ProtocolError) -> [String] {
+    package mutating func strings() throws(ProtocolError) -> [String] {
         try array { reader throws(ProtocolError) in try reader.string() }
     }
 
-    mutating func integer() throws(ProtocolError) -> Int {
+    package mutating func integer() throws(ProtocolError) -> Int {
         let sign = take("-") ? -1 : 1
         let start = offset
         var value = 0
@@ -89,14 +89,15 @@ struct JSONReader {
         return sign * value
     }
 
-    mutating func boolean() throws(ProtocolError) -> Bool {
+    package mutating func boolean() throws(ProtocolError) -> Bool {
         if take("true") { return true }
         guard take("false") else { throw error(.expected("true, false")) }
         return false
     }
 
     /// Reads a string that must be the raw value of one of an enum's cases.
-    mutating func choice<Choice: RawRepresentable<String> & CaseIterable>() throws(ProtocolError)
+    package mutating func choice<Choice: RawRepresentable<String> & CaseIterable>()
+        throws(ProtocolError)
         -> Choice
     {
         let name = try string()
@@ -116,7 +117,7 @@ struct JSONReader {
         return Key(bytes: bytes[start..<offset - 1])
     }
 
-    mutating func string() throws(ProtocolError) -> String {
+    package mutating func string() throws(ProtocolError) -> String {
         let quoted = try key().bytes
         let text = String(decoding: quoted, as: UTF8.self)
         guard quoted.contains(UInt8(ascii: "\\")) else { return text }
@@ -151,7 +152,7 @@ struct JSONReader {
         }
     }
 
-    mutating func skipValue() throws(ProtocolError) {
+    package mutating func skipValue() throws(ProtocolError) {
         var depth = 0
         while offset < bytes.count {
             switch Unicode.Scalar(bytes[offset]) {

@@ -102,7 +102,7 @@ package struct NodeProblem: Hashable, Sendable {
     /// A test of the lab that fails because of it.
     package var labTest: String?
     /// The function that has returned something wrong.
-    var function: String?
+    package var function: String?
 
     /// Whether a Raft has returned a Ready that no store could save or apply.
     package var isWrongReady: Bool { kind == .invalid && message.hasPrefix("Ready.") }

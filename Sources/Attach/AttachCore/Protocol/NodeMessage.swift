@@ -8,7 +8,7 @@ package struct NodeMessage: Hashable, Sendable {
         case heartbeat, heartbeatReply, snapshot, snapshotReply
         case other(name: String)
 
-        var asksForVote: Bool { self == .vote || self == .preVote }
+        package var asksForVote: Bool { self == .vote || self == .preVote }
     }
 
     package var to: NodeID

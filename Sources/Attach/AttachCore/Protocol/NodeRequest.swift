@@ -32,7 +32,7 @@ package struct NodeRequest: Hashable, Sendable {
     var unreachable = NodeSet()
     package var isTraced = false
     /// Whether the trace may leave out the later passes of long loops.
-    var isBrief = false
+    package var isBrief = false
     /// Whether the node is known not to survive it.
     package var isLast = false
 

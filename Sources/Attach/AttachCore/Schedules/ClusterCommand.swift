@@ -95,7 +95,7 @@ extension ClusterCommand {
 
     /// The command for a cluster of only the nodes in `kept`, numbered from 1 in their order.
     /// - Returns: nil if the command needs another node.
-    func renumbered(keeping kept: NodeSet) -> ClusterCommand? {
+    package func renumbered(keeping kept: NodeSet) -> ClusterCommand? {
         func new(_ node: NodeID) -> NodeID { NodeID(kept.count { $0 <= node }) }
         func new(_ group: NodeSet) -> NodeSet { NodeSet(group.intersection(kept).map(new)) }
         guard nodes.isEmpty || !nodes.intersection(kept).isEmpty else { return nil }

@@ -42,7 +42,7 @@ package struct AttachSetup: Hashable, Sendable {
         return setup
     }
 
-    func allows(_ fault: HarshFault, _ greeting: Greeting) -> Bool {
+    package func allows(_ fault: HarshFault, _ greeting: Greeting) -> Bool {
         usesAllFaults || !greeting.harshFaults.contains(fault)
     }
 
@@ -59,6 +59,11 @@ package struct AttachSetup: Hashable, Sendable {
 package struct LibraryOption: Hashable, Sendable {
     package let name: String
     package let value: Int
+
+    package init(name: String, value: Int) {
+        self.name = name
+        self.value = value
+    }
 
     /// Each option with the values that the fuzzer tries, where 0 is the adapter's default.
     package static let choices: [(name: String, values: [Int])] = [
@@ -107,14 +112,14 @@ package struct Schedule: Hashable, Sendable {
     }
 
     /// - Parameter extendingLast: whether it is a `run` that only makes the last one longer.
-    mutating func append(_ command: ClusterCommand, extendingLast: Bool) {
+    package mutating func append(_ command: ClusterCommand, extendingLast: Bool) {
         guard extendingLast, case .run(let time, let group) = commands.last,
             case .run(let more, _) = command
         else { return commands.append(command) }
         commands[commands.count - 1] = .run(milliseconds: time + more, among: group)
     }
 
-    var hasPause: Bool { commands.contains { if case .pause = $0 { true } else { false } } }
+    package var hasPause: Bool { commands.contains { if case .pause = $0 { true } else { false } } }
 
     /// The schedule as text: the `cluster` line and then the commands.
     package var lines: [String] { [setup.description] + commands.map(\.description) }

@@ -1,29 +1,10 @@
 /// The version of the simulation's behavior. A fix that changes what happens next needs a new
-/// version, so that older recordings replay exactly.
+/// version, so that older recordings replay exactly. Each difference has a name in this file, and
+/// no other code compares versions.
 public enum Engine: Int, Sendable, CaseIterable {
     /// The engine of raftarium 0.4, whose recordings name no engine.
     case first = 1
-    case second
-    /// Checks more invariants, so it may stop where the second engine continued.
-    case third
-    case fourth
-    case fifth
-    /// Checks that no leader steps down and no peer is destroyed without a reason, and that no work
-    /// stalls needlessly.
-    case sixth
-    /// Checks whether a node with a wiped disk votes twice, so it may stop where the sixth engine
-    /// continued.
-    case seventh
-    case eighth
-    /// `committed N` holds once entry N is committed, not once a majority knows that. A stalled
-    /// node queues a limited number of ticks, and no step jumps ahead to a snapshot file's expiry.
-    case ninth
-    /// `rules=paper` and `rules=tinykv` have more switches, and `paper` has no limit on entries. A
-    /// cluster at the manual pace is in the term of its first snapshot if that is later than 1.
-    case tenth
-    /// `rules=tinykv` follows the order of TinyKV's ready loop, and forwards no request. Under any
-    /// rules, the reply to a read is checked against that read, even if another has the same name.
-    case eleventh
+    case second, third, fourth, fifth, sixth, seventh, eighth, ninth, tenth, eleventh
 
     public static let newest = Engine.eleventh
 
@@ -39,6 +20,63 @@ public enum Engine: Int, Sendable, CaseIterable {
         case .seventh: .removedPeersApply
         case .eighth, .ninth, .tenth, .eleventh: []
         }
+    }
+}
+
+/// What each version has changed, besides the `Mistakes` that it has corrected.
+extension Engine {
+    /// Clients can have sessions, and a digest covers the options `sessions` and `engine`.
+    package var hasSessions: Bool { self >= .second }
+    /// The checker allows for other writers of a key that a client reads.
+    package var allowsSharedKeys: Bool { self >= .second }
+    /// A cluster has not converged while a snapshot is being sent.
+    package var convergesAfterSnapshots: Bool { self >= .second }
+
+    /// More invariants are checked; see `checks(_:)`.
+    package var checksMajoritiesAndProgress: Bool { self >= .third }
+
+    /// No leader may step down, and no peer be destroyed, without a reason.
+    package var checksReasonsForLeaving: Bool { self >= .sixth }
+    /// No work may stall needlessly.
+    package var checksLiveness: Bool { self >= .sixth }
+
+    /// A membership change may name a node only once.
+    package var rejectsRepeatedMember: Bool { self >= .seventh }
+    /// A store that tells a peer of its removal reports the term on its disk.
+    package var reportsDurableTerm: Bool { self >= .seventh }
+    /// A node's configuration is checked after it has installed a snapshot.
+    package var checksMembersOfSnapshot: Bool { self >= .seventh }
+
+    /// `committed N` holds once entry N is committed, not once a majority knows that.
+    package var countsCommitAtOnce: Bool { self >= .ninth }
+    /// A stalled node queues a limited number of ticks.
+    package var limitsQueuedTicks: Bool { self >= .ninth }
+    /// No step jumps ahead to a snapshot file's expiry.
+    package var defersFileCollection: Bool { self >= .ninth }
+
+    /// `rules=paper` and `rules=tinykv` have more switches, and `paper` has no limit on entries.
+    package var hasRefinedRuleSets: Bool { self >= .tenth }
+    /// A cluster at the manual pace is in the term of its first snapshot, if that is later than 1.
+    package var startsManualPaceInSnapshotTerm: Bool { self >= .tenth }
+
+    /// `rules=tinykv` follows the order of TinyKV's ready loop, and forwards no request.
+    package var followsTinyKVLoop: Bool { self >= .eleventh }
+    /// The reply to a read is checked against that read, even if another has the same name.
+    package var numbersReads: Bool { self >= .eleventh }
+
+    /// The engine of a recording that names a rule set, but no engine.
+    package static let firstWithRuleSets = Engine.ninth
+
+    /// The engine for a script that names none. TinyKV's loop takes other steps than its
+    /// predecessor, and scripts may count steps.
+    package static func implied(by rules: RuleSet) -> Engine { rules == .tinykv ? .tenth : .newest }
+
+    /// Whether a script must name this engine to run on one as new.
+    package func mustBeNamed(under rules: RuleSet) -> Bool { self > .implied(by: rules) }
+
+    /// Whether the newest engine would take another course.
+    package func isOutdated(under rules: RuleSet) -> Bool {
+        rules == .tinykv ? !followsTinyKVLoop : !hasRefinedRuleSets
     }
 }
 

@@ -126,7 +126,7 @@ extension Session {
     public mutating func settleEngine(isRecording: Bool? = nil) {
         guard plan?.options.engine == nil, isRecording ?? isMeasured else { return }
         // Earlier engines had no rule sets.
-        guard plan?.namesRules != true else { return run(on: .ninth) }
+        guard plan?.namesRules != true else { return run(on: .firstWithRuleSets) }
         change { plan in
             for row in OptionRow.table
             where row.isDefault(in: plan.options) && !plan.namedDefaults.contains(row.name) {

@@ -255,7 +255,7 @@ public struct SessionRunner: Sendable {
         guard var plan = unpinnedPlan else { return }
         unpinnedPlan = nil
         guard history?.tipMoves == 0, history?.world.now == .start else { return }
-        plan.run(on: plan.namesRules ? .ninth : .first)
+        plan.run(on: plan.namesRules ? .firstWithRuleSets : .first)
         make(plan)
     }
 

@@ -83,7 +83,7 @@ extension Simulation {
     var leaderCount: Int { nodes.count { NodeStatus($0).role == .leader } }
 
     private func peersHaveCommitted(_ index: LogIndex) -> Bool {
-        if setup.engine >= .ninth { return highestCommitted >= index }
+        if setup.engine.countsCommitAtOnce { return highestCommitted >= index }
         // Older recordings ask whether a majority knows that the entry is committed.
         let quorum = Quorum(of: newestConfiguration)
         let holders = quorum.voters.filter { node($0).map(NodeStatus.init)?.commit ?? 0 >= index }
@@ -98,7 +98,7 @@ extension Simulation {
             isSameLog($0, first, readsPeers) && $0.applied == first.applied
         }
             && nodes.allSatisfy { !$0.isUp || $0.simulatedPeer?.raft.holdsApply != true }
-            && (setup.engine == .first || !isSendingSnapshots)
+            && (!setup.engine.convergesAfterSnapshots || !isSendingSnapshots)
     }
 
     private func values(of key: [UInt8], on subset: NodeSetReference) -> [[UInt8]?] {

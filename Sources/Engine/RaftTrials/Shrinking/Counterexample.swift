@@ -33,7 +33,7 @@ package struct Counterexample: Sendable {
         }
         var cluster = ClusterPlan(candidate.schedule.setup)
         if candidate.randomnessCount == 0 { cluster.seed = nil }
-        if cluster.options.engine == cluster.options.rules.impliedEngine {
+        if cluster.options.engine == Engine.implied(by: cluster.options.rules) {
             cluster.options.engine = nil
         }
         self.cluster = cluster

@@ -60,7 +60,7 @@ extension Simulation {
         clients[clientIndex].sequence += 1
         clients[clientIndex].command = command
         let stamp = clients[clientIndex].stamp
-        let hasSession = options.sessions && engine > .first
+        let hasSession = options.sessions && engine.hasSessions
         clients[clientIndex].command?.stamp = hasSession ? stamp : nil
         if let command = clients[clientIndex].command {
             noteBegun(command, by: clients[clientIndex].id)
@@ -347,7 +347,7 @@ extension Simulation {
         let id = clients[clientIndex].id
         let (node, position) = (request.node.arrayIndex, request.position ?? .zero)
         // The first engine assumed that a client is the only writer of every key it reads.
-        let ownsAll = engine == .first
+        let ownsAll = !engine.allowsSharedKeys
         var found: Violation?
         for (operation, reply) in zip(command.operations, request.replies) {
             let isWrong = clients[clientIndex].history.contradicts(operation, reply) {

@@ -11,8 +11,8 @@ import RaftCore
 ///   since then, including those before its fork.
 /// - Complexity: A jump replays about 7,000 moves at most, however long the history is: the
 ///   distance between checkpoints, plus `windowMoves` to refill `events`. That distance doubles
-///   each time the checkpoints exceed `copyLimit`. Stepping back usually replays fewer than 256
-///   moves. Forking is linear in the branch's inputs and checkpoints.
+///   each time the checkpoints exceed `checkpointByteLimit`. Stepping back usually replays fewer
+///   than 256 moves. Forking is linear in the branch's inputs and checkpoints.
 public struct History: Sendable {
     /// The world at the cursor.
     @Shared public private(set) var world: Simulation
@@ -49,8 +49,8 @@ public struct History: Sendable {
     package var remainingMoves: Int?
     /// The bytes that the branches' checkpoints take.
     var checkpointBytes = 0
-    /// The limit on `copiedBytes`. Beyond it every second checkpoint is dropped, and new ones are
-    /// made half as often: a session of several days stays small, but going back takes longer.
+    /// The limit on `checkpointBytes`. Beyond it every second checkpoint is dropped, and new ones
+    /// are made half as often: a session of several days stays small, but going back takes longer.
     var checkpointByteLimit = 128 << 20
     /// How many times farther apart copies are than at first.
     var checkpointSpacing = 1

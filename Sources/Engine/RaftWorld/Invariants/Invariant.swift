@@ -75,20 +75,20 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     case leavingHasReason
 }
 
-extension Invariant {
-    /// The first engine that checks it. Recordings from earlier engines ran on past a violation.
-    var engine: Engine {
-        switch self {
+extension Engine {
+    /// Recordings from an engine that does not check an invariant ran on past its violation.
+    func checks(_ invariant: Invariant) -> Bool {
+        switch invariant {
         case .electionSafety, .voteOnce, .monotonic, .ordered, .appendOnly, .logMatching,
             .logTerms, .stateMachineSafety, .leaderCompleteness, .matchIsDurable,
             .electableIsComplete, .appliedWithData, .logIsWhole, .recoverable, .answeredOnce,
             .acknowledgedIsCommitted, .readIsFresh, .clientHistory, .membersFollowLog, .oneChange,
             .onlyVotersLead, .transferIsCaughtUp, .readIndexIsFresh:
-            .first
+            true
         case .electedByMajority, .committedByMajority, .preVoteChangesNothing, .leaderIsHeard,
             .windowIsKept, .snapshotIsChosen, .sendingHasEffect, .workGoesOn, .linearizable:
-            .third
-        case .leavingHasReason: .sixth
+            checksMajoritiesAndProgress
+        case .leavingHasReason: checksReasonsForLeaving
         }
     }
 }

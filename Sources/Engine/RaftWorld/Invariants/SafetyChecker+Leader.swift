@@ -105,7 +105,7 @@ struct OutstandingProbe: Sendable {
     var futileResends = 0
 
     static let ofSnapshot: LogIndex = -1
-    /// The limit for `vainCount`. A few repeats can be caused by messages that crossed.
+    /// The limit for `futileResends`. A few repeats can be caused by messages that crossed.
     static let limit = 8
     static let limitOfHeard = 1_000
 }

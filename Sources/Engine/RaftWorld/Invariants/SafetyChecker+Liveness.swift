@@ -4,7 +4,7 @@ import RaftStore
 /// Liveness checks: faults that only cost time, and that the next election or proposal would hide.
 extension SafetyChecker {
     /// Whether this engine checks for work that is due but never started.
-    var checksLiveness: Bool { engine >= .sixth }
+    var checksLiveness: Bool { engine.checksLiveness }
 
     /// Checks a leader that has just stepped down on its timer. It may do so only if it has not
     /// heard from a majority.

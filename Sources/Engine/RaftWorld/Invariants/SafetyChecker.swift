@@ -84,7 +84,7 @@ public struct SafetyChecker: Sendable {
     }
 
     /// Whether this engine checks an invariant.
-    func checks(at invariant: Invariant) -> Bool { engine >= invariant.engine }
+    func checks(at invariant: Invariant) -> Bool { engine.checks(invariant) }
 
     /// Accepts the initial state of the nodes unchecked.
     mutating func begin(with nodes: [Node]) {
@@ -146,7 +146,7 @@ public struct SafetyChecker: Sendable {
         }
         if new.members != old.members {
             if let found = checkMembers(server, from: old, in: nodes) { return found }
-        } else if new.last.index > old.last.index, engine >= .seventh,
+        } else if new.last.index > old.last.index, engine.checksMembersOfSnapshot,
             nodes[server].peer.raft.log.entries.base.index > old.last.index,
             let found = compareMembers(server, in: nodes)
         {

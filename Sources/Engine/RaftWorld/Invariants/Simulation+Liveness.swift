@@ -9,7 +9,7 @@ extension Simulation {
     /// compiler copies the world when it inlines a non-mutating method into a mutating one.
     @inline(__always)
     mutating func checkLiveness(at server: Int) -> Violation? {
-        guard engine >= Invariant.workGoesOn.engine, nodes[server].isRunning else {
+        guard engine.checks(.workGoesOn), nodes[server].isRunning else {
             return nil
         }
         if let work = overdueWork(at: server) { return violation(of: work, at: server) }
@@ -44,7 +44,7 @@ extension Simulation {
     /// The work that a node with an idle ready loop should have started.
     @inline(__always)
     private mutating func idleWork(at server: Int) -> StandingWork? {
-        guard engine >= .sixth, setup.pace == .auto, nodes[server].peer.phase == .idle,
+        guard engine.checksLiveness, setup.pace == .auto, nodes[server].peer.phase == .idle,
             !nodes[server].isDiskFull, !nodes[server].peer.isRemoved,
             nodes[server].peer.raft.failure == nil
         else { return nil }

@@ -242,7 +242,7 @@ extension Simulation {
     /// hours. The node schedules it again when it next does something.
     mutating func keepsFileCollection(of server: Int, at time: VirtualTime) -> Bool {
         let isFar = time.microseconds - now.microseconds > Simulation.fileCollectionInterval
-        guard engine >= .ninth, isFar || nodes[server].isStalled else { return true }
+        guard engine.defersFileCollection, isFar || nodes[server].isStalled else { return true }
         nodes[server].workerEvents.filesAt = nil
         return false
     }

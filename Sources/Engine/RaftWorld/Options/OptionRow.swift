@@ -20,8 +20,6 @@ public struct OptionRow: Sendable {
     package let kind: OptionKind
     package let read: @Sendable (Options) -> OptionValue
     package let write: @Sendable (inout Options, OptionValue) -> Void
-    /// The first engine that has it; the digests of earlier ones leave it out.
-    private(set) var since = Engine.first
 
     /// The value as text, such as `2ms..8ms`.
     public func text(in options: Options) -> String { read(options).description }
@@ -86,7 +84,7 @@ public struct OptionRow: Sendable {
             unwrap: { if case .reads(let value) = $0 { value } else { nil } }),
         flag("stepdown", { $1(&$0.raft.stepsDownOnRemoval) }),
         flag("destroy", { $1(&$0.destroy) }),
-        flag("sessions", { $1(&$0.sessions) }).since(.second),
+        flag("sessions", { $1(&$0.sessions) }),
         number("remember", { $1(&$0.remember) }, 1...1_000_000, mayChange: false),
         number("entries", { $1(&$0.raft.maxEntries) }, 0...1_000_000),
         number("inflight", { $1(&$0.raft.maxInflight) }, 1...1_000_000),
@@ -109,7 +107,7 @@ public struct OptionRow: Sendable {
             "engine", { $1(&$0.engine) }, .engine, mayChange: false,
             wrap: { .engine($0) },
             unwrap: { if case .engine(let value) = $0 { value } else { nil } }
-        ).since(.second),
+        ),
         OptionRow(
             "speed", { $1(&$0.speed) }, .speed, wrap: { .speed($0) },
             unwrap: { if case .speed(let value) = $0 { value } else { nil } }),
@@ -126,11 +124,9 @@ public struct OptionRow: Sendable {
 
 /// Helpers that build the rows for each type of value.
 extension OptionRow {
-    /// Marks the row as an option that earlier engines did not have.
-    private func since(_ engine: Engine) -> OptionRow {
-        var row = self
-        row.since = engine
-        return row
+    /// Whether an engine has this option. The digests of the others leave it out.
+    func exists(in engine: Engine) -> Bool {
+        engine.hasSessions || name != "sessions" && name != "engine"
     }
 
     private static func span(

@@ -47,7 +47,7 @@ public struct Options: Hashable, Sendable {
         didSet { raft.switches = rules.switches(in: actualEngine) }
     }
     /// The engine that a cluster with these options runs on.
-    package var actualEngine: Engine { engine ?? rules.impliedEngine }
+    package var actualEngine: Engine { engine ?? Engine.implied(by: rules) }
     public var speed = Speed.auto
     public var detail = Detail.story
     public var words = Wording.paper
@@ -60,16 +60,16 @@ public struct Options: Hashable, Sendable {
     /// - Parameter version: the engine whose defaults are meant; it does not set `engine`.
     package init(rules: RuleSet, asOf version: Engine? = nil) {
         self.rules = rules
-        let version: Engine = version ?? rules.impliedEngine
+        let version: Engine = version ?? Engine.implied(by: rules)
         raft.switches = rules.switches(in: version)
         switch rules {
         case .default, .etcd: break
         case .paper:
             (noop, forward, stepdown, machine) = (false, false, true, .volatile)
-            if version >= .tenth { entries = 0 }
+            if version.hasRefinedRuleSets { entries = 0 }
         case .tinykv:
             (start, entries, words) = (Position(index: 5, term: 5), 0, .tinykv)
-            if version >= .eleventh { forward = false }
+            if version.followsTinyKVLoop { forward = false }
         }
     }
 

@@ -10,7 +10,7 @@ extension Simulation {
     ) -> InputRefusal? {
         guard change.steps.allSatisfy({ node($0.node) != nil }) else { return .noSuchNode }
         let named = NodeSet(change.steps.map(\.node))
-        guard named.count == change.steps.count || setup.engine < .seventh else {
+        guard named.count == change.steps.count || !setup.engine.rejectsRepeatedMember else {
             return .nodeTwice
         }
         namedNodes = namedNodes.union(named)
@@ -58,7 +58,7 @@ extension Simulation {
         }
         let number = reads.count + 1
         let floor = checker.ledger.lastIndex
-        let isNumbered = engine >= .eleventh
+        let isNumbered = engine.numbersReads
         namedNodes.insert(id)
         return order(.readAsked(read: number), at: id, into: &trace) { peer in
             peer.read(context, number: isNumbered ? number : 0)

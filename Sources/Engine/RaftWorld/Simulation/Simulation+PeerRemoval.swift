@@ -193,9 +193,9 @@ extension Simulation {
     ) {
         // The store answers immediately, so it must not report a term that is not on disk yet.
         let term =
-            setup.engine < .seventh
-            ? nodes[server].peer.raft.term
-            : nodes[server].peer.disk.raft.durable.local.hardState.term
+            setup.engine.reportsDurableTerm
+            ? nodes[server].peer.disk.raft.durable.local.hardState.term
+            : nodes[server].peer.raft.term
         var answer = Message(
             message.kind == .vote ? .voteResponse : .preVoteResponse, from: message.to,
             to: message.from, term: term, reject: true)

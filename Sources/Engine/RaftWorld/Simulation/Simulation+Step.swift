@@ -154,7 +154,9 @@ extension Simulation {
         let limit = isQuiet ? .max : nodes[server].peer.raft.ticksUntilAction - 1
         let count = min(Int(clamping: passed / tick), limit)
         guard count > 0 else { return }
-        let kept = isQuiet && engine >= .ninth ? min(count, nodes[server].peer.roomForTicks) : count
+        let kept =
+            isQuiet && engine.limitsQueuedTicks
+            ? min(count, nodes[server].peer.roomForTicks) : count
         checker.ticked(kept, at: server)
         nodes[server].peer.tick(kept)
         nodes[server].tickAnchor.microseconds += count * tick

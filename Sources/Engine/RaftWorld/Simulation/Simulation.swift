@@ -33,18 +33,17 @@ public struct ClusterSetup: Hashable, Sendable {
 
     public var engine: Engine { options.actualEngine }
 
-    /// Whether the newest engine would run this cluster differently. Engine 11 changes the course
-    /// of only one rule set.
-    package var isOnEarlierEngine: Bool { engine < (options.rules == .tinykv ? .eleventh : .tenth) }
+    /// Whether the newest engine would run this cluster differently.
+    package var isOnEarlierEngine: Bool { engine.isOutdated(under: options.rules) }
 
     /// Whether a script must name the engine to run on one as new as this.
-    package var needsEngineNamed: Bool { engine > options.rules.impliedEngine }
+    package var needsEngineNamed: Bool { engine.mustBeNamed(under: options.rules) }
 
     /// Whether the members begin in the term of the first snapshot. At the manual pace, they begin
     /// in term 0 as in etcd's tests, unless a leader of term 1 could not extend that snapshot.
     var startsInSnapshotTerm: Bool {
         pace == .auto || options.raft.switches.contains(.startsInSnapshotTerm)
-            || pace == .manual && options.start.term > 1 && engine >= .tenth
+            || pace == .manual && options.start.term > 1 && engine.startsManualPaceInSnapshotTerm
     }
 
     /// The initial members, as known to a node that receives its log from the first entry on. Other

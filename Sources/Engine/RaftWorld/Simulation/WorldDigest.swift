@@ -27,7 +27,7 @@ extension Simulation {
         for node in nodes { add(node, to: &digest) }
         network.add(to: &digest)
         for row in OptionRow.table
-        where row.since <= setup.engine && !OptionRow.displayOptionNames.contains(row.name) {
+        where row.exists(in: setup.engine) && !OptionRow.displayOptionNames.contains(row.name) {
             let text = row.text(in: options)
             if OptionRow.newerOptionNames.contains(row.name), text == row.defaultText { continue }
             digest.add(Array(text.utf8))

@@ -31,6 +31,8 @@ struct PageState {
         var cells: [Cell] = []
         /// The text with its tally and its refusals; 0 if it has neither.
         var ballots = 0
+        /// The text with its compacted range and its incoming snapshot; 0 if it has neither.
+        var storage = 0
         /// The first conflicting entry; 0 if there is none.
         var conflict = 0
         var stable = -1
@@ -53,6 +55,8 @@ struct PageState {
     private var holding: NodeSet = []
 
     private var ballots = BallotNotes()
+    /// A transfer also changes through events at its sender.
+    private var snapshots: [NodeID: SnapshotProgress] = [:]
     private var committed = Position.zero
     private var facts: PageFacts?
 
@@ -66,6 +70,9 @@ struct PageState {
             logs.append(EntryLog())
         }
         var nodes = frozen.union(changed ?? []).union(ballots.update(to: world, texts.l10n))
+        let formerReceivers = NodeSet(snapshots.keys)
+        snapshots = world.incomingSnapshots
+        nodes = nodes.union(formerReceivers).union(NodeSet(snapshots.keys))
         if world.lastCommitted != committed {
             committed = world.lastCommitted
             for (id, standing) in zip(NodeSet(first: world.nodes.count), world.standings)
@@ -105,7 +112,7 @@ struct PageState {
             // Clear the nodes that were added on another branch and do not exist on this one.
             for index in world.nodes.count..<rows.count where rows[index] != Row() {
                 (rows[index], logs[index]) = (Row(), EntryLog())
-                json.field("\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"o":0,"k":0}"#)
+                json.field("\(index + 1)", raw: #"{"r":"","e":[],"l":[0],"o":0,"k":0,"storage":0}"#)
             }
         }
         return json.text == "{}" ? nil : json.text
@@ -134,6 +141,7 @@ struct PageState {
                 json.field(cell.name, cell.value)
             }
             if new.ballots != old.ballots { json.field("o", new.ballots) }
+            if new.storage != old.storage { json.field("storage", new.storage) }
             if new.conflict != old.conflict { json.field("k", new.conflict) }
             if new.stable != old.stable { json.field("s", new.stable) }
             if new.base != old.base {
@@ -152,6 +160,12 @@ struct PageState {
         row.role = PageState.letter(node, status)
         row.cells = PageState.cells(of: node, in: cluster, &texts)
         row.ballots = ballots.texts[node.id].map { texts.cell($0) } ?? 0
+        let incoming: [SceneLabel] =
+            snapshots[node.id].map(SceneLabeler(texts.l10n).labels(ofIncoming:)) ?? []
+        let storage: [String] =
+            cluster.logs[node.id.arrayIndex].compactedLabels(texts.l10n).prefix(1)
+            + incoming.map(\.text)
+        row.storage = storage.isEmpty ? 0 : texts.cell(storage.joined(separator: ", "))
         let standing = cluster.standing(of: node.id)
         row.conflict = standing?.conflict?.entries.lowerBound ?? 0
         row.stable = standing?.unwritten.map { $0.lowerBound - 1 } ?? status.lastIndex ?? 0

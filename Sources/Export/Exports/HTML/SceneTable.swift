@@ -5,7 +5,7 @@ import Scenes
 /// A scene as an HTML table, for print and for readers without JavaScript.
 struct SceneTable: Localizing {
     private let scene: Scene
-    private let labeler: DiagramLabeler
+    private let labeler: SceneLabeler
     private let columns: DiagramColumns
     private let ballots: [BallotFormatter]
     /// What is said about the whole cluster, below the nodes.
@@ -18,7 +18,7 @@ struct SceneTable: Localizing {
 
     init(_ scene: Scene, of world: Simulation) {
         self.scene = scene
-        labeler = DiagramLabeler(scene)
+        labeler = SceneLabeler(scene)
         columns = DiagramColumns(scene, contested: world.violation?.contestedIndex)
         ballots = DiagramBallots(scene).map { $0.campaigns.map($0.ballots.formatter) } ?? []
         let cuts = DiagramWires(scene: scene, network: world.network).cuts

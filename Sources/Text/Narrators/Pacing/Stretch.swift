@@ -26,6 +26,7 @@ package struct Stretch: Sendable {
         let end: VirtualTime
         let span: Double
         var slowdown: Double
+        let hasMessages: Bool
     }
 
     /// The time for one sentence: 40 characters, at 20 a second.
@@ -50,6 +51,8 @@ package struct Stretch: Sendable {
     private var scaledCount = 0
     /// The end of the last gap.
     private var reached: VirtualTime
+    /// The messages that are in flight after `lastMove`.
+    private var inFlight: Set<Int>
 
     /// - Parameter readingTimeLeft: how long the present sentence has yet to stay.
     init(
@@ -60,6 +63,7 @@ package struct Stretch: Sendable {
         self.finder = finder
         lastMove = history.moves
         reached = history.world.now
+        inFlight = Set(history.world.network.flights.map(\.number))
         if let caption = settings.caption {
             plan(toCaptionAt: caption, in: history)
         } else if !settings.isBlind {
@@ -118,10 +122,22 @@ package struct Stretch: Sendable {
     /// - Returns: whether the move has a new main event.
     private mutating func read(_ move: [Event]) -> Bool {
         lastMove += 1
+        defer { followMessages(in: move) }
         let rules: RuleSet = finder.rules
         guard let event = move.first(where: { $0.endsGap(under: rules) }) else { return false }
         addGap(until: event.time)
         return finder.read(move) == .new
+    }
+
+    private mutating func followMessages(in move: [Event]) {
+        for event in move {
+            switch event.kind {
+            case .network(.sent(let number, _, _)): inFlight.insert(number)
+            case .network(.delivered(let number, _, _)), .network(.lost(let number, _, _, _, _)):
+                inFlight.remove(number)
+            default: break
+            }
+        }
     }
 
     private mutating func addGap(until time: VirtualTime) {
@@ -132,7 +148,10 @@ package struct Stretch: Sendable {
         let isWatched: Bool = settings.speed != .auto && span <= finder.heartbeatInterval
         let limit: Double =
             isWatched || settings.keepsGaps ? .infinity : settings.longestGap / length
-        gaps.append(Gap(end: time, span: length, slowdown: min(settings.speed.slowdown, limit)))
+        gaps.append(
+            Gap(
+                end: time, span: length, slowdown: min(settings.speed.slowdown, limit),
+                hasMessages: !inFlight.isEmpty))
         reached = time
     }
 
@@ -142,7 +161,12 @@ package struct Stretch: Sendable {
         let duration: Double = gaps[new].reduce(0) { $0 + $1.span * $1.slowdown }
         guard settings.speed == .auto, duration > 0 else { return }
         let wanted: Double = min(max(duration, range.lowerBound), range.upperBound)
-        for index in new { gaps[index].slowdown *= min(wanted / duration, Self.greatestScale) }
+        // Added time goes to the messages, since nothing moves while a node waits for its disk.
+        let moving: [Int] = wanted > duration ? new.filter { gaps[$0].hasMessages } : []
+        let scaled: [Int] = moving.isEmpty ? Array(new) : moving
+        let share: Double = scaled.reduce(0) { $0 + gaps[$1].span * gaps[$1].slowdown }
+        let scale: Double = min(1 + (wanted - duration) / share, Self.greatestScale)
+        for index in scaled { gaps[index].slowdown *= scale }
     }
 }
 

@@ -23,7 +23,7 @@ package enum SearchLimitation: String, CaseIterable, Sendable {
         switch self {
         case .stands: return world.violation != nil
         case .oldCommitted:
-            return world.setup.engine < .ninth
+            return !world.setup.engine.countsCommitAtOnce
                 && conditions.contains { if case .committed = $0 { true } else { false } }
         case .staysCut: return world.hasCutLink
         case .staysFrozen: return world.nodes.contains { $0.isFrozen || $0.isDiskFull }

@@ -55,7 +55,7 @@ extension Model {
         guard selection.focus == .messages, let area = inside(of: .messages) else { return false }
         switch selection.side {
         case .messages, .request: return false
-        default: return selection.side.pane(in: world).init(model: self).lastOffset(in: area) == 0
+        default: return pane(of: selection.side).lastOffset(in: area) == 0
         }
     }
 

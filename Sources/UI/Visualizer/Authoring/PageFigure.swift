@@ -34,9 +34,10 @@ package struct PageFigure {
         if model.input.overlay != nil { areas = [Rect(model.size).dropLast(rows: 1)] }
         let headline: Headline? = model.pictured.headlineInFigure
         picture = Self.draw(areas.compactMap(\.self), of: model, headline, original.pageInspector)
+        let scene = Scene(model.pictured.history, model.pictured.viewpoint, model.l10n, .unicode)
         let sentences: [String?] =
             [headline.map { $0.text.hasSuffix("?") ? $0.text : $0.text + "." }]
-            + model.pictured.nodesInWords + [original.paneInWords]
+            + scene.sentences + [original.paneInWords]
         description = sentences.compactMap(\.self).joined(separator: " ")
     }
 
@@ -129,36 +130,5 @@ extension Model {
         guard inspected != nil || paneInFigure != nil else { return nil }
         let title: String = inspected ?? selection.focus.title(side: selection.side, l10n)
         return l10n.say("export.figureView", ["view": title])
-    }
-
-    fileprivate var nodesInWords: [String?] {
-        let (cluster, snapshots) = (ClusterOverview(world), world.incomingSnapshots)
-        return cluster.logs.flatMap { log -> [String?] in
-            let node: NodeID = log.status.id
-            let facts = NodeFacts(node, in: cluster, l10n, glyphs)
-            func text(_ field: NodeField) -> String { facts.value(of: field).text(l10n) }
-            let state: String = l10n.say(
-                "export.figureNode",
-                [
-                    "node": node, "role": facts.role.spoken, "term": text(.term),
-                    "commit": text(.commit), "applied": text(.applied),
-                ])
-            let links: String = text(.links)
-            let snapshot: String? = snapshots[node].map {
-                let format = SnapshotFormatter($0, l10n)
-                return (format.labels.prefix(1) + format.chunkCounts.prefix(1)).joined(
-                    separator: ", ")
-            }
-            return [
-                state,
-                log.last > log.status.commit ?? .max
-                    ? l10n.say("export.figureLast", ["index": log.last]) : nil,
-                links.isEmpty
-                    ? nil : l10n.say("export.figureLinks", ["node": node, "links": links]),
-                log.compacted == 0
-                    ? nil : l10n.say("export.figureCompacted", ["index": log.compacted]),
-                snapshot.map { l10n.say("export.figureSnapshot", ["node": node, "snapshot": $0]) },
-            ]
-        }
     }
 }

@@ -1,3 +1,4 @@
+import SideViews
 import RaftSim
 import Narrators
 
@@ -93,9 +94,13 @@ extension PromptQuery {
             guard let node = app.node(arguments) else { return nil }
             return LinearLogPresenter(app.model).log(of: node)
         },
-        PromptQuery("messages", 0...0) { app, _ in LinearNetworkPresenter(app.model).messages() },
+        PromptQuery("messages", 0...0) { app, _ in
+            LinearNetworkPresenter(app.model.sideContext).messages()
+        },
         PromptQuery("message mN", 1...1) { app, arguments in app.select(message: arguments[0]) },
-        PromptQuery("network", 0...0) { app, _ in LinearNetworkPresenter(app.model).links() },
+        PromptQuery("network", 0...0) { app, _ in
+            LinearNetworkPresenter(app.model.sideContext).links()
+        },
         PromptQuery("snapshots", 0...0) { app, _ in
             LinearPresenter(app.model).sideView(.snapshots)
         },

@@ -1,3 +1,4 @@
+import SideViews
 import RaftSim
 import Narrators
 
@@ -28,7 +29,7 @@ extension LinearApp {
         model.selection.focus = .messages
         model.selection.side = .messages
         model.selection.message = number
-        return [LinearNetworkPresenter(model).details(of: flight)]
+        return [LinearNetworkPresenter(model.sideContext).details(of: flight)]
     }
 
     /// Selects an event by its step and, optionally, its position among that step's visible rows.
@@ -52,14 +53,16 @@ extension LinearApp {
     }
 
     mutating func request(_ rest: [String]) -> [String]? {
-        guard let name = rest.first else { return LinearNetworkPresenter(model).request() }
+        guard let name = rest.first else {
+            return LinearNetworkPresenter(model.sideContext).request()
+        }
         let digits = name.hasPrefix("r") ? name.dropFirst() : name[...]
         guard let number = Int(digits) else { return nil }
         guard model.world.requests.record(number) != nil else {
             return [format.line(.error, l10n.say("linear.thereIsNoRequest", ["number": number]))]
         }
         model.selection.request = number
-        return LinearNetworkPresenter(model).request()
+        return LinearNetworkPresenter(model.sideContext).request()
     }
 
     /// Two branches side by side.

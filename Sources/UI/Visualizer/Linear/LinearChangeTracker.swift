@@ -1,3 +1,4 @@
+import SideViews
 import RaftSim
 import Narrators
 

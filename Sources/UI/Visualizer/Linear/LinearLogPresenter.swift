@@ -1,3 +1,4 @@
+import SideViews
 import Narrators
 import RaftSim
 import Scenes

@@ -1,3 +1,4 @@
+import SideViews
 import RaftSim
 import Narrators
 
@@ -42,7 +43,7 @@ extension LinearApp {
             }
         case "message":
             for flight in model.world.network.flightsInOrder {
-                let text = LinearNetworkPresenter(model).summary(flight)
+                let text = LinearNetworkPresenter(model.sideContext).summary(flight)
                 offer(text, line: "message m\(flight.number)")
             }
         case "event": listEvents()

@@ -1,3 +1,4 @@
+import SideViews
 import RaftSim
 import Narrators
 
@@ -82,7 +83,9 @@ extension LinearApp {
         }
         if new.message != old.message, let flight = new.message.flatMap(model.world.network.flight)
         {
-            passages.append([format.line(.selected, LinearNetworkPresenter(model).summary(flight))])
+            passages.append([
+                format.line(.selected, LinearNetworkPresenter(model.sideContext).summary(flight))
+            ])
         } else if new.message == nil, old.message != nil {
             passages.append([format.line(.selected, l10n.say("linear.noMessage"))])
         }
@@ -92,7 +95,9 @@ extension LinearApp {
             passages.append(
                 new.row == nil ? [format.newestRow] : LinearHistoryPresenter(model).why())
         }
-        if new.request != old.request { passages.append(LinearNetworkPresenter(model).request()) }
+        if new.request != old.request {
+            passages.append(LinearNetworkPresenter(model.sideContext).request())
+        }
         let presenter = LinearPresenter(model)
         if new.side != old.side || new.sideOffset != old.sideOffset {
             passages.append(presenter.sideView(new.side))

@@ -117,12 +117,6 @@ extension Model {
         ParsedLine(parsing: text, isAttached: world.source.isAttached)
     }
 
-    /// Runs one script line that comes from no key or prompt, and reports the result.
-    package mutating func perform(_ text: String) {
-        perform(parse(text))
-        updateForecast()
-    }
-
     /// Runs a line, and reports the result.
     /// - Parameter echo: what the notice calls the line.
     mutating func perform(_ line: ParsedLine, echo: String? = nil) {

@@ -1,3 +1,4 @@
+import SideViews
 import Debugger
 import Narrators
 import RaftSim
@@ -65,7 +66,7 @@ extension Model {
     mutating func moveSelection(in pane: PaneName, by change: Int) {
         switch pane {
         case .nodes, .log: selection.moveNode(by: change, in: world)
-        case .messages: selection.side.pane(in: world).move(&self, by: change)
+        case .messages: moveInSideView(by: change)
         case .history where abs(change) == 1: moveLine(by: change)
         case .history, .why, .time: moveRow(by: change)
         case .snapshots:
@@ -105,7 +106,7 @@ extension Model {
         -> Int
     {
         let last =
-            inside(of: pane).map { view.pane(in: world).init(model: self).lastOffset(in: $0) } ?? 0
+            inside(of: pane).map { self.pane(of: view).lastOffset(in: $0) } ?? 0
         return min(max(0, min(offset, last) + change), last)
     }
 

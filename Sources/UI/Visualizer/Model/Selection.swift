@@ -1,3 +1,4 @@
+import SideViews
 import Debugger
 import Narrators
 import RaftSim
@@ -236,23 +237,6 @@ package struct Selection: Equatable, Sendable {
         logOffset = logOffset == 0 ? max(0, world.longestLog - 1) : 0
     }
 
-    /// Selects another request. Moving past the newest one goes back to following the newest.
-    mutating func moveRequest(by change: Int, in world: Simulation) {
-        let records = world.requests.records
-        guard let current = followedRequest(in: world),
-            let index = records.firstIndex(where: { $0.number == current.number })
-        else { return }
-        let next = index + change
-        request = next >= records.count ? nil : records[max(0, next)].number
-    }
-
-    mutating func moveMessage(by change: Int, in history: History) {
-        let list = MessageList(history)
-        guard list.count > 0 else { return }
-        let index = list.rowIndex(of: message)
-        let next = index.map { $0 + change } ?? (change > 0 ? 0 : list.count - 1)
-        message = list.number(at: min(max(next, 0), list.count - 1))
-    }
 }
 
 extension Simulation {

@@ -1,3 +1,4 @@
+import SideViews
 import Debugger
 import Narrators
 import RaftSim

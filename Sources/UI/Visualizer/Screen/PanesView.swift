@@ -1,3 +1,4 @@
+import SideViews
 import Narrators
 import NodeTable
 import RaftSim
@@ -104,10 +105,10 @@ struct PanesView: ModelLocalizing {
             .snapshots where SideView.snapshots.lacksData(in: model.world):
             ParagraphView(say("seen.paneNotLogged"), .textDim).render(in: inside, on: &buffer)
         case .messages:
-            model.selection.side.pane(in: model.world).init(model: model).render(
+            model.pane(of: model.selection.side).render(
                 in: inside, on: &buffer)
         case .snapshots:
-            SnapshotsView(model: model, offset: model.selection.snapshotsOffset).render(
+            model.pane(of: .snapshots, offset: model.selection.snapshotsOffset).render(
                 in: inside, on: &buffer)
         case .history where card != nil: card?.render(in: inside, on: &buffer)
         case .history:
@@ -123,8 +124,8 @@ struct PanesView: ModelLocalizing {
         if pane == .history, let card { return title(of: card) }
         let note =
             switch pane {
-            case .messages: model.selection.side.pane(in: model.world).note(model)
-            case .snapshots: SideView.snapshots.pane(in: model.world).note(model)
+            case .messages: model.pane(of: model.selection.side).note
+            case .snapshots: model.pane(of: .snapshots).note
             case .history: historyNote
             case .why: why?.note(in: layout.inside(slot)) ?? ""
             case .invariants: say("screen.checkedAfterEveryStep")

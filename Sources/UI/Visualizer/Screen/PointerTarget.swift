@@ -1,3 +1,4 @@
+import SideViews
 import Debugger
 import Narrators
 import NodeTable
@@ -56,7 +57,7 @@ extension RootView {
         case .nodes: return table?.target(at: point).map(PointerTarget.cluster)
         case .time: return TimelineView(model, in: inside).target(at: point)
         case .messages where model.selection.side == .messages:
-            return MessagesView(model: model).message(at: point, in: inside).map {
+            return MessagesView(context: model.sideContext).message(at: point, in: inside).map {
                 .cluster(.message($0))
             }
         case .history:
@@ -103,7 +104,7 @@ extension RootView {
         guard let inside = model.inside(of: pane) else { return nil }
         switch pane {
         case .messages where model.selection.side == .messages:
-            return MessagesView(model: model).cursor(in: inside)
+            return MessagesView(context: model.sideContext).cursor(in: inside)
         case .history:
             let (lines, past) = history.shownLines(in: inside)
             let index = HistoryLine.selected(in: model).flatMap(lines.lastIndex)

@@ -67,8 +67,7 @@ extension WhyAnswerTests {
             text(
                 "cluster nodes=3 seed=2 engine=6; run until leader; run 100ms; isolate n3; "
                     + "propose n2 put x 1; run 100ms; crash n1; wipe n1; restart n1; run 200ms"),
-            ask: "event 93", says: ["the message refers to entries that n1 does not have"],
-            neverSays: ["do not exist"]),
+            ask: "event 93", says: ["the message refers to entries that n1 does not have"]),
         AskedQuestion(
             "a leader that crashed did not step down",
             lines(

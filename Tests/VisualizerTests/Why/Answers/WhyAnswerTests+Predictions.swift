@@ -33,7 +33,7 @@ extension WhyAnswerTests {
                         + "run until n2.last == 2 within 50ms; crash n1; campaign n2; "
                         + "run until leader == n2 within 50ms"), ask: "entry 2",
             says: ["only together with a later entry from term 2"],
-            neverSays: ["will be committed"]),
+            neverSays: ["is committed."]),
         AskedQuestion(
             "a conflict with the leader promises no deletion",
             calm("nodes=3") + led
@@ -66,6 +66,6 @@ extension WhyAnswerTests {
             lines(
                 "cluster nodes=4 seed=3 prevote=on; timers align; run 190ms; isolate n2"),
             ask: "why not", says: ["The next node to time out starts a new election."],
-            neverSays: ["starts a new term"]),
+            neverSays: ["term 2"]),
     ]
 }

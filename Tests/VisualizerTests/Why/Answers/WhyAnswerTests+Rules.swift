@@ -43,8 +43,10 @@ extension WhyAnswerTests {
             lines(
                 "cluster nodes=3 seed=2; run until leader; run 100ms; change n2 r2; run 100ms; "
                     + "propose n2 put x 1"), ask: "why",
-            says: ["stops accepting commands", "in etcd that is optional (stepdown=on)"],
-            neverSays: ["makes way"]),
+            says: [
+                "is removed from the cluster stops accepting commands. In the dissertation, it then",
+                "in etcd that is optional (stepdown=on)",
+            ]),
         AskedQuestion(
             "what a leader writes itself is no follower's acknowledgement",
             calm("nodes=3") + led + "run 1ms", ask: "detail", "event 12",

@@ -137,7 +137,7 @@ struct WhyAnswerTests {
                 "No node that is up can win", "n1 is not a voter, so it does not start elections",
                 "n1 has a more up-to-date log",
             ],
-            neverSays: ["No node is requesting votes yet", "starts a new term"])
+            neverSays: ["No node is requesting votes yet", "starts a new election"])
     ]
 
     // MARK: Timers

@@ -1,3 +1,4 @@
+@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport

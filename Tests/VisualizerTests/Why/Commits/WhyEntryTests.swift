@@ -1,3 +1,4 @@
+@testable import SideViews
 import RaftSim
 import Narrators
 import TerminalUI
@@ -92,5 +93,14 @@ struct WhyEntryTests {
         var model = modelAfter("run until leader\nclient c1 put x 1\nrun 300ms")
         model.selection.logCursor = 2
         #expect(model.entryLine(columns: 120)?.contains("for c1") == true)
+    }
+
+    @Test("a leader whose entry has reached everyone lacks only the replies")
+    func repliesCut() throws {
+        let model: Model = try StoreScene.model(
+            "cut n2 -> n1\ncut n3 -> n1\npropose n1 put x 1\nrun 20ms", showing: .disk,
+            cluster: "nodes=3")
+        #expect(model.world.states.allSatisfy { $0.lastIndex == 2 })
+        #expect(model.headline.more.contains("n1 cannot hear back from a majority"))
     }
 }

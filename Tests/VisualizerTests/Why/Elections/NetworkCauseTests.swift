@@ -11,7 +11,7 @@ struct NetworkCauseTests {
     private func causes(
         _ session: String, where isWanted: (Event.Kind) -> Bool
     ) -> [Event.Kind] {
-        let model = StoreViewTests.model(session)
+        let model = modelAfter(session, nodes: 3)
         let events = model.history.events
         return model.story.rows.filter { isWanted(events[$0.events.lowerBound].kind) }.compactMap {
             CauseFinder(events: events).cause(of: $0, in: events).event.map(\.kind)
@@ -57,12 +57,12 @@ struct NetworkCauseTests {
         let restarts = (1...3).map { "crash n\($0)\nrestart n\($0)" }.joined(separator: "\n")
         for (fault, expected) in [("isolate", "isolated"), ("crash", "crashed")] {
             let start = "set checkquorum=on\n\(restarts)\nrun until leader\nrun 100ms\n"
-            let leader = try #require(StoreViewTests.model(start).world.leader)
+            let leader = try #require(modelAfter(start, nodes: 3).world.leader)
             let others = (1...3).map { NodeID($0) }.filter { $0 != leader }
             let blow =
                 fault == "crash"
                 ? others.map { "crash \($0)" }.joined(separator: "\n") : "isolate \(leader)"
-            let model = StoreViewTests.model(start + blow + "\nrun 1s")
+            let model = modelAfter(start + blow + "\nrun 1s", nodes: 3)
             let events = model.history.events
             let row = try #require(
                 model.story.rows.first { row in
@@ -80,7 +80,7 @@ struct NetworkCauseTests {
 
     @Test("a campaign started by command is not explained as an election timeout")
     func ordered() {
-        let model = StoreViewTests.model("campaign n1\nrun 1us")
+        let model = modelAfter("campaign n1\nrun 1us", nodes: 3)
         let says = HeadlineFormatter(model.l10n).commentary(model.world)
         #expect(says.hasPrefix("n1 is requesting votes"))
         let facts = model.history.events.compactMap { event -> Fact? in
@@ -139,7 +139,7 @@ struct NetworkCauseTests {
             "set prevote=on\n"
             + (1...3).map { "crash n\($0)\nrestart n\($0)" }.joined(separator: "\n")
             + "\npartition n1 | n2 | n3\nrun 2s"
-        let model = StoreViewTests.model(session)
+        let model = modelAfter(session, nodes: 3)
         let asking = model.world.nodes.filter { $0.peer.raft.role == .preCandidate }
         #expect(!asking.isEmpty)
         let page = ElectionExplainer(model.l10n).whyNoLeader(in: model.world).lines.joined(

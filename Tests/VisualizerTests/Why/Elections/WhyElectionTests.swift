@@ -1,3 +1,5 @@
+import TestSupport
+@testable import SideViews
 import RaftSim
 import ContentLibrary
 import Narrators
@@ -15,7 +17,7 @@ struct WhyElectionTests {
             "link n1 n2 latency=2ms", "link n4 n3 latency=2ms", "link n1 n3 latency=12ms",
             "link n4 n2 latency=12ms", "campaign n1", "campaign n4",
         ] {
-            model.perform(line)
+            model.setUp(line)
         }
         return model
     }
@@ -82,5 +84,17 @@ struct WhyElectionTests {
         let labels = readings.compactMap(\.arrow).filter { $0.to == NodeID(1) }
         #expect(labels.contains { $0.label == "vote" && $0.style == .messageVote })
         #expect(labels.contains { $0.label == "vote denied" && $0.style == .messageReplyNo })
+    }
+
+    @Test("a voter that tells a peer of its removal is not said to be silent")
+    func removedPeer() throws {
+        let model: Model = try StoreScene.model(
+            "isolate n3\nchange n1 r3\nrun 100ms\nheal\ncampaign n3\nrun 8ms", showing: .disk,
+            cluster: "nodes=3 destroy=on")
+        try #require(model.world.network.flights.contains { $0.message.kind == .voteResponse })
+        let campaign = try #require(model.world.campaigns.latest(of: NodeID(3)))
+        let line: String = BallotFormatter(campaign, in: model.world, model.l10n).line(
+            of: NodeID(1))
+        #expect(line.contains("ignore") && !line.contains("no reply"))
     }
 }

@@ -1,3 +1,5 @@
+@testable import NodeTable
+@testable import SideViews
 import RaftSim
 import TerminalUI
 import TestSupport
@@ -93,5 +95,32 @@ struct WhyPageTests {
             let phrases = ["checking its log", "separate heartbeat", "Unlike in the paper"]
             #expect(!phrases.contains(where: text.contains), "\(bug)")
         }
+    }
+
+    @Test("a short Why pane keeps the comparison that decided", arguments: 2...6)
+    func whyByKey(rows: Int) throws {
+        let model = modelWithLeader(
+            "isolate n2\npropose n1 put x 1\nrun 50ms\ncrash n1\nheal\n"
+                + "campaign n2\nrun until n3.term == 2"
+        )
+        let view = WhyView(model: model)
+        let logs = try #require(view.viewModel?.steps.last { !$0.operands.isEmpty })
+        var buffer = ScreenBuffer(size: Size(width: 80, height: rows))
+        view.render(in: buffer.bounds, on: &buffer)
+        #expect(logs.operands.contains("<") && buffer.text.contains(logs.operands))
+    }
+
+    @Test("the title of W names the term if another entry is committed at that index")
+    func rivalEntry() {
+        var model = modelWithLeader("isolate n1\npropose n1 put x 1\nrun 600ms")
+        press("1W", on: &model)
+        #expect(screen(of: model).text.contains("Why entry 2 from term 1 is not committed"))
+    }
+
+    @Test("W is about the election if the leader is frozen")
+    func frozenLeader() {
+        var model = modelWithLeader("freeze n1\ncampaign n2")
+        press("W", on: &model)
+        #expect(screen(of: model).text.contains("What n2 needs"))
     }
 }

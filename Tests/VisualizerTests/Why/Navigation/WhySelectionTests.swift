@@ -21,7 +21,7 @@ struct WhySelectionTests {
             "isolate \(old)", "propose \(old) put lost 1", "run until leader != \(old)",
             "propose leader put y 2", "run 100ms",
         ] {
-            model.perform(line)
+            model.setUp(line)
         }
         model.selection.focus = .log
         return (model, old)

@@ -90,13 +90,4 @@ extension NodeLog {
         return index <= status.commit ?? 0 ? .committed : .stored
     }
 
-    /// The longest form first; empty if nothing is compacted.
-    func compactedLabels(_ l10n: Localizer) -> [String] {
-        guard compacted > 0 else { return [] }
-        let range: String = (1...compacted).text(.unicode)
-        let isLab: Bool = l10n.wording == .tinykv
-        return [
-            l10n.say(isLab ? "grid.truncatedRange" : "grid.compacted", ["range": range]), range,
-        ]
-    }
 }

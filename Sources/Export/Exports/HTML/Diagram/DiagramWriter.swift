@@ -40,7 +40,7 @@ struct DiagramWriter {
         }
         if scene.sides.count > 1 { json.label("wall", scene.wallLabel) }
 
-        let labeler = DiagramLabeler(scene)
+        let labeler = SceneLabeler(scene)
         let newNodes: [String] = scene.nodes.map { node in
             JSONText.object { Self.write(node, labeler, in: world, to: &$0) }
         }
@@ -67,7 +67,7 @@ struct DiagramWriter {
     }
 
     private static func write(
-        _ node: SceneNode, _ labeler: DiagramLabeler, in world: Simulation, to json: inout JSONText
+        _ node: SceneNode, _ labeler: SceneLabeler, in world: Simulation, to json: inout JSONText
     ) {
         json.node("id", node.id)
         json.label("name", labeler.l10n.name(node.id))
@@ -185,5 +185,14 @@ extension JSONText {
             guard let term = terms.first(where: { StyleRole.term($0) == style }) else { return }
             field("color", "term\(term)")
         }
+    }
+}
+
+extension SceneLabel {
+    fileprivate func write(to json: inout JSONText) {
+        json.label("text", text)
+        json.color(style)
+        if kind != .plain { json.field("kind", kind.rawValue) }
+        if let percent { json.field("percent", percent) }
     }
 }

@@ -1,3 +1,4 @@
+import SideViews
 import Localization
 import Narrators
 import RaftSim

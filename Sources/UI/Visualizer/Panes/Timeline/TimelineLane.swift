@@ -1,3 +1,4 @@
+import SideViews
 import Narrators
 import NodeTable
 import RaftSim
@@ -162,18 +163,5 @@ struct TimelineLane {
         guard isCut else { return }
         let word = l10n.say(slice.reach == .nobody ? "time.isolated" : "time.minority")
         canvas.put(canvas.fitting([" \(word) "], end - named - 1), named + 1, y, color, modifiers)
-    }
-}
-
-extension Array where Element: Equatable {
-    /// The runs of equal elements, each with its indices.
-    var runs: [(indices: Range<Int>, value: Element)] {
-        var result: [(indices: Range<Int>, value: Element)] = []
-        var start = 0
-        for index in indices where index + 1 == count || self[index + 1] != self[start] {
-            result.append((start..<index + 1, self[start]))
-            start = index + 1
-        }
-        return result
     }
 }

@@ -1,0 +1,59 @@
+import RaftSim
+import TerminalUI
+
+/// What the pane beside the nodes shows.
+package enum SideView: String, Sendable, CaseIterable {
+    case messages, network, snapshots, loop, disk, request, clients
+
+    /// The view with which the cycle begins.
+    package static let first = SideView.messages
+
+    /// The type that implements this view.
+    package func pane(in world: Simulation) -> any SidePane.Type {
+        switch self {
+        case .disk where world.attachedStore != nil: AttachedStoreView<AttachedDiskRows>.self
+        case .request where world.attachedStore != nil, .clients where world.attachedStore != nil:
+            AttachedStoreView<AttachedRequestRows>.self
+        case .messages: MessagesView.self
+        case .network: NetworkView.self
+        case .snapshots: SnapshotsView.self
+        case .loop: LoopView.self
+        case .disk: DiskView.self
+        case .request: RequestView.self
+        case .clients: ClientsView.self
+        }
+    }
+
+    /// The view that comes `step` positions after this one.
+    package func moved(by step: Int, in world: Simulation) -> SideView {
+        let all = Self.cycle(in: world)
+        let index = all.firstIndex(of: self) ?? 0
+        return all[(index + step + all.count) % all.count]
+    }
+
+    /// The views that have data, in the order in which their key shows them.
+    package static func available(in world: Simulation) -> [SideView] {
+        cycle(in: world).filter { !$0.lacksData(in: world) }
+    }
+
+    private static func cycle(in world: Simulation) -> [SideView] {
+        world.attachedStore == nil ? allCases : [.messages, .snapshots, .disk, .clients]
+    }
+
+    /// The size below which this view's diagram folds, including its title; nil if the view needs
+    /// no more than any pane.
+    package func diagramSize(in world: Simulation) -> Size? {
+        guard !world.isObserved else { return nil }
+        return switch self {
+        case .loop, .disk: Size(width: 80, height: 11)
+        case .messages, .network, .snapshots, .request, .clients: nil
+        }
+    }
+
+    /// Whether this view has no data because the cluster is read from a log: a log says nothing
+    /// about links, disks and ready loops. An attached store reports on some of them.
+    package func lacksData(in world: Simulation) -> Bool {
+        world.isObserved && self != .messages
+            && (world.attachedStore == nil || self == .network || self == .loop)
+    }
+}

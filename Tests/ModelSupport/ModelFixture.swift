@@ -1,0 +1,44 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+/// A paused model that has run a script, with one command on each line. The test fails if one does.
+package func modelAfter(
+    _ script: String, nodes: Int = 5, seed: UInt64 = 1,
+    size: TerminalUI.Size = .init(width: 120, height: 40), layout: Arrangement? = nil,
+    isRecorded: Bool = false, sourceLocation: SourceLocation = #_sourceLocation
+) -> Model {
+    var model = Model(setup: ClusterSetup(nodeCount: nodes, seed: seed), size: size)
+    if isRecorded { model.runner.beginRecord() }
+    if let layout { model.pin(layout) }
+    model.handle(.character(" "))
+    model.setUp(script, sourceLocation: sourceLocation)
+    // A new cluster starts playing.
+    model.pause()
+    return model
+}
+
+extension Model {
+    /// Runs more lines of a test's setup. The test fails if one does.
+    package mutating func setUp(_ script: String, sourceLocation: SourceLocation = #_sourceLocation)
+    {
+        for line in script.split(separator: "\n") {
+            let wasStopped: Bool = world.verdict.isStopped
+            clearNotice()
+            perform(String(line))
+            // A violation is a result, although its notice looks like an error.
+            let hasViolated: Bool = !wasStopped && world.verdict.isStopped
+            if let notice = input.notice, notice.isError, !hasViolated {
+                Issue.record("`\(line)` failed: \(notice.text)", sourceLocation: sourceLocation)
+            }
+        }
+    }
+
+    /// Runs one line, which may fail with a notice.
+    package mutating func perform(_ text: String) {
+        perform(parse(text))
+        updateForecast()
+    }
+}

@@ -1,0 +1,176 @@
+import Narrators
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import NodeTable
+@testable import Visualizer
+
+@Suite("The ballot grid")
+struct BallotGridTests {
+    private static let split =
+        "cluster nodes=4 rules=paper latency=12ms; link n1 n2 latency=2ms; link n4 n3 latency=2ms;"
+        + "campaign n1; campaign n4; run 40ms"
+
+    private func model(_ script: String, width: Int = 120, height: Int = 40) -> Model {
+        var model = modelAfter(
+            script.replacing(";", with: "\n"), size: Size(width: width, height: height))
+        model.pause()
+        model.pin(.rows)
+        return model
+    }
+
+    private func text(_ script: String) -> String { screen(of: model(script)).text }
+
+    @Test("a split vote stays until the next leader is established, and going back restores it")
+    func splitVote() {
+        var model = model(Self.split, width: 80, height: 24)
+        let split = screen(of: model, glyphs: .ascii).text
+        #expect(split.contains(/n2 follower.*commit.*# yes +no: voted n1/))
+        #expect(split.contains("term 1: nobody can win") && split.contains("2 votes, cannot win"))
+        model.perform("run until leader")
+        let (moves, campaigns) = (model.history.moves, model.world.campaigns.all)
+        #expect(screen(of: model).text.contains("term 1: no winner"))
+        model.perform("run 20s")
+        #expect(!screen(of: model).text.contains("vote for"))
+        model.jump(toMove: moves)
+        #expect(model.world.campaigns.all == campaigns)
+    }
+
+    @Test(
+        "the grid and W take a lost request as final only without resends",
+        arguments: ["on", "off"])
+    func lostRequests(resend: String) {
+        var model = model(
+            "cluster nodes=3 rules=paper resend=\(resend); isolate n1; campaign n1; run 20ms")
+        #expect(screen(of: model).text.contains("cannot win") == (resend == "off"))
+        press("W", on: &model)
+        #expect(screen(of: model).text.contains("can no longer win") == (resend == "off"))
+    }
+
+    @Test("History does not give up a term that a resent request can still win")
+    func resentAfterRestart() {
+        var model = model(
+            "cluster nodes=3 rules=paper resend=on; crash n3; campaign n1; campaign n2; run 40ms")
+        #expect(!screen(of: model).text.contains("nobody can win"))
+        model.perform("restart n3")
+        model.perform("run until leader")
+        #expect(model.world.states.allSatisfy { $0.term == 1 })
+    }
+
+    @Test("a note on a log stays out of the grid")
+    func logNotes() {
+        let script =
+            "cluster nodes=3; campaign n1; run 50ms; isolate n1; propose n1 put x 1; campaign n2;"
+            + "run 80ms; crash n1; crash n2; heal"
+        var model = model(script + "; run 20ms; restart n1; run 5ms")
+        #expect(screen(of: model).text.contains("conflicts with"))
+        model.perform("campaign n1")
+        let text = screen(of: model).text
+        #expect(text.contains("own vote") && !text.contains("conflicts with"))
+    }
+
+    @Test("identical campaigns share a column, also after a long jump")
+    func repeated() {
+        var model = model("campaign n1; run 60ms; isolate n5; run until n5.term == 40 within 20s")
+        model.update(.goStart)
+        model.update(.goTip)
+        #expect(screen(of: model).text.contains("terms 2–39"))
+    }
+
+    @Test("joint consensus has two tallies, and a learner is not asked")
+    func joint() {
+        let text = text(
+            "cluster nodes=5 learners=n4,n5; campaign n1; run 60ms;"
+                + "change n1 v4 r3 transition=explicit; run 100ms; campaign n4; run 4ms")
+        #expect(text.contains("old 0 of 2, new 1 of 2") && text.contains(/n5 learner.*not a voter/))
+    }
+
+    @Test("enter opens a cell's request and reply, w explains the vote, and esc returns")
+    func cursor() {
+        var model = model(Self.split)
+        press("3lh\n", on: &model)
+        #expect(screen(of: model).text.contains(/RequestVote.*n1.*n3, and its reply m\d+/))
+        press("⎋w", on: &model)
+        #expect(
+            model.explainedRow.map(model.headline)?.contains("n3 refuses to vote for n1") == true)
+        press("⎋", on: &model)
+        #expect(model.history.isAtTip && model.selectedCampaign?.candidate == NodeID(1))
+        #expect(LinearNodePresenter(model).nodes().last?.contains("n2, no: voted n1") == true)
+    }
+
+    @Test("what does not fit is named, and the cursor brings it into view")
+    func folding() {
+        let campaigns = (1...5).map { "campaign n\($0);" }.joined()
+        var model = model("cluster nodes=63;" + campaigns + "run 3ms", width: 80, height: 24)
+        #expect(screen(of: model).text.contains("not shown: n4 n5 ran in term 1"))
+        press("l", on: &model)
+        #expect(screen(of: model).text.contains("n5: 1/32"))
+    }
+
+    @Test("a log gets what its lines support")
+    func log() throws {
+        let lines = [
+            "STAT S1 role=candidate term=1 vote=S1", "SEND S1>S2 RV term=1 last=0/0",
+            "STAT S2 role=follower term=1 vote=S3", "SEND S2>S1 RVR term=1 ok=0",
+        ]
+        let script =
+            "raftarium 1\ncluster nodes=3 pace=observed names=S1,S2,S3\n"
+            + lines.enumerated().map { "observe \($0 + 1) \"\($0) \($1)\"\n" }.joined() + "step 4\n"
+        let walkthrough = try Walkthrough(SessionParser().parse(Array(script.utf8)))
+        let text = screen(of: Model(walkthrough: walkthrough, size: Size(width: 120, height: 40)))
+            .text
+        #expect(text.contains("no: voted S3") && text.contains("arrival unknown"))
+        #expect(text.contains(/S3 .*answer unknown/) && text.contains("at least 1 of 2"))
+    }
+
+    @Test(
+        "the drawn cells and tallies match the record", arguments: [(80, 24), (100, 30), (120, 40)])
+    func drawing(width: Int, height: Int) throws {
+        for seed in sample(1, of: Array(1...6)) {
+            var model = model(
+                "cluster nodes=\(3 + seed) seed=\(seed) loss=15% latency=2ms..20ms; run 400ms;"
+                    + "campaign n1; campaign n2; campaign n3", width: width, height: height)
+            for _ in 0..<8 {
+                model.perform("run 3ms")
+                let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
+                let buffer = screen(of: model)
+                for column in try #require(table.ballots).shown {
+                    func text(_ y: Int) -> String {
+                        buffer.text(in: Rect(x: column.x, y: y, width: column.width, height: 1))
+                    }
+                    let votes = column.campaign.votes.granted
+                    for (node, _) in table.layout.nodes {
+                        let (cell, stage) = (
+                            text(try #require(table.point(of: node)).y), column.campaign[node].stage
+                        )
+                        #expect(cell.contains("■") == votes.contains(node))
+                        #expect(cell.contains("◄") == (stage == .request(.inFlight)))
+                        #expect(cell.contains("►") == (stage == .reply(.inFlight)))
+                    }
+                    let tally = text(try #require(model.layout?.table).maxY - 1)
+                    let count = tally.first(where: \.isNumber)?.wholeNumberValue
+                    let isHopeless =
+                        tally.contains("cannot win") && model.world.cannotWin(column.campaign)
+                    #expect(count == votes.count || count == nil && isHopeless)
+                }
+            }
+        }
+    }
+
+    @Test("in the ballot grid, D and + act on the message, and x on the node")
+    func ballots() throws {
+        let start = "1e:run 2ms\n4l"
+        let before: Model = modelAfter(keys: "", start: start)
+        let message: Int = try #require(before.messageInFocus)
+        #expect(screen(of: before).text.contains("a drop or delay m\(message)"))
+        for keys in ["D", "aD", "a-"] {
+            #expect(modelAfter(keys: keys, start: start).world.network.flight(message) == nil)
+        }
+        #expect(
+            modelAfter(keys: "+", start: start).world.network.inFlightCount == before.world.network
+                .inFlightCount + 1)
+        #expect(!modelAfter(keys: "x", start: start).world.nodes[3].isUp)
+    }
+}

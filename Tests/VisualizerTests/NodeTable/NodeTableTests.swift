@@ -1,0 +1,269 @@
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import NodeTable
+@testable import Visualizer
+
+/// The node table is accurate at every size, and its layout is stable.
+@Suite("The node table")
+struct NodeTableTests {
+    private func rows(_ session: String, _ width: Int = 80, _ height: Int = 24) -> Model {
+        var model = modelAfter(session, size: Size(width: width, height: height))
+        model.pin(.rows)
+        return model
+    }
+
+    private func lines(_ model: Model) -> [String] {
+        screen(of: model).text.split(separator: "\n", omittingEmptySubsequences: false)
+            .map(String.init)
+    }
+
+    private static let partitioned = """
+        campaign n2
+        run until leader == n2
+        propose n2 put x 1
+        run until applied 2 on all within 300ms
+        partition n1 n2 | n3 n4 n5
+        propose n2 put x 7
+        run 20ms
+        campaign n3
+        run until leaders == 2 within 600ms
+        propose n3 put x 5
+        run 100ms
+        """
+
+    @Test("each node shows its term, vote, commit index and applied index")
+    func numbers() throws {
+        let model = rows(NodeTableTests.partitioned)
+        let lines = lines(model)
+        for node in model.world.nodes {
+            let status = NodeStatus(node)
+            let place = try #require(lines.firstIndex { $0.hasPrefix("  \(node.id) ") })
+            let words = (lines[place] + " " + lines[place + 1]).split(separator: " ").joined(
+                separator: " ")
+            #expect(words.contains("t\(status.term) commit \(status.commit) "), "\(words)")
+            #expect(words.contains("voted \(status.vote) applied \(status.applied)"), "\(words)")
+        }
+        #expect(lines.contains { $0.hasPrefix("  n2 stale LEADER") })
+    }
+
+    @Test("from 120 columns, a follower shows its own leader's matchIndex and nextIndex for it")
+    func progress() throws {
+        let model = rows(NodeTableTests.partitioned, 120, 40)
+        let lines = lines(model)
+        for (follower, leader) in [(1, 2), (4, 3), (5, 3)] {
+            let known = try #require(
+                model.world.nodes[leader - 1].peer.raft.progress(of: NodeID(follower)))
+            let place = try #require(lines.firstIndex { $0.hasPrefix("  n\(follower) ") })
+            let words = lines[place + 2].split(separator: " ").prefix(4)
+            #expect(words == ["matchIndex", "\(known.match)", "nextIndex", "\(known.next)"])
+        }
+    }
+
+    @Test(
+        "messages have their RPC names in each wording",
+        arguments: [
+            ("paper", ["RequestVote", "AppendEntries"]),
+            ("tinykv", ["MsgRequestVote", "MsgAppend"]),
+        ], [(80, 24), (120, 40)])
+    func names(words: (String, [String]), size: (Int, Int)) throws {
+        var model = rows(
+            "cluster nodes=3 latency=10ms words=\(words.0)\ncampaign n1\nrun 8ms", size.0, size.1)
+        let table = try #require(model.layout?.table)
+        #expect(screen(of: model).text(in: table).contains(words.1[0]))
+        for line in ["run until leader", "run 8ms"] { model.setUp(line) }
+        #expect(screen(of: model).text(in: table).contains(words.1[1]))
+    }
+
+    @Test(
+        "a pending read is shown in its leader's row",
+        arguments: [(5, 80, 24), (15, 80, 24), (5, 200, 55)])
+    func waitingRead(nodes: Int, width: Int, height: Int) throws {
+        let pending = /a read is waiting|read pending/
+        var model = rows(
+            "cluster nodes=\(nodes)\ncampaign n1\nrun 100ms\nisolate n1\nread n1 a\nrun 20ms",
+            width, height)
+        let layout = try #require(model.layout)
+        let top = try #require(NodeTableView(model, layout)?.point(of: NodeID(1))?.y)
+        #expect(lines(model)[top..<top + layout.metrics.lines].joined().contains(pending))
+        for line in ["heal", "run 80ms"] { model.setUp(line) }
+        #expect(!lines(model).dropFirst(3).joined().contains(pending))
+    }
+
+    @Test("a read before the leader's first commit waits for that, and only while it leads")
+    func postponedRead() {
+        var model = rows(
+            "cluster nodes=3 rules=paper\ncampaign n1\nrun 100ms\nread n1 a\nrun 20ms", 120, 40)
+        #expect(lines(model).joined().contains("a read is waiting for a commit"))
+        for line in ["campaign n2", "run 80ms"] { model.setUp(line) }
+        #expect(model.world.leader == NodeID(2))
+        #expect(!lines(model).joined().contains("a read is waiting"))
+    }
+
+    @Test("joint configurations, learners, frozen nodes and held messages are named")
+    func states() {
+        var model = rows(
+            "cluster nodes=5 learners=n4,n5 latency=10ms\ncampaign n1\nrun 100ms\nfreeze n2\n"
+                + "change n1 v4 r3 transition=explicit\nrun 200ms\npropose n1 put x 1\nrun 5ms",
+            120, 40)
+        if let flight = model.world.network.flights.first(where: { !$0.isWaiting }) {
+            model.perform("hold m\(flight.number)")
+        }
+        let text = lines(model).joined(separator: "\n")
+        for part in ["n2 frozen", "leaving", "joining", "n5 learner", "joint consensus", "‖"] {
+            #expect(text.contains(part), "\(part)\n\(text)")
+        }
+    }
+
+    @Test("no index loses a digit, however long the names and the logs", arguments: [40, 60, 80])
+    func digits(width: Int) {
+        for (names, digits) in [(2, 5), (5, 2), (7, 7)] {
+            let columns = NodeTableColumns(width: width, names: names, digits: digits, lines: 1)
+            #expect(columns.slots.contains { $0.field == .applied && $0.end <= width })
+        }
+    }
+
+    @Test("a wall marks a partition, with each side's nodes grouped together")
+    func wall() throws {
+        var model = rows(NodeTableTests.partitioned)
+        func order() -> [String] {
+            lines(model).compactMap { line in
+                line.contains("× partition ×")
+                    ? "wall"
+                    : line.firstMatch(of: #/\ (n\d)\ +(LEADER|stale|foll|cand)/#).map { "\($0.1)" }
+            }
+        }
+        #expect(order() == ["n1", "n2", "wall", "n3", "n4", "n5"])
+        #expect(lines(model).contains { $0.contains("2 of 5 voters above, 3 below") })
+        // There is no wall if even one link is open in one direction.
+        model.perform("heal n4 -> n1")
+        #expect(order() == ["n1", "n2", "n3", "n4", "n5"])
+        model.perform("heal")
+        model.perform("cut n3 -> n1")
+        #expect(order() == ["n1", "n2", "n3", "n4", "n5"])
+        #expect(
+            lines(model).contains {
+                $0.contains("n1 ") && $0.contains("◄×")
+            }
+        )
+    }
+
+    @Test("a message's label moves from sender to receiver as time passes")
+    func travelling() throws {
+        var model = rows(
+            "cluster nodes=3 latency=10ms\ncampaign n1\nrun until leader == n1\nrun 60ms", 200, 60)
+        model.perform("propose n1 put x 2")
+        var columns: [Int] = []
+        for _ in 0..<8 {
+            if let line = lines(model).first(where: { $0.contains("◄ x=2") }) {
+                columns.append(
+                    line.distance(from: line.startIndex, to: try #require(line.firstIndex(of: "◄")))
+                )
+            }
+            model.perform("run 1ms")
+        }
+        #expect(columns.count > 4 && columns.first ?? 0 > columns.last ?? 0)
+        #expect(columns == columns.sorted(by: >), "it never goes back")
+    }
+
+    @Test("an entry lost in the last step is noted until the next step")
+    func removed() {
+        var model = rows(
+            "cluster nodes=3 disk=50ms\ncampaign n1\nrun until leader == n1\nrun 300ms")
+        model.playback.isPlaying = false
+        model.perform("propose n1 put x 1")
+        model.perform("crash n1 keep=0")
+        #expect(lines(model).dropFirst(3).contains { $0.contains("lost entry 2") })
+        #expect(lines(model)[0].contains("n1 crashes, and the write x=1 is lost"))
+        press("s", on: &model)
+        #expect(!lines(model).dropFirst(3).contains { $0.contains("lost entry 2") })
+    }
+
+    @Test(
+        "a click finds the node, entry or message under the pointer",
+        arguments: [(80, 24), (200, 60)])
+    func pointing(width: Int, height: Int) throws {
+        let model = rows(
+            "cluster nodes=3 latency=10ms\ncampaign n1\nrun until leader == n1\nrun 100ms\n"
+                + "propose n1 put x 1\nrun 5ms", width, height)
+        let lines = lines(model)
+        func target(_ text: String) throws -> PointerTarget? {
+            let y = try #require(lines.dropFirst(3).firstIndex { $0.contains(text) })
+            let range = try #require(lines[y].firstRange(of: text))
+            let x = lines[y].distance(from: lines[y].startIndex, to: range.lowerBound)
+            return RootView(model).target(at: Point(x: x, y: y))
+        }
+        #expect(try target("n2 follower") == .cluster(.node(NodeID(2))))
+        #expect(try target(width < 100 ? "t1 x" : "t1   ]") == .cluster(.entry(NodeID(1), 2)))
+        guard case .cluster(.message(let number))? = try target("◄") else {
+            Issue.record("no message there")
+            return
+        }
+        #expect(model.world.network.flight(number)?.message.kind == .append)
+    }
+
+    @Test("a node whose log ends before the leader's begins can be inspected")
+    func farBehind() {
+        var model = rows(
+            "cluster nodes=3 seed=3 gc-limit=4 gc-tick=20ms\ncampaign n1\nrun until leader == n1\n"
+                + "isolate n3\nworkload clients=3 puts=100%\nrun 900ms")
+        press("3\n", on: &model)
+        #expect(NodeStatus(model.world.nodes[0]).log.base.index > 10)
+        #expect(lines(model).contains { $0.contains("Node n3") })
+    }
+
+    @Test(
+        "with too many nodes, the leader and the selection are shown and the rest are counted",
+        arguments: [16, 24])
+    func many(height: Int) {
+        var model = rows(
+            "cluster nodes=40 seed=3\ncampaign n33\nrun until leader == n33", 80, height)
+        #expect(lines(model).contains { $0.contains("n33 LEADER") })
+        #expect(lines(model).contains { $0.contains(" more") })
+        model.selectedNode = NodeID(20)
+        #expect(lines(model).contains { $0.contains("n20 ") })
+        #expect(lines(model).contains { $0.contains("n33 LEADER") })
+    }
+
+    @Test("the rows and columns stay in place while the logs grow, and the wires move in steps")
+    func stable() throws {
+        for (width, height) in [(60, 16), (80, 24), (100, 30), (120, 40), (200, 60)] {
+            var model = rows(
+                "cluster nodes=5 seed=11 gc-limit=1000\nrun until leader", width, height)
+            var (places, grids, wires): (Set<[ScreenLayout.Slot]>, Set<Int>, Set<Int>) = (
+                [], [], []
+            )
+            for _ in 0..<30 {
+                for key in 0..<3 { model.perform("propose leader put k\(key) 1") }
+                model.perform("run 30ms")
+                let layout = try #require(model.layout)
+                let table = try #require(NodeTableView(model, layout))
+                places.insert(layout.slots)
+                grids.insert(try #require(table.axis).start)
+                wires.insert(table.wires)
+            }
+            #expect(places.count == 1 && grids.count == 1 && wires.count <= width / 20, "\(width)")
+        }
+    }
+
+    @Test(
+        "role, term, vote, timer, commit and applied are shown at every size",
+        arguments: [3, 15, 63])
+    func everySize(nodes: Int) throws {
+        for (width, height) in [(60, 16), (80, 24), (120, 40), (250, 70)] {
+            let model = rows("cluster nodes=\(nodes)\ncampaign n2\nrun 90ms", width, height)
+            let layout = try #require(model.layout)
+            let table = try #require(NodeTableView(model, layout))
+            let top = try #require(table.point(of: NodeID(1))?.y)
+            let band = Rect(
+                x: 0, y: top, width: try #require(table.axis).start, height: layout.metrics.lines)
+            let words = screen(of: model).text(in: band).split(whereSeparator: \.isWhitespace)
+            #expect(words.contains("follower") && words.contains("n2"), "\(words)")
+            #expect(words.contains("t1") || words.contains("term"), "\(words)")
+            #expect(
+                words.contains { $0.hasPrefix("■") } && words.count { $0 == "1" } >= 2, "\(words)")
+        }
+    }
+}

@@ -1,0 +1,48 @@
+@testable import SideViews
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("The layout of side views")
+struct SideViewLayoutTests {
+    @Test("the title lists the views in one order", arguments: SideView.allCases)
+    func title(view: SideView) throws {
+        let model = try StoreScene.model("", showing: view)
+        let names = ["Messages", "Network", "Snapshots", "Ready", "Disk", "Request", "Clients"]
+        let current = names[try #require(SideView.allCases.firstIndex(of: view))]
+        let row = (["History"] + names).joined(separator: " ")
+        expectOnScreen(row.replacing(" " + current, with: "▸" + current), in: model)
+    }
+
+    @Test("with three nodes, every view has nine rows", arguments: SideView.allCases)
+    func threeNodes(view: SideView) throws {
+        let model = try StoreScene.model("isolate n3", showing: view)
+        #expect(try #require(model.inside(of: .messages)).height >= 9)
+    }
+
+    @Test("a diagram folds before a node is hidden", arguments: [3, 5, 7, 9, 14])
+    func everyNode(count: Int) throws {
+        let model = try StoreScene.model("", showing: .disk, cluster: "nodes=\(count)")
+        #expect(model.layout?.metrics.shown == count)
+        expectOnScreen("Raft store", "key-value store", in: model)
+    }
+
+    @Test("a diagram stays inside its pane at any size", arguments: [SideView.loop, .disk])
+    func bounds(view: SideView) throws {
+        var model = try StoreScene.model(StoreScene.applying, showing: view)
+        press("z", on: &model)
+        let pane = model.pane(of: view)
+        for width in [1, 20, 40, 69, 80, 120] {
+            for height in [0, 1, 3, 8, 9, 12, 16, 26] {
+                let rect = Rect(x: 2, y: 2, width: width, height: height)
+                var buffer = ScreenBuffer(size: Size(width: width + 9, height: height + 9))
+                pane.render(in: rect, on: &buffer)
+                buffer.fill(rect)
+                let stray = buffer.text.filter { !$0.isWhitespace }
+                #expect(stray == "", "\(width)x\(height)")
+            }
+        }
+    }
+}
