@@ -9,6 +9,14 @@ import Testing
 
 @Suite("Finding and opening the built-in lessons")
 struct LessonLibraryTests: LessonPaging {
+    @Test("lessons under TinyKV's rules run on the newest engine, as a student's own cluster does")
+    func tinyKVEngine() throws {
+        let lessons = ScenarioLibrary.all.filter { $0.text.contains(/\ncluster .*rules=tinykv/) }
+        #expect(lessons.count > 37)
+        #expect(
+            try lessons.filter { try Session(script: $0.text).engine != .newest }.map(\.name) == [])
+    }
+
     private func list(searching words: String = "") throws -> Model {
         var model = Model()
         try model.offerLibrary()
