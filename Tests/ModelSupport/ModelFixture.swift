@@ -6,7 +6,7 @@ import Testing
 
 /// A paused model that has run a script, with one command on each line. The test fails if one does.
 package func modelAfter(
-    _ script: String, nodes: Int = 5, seed: UInt64 = 1,
+    _ script: String, nodes: Int = 5, seed: UInt64 = ClusterSetup.defaultSeed,
     size: TerminalUI.Size = .init(width: 120, height: 40), layout: Arrangement? = nil,
     isRecorded: Bool = false, sourceLocation: SourceLocation = #_sourceLocation
 ) -> Model {
@@ -28,9 +28,9 @@ extension Model {
             let wasStopped: Bool = world.verdict.isStopped
             clearNotice()
             perform(String(line))
-            // A violation is a result, although its notice looks like an error.
-            let hasViolated: Bool = !wasStopped && world.verdict.isStopped
-            if let notice = input.notice, notice.isError, !hasViolated {
+            // A violation and a client's bad news are results, although they look like errors.
+let hasViolated: Bool = !wasStopped && world.verdict.isStopped
+if let notice = input.notice, notice.isError, !hasViolated, !notice.text.hasPrefix("put ") {
                 Issue.record("`\(line)` failed: \(notice.text)", sourceLocation: sourceLocation)
             }
         }

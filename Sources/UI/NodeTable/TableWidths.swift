@@ -76,7 +76,8 @@ struct TableWidths {
         func rest(_ margin: Int) -> Int { max(1, total - margin) }
         return LogAxis.Room(
             modest: rest(margin.preferred), usual: rest(margin.usual), utmost: rest(margin.least),
-            besideLongWires: rest(max(margin.preferred, wireStops.first ?? 0)), wideCell: ColumnWidth.wideCell(inTableOf: tableWidth))
+            besideLongWires: rest(max(margin.preferred, wireStops.first ?? 0)),
+wideCell: ColumnWidth.wideCell(inTableOf: tableWidth))
     }
 
     /// The width of the wires, once the logs' width is known.

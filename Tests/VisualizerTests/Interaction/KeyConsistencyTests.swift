@@ -163,7 +163,7 @@ struct KeyConsistencyTests {
             ("3", "History"), ("3", "esc deselect n3  x crash n3"), ("3", "? help"),
             ("r", "esc close"),
             (":stop when leader == n2\n3", "stops when leader == n2"),
-            ("P", "log length 2, compaction limit 32"), ("P..", "log length 11, limit 32"),
+            ("P", "log length 2, compaction limit 32"), ("P..", "log length 11, compaction limit 32"),
             ("py=2\n", "put y 2"), ("pset y 2\n", "\"put\"?"),
             ("rrrrrrr", "r: History"), ("rrrrrrrr", "─ History"),
             (":cut n2 -> n3\n", "the cut is one-way"), (":cut n2 n3\n", "in both directions"),

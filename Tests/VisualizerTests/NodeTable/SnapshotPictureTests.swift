@@ -57,7 +57,7 @@ struct SnapshotPictureTests {
         #expect(try model.band(of: 5).contains(/x=2.*41 keys/))
         press("S", on: &model)
         #expect(
-            try model.band(of: 5).contains(/installed.*\n.* (x=1|1 key) .*not loaded/),
+            try model.band(of: 5).contains(/installed.*\n.*1 key .*not loaded/),
             "\(screen(of: model).text)")
     }
 
@@ -187,7 +187,8 @@ struct SnapshotPictureTests {
 
     @Test("the Snapshots view keeps the last results")
     func charts() {
-        let charts: [StageChart] = SnapshotsView(model: Self.restarted("run 1s")).charts
+        let charts: [StageChart] = SnapshotsView(context: Self.restarted("run 1s").sideContext)
+            .charts
         #expect(
             charts.map { $0.stages.filter { $0.progress == .passed }.map(\.kind) } == [
                 [.generate, .send, .receive, .install, .load],

@@ -1,3 +1,4 @@
+import Testing
 import Narrators
 import RaftSim
 import TerminalUI

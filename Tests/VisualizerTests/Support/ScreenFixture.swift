@@ -1,3 +1,4 @@
+import Testing
 import Localization
 import RaftSim
 import TerminalUI

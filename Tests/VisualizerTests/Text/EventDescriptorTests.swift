@@ -23,7 +23,7 @@ struct EventDescriptorTests {
         run 1s
         """,
         """
-        set checkquorum=on prevote=on async=on chunk=64 gc-limit=4 gc-tick=20ms
+        set checkquorum=on prevote=on async=on chunk=1KiB gc-limit=4 gc-tick=20ms
         run until leader
         isolate n2
         workload clients=2 rate=200/s

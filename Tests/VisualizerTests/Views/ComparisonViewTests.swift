@@ -37,7 +37,7 @@ struct ComparisonViewTests {
         """
 
     static func model(_ size: Size = Size(width: 120, height: 40)) -> Model {
-        modelAfter(futures, nodes: 3, size: size)
+        modelAfter(futures, nodes: 3, seed: 1, size: size)
     }
 
     @Test("at every step, both sides show their branch's state at the same time")

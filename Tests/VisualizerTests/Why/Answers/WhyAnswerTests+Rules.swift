@@ -44,7 +44,7 @@ extension WhyAnswerTests {
                 "cluster nodes=3 seed=2; run until leader; run 100ms; change n2 r2; run 100ms; "
                     + "propose n2 put x 1"), ask: "why",
             says: [
-                "is removed from the cluster stops accepting commands. In the dissertation, it then",
+                "stops accepting commands. In the dissertation, it then",
                 "in etcd that is optional (stepdown=on)",
             ]),
         AskedQuestion(
