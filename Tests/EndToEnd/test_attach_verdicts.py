@@ -191,7 +191,7 @@ def test_a_field_that_the_user_has_named_is_no_guess(attach, lab):
     assert "This finding assumes that Raft.baseIndex holds the last compacted index." in report
     arguments += ["--field", "base=baseIndex"]
     assert "assumes" not in text(attach(*arguments, lab=lab, bug="figure-8", code=1))
-    assert report.endswith("only faults that the lab's own tests inject.")
+    assert report.endswith("may show the failure rarely or never.")
 
 
 # Earlier runs

@@ -122,6 +122,7 @@ package struct GoTestWriter {
         case .observed(.appendWithoutLeading): "zzCheckSender"
         case .violation(.term), .observed(.campaignNotSaved), .observed(.voteLost): "zzCheckTerm"
         case .observed(.acceptedMissingEntry): "zzCheckAcknowledgment"
+        case .observed(.acknowledgedBeyondSnapshot): "zzCheckSnapshotReply"
         case .observed(.yieldedToOldTerm): "zzCheckOldTerm"
         case .violation(.vote(.twice)): "zzCheckOneVote"
         case .violation(.vote(.inOldTerm)), .violation(.vote(.forOlderLog)),

@@ -22,6 +22,8 @@ package enum AdapterError: Error, Sendable {
         case workingFolder
         /// The machine has run out of something, or the process was killed from outside.
         case machine
+        /// Our own adapter has panicked by accident.
+        case adapter
     }
 }
 
@@ -146,6 +148,10 @@ package final class AdapterProcess: Adapter {
     /// - Throws: if the problem is none of the Raft code.
     private func checkLimits(_ problem: NodeProblem) throws(AdapterError) {
         guard problem.kind == .panic || problem.kind == .exit else { return }
+        if isBuiltIn, problem.kind == .panic, problem.locations.isEmpty {
+            if problem.message.hasPrefix("attach can't call") { throw .refused(problem.message) }
+            if isAccident(problem.message) { throw .limit(.adapter, problem) }
+        }
         // Our adapters give a Raft no files, but another adapter's Raft may keep its log in some.
         // A store answers for its snapshot files.
         let signs: [(AdapterError.Limit, [String])] = [
@@ -164,6 +170,18 @@ package final class AdapterProcess: Adapter {
         for (limit, phrases) in signs where phrases.contains(where: { message.contains($0) }) {
             throw .limit(limit, problem)
         }
+    }
+
+    /// Whether a panic outside the user's code is our mistake. The adapters for Rafts with a ready
+    /// loop use what those return as a store would, so there a bad index or pointer is the user's.
+    private func isAccident(_ message: String) -> Bool {
+        let wrongTypes: [String] = ["reflect", "interface conversion"]
+        let wrongValues: [String] = [
+            "index out of range", "slice bounds", "invalid memory address",
+            "assignment to entry in nil map",
+        ]
+        let text: Substring = message.trimmingPrefix("runtime error: ")
+        return (wrongTypes + (greeting.isMITLab ? wrongValues : [])).contains(where: text.hasPrefix)
     }
 
     /// A line that nobody asked for would otherwise pass for the next node's answer.

@@ -146,6 +146,8 @@ package struct AttachNarrator: Localizing {
             say(
                 "attach.says.acceptedOtherEntry",
                 ["node": node, "other": "\(leader)", "index": index, "term": term, "own": own])
+        case .acknowledgedBeyondSnapshot(let index, let last):
+            say("attach.says.beyondSnapshot", ["node": node, "index": index, "last": last])
         case .acceptedMissingEntry(let leader, let index):
             say(
                 "attach.says.acceptedMissingEntry",

@@ -34,7 +34,6 @@ extension AttachReportFormatter {
         case .usualFaults where report.greeting.faults == .all: say("attach.ending.anyFaults")
         case .usualFaults: say("attach.ending.labFaults")
         case .pause: say("attach.pause.advice")
-        case .ownSnapshot: say("attach.ownSnapshots")
         case .harshFaults(let faults): say("attach.needsHarshFaults", ["faults": list(faults)])
         }
     }

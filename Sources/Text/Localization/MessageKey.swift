@@ -28,7 +28,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
 
     /// The retired keys, by TOML table.
     private static let retired: [String: [String]] = [
-        "attach": ["showedAt"],
+        "attach": ["ownSnapshots", "showedAt"],
         "attach.fault": ["unplannedSnapshots"],
         "attach.pause": ["note"],
         "attach.remaining": ["snapshots"],

@@ -348,3 +348,14 @@ func zzCheckApplying(c *zzCluster, s *zzStep) {
 		c.raise(applied, entry.index)
 	}
 }
+
+// zzCheckSnapshotReply fails if the reply to a snapshot acknowledges an entry that the node lacks.
+func zzCheckSnapshotReply(c *zzCluster, s *zzStep) {
+	request, _ := s.answers("InstallSnapshot")
+	for _, reply := range s.sent {
+		isAccepted := request != nil && reply.kind == "AppendEntriesReply" && reply.ok && request.term == s.after.term
+		if isAccepted && reply.index > request.index && reply.index > s.after.lastIndex() {
+			c.reportf(false, "n%d acknowledges the entry at index %d, which it doesn't have", s.node, reply.index)
+		}
+	}
+}

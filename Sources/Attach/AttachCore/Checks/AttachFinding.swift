@@ -137,6 +137,8 @@ package enum AttachViolation: Hashable, Sendable {
     case acceptedOtherEntry(leader: NodeID, index: Int, term: Int, own: Int)
     /// A follower accepted an AppendEntries, and does not have its last entry.
     case acceptedMissingEntry(leader: NodeID, index: Int)
+    /// Its reply to a snapshot names an index beyond both that snapshot and its log.
+    case acknowledgedBeyondSnapshot(index: Int, last: Int)
     /// A restart lost an entry that the node had acknowledged.
     case acknowledgedEntryLost(index: Int)
     /// After a restart, votedFor does not show the vote that the node had granted.
@@ -163,7 +165,8 @@ package enum AttachViolation: Hashable, Sendable {
     var rule: Rule? {
         switch self {
         case .matchIndexTooHigh, .appendWithoutLeading: nil
-        case .acceptedWithoutStoring, .acceptedOtherEntry, .acceptedMissingEntry:
+        case .acceptedWithoutStoring, .acceptedOtherEntry, .acceptedMissingEntry,
+            .acknowledgedBeyondSnapshot:
             .acknowledgeWhatMatched
         case .acknowledgedEntryLost: .persistBeforeSend
         case .voteLost: .restartKeepsHardState

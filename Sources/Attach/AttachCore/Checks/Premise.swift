@@ -64,7 +64,8 @@ extension AttachViolation {
         case .matchIndexTooHigh: [.match, .success]
         case .acceptedWithoutStoring, .acceptedOtherEntry: [.log, .success]
         case .leaderCommittedBeyondLog, .committedUnsaved: [.commit, .log]
-        case .acceptedMissingEntry, .acknowledgedEntryLost: [.log, .base, .previous, .success]
+        case .acceptedMissingEntry, .acknowledgedBeyondSnapshot, .acknowledgedEntryLost:
+            [.log, .base, .previous, .success]
         case .voteLost: [.granted, .vote]
         case .snapshotWentBack, .keptConflictingEntries: [.log, .base]
         case .stayedCandidate: [.role]

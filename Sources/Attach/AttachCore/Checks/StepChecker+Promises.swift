@@ -26,6 +26,7 @@ extension StepChecker {
             if message.kind == .voteReply, message.isSuccess == true {
                 note(old.term == new.term ? .voteInKnownTerm : .voteInNewTerm, by: flight.from)
             } else if let index = flight.acknowledgedIndex, !hasMiscountedRequests {
+                checkStatedIndex(of: flight, transition)
                 checkAcknowledgment(of: index, in: flight, transition)
             }
         }
@@ -65,6 +66,25 @@ extension StepChecker {
         // A busy node may have obeyed a later leader just before it crashed.
         guard transition.isRestart, transition.isExact else { return }
         report(.acknowledgedEntryLost(index: promised), by: node)
+    }
+
+    /// A leader can't tell an AppendEntries reply to a snapshot from any other, so its index means
+    /// what it means in those.
+    private mutating func checkStatedIndex(of reply: MessageInFlight, _ transition: Transition) {
+        guard reply.message.kind == .appendReply, let index = reply.message.index,
+            let request = reply.request, request == transition.step.delivered?.message,
+            let log = transition.new?.log
+        else { return }
+        let last: Int = max(log.lastIndex, request.lastIndex ?? .max)
+        if request.kind == .append {
+            let hasAppendedToEnd: Bool =
+                request.count ?? 0 > 0 && request.lastIndex == log.lastIndex
+            if hasAppendedToEnd, repliesNameStoredEntry != false {
+                repliesNameStoredEntry = index == last
+            }
+        } else if index > last, repliesNameStoredEntry == true {
+            report(.acknowledgedBeyondSnapshot(index: index, last: log.lastIndex), by: reply.from)
+        }
     }
 
     private mutating func checkAcknowledgment(

@@ -80,6 +80,9 @@ package struct StepChecker {
     /// Whether an AppendEntries has seemed to end beyond its sender's log, as it does if the code
     /// sends the previous entry along. Then nothing tells what a reply acknowledges.
     var hasMiscountedRequests = false
+    /// Whether the index in an accepted reply is an entry that the follower has, and not the next
+    /// one that it wants; nil until a reply has shown that.
+    var repliesNameStoredEntry: Bool?
     /// Whether applying an entry again after a restart is only a warning. TinyKV's raftstore may
     /// skip such entries.
     let toleratesReapplying: Bool

@@ -14,6 +14,10 @@ struct StallEvidence {
     private static let longSilence = 250
     /// The milliseconds between two heartbeats at that rate.
     private static let labHeartbeatInterval = 100
+    /// A request that was sent this few ticks before a timeout may have come too late.
+    private static let crossingTicks = 2
+    /// No sensible election timeout is this many times as long as another.
+    private static let widestTimeoutRange = 4
     /// A healthy group may replace its leader once after the faults end, which makes two terms.
     private static let maxHealthyTerms = 2
     /// Random timeouts tie now and then, but not this often and in this share of all elections.
@@ -190,17 +194,26 @@ struct StallEvidence {
                 timeouts.append((flight.sentAtTick - last.sentAtTick, last))
             }
         }
-        guard let (ticks, last) = timeouts.max(by: { $0.ticks < $1.ticks }) else { return nil }
-        let time = ticks * cluster.greeting.tick
+        timeouts.sort { $0.ticks < $1.ticks }
+        guard let longest = timeouts.last else { return nil }
+        let (ticks, last) = timeouts[timeouts.count / 2]
+        let tick: Int = cluster.greeting.tick
         // With no second request to compare with, only the lab's rate of heartbeats can tell.
-        let isWithinLabRate = cluster.greeting.isMITLab && time <= Self.labHeartbeatInterval
+        let isWithinLabRate = cluster.greeting.isMITLab && ticks * tick <= Self.labHeartbeatInterval
         let isPunctual = interval > 0 ? ticks <= interval : isWithinLabRate
-        return isPunctual && time < StallEvidence.longSilence
-            ? .impatient(
-                follower: last.to, leader: last.from, milliseconds: time + cluster.greeting.tick)
-            : .silent(
-                leader: last.from, follower: last.to, milliseconds: time,
-                blocker: blocker(of: last.from))
+        // A timer that requests reset can't expire at just any time after one.
+        let soonest = timeouts.first { $0.ticks > Self.crossingTicks } ?? longest
+        let isUnrelated: Bool = soonest.ticks * Self.widestTimeoutRange < longest.ticks
+        let isEarly: Bool =
+            (ticks > Self.crossingTicks ? ticks : longest.ticks) * tick < Self.longSilence
+        if isPunctual, isEarly || isUnrelated {
+            let (ticks, last) = isEarly ? (ticks, last) : soonest
+            return .impatient(
+                follower: last.to, leader: last.from, milliseconds: (ticks + 1) * tick)
+        }
+        return .silent(
+            leader: longest.last.from, follower: longest.last.to,
+            milliseconds: longest.ticks * tick, blocker: blocker(of: longest.last.from))
     }
 
     /// That the leader has sent a follower nothing for as long as any election timeout, and is

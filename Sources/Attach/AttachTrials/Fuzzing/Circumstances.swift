@@ -5,12 +5,10 @@ import RaftCore
 package enum Circumstances: Equatable, Sendable {
     /// It has shown in a run without any fault.
     case noFault
-    /// Its run has only faults that the implementation's own tests inject.
+    /// Its run has only the default faults.
     case usualFaults
     /// It needs a paused goroutine; a plain delay or loss doesn't reproduce it.
     case pause
-    /// A node of MIT's lab takes a snapshot at an index at which the lab's tests may take none.
-    case ownSnapshot
     case harshFaults(Set<HarshFault>)
 
     /// Both labs' tests compact after this many entries.
@@ -24,7 +22,6 @@ package enum Circumstances: Equatable, Sendable {
         of failure: FailingSchedule, events: [ClusterEvent], at stage: Stage, on tree: AnswerTree
     ) {
         let schedule = failure.schedule
-        let compacts = schedule.commands.contains { if case .compact = $0 { true } else { false } }
         // In MIT's lab, a tick loses the requests that are still in flight.
         let hasLoss = events.contains { if case .lost = $0.kind { true } else { false } }
         let hasDelay = schedule.setup.replyDelay > 0 || !failure.harshFaults.isEmpty
@@ -35,8 +32,6 @@ package enum Circumstances: Equatable, Sendable {
             self = .harshFaults(failure.harshFaults)
         } else if schedule.hasPause, failure.withoutPauses(on: tree) == nil {
             self = .pause
-        } else if compacts, tree.adapter.greeting.isMITLab, failure.finding.labTest == nil {
-            self = .ownSnapshot
         } else {
             self = .usualFaults
         }

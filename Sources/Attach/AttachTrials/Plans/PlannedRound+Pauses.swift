@@ -33,6 +33,19 @@ extension PlannedRound {
         return steps + [.run(.resume(leader)), .run(.settle(among: minority))]
     }
 
+    /// A handler's first lock has no weight, because a pause there only makes its request late. But
+    /// if the leader sends only on a timer, no other default fault reorders its requests.
+    var overtakeRequest: Steps {
+        let locks: [PausePoint] = greeting.points.filter { $0.operation == .lock && $0.weight == 0 }
+        let named: [PausePoint] = locks.filter { $0.name.lowercased().contains("append") }
+        let pauses: Steps = (named.isEmpty ? locks : named).map {
+            .run(.pause(follower, point: $0.name))
+        }
+        return pauses + [.wait(among: []) { $0[follower].isWaiting }] + proposals(1) + [
+            .replicate(), .run(.resume(follower)),
+        ]
+    }
+
     /// Any send may be the one that passes a snapshot to the service, so all are paused.
     var pauseAcrossTwoSnapshots: Steps {
         let sends: [PausePoint] = greeting.points.filter { $0.operation == .send && $0.weight > 0 }

@@ -63,6 +63,7 @@ struct PlannedRound {
         case .snapshotWithEntries: snapshotWithEntries
         case .staleSnapshot: sendStaleSnapshot(&random)
         case .overtakenBySnapshot: overtake(&random)
+        case .overtakenRequest: overtakeRequest
         case .twoSnapshots: pauseAcrossTwoSnapshots
         case .slowSnapshot: snapshotSlowly(&random)
         case .pausedStaleLeader: pauseStaleLeader(&random)

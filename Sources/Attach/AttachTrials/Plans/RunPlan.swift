@@ -43,6 +43,8 @@ enum RunPlan: Equatable {
     case staleSnapshot
     /// One goroutine of a follower waits while that follower falls behind and gets a snapshot.
     case overtakenBySnapshot
+    /// A follower's handler waits for its lock while a request with a newer entry overtakes it.
+    case overtakenRequest
     /// A second snapshot arrives before a follower has given the first one to its service.
     case twoSnapshots
     /// The leader's service takes its snapshot so late that an unheard follower has applied more.
@@ -101,7 +103,7 @@ enum RunPlan: Equatable {
         }
         if !greeting.points.isEmpty {
             plans += [
-                .overtakenBySnapshot, .overtakenBySnapshot, .slowSnapshot, .pausedStaleLeader,
+                .overtakenBySnapshot, .overtakenRequest, .slowSnapshot, .pausedStaleLeader,
             ]
         }
         plans.removeAll { $0.stage > stage }
@@ -126,7 +128,7 @@ enum RunPlan: Equatable {
         case .uniform, .idle, .calm, .changingLeaders, .rivalCandidates, .requestAfterVote,
             .interrupted:
             .elections
-        case .returningLeader, .pausedStaleLeader: .replication
+        case .returningLeader, .pausedStaleLeader, .overtakenRequest: .replication
         case .blackout, .voteInKnownTerm, .longDivergence: .persistence
         case .fallingBehind, .lossDuringCompaction, .unheardFollower, .lostElection, .matchingTail,
             .compactedConflict, .staleSnapshot, .snapshotAfterVote, .overtakenBySnapshot,
@@ -164,7 +166,7 @@ enum RunPlan: Equatable {
             setup.snapshotEvery = random.pick([2, 3])
         case .unheardFollower: setup.snapshotEvery = setup.hasStore ? 2 : 0
         case .matchingTail, .staleSnapshot, .compactedConflict, .lostElection, .slowSnapshot,
-            .conflictAfterSnapshot, .twoSnapshots, .interrupted:
+            .conflictAfterSnapshot, .twoSnapshots, .overtakenRequest, .interrupted:
             setup.nodeCount = 3
         case .snapshotWithEntries:
             (setup.nodeCount, setup.snapshotEvery) = (3, setup.hasStore ? 5 : 0)

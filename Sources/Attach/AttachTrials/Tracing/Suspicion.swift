@@ -19,6 +19,8 @@ struct Suspicion {
     var functions: [String] = []
     /// Whether the two nodes keep exchanging messages that get them nowhere.
     var repeats = false
+    /// Whether it has timed out although its leader's requests reached it.
+    var isImpatient = false
     /// The index that was applied wrongly.
     var appliedIndex: Int?
 
@@ -38,7 +40,8 @@ struct Suspicion {
             .observed(.misstatedLog), .observed(.acceptedMissingEntry),
             .observed(.acknowledgedEntryLost):
             variables = [.log, .base]
-        case .observed(.keptConflictingEntries): variables = [.log]
+        case .observed(.keptConflictingEntries), .observed(.acknowledgedBeyondSnapshot):
+            variables = [.log]
         case .observed(.snapshotWentBack): variables = [.base, .log]
         case .violation(.commit), .observed(.leaderCommittedBeyondLog): variables = [.commit, .log]
         case .observed(.committedUnsaved):
@@ -100,6 +103,7 @@ struct Suspicion {
             (node, variables, operations) = (id, [], [.send, .wake, .timer])
         case .impatient(let id, let leader, _):
             (node, peer, variables, operations) = (id, leader, [.timer, .term], [.timer])
+            isImpatient = true
         case .crawled(let id, let follower, _, _, _):
             (node, peer, variables, repeats) = (id, follower, [.next], true)
         case .repeated(let request, _, _, _):

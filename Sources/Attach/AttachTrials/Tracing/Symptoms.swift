@@ -29,6 +29,8 @@ struct Symptoms {
 
     /// How many statements that write the wrong variable are always shown.
     private static let writeLimit = 3
+    /// How many of a handler's last lines show why it has returned without resetting a timer.
+    private static let handlerLines = 4
 
     /// - Parameter end: the last request before the finding.
     init(of finding: AttachFinding, in run: TracedRun, through end: Int) {
@@ -54,6 +56,7 @@ struct Symptoms {
             lines = [handler].compactMap(\.self).map { ($0, .failure) } + lines
         }
         if case .observed(.matchIndexTooHigh) = finding.kind { addMissingReset(before: after) }
+        if suspicion.isImpatient { addLastRequestBeforeTimeout(of: node) }
         addPauses(of: node)
         if isStall || suspicion.repeats {
             addExchange(of: node, before: after)
@@ -121,6 +124,21 @@ struct Symptoms {
         add([all.waits.last { [.put, .apply].contains(run[$0]?.operation) }], .suspect)
         add([all.waits.first { run[$0]?.operation == .wait }], .related)
         goroutines = all
+    }
+
+    /// Adds how a follower handled the last request from a leader before it campaigned.
+    private mutating func addLastRequestBeforeTimeout(of node: NodeID) {
+        let own: [Int] = (run.horizon...end).filter { run.requests[$0].node == node }
+        let campaign: Int? = own.last {
+            run.requests[$0].exchange?.sent.contains(where: \.message.kind.asksForVote) == true
+        }
+        let heard: Int? = own.last { index in
+            let kind: NodeMessage.Kind? = run.requests[index].exchange?.delivered?.message.kind
+            return index < campaign ?? end && [.append, .heartbeat, .snapshot].contains(kind)
+        }
+        guard let heard else { return }
+        omissions = run.ownWork(in: heard).prefix(Self.handlerLines) + omissions
+        addStep(heard, .suspect)
     }
 
     /// Adds the lines at which goroutines were paused. A pause point is named after its function.

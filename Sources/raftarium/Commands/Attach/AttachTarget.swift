@@ -172,8 +172,9 @@ struct AttachTargetError: Error {
         case .launch(let error) where error.code == EACCES && error.path.hasSuffix("/adapter"):
             message = say("cli.attach.noExec", ["path": error.path])
         case .limit(let limit, let problem):
+            let culprit: String = say(limit == .adapter ? "cli.attach.adapter" : "cli.attach.code")
             message =
-                narrator.sentence(problem, say("cli.attach.code")) + "\n"
+                narrator.sentence(problem, culprit) + "\n"
                 + say(.member(limit.rawValue, of: "cli.attach.limit"))
         case .launch(let error): message = AttachTargetError.message(error)
         case .protocolViolation(let error): message = narrator.message(error)

@@ -38,6 +38,7 @@ func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {
 	// Start a new time slice, so that Go has no reason to preempt one of the node's goroutines.
 	runtime.Gosched()
 	if request.Do == "start" {
+		l.checkMake()
 		l.servers[request.Node] = &server{
 			id:            request.Node,
 			clusterSize:   request.Nodes,
@@ -59,6 +60,33 @@ func (l *lab) handle(request *protocol.Request, answer *protocol.Answer) {
 		server.node = nil
 	} else if server.node != nil {
 		server.node.handle(request, answer)
+	}
+}
+
+// rejectSignature ends the attempt without a verdict. Raftarium knows this panic by its first words.
+func rejectSignature(name, wanted string) {
+	panic("attach can't call your " + name + ". Give it the lab's signature: " + name + wanted)
+}
+
+func (l *lab) checkMake() {
+	signature := l.makeRaft.Type()
+	kinds := []reflect.Kind{reflect.Slice, reflect.Int, reflect.Pointer, reflect.Chan}
+	isUsual := signature.NumOut() > 0 &&
+		(signature.NumIn() == len(kinds) || signature.NumIn() == len(kinds)+1 && signature.IsVariadic())
+	for i, kind := range kinds {
+		isUsual = isUsual && signature.In(i).Kind() == kind
+	}
+	if !isUsual {
+		rejectSignature("Make", "(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg)")
+	}
+}
+
+func (l *lab) checkStartSignature() {
+	const isLeaderResult = 2
+	signature := l.methods["Start"].Type
+	isCallable := l.accepts("Start", 0) || signature != nil && signature.IsVariadic()
+	if !isCallable || signature.NumOut() <= isLeaderResult || !isBool(signature.Out(isLeaderResult)) {
+		rejectSignature("Start", "(command interface{}) (int, int, bool)")
 	}
 }
 

@@ -150,6 +150,9 @@ func (n *node) start() {
 	making := n.spawn("Make", func() {
 		raft := n.lab.makeRaft.Call([]reflect.Value{peers, me, n.server.persister, n.service.applyCh})[0]
 		n.raft = reflect.ValueOf(raft.Interface())
+		if !n.raft.IsValid() || n.raft.Kind() == reflect.Pointer && n.raft.IsNil() {
+			panic("Make returned nil")
+		}
 		n.lab.learnType(n.raft)
 		go n.service.run()
 	})
@@ -177,6 +180,7 @@ func (n *node) tick() {
 }
 
 func (n *node) propose(command int64) {
+	n.lab.checkStartSignature()
 	answer, wasConsistent, wasLeader, term := n.answer, n.isConsistent(), n.isLeader, n.term
 	n.spawn("Start", func() {
 		results := n.invoke("Start", int(command))
