@@ -35,6 +35,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "attach.says": ["harmlessVote"],
         "ballot": ["last"],
         "breach": ["nobody"],
+        "cli.export": ["twoArticles", "staleDescriptions", "otherTitle", "rewordedCaption"],
         "cli.file": ["notSimulated"],
         "clients": ["more", "title"],
         "comparison": [

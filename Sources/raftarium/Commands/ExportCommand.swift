@@ -199,7 +199,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
             }
             for (kind, target) in outputs {
                 let product: Product = progress.showing(target == "-" ? source.name : target) {
-                    make(kind, script, span, named: source.publicName, page, theme)
+                    make(kind, script, span, named: source.fallbackTitle, page, theme)
                 }
                 try save(product, to: target, as: kind)
                 if kind == .film || kind == .svg { warnIfMisnamed(svg: target) }
@@ -263,7 +263,7 @@ struct ExportCommand: ParsableCommand, ValidatedCommand {
     private func save(_ article: MarkdownArticle, to target: String) throws {
         let files = try MarkdownFiles(path: target)
         let report: MarkdownFiles.Report = try files.write(article)
-        if !files.isEdited { confirm(target, as: .markdown) }
+        if report.hasRewrittenText { confirm(target, as: .markdown) }
         for line in article.linesWithoutInspector {
             printError(say("cli.export.noInspector", ["file": file ?? "", "line": line]))
         }

@@ -19,5 +19,12 @@ struct TidyCommand: ParsableCommand {
             throw reportError(say("cli.tidy.fails", ["name": source.name]), status: 1)
         }
         printScript("\(text)")
+        for (branch, captions) in (try? source.export(walkthrough))?.captionsOnOtherBranches ?? [] {
+            let line: Command = .branch(.switchBranch(branch))
+            printError(
+                "\(source.name): "
+                    + say("cli.tidy.otherBranch", count: captions.count, ["line": line]))
+            for caption in captions { printError("  " + caption) }
+        }
     }
 }

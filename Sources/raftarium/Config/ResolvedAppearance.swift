@@ -96,6 +96,7 @@ struct ResolvedAppearance {
             library.entries, broken: library.broken, chosen: themeName)
         model.preferences.keyMap = KeyMap(config.keys)
         model.preferences.library = .builtIn
+        model.preferences.configFile = folder.file.pathFromHome
         model.preferences.layout = plan.layout.value
         model.preferences.rules = model.preferences.rules ?? config.rules
         model.preferences.hasMotion = config.hasMotion

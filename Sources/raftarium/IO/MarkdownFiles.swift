@@ -4,12 +4,14 @@ import Platform
 /// An article and its folder of figures, as they are on disk.
 ///
 /// An untouched article is rewritten. An edited one is its author's, and only its figures change.
+/// So is one with several stories, or with another story and any text of the author's.
 struct MarkdownFiles {
     /// What the author has to know about an export.
     struct Report {
         var notes: [String] = []
         /// The Markdown of the pages that an edited article lacks.
         var additions = ""
+        var hasRewrittenText = false
     }
 
     private let path: String
@@ -19,8 +21,6 @@ struct MarkdownFiles {
     private let links: [FigureLink]
     /// The author's text around an untouched or new article; nil if it has been edited.
     private let surroundings: (before: String, after: String)?
-
-    var isEdited: Bool { surroundings == nil }
 
     /// A file that marks a folder whose article was moved away, and may still link to it.
     private static let sharedMarker = ".shared"
@@ -36,12 +36,11 @@ struct MarkdownFiles {
         let exact: String? = SignedFiles.exists(path) ? SignedFiles.contents(of: path) : ""
         text = exact ?? Self.text(of: path)
         links = FigureLink.all(in: text)
-        surroundings = exact == "" ? ("", "") : exact.flatMap(SignedText.surroundings)
         let articleCount: Int = SignedText.count(in: text)
-        guard articleCount <= 1 else {
-            throw reportError(say("cli.export.twoArticles", ["file": path]))
-        }
-        guard exact == "" || articleCount == 1 || !linkedFolders.isEmpty else {
+        surroundings =
+            exact == ""
+            ? ("", "") : articleCount == 1 ? exact.flatMap(SignedText.surroundings) : nil
+        guard exact == "" || articleCount > 0 || !linkedFolders.isEmpty else {
             throw reportError(say("cli.export.notOurs", ["file": path]))
         }
     }
@@ -51,6 +50,16 @@ struct MarkdownFiles {
         guard let (before, after) = surroundings else { return try refreshFigures(of: article) }
         let folder: String = ownFolder
         let stored: [FigureName: String] = figures(in: folder)
+        let (formerFolder, former) = planForEditedText(of: article)
+        let hasAuthorsText: Bool = !(before + after).allSatisfy {
+            $0.isWhitespace || $0 == "\u{FEFF}"
+        }
+        let signed = FigureLink.all(in: String(text.dropFirst(before.count).dropLast(after.count)))
+        if hasAuthorsText,
+            !signed.contains(where: { former.matched.contains($0.name) && $0.isIn(formerFolder) })
+        {
+            return try refreshFigures(of: article)
+        }
         let marker = "\(parent)\(folder)/\(Self.sharedMarker)"
         let otherLinks: [FigureLink] =
             FigureLink.all(in: before + after).filter { $0.isIn(folder) }
@@ -64,7 +73,7 @@ struct MarkdownFiles {
             article, folder: folder, keeping: isShared ? stored : [:], links: otherLinks,
             rewritesText: true)
         if isOrphaned {
-            guard plan.hasMatches else {
+            guard !plan.matched.isEmpty else {
                 throw reportError(
                     say("cli.export.otherStory", ["folder": parent + folder, "file": path]))
             }
@@ -73,23 +82,43 @@ struct MarkdownFiles {
         try save(plan.files, in: folder)
         try TextFile.replace(path, with: before + SignedText.signing(plan.text) + after)
         if !isShared {
-            for name in Set(stored.keys).subtracting(plan.files.map(\.name)) {
+            for name in Set(stored.keys).subtracting(plan.files.map(\.name)) where !name.isAuthors {
                 if SignedFiles.isOurs(file(name, in: folder)) { unlink(file(name, in: folder)) }
             }
         }
-        return Report(notes: notes(on: folder, unmatched: plan.unmatched))
+        var notes: [String] = notes(on: folder, unmatched: plan.unmatched) + changes(in: former)
+        if !isShared, !former.renumbered.isEmpty {
+            let names: String = former.renumbered.map(\.description).joined(separator: ", ")
+            notes.append(say("cli.export.renumbered", ["folder": parent + folder, "names": names]))
+        }
+        return Report(notes: notes, hasRewrittenText: true)
     }
 
-    private func refreshFigures(of article: MarkdownArticle) throws -> Report {
-        func makePlan(for folder: String) -> FigurePlan {
-            FigurePlan(
+    /// A renamed article still links to the folder with its former name, and one that was put
+    /// together from several links to the folder of each.
+    private func planForEditedText(of article: MarkdownArticle) -> (
+        folder: String, plan: FigurePlan
+    ) {
+        func plan(for folder: String) -> (folder: String, plan: FigurePlan) {
+            let plan = FigurePlan(
                 article, folder: folder, keeping: figures(in: folder),
                 links: links.filter { $0.isIn(folder) } + neighborsLinks(to: folder),
                 rewritesText: false)
+            return (folder, plan)
         }
-        // A renamed article still links to the folder with its former name.
-        let folder: String = linkedFolders.first { makePlan(for: $0).hasMatches } ?? ownFolder
-        let plan: FigurePlan = makePlan(for: folder)
+        return linkedFolders.map(plan).filter { !$0.plan.matched.isEmpty }.max {
+            $0.plan.matched.count < $1.plan.matched.count
+        } ?? plan(for: ownFolder)
+    }
+
+    private func changes(in plan: FigurePlan) -> [String] {
+        let captions: [String] = plan.changedCaptions
+        return captions.isEmpty
+            ? [] : [say("cli.export.changedScenes")] + captions.map { "  " + $0 }
+    }
+
+    private func refreshFigures(of article: MarkdownArticle) throws -> Report {
+        let (folder, plan) = planForEditedText(of: article)
         let existing: [FigureName] = plan.files.map(\.name).filter {
             SignedFiles.exists(file($0, in: folder))
         }
@@ -107,27 +136,16 @@ struct MarkdownFiles {
         func lines(_ names: [FigureName]) -> [String] {
             names.compactMap(plan.line).map { "  " + $0 }
         }
-        let outdated: [FigureName] = own.filter { plan.isOutdated($0) && !edited.contains($0.name) }
-            .map(\.name)
-        if !outdated.isEmpty {
-            report.notes += [say("cli.export.staleDescriptions")] + lines(outdated)
-        }
+        if plan.matched.isEmpty { report.notes.append(say("cli.export.newStory", ["file": path])) }
+        report.notes += changes(in: plan)
         // Once the author has removed its link, an old figure is no longer news.
         let unmatched: [FigureName] = plan.unmatched.filter(linked.contains)
         let unlinked: [FigureName] = existing.filter { !linked.contains($0) }
         report.notes +=
             notes(on: folder, unmatched: unmatched, edited: edited, unlinked: unlinked)
             + lines(unlinked)
-        if !unmatched.isEmpty, plan.ofOtherStory.isSuperset(of: unmatched) {
-            report.notes.append(say("cli.export.otherTitle"))
-        } else if !unmatched.isEmpty, !report.additions.isEmpty {
-            report.notes.append(say("cli.export.rewordedCaption"))
-        }
         report.notes += plan.insertions.map {
             say("cli.export.newFigure", ["name": $0.name, "previous": $0.previous])
-        }
-        for other in linkedFolders where other != folder {
-            report.notes += notes(on: other, unmatched: makePlan(for: other).unmatched)
         }
         return report
     }
@@ -183,8 +201,10 @@ struct MarkdownFiles {
 
     private func figures(in folder: String) -> [FigureName: String] {
         let names: [FigureName] = entries(of: folder).compactMap { FigureName($0) }
-        return Dictionary(
+        let all = Dictionary(
             uniqueKeysWithValues: names.map { ($0, Self.text(of: file($0, in: folder))) })
+        // A file with a name of the author's is a drawing of theirs, or a figure that was renamed.
+        return all.filter { !$0.key.isAuthors || FigureStamp(in: $0.value) != nil }
     }
 
     private func save(_ figures: [(name: FigureName, svg: String)], in folder: String) throws {

@@ -7,6 +7,12 @@ extension ScriptSource {
     /// Its name without the folders of its path, which are private.
     var publicName: String { String(name.split(separator: "/").last ?? "") }
 
+    /// The heading of a story without a title. An automatic recording's name is only a time stamp.
+    var fallbackTitle: String {
+        publicName.prefix { $0 != "." }.contains(where: \.isLetter)
+            ? publicName : say("cli.export.untitled")
+    }
+
     /// What every export of this script starts from.
     /// - Throws: an `ExportError`.
     func export(_ walkthrough: Walkthrough, branch: String? = nil) throws -> ExportSource {

@@ -91,6 +91,12 @@ extension [String: String] {
 }
 
 extension URL {
+    /// Its path, with `~` for the home folder.
+    var pathFromHome: String {
+        let home: String = ProcessInfo.processInfo.environment.homeFolder.path + "/"
+        return path.hasPrefix(home) ? "~/" + path.dropFirst(home.count) : path
+    }
+
     /// Whether the file is empty, as happens when the disk was full.
     var isEmptyFile: Bool {
         var file = stat()

@@ -4,8 +4,8 @@ extension Walkthrough {
     /// The path from the start to the final position as a linear script, without side branches,
     /// digests or options that have their default value.
     ///
-    /// So that it can be edited, the script has step counts and names an engine only if it takes
-    /// another path without them.
+    /// It counts the steps to each caption, which then stays on its event if an edit only shifts
+    /// times. It names the newest engine that takes the same path.
     /// - Returns: nil if no such script leads to the same end.
     package func tidied() -> Session? {
         guard let history = runner.history, history.world.source != .log else { return nil }
@@ -23,16 +23,14 @@ extension Walkthrough {
         let header = ((title.map { [.title($0)] } ?? []) + teachesLines).map {
             SessionLine(.narration($0))
         }
-        let own: Engine? = history.world.setup.engine
-        let mayOmitEngine: Bool = !history.world.setup.needsEngineNamed
-        for (engine, isExact) in [(nil, false), (own, false), (own, true)]
-        where engine != nil || mayOmitEngine {
+        let own: Engine = history.world.setup.engine
+        for (engine, isExact) in [(.newest, false), (own, false), (own, true)] {
             let body =
                 history.world.isObserved
                 ? observations(in: history)
                 : LinearizedBranch(history, bodyItems, isExact: isExact).lines
             var plan = ClusterPlan(history.world.setup)
-            plan.options.engine = engine
+            plan.options.engine = history.world.isObserved && engine == .newest ? nil : engine
             let session = Session(
                 lines: [SessionLine(.format(version: Session.formatVersion))] + header
                     + [SessionLine(.cluster(plan))] + body)
@@ -106,7 +104,10 @@ private struct LinearizedBranch {
                 next += 1
             }
             guard let world = world(at: moves) else { continue }
-            advance(to: entry.time, in: world)
+            let precedesCaption: Bool = items[next...].contains { $0.narration.isCaption }
+            advance(
+                to: entry.time, in: world,
+                countsSteps: precedesCaption && entry.time == world.lastStepAt)
             if let command = LinearizedBranch.command(entry.input, changing: world.options) {
                 let isEarly = isExact && now < entry.time
                 let moment = Moment.step(steps, later: entry.time - world.lastStepAt)
@@ -125,15 +126,19 @@ private struct LinearizedBranch {
     private mutating func append(_ item: Narrated, notAfter limit: VirtualTime) {
         guard var world = world(at: item.place.moves) else { return }
         let nextMove: VirtualTime = min(limit, world.nextStepTime() ?? limit)
-        advance(to: max(now, min(world.lastStepAt + item.later, nextMove)), in: world)
+        advance(
+            to: max(now, min(world.lastStepAt + item.later, nextMove)), in: world, countsSteps: true
+        )
         lines.append(SessionLine(repeating: item))
     }
 
-    /// Advances with `run`, or with `step` where more events are due at the same instant.
-    private mutating func advance(to time: VirtualTime, in world: Simulation) {
+    /// Advances with `run`, or with `step` if asked to, or if more events are due at that instant.
+    private mutating func advance(
+        to time: VirtualTime, in world: Simulation, countsSteps: Bool = false
+    ) {
         var following = world
         let isLastAtInstant = following.nextStepTime().map { $0 > time } ?? true
-        if world.steps > steps, !isLastAtInstant || time <= now {
+        if world.steps > steps, countsSteps || !isLastAtInstant || time <= now {
             lines.append(SessionLine(.step(count: world.steps - steps, .event)))
             now = world.lastStepAt
         }

@@ -1,31 +1,37 @@
 import TerminalUI
 
-/// The name of a figure's file, such as `page-03.svg`. A file with any other name is the author's.
+/// The name of a figure's file, such as `page-03.svg`.
 package struct FigureName: Hashable, Comparable, CustomStringConvertible {
     enum Kind: String { case page, ladder }
 
-    let kind: Kind
-    let number: Int
+    /// Nil for a name that the author has chosen.
+    private(set) var kind: Kind?
+    private(set) var number = 0
+    package let description: String
+
+    package var isAuthors: Bool { kind == nil }
 
     init(_ kind: Kind, _ number: Int) {
         self.kind = kind
         self.number = number
+        description = "\(kind.rawValue)-\(number.zeroPadded(to: 2)).svg"
     }
 
     package init?(_ name: String) {
+        guard name.hasSuffix(".svg") else { return nil }
+        description = name
         let parts: [Substring] = name.split { $0 == "-" || $0 == "." }
         // A narrow type leaves room to count on from any number.
         guard parts.count == 3, let kind = Kind(rawValue: String(parts[0])),
-            let number = Int32(parts[1])
-        else { return nil }
-        self.init(kind, Int(number))
-        guard description == name else { return nil }
+            let number = Int32(parts[1]),
+            FigureName(kind, Int(number)).description == name
+        else { return }
+        self.kind = kind
+        self.number = Int(number)
     }
 
-    package var description: String { "\(kind.rawValue)-\(number.zeroPadded(to: 2)).svg" }
-
     package static func < (one: Self, other: Self) -> Bool {
-        (one.kind.rawValue, one.number) < (other.kind.rawValue, other.number)
+        (one.number, one.description) < (other.number, other.description)
     }
 }
 
@@ -37,15 +43,6 @@ package struct FigureLink {
     /// The text since the previous link.
     let precedingText: Substring
 
-    /// Empty unless it is an image in Markdown.
-    var altText: Substring {
-        guard let start = precedingText.ranges(of: "![").last?.upperBound,
-            let end = precedingText[start...].ranges(of: "](").last?.lowerBound,
-            !precedingText[end...].contains(")")
-        else { return "" }
-        return precedingText[start..<end]
-    }
-
     package static func all(in text: String) -> [FigureLink] {
         var links: [FigureLink] = []
         var start: String.Index = text.startIndex
@@ -54,7 +51,7 @@ package struct FigureLink {
             let path = String(
                 before.reversed().prefix { !"(<\"'=:".contains($0) && !$0.isNewline }.reversed())
             guard let slash = path.lastIndex(of: "/"),
-                let name = FigureName(String(path[slash...].dropFirst()))
+                let name = FigureName(decoded(path[slash...].dropFirst()))
             else { continue }
             let folder: Substring = path[..<slash].drop { $0 == " " }.trimmingPrefix("./")
             links.append(FigureLink(folder: String(folder), name: name, precedingText: before))
@@ -68,8 +65,10 @@ package struct FigureLink {
         decodedFolder.split(separator: "/").last == path.split(separator: "/").last
     }
 
-    package var decodedFolder: String {
-        let parts: [Substring] = folder.split(separator: "%", omittingEmptySubsequences: false)
+    package var decodedFolder: String { Self.decoded(folder[...]) }
+
+    private static func decoded(_ text: Substring) -> String {
+        let parts: [Substring] = text.split(separator: "%", omittingEmptySubsequences: false)
         var bytes: [UInt8] = Array(parts[0].utf8)
         for part in parts.dropFirst() {
             let byte = UInt8(part.prefix(2), radix: 16)

@@ -4,12 +4,13 @@ import TerminalUI
 package struct FigurePlan {
     /// The figures' files with their contents, both new and refreshed.
     package private(set) var files: [(name: FigureName, svg: String)] = []
-    /// The names in use whose page the article doesn't have.
-    package private(set) var unmatched: [FigureName] = []
-    /// Those of them that record another title or another cluster.
-    package private(set) var ofOtherStory: Set<FigureName> = []
-    /// Whether any name in use belongs to a page of the article.
-    package private(set) var hasMatches = false
+    /// The story's figures whose page it no longer has.
+    package let unmatched: [FigureName]
+    /// The names in use that belong to its pages.
+    package var matched: Set<FigureName> { Set(matches.keys) }
+
+    private let matches: [FigureName: FigureRecognizer.Match]
+    private let series: String
     private let rewritesText: Bool
     private let article: MarkdownArticle
     private let folder: String
@@ -32,17 +33,18 @@ package struct FigurePlan {
         self.folder = folder
         self.rewritesText = rewritesText
         var taken: Set<FigureName> = Set(stored.keys).union(links.map(\.name))
-        for name in taken.sorted() {
-            let stamp: FigureStamp? =
-                stored[name].flatMap(FigureStamp.init(in:))
-                ?? inferredStamp(of: name, stored, links)
-            refresh(name, stamp)
+        let story = FigureRecognizer(article, stored: stored, links: links).story
+        (matches, unmatched) = (story.matches, story.unmatched)
+        series = story.series ?? FigureStamp.digest([article.story, "\(taken.count)"])
+        for (name, match) in matches.sorted(by: { $0.key < $1.key }) {
+            knownPages.formUnion(match.pages)
+            assign(match.figure, to: name, owner: match.pages[0])
         }
         let isFolderNew: Bool = taken.isEmpty
         for (index, figure) in article.figures.enumerated() where names[index] == nil {
             let highest: Int = taken.filter { $0.kind == figure.name.kind }.max()?.number ?? 0
             let name: FigureName =
-                isFolderNew ? figure.name : FigureName(figure.name.kind, highest + 1)
+                isFolderNew ? figure.name : FigureName(figure.name.kind ?? .page, highest + 1)
             if !isFolderNew { taken.insert(name) }
             newFigures.insert(index)
             assign(index, to: name, owner: figure.pages[0].key)
@@ -64,6 +66,8 @@ package struct FigurePlan {
             case .heading(let text): heading = edited.containsSubstring(text) ? [] : [text]
             case .text(_, nil): break
             case .text(_, let page?) where oldPages.contains(page): break
+            case .text(let text, let page?)
+            where !withNewFigure.contains(page) && edited.containsSubstring(text): break
             case .figure(let index) where !newFigures.contains(index): break
             case .text, .figure:
                 parts += heading + [markdown(block)]
@@ -78,14 +82,21 @@ package struct FigurePlan {
         indexes[name].map { link(to: name, article.figures[$0]) }
     }
 
-    /// Whether a link's alt text gives a node a state that its figure no longer shows.
-    package func isOutdated(_ link: FigureLink) -> Bool {
-        guard let index = indexes[link.name] else { return false }
-        let current: [String] = article.figures[index].description.split(separator: ". ").map(
-            Self.letters)
-        return link.altText.split(separator: ". ").contains {
-            article.describesNode($0) && !current.contains(Self.letters($0))
+    /// The captions whose scene is no longer the one that their figure has shown.
+    package var changedCaptions: [String] {
+        var shown: [String: String] = [:]
+        for match in matches.values {
+            for page in match.pages { shown[page] = match.formerScene }
         }
+        return article.figures.filter { $0.name.kind == .page }.flatMap { figure in
+            figure.pages.filter { shown[$0.key] ?? figure.picture.scene != figure.picture.scene }
+        }.map(\.caption).filter { !$0.isEmpty }
+    }
+
+    /// The files whose pages have other names in a new folder.
+    package var renumbered: [FigureName] {
+        matches.filter { !$0.key.isAuthors && article.figures[$0.value.figure].name != $0.key }.keys
+            .sorted()
     }
 
     /// The new figures that follow an old one. Their numbers don't tell where they belong.
@@ -111,70 +122,15 @@ package struct FigurePlan {
         }
     }
 
-    private mutating func refresh(_ name: FigureName, _ stamp: FigureStamp?) {
-        guard let stamp else { return unmatched.append(name) }
-        let hasGainedTitle: Bool = !rewritesText && stamp.story == article.untitledStory
-        guard stamp.story == article.story || hasGainedTitle else {
-            ofOtherStory.insert(name)
-            return unmatched.append(name)
-        }
-        knownPages.formUnion(stamp.pages)
-        let owner: String = stamp.pages[0]
-        let index: Int? = article.figures.firstIndex { $0.pages.contains { $0.key == owner } }
-        guard let index else { return unmatched.append(name) }
-        assign(index, to: name, owner: owner)
-    }
-
     private mutating func assign(_ index: Int, to name: FigureName, owner: String) {
         let figure: MarkdownArticle.Figure = article.figures[index]
         let others: [String] = figure.pages.map(\.key).filter { $0 != owner }
-        let stamp = FigureStamp(story: article.story, pages: [owner] + others)
+        let stamp = FigureStamp(
+            story: article.story, pages: [owner] + others, series: series, picture: figure.picture)
         files.append((name, figure.svg + stamp.comment))
         indexes[name] = index
-        hasMatches = hasMatches || !newFigures.contains(index)
         // A new link follows the first caption, so it needs a file that will stay with that one.
         if !rewritesText || owner == figure.pages[0].key { names[index] = name }
     }
 
-    /// A figure from Raftarium 0.9 records nothing, and neither does a missing one. It belongs to
-    /// the page whose caption precedes its link. The author may have moved that link, so either
-    /// its number or its description must agree too.
-    private func inferredStamp(
-        of name: FigureName, _ stored: [FigureName: String], _ links: [FigureLink]
-    ) -> FigureStamp? {
-        let before: [String] = links.filter { $0.name == name }.map {
-            Self.letters($0.precedingText)
-        }
-        let title: Substring? = stored[name].flatMap(Self.title)
-        let isTitleUnique: Bool = stored.values.count { Self.title($0) == title } == 1
-        let sentences: [Substring] = isTitleUnique ? title?.split(separator: ". ") ?? [] : []
-        for figure in article.figures where figure.name.kind == name.kind {
-            let description: String = SVGWriter.escaped(figure.description)
-            let looksAlike: Bool =
-                !sentences.isEmpty && sentences.allSatisfy { description.containsSubstring($0) }
-            let pages: [MarkdownArticle.Page] = figure.pages.filter { page in
-                guard looksAlike || page.number == name.number else { return false }
-                let caption: String = Self.letters(page.caption[...])
-                return !caption.isEmpty && before.contains { $0.containsSubstring(caption) }
-            }
-            if !pages.isEmpty { return FigureStamp(story: article.story, pages: pages.map(\.key)) }
-        }
-        return nil
-    }
-
-    private static func title(_ svg: String) -> Substring? {
-        svg.prefix(longestSVGHeader).firstRange(of: "<title>").map {
-            svg[$0.upperBound...].prefix { $0 != "<" }
-        }
-    }
-
-    private static let longestSVGHeader = 1_000
-
-    /// A text without all that escaping or a formatter may have changed.
-    private static func letters(_ text: Substring) -> String {
-        let markup: [String] = ["&lt;", "&gt;", "&amp;", "<strong>", "</strong>"]
-        return markup.reduce(String(text)) { $0.replacing($1, with: "") }.filter {
-            $0.isLetter || $0.isNumber
-        }
-    }
 }

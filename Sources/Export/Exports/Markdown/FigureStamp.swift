@@ -1,36 +1,59 @@
 import RaftSim
 
-/// The comment in which a figure records its story and its captions, each as a digest.
+/// The comments in which a figure records its story, its captions and its picture, as digests.
 package struct FigureStamp: Equatable {
+    /// What a figure shows, whatever its theme and size.
+    struct Picture: Equatable {
+        let scene: String
+        /// The page's pane, or for a ladder, a constant.
+        let view: String
+    }
+
+    /// The story's title and cluster at the last export.
     let story: String
     /// The figure belongs to the first of these pages, and the others share it. Never empty.
-    var pages: [String]
+    let pages: [String]
+    /// The same for all figures of one story, however it is revised.
+    let series: String
+    /// Nil for a figure from Raftarium 1.0, which has only the first comment.
+    let picture: Picture?
 
-    private static let opening = "<!-- raftarium-figure "
+    private static let pagesOpening = "<!-- raftarium-figure "
+    private static let pictureOpening = "<!-- raftarium-scene "
 
-    init(story: String, pages: [String]) {
+    init(story: String, pages: [String], series: String, picture: Picture?) {
         self.story = story
         self.pages = pages
+        self.series = series
+        self.picture = picture
     }
 
     /// - Returns: nil for any other file, and for a figure from Raftarium 0.9.
-    init?(in svg: String) {
+    package init?(in svg: String) {
         let lines = svg.utf8.split(whereSeparator: { $0 == UInt8(ascii: "\n") })
-        guard let line = lines.last(where: { $0.starts(with: Self.opening.utf8) }) else {
-            return nil
+        func words(after opening: String) -> [String] {
+            guard let line = lines.last(where: { $0.starts(with: opening.utf8) }) else { return [] }
+            return Substring(line).dropFirst(opening.count).split(separator: " ").dropLast().map(
+                String.init)
         }
-        let words = Substring(line).dropFirst(Self.opening.count).split(separator: " ").dropLast()
-        guard let story = words.first, words.count > 1 else { return nil }
-        self.init(story: String(story), pages: words.dropFirst().map(String.init))
+        let first: [String] = words(after: Self.pagesOpening)
+        let second: [String] = words(after: Self.pictureOpening)
+        guard first.count > 1 else { return nil }
+        self.init(
+            story: first[0], pages: Array(first.dropFirst()), series: second.first ?? first[0],
+            picture: second.count > 2 ? Picture(scene: second[1], view: second[2]) : nil)
     }
 
-    var comment: String { Self.opening + ([story] + pages).joined(separator: " ") + " -->\n" }
+    var comment: String {
+        let first: String = Self.pagesOpening + ([story] + pages).joined(separator: " ") + " -->\n"
+        guard let picture else { return first }
+        return first + "\(Self.pictureOpening)\(series) \(picture.scene) \(picture.view) -->\n"
+    }
 
-    /// A story is its title and its cluster, which stay the same when it is revised or tidied.
-    static func story(of script: ExportSource, titled title: String?) -> String {
+    static func story(of script: ExportSource) -> String {
         let setup: ClusterSetup = script.history.world.setup
         return digest([
-            title ?? "", "\(setup.nodeCount)", "\(setup.seed)", setup.options.rules.rawValue,
+            script.title ?? "", "\(setup.nodeCount)", "\(setup.seed)", setup.options.rules.rawValue,
         ])
     }
 

@@ -22,6 +22,7 @@ package struct MarkdownArticle {
         let name: FigureName
         let svg: String
         let description: String
+        let picture: FigureStamp.Picture
         var pages: [Page]
     }
 
@@ -42,8 +43,6 @@ package struct MarkdownArticle {
     }
 
     let story: String
-    /// The same story before it had a title.
-    let untitledStory: String
     private(set) var figures: [Figure] = []
     private(set) var blocks: [Block] = []
     /// The lines of the captions whose inspector is about something that doesn't exist.
@@ -58,8 +57,7 @@ package struct MarkdownArticle {
         options: Options
     ) {
         self.options = options
-        story = FigureStamp.story(of: script, titled: script.title)
-        untitledStory = FigureStamp.story(of: script, titled: nil)
+        story = FigureStamp.story(of: script)
         l10n = Localizer(of: script.history.world, catalog: script.catalog)
         captions = Self.captions(of: script.pages)
         if let title = script.title { add("# " + MarkdownText.paragraph(title)) }
@@ -82,13 +80,6 @@ package struct MarkdownArticle {
             addLadders(of: section.span, in: (index, sectionKeys[index]), script)
         }
         if let point = script.takeaway { add("> " + MarkdownText.paragraph(point)) }
-    }
-
-    /// Whether a text has the words with which a figure's description gives each node's state.
-    func describesNode(_ text: Substring) -> Bool {
-        let words: String = l10n.say(
-            "export.figureNode", ["node": "", "role": "", "term": "", "commit": "", "applied": ""])
-        return String(text.filter(\.isLetter)).containsSubstring(words.filter(\.isLetter))
     }
 
     private static func captions(of pages: [ScriptPage]) -> [ScriptPage: [Page]] {
@@ -154,7 +145,13 @@ package struct MarkdownArticle {
             figures[last].pages += own
         } else {
             let name = FigureName(.page, first.number)
-            add(Figure(name: name, svg: svg, description: figure.description, pages: own))
+            let picture = FigureStamp.Picture(
+                scene: String(screen.sceneDigest, radix: 16),
+                view: (page.view ?? page.focus?.view)?.pane.rawValue ?? "nodes")
+            add(
+                Figure(
+                    name: name, svg: svg, description: figure.description, picture: picture,
+                    pages: own))
         }
 
         guard let question = page.question else { return }
@@ -194,7 +191,11 @@ package struct MarkdownArticle {
             let previous: Int = figures.last { $0.name.kind == .ladder }?.name.number ?? -1
             let name = FigureName(.ladder, max(section.number, previous + 1))
             let svg: String = diagram.svg(script, layout)
-            return add(Figure(name: name, svg: svg, description: description, pages: pages))
+            let picture = FigureStamp.Picture(
+                scene: FigureStamp.digest(["\(first.time)", "\(last.time)"]), view: "ladder")
+            return add(
+                Figure(
+                    name: name, svg: svg, description: description, picture: picture, pages: pages))
         }
     }
 }

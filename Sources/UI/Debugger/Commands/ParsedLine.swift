@@ -37,6 +37,8 @@ package struct ParsedLine: Hashable, Sendable, CustomStringConvertible {
     }
 
     package var script: Command? { scriptLine?.command }
+    /// Whether it has a meaning in either language.
+    package var isCommand: Bool { scriptLine != nil || attached != nil }
 
     /// Nil if the line is not valid.
     package var kind: CommandKind? { attached?.kind ?? script?.kind }

@@ -2,7 +2,8 @@ import Narrators
 import RaftSim
 
 /// Builds a branch in which actions are removed, replaced or inserted, and all later actions and
-/// narration happen again at their virtual times.
+/// narration happen again at their virtual times. In a story with captions, they stay on their
+/// steps instead, as long as the edit has only shifted the times of those steps.
 ///
 /// It works on a copy of the session and in short slices, so it can be canceled.
 package struct EditedReplay: Sendable {
@@ -23,9 +24,13 @@ package struct EditedReplay: Sendable {
     /// The index of the first event that `advance` has not reported.
     private var reported: Int
     private var cues: ArraySlice<(after: Int, cue: Cue)> = []
+    /// Whether the new branch has taken the same steps as the original so far.
+    private var isInStep = false
 
     /// The simulated steps of one slice, which takes a few hundredths of a second.
     private static let slice = 4_096
+    /// After a longer wait, a caption goes by its time, so that a slice stays short.
+    private static let mostComparedSteps = 8 * slice
 
     /// Starts a branch of a session, to be kept.
     /// - Parameters:
@@ -51,6 +56,11 @@ package struct EditedReplay: Sendable {
         let outcome = commands.run(line, in: &self.session)
         if let new = self.history.action(atMove: fork + 1) {
             intent.follow(old, editedTo: new)
+            isInStep =
+                commands.attached == nil
+                && session.narrationHere.contains {
+                    $0.narration.isCaption && $0.place.moves > fork
+                }
             return
         }
         if case .refused(let reason) = outcome { throw .error("\(line): \(reason)") }
@@ -116,10 +126,20 @@ package struct EditedReplay: Sendable {
             var isLate = action?.time ?? .start > end
             if case .end = cue { isLate = end < original.branch.tip.time }
             let before = isLate ? nil : original.world(after: after)
-            if case .end = cue {} else { time = action?.time ?? before?.now ?? end }
+            if case .end = cue {
+                isInStep = false
+            } else {
+                time = action?.time ?? before?.now ?? end
+            }
             if case .narration(let item) = cue, let before { time = before.lastStepAt + item.later }
-            let steps =
+            var steps =
                 time > end || before?.hasFinished(time) == true ? nil : before?.steps(at: time)
+            if isInStep, let before, let same = counterpart(of: time, in: before) {
+                (time, steps) = same
+                end = max(end, time)
+            } else {
+                isInStep = false
+            }
             guard run(until: min(time, end), steps: steps ?? .max, &budget, observe) else { break }
             guard let before, time <= end else { return cues.removeAll() }
             if let action {
@@ -135,6 +155,20 @@ package struct EditedReplay: Sendable {
             budget -= 32
         }
         session.noteProgress()
+    }
+
+    /// Where the new branch has come as far as the original had at some time, with the number of
+    /// steps at that instant; nil if it takes another course.
+    private func counterpart(of time: VirtualTime, in original: Simulation) -> (
+        time: VirtualTime, steps: Int
+    )? {
+        var trial: History = history
+        guard original.steps - trial.stepCount <= Self.mostComparedSteps else { return nil }
+        while trial.stepCount < original.steps, trial.stepForward() {}
+        guard trial.world.course == original.course else { return nil }
+        let shifted: VirtualTime = trial.world.lastStepAt + time.elapsed(since: original.lastStepAt)
+        let same: VirtualTime = max(trial.world.now, min(shifted, trial.nextStepTime() ?? shifted))
+        return (same, trial.world.steps(at: same))
     }
 
     /// Takes the steps before `time`, and at most `steps` of those at that very instant.
@@ -190,6 +224,12 @@ extension Simulation {
     fileprivate func hasFinished(_ time: VirtualTime) -> Bool {
         var world = self
         return access != nil && world.nextStepTime() ?? .end > time
+    }
+
+    /// What the steps so far have done, whatever their times and the commands' values.
+    fileprivate var course: [[Int?]] {
+        let traffic: [Int?] = [steps, network.sentCount, network.deliveredCount]
+        return [traffic] + states.map { [$0.term, $0.lastIndex, $0.commit, $0.applied] }
     }
 
     /// How many steps have been taken at an instant.

@@ -26,7 +26,7 @@ package enum Key: Hashable, Sendable {
         case .character(" "): "space"
         case .character(let character): String(character)
         case .control(let character): "ctrl-\(character)"
-        case .alt(let character): "alt-\(character)"
+        case .alt(let character): "alt-" + (afterEscape?.name ?? String(character))
         case .enter: "enter"
         case .escape: "esc"
         case .tab: "tab"

@@ -129,7 +129,11 @@ package struct KeyDecoder: Sendable {
         case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"):
             return KeyDecoder.string(bytes)
         case 0x08, 0x7F: return .key(.control("w"), 2)
-        case 0..<0x20: return .key(.escape, 1)
+        // Some terminals send alt and an arrow as escape and that arrow's sequence.
+        case 0x1B where bytes.dropFirst(2).first == UInt8(ascii: "["):
+            return .key(.alt("\u{1B}"), 1)
+        case 0x1B, 0x03: return .key(.escape, 1)
+        case 0..<0x20: return .key(.alt(Character(Unicode.Scalar(bytes[1]))), 2)
         default:
             guard case .key(let key, let count) = KeyDecoder.character(bytes[1...]) else {
                 return .unfinished
@@ -220,5 +224,15 @@ extension Key {
         case 0..<32: return nil
         default: self = .character(Character(Unicode.Scalar(byte)))
         }
+    }
+}
+
+extension Key {
+    /// For alt with a key that is no character, such as enter, that key.
+    package var afterEscape: Key? {
+        guard case .alt(let character) = self, let byte = character.asciiValue, byte < 0x20 else {
+            return nil
+        }
+        return byte == 0x1B ? .escape : Key(ascii: byte)
     }
 }

@@ -31,7 +31,8 @@ extension Model {
         }
         let count: Int = runner.narration.count
         perform(ParsedLine(line), echo: text)
-        guard runner.narration.count > count, narration.removableText != nil else { return }
+        guard runner.narration.count > count, narration.removableText != nil || narration.isTitle
+        else { return }
         lessonState.visitedPage = nil
         playback.jumps.noteChange(from: nil, to: runner.narration[count])
     }
@@ -158,6 +159,8 @@ extension Model {
     /// Undoes or redoes a change.
     mutating func revert(_ line: Narrated?, to other: Narrated?) {
         guard let named = other ?? line else { return }
+        // A recording has no way to take a title back.
+        if named.narration.isTitle { return showNotice(l10n.say("notice.titleStays")) }
         do { try replace(line, with: other) } catch { return showNotice(error) }
         showNotice(
             l10n.say(other == nil ? "whatIf.removed" : "whatIf.restored"), of: "\(named.narration)")
@@ -173,4 +176,8 @@ extension Model {
         guard let old, selection.entry?.narrated?.order == old.order else { return }
         if let new { selection.entry?.narrated = new } else { selection.entry = nil }
     }
+}
+
+extension Narration {
+    fileprivate var isTitle: Bool { if case .title = self { true } else { false } }
 }

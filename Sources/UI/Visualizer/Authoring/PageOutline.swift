@@ -52,6 +52,31 @@ struct PageOutline: Equatable {
         }
     }
 
+    /// The same in every process, so that a figure can record it.
+    var digest: UInt64 {
+        var digest = Digest()
+        func add(_ texts: [String?]) { for text in texts { digest.add(Array((text ?? "-").utf8)) } }
+        for node in nodes {
+            add(
+                [node.role, node.links, node.request] + node.fields + node.snapshots.flatMap { $0 })
+            digest.add(node.logDigest ?? 0)
+            for index in node.logBounds + [node.progress?.match, node.progress?.next] {
+                digest.add(index ?? -1)
+            }
+            for members in [node.configuration.voters, node.configuration.members] {
+                digest.add(members)
+            }
+        }
+        for election in elections {
+            add(
+                ["\(election.candidate) \(election.term)"]
+                    + election.answers.map { $0.map { "\($0 == .yes)" } })
+            digest.add(election.votes.granted)
+        }
+        add(messages + ["\(isStopped)", pane, inspectedMessage])
+        return digest.bits
+    }
+
     private static func row(of node: SceneNode, in model: Model) -> NodeRow {
         let l10n: Localizer = model.l10n
         let fields: [NodeField] = [.term, .vote, .commit, .applied]
@@ -84,5 +109,15 @@ struct PageOutline: Equatable {
             model.world.node(model.target)?.simulatedPeer.map { String(describing: $0.phase) }
         default: nil
         }
+    }
+}
+
+extension Model {
+    /// A digest of what the page shows, whatever the language, the symbols and the size.
+    package var sceneDigest: UInt64 {
+        var plain: Model = self
+        plain.setCatalog(Localizer().catalog)
+        plain.glyphs = .unicode
+        return PageOutline(of: plain).digest
     }
 }

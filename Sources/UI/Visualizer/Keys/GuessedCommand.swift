@@ -15,6 +15,10 @@ enum GuessedCommand {
         let (rest, l10n): (Substring, Localizer) = (line.after(words: 1), model.l10n)
         switch words.first {
         case "crash", "restart", "freeze", "thaw", "isolate":
+            if words.count == 2, let number = Int(words[1]), model.world.hasNode(number) {
+                self = .advice(l10n.say("notice.nodeNeedsName", ["line": "\(words[0]) n\(number)"]))
+                return
+            }
             guard let set = try? SessionParser.nodes(in: rest) else { return nil }
             let all: [String] = model.world.resolve(set).map { "\(words[0]) \($0)" }
             // `restart all` means those that are down.
@@ -27,6 +31,9 @@ enum GuessedCommand {
         case let word? where model.backend.takes(word): return nil
         case "set" where words.count == 3 && !line.contains("="):
             self = .lines(["set \(words[1])=\(words[2])"])
+        case "reset", "new", "nodes", "clear":
+            let count: Int = words.last.flatMap { Int($0) } ?? model.world.setup.nodeCount
+            self = .advice(l10n.say("notice.howToStartOver", ["nodes": count]))
         case "put", "get", "delete": self = .lines(["propose leader \(line)"])
         case "caption", "note", "comment":
             self = words.count > 1 ? .lines(["say\(rest)"]) : .advice(model.recordingAdvice)

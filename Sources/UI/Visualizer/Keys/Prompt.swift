@@ -29,6 +29,9 @@ package struct Prompt: Mode, Hashable, Sendable {
 
     /// The end of the line that typing replaces; empty once the user has edited it.
     private(set) var suggestion: String
+    /// Whether a mistyped command stays to be corrected. It does once the user has edited this
+    /// line, which never happens in linear mode.
+    private(set) var keepsTypo = false
 
     init(_ kind: Kind, text: String = "", suggestion: String = "") {
         self.kind = kind
@@ -48,6 +51,7 @@ package struct Prompt: Mode, Hashable, Sendable {
         if case .character(let typed) = key, typed != " " { removeSuggestion() }
         let effects: [Effect]? = edit(with: key, in: model)
         if effects != nil { suggestion = "" }
+        keepsTypo = true
         return effects
     }
 
@@ -143,9 +147,18 @@ package struct Prompt: Mode, Hashable, Sendable {
         removeSuggestion()
         let last = text.lastIndex { !$0.isNewline && $0 != " " }
         let trimmed = last.map { String(text[...$0]) } ?? ""
-        let excess = field.insert(kind == .command ? trimmed : trimmed.replacing("\n", with: " "))
+        keepsTypo = true
+        let joined: String = trimmed.split(separator: "\n").joined(separator: " ")
+        let excess = field.insert(kind == .command && !isInCaption ? trimmed : joined)
         guard excess > 0 else { return [] }
         return [.show(.error(model.l10n.say("notice.pasteTooLong", count: excess)))]
+    }
+
+    /// Whether the user has begun a caption, which pasted lines then continue.
+    var isInCaption: Bool {
+        let line: Substring = field.text.drop { $0 == ":" || $0 == " " }
+        return kind == .command && !line.contains("\n")
+            && ["say ", "ask "].contains(where: line.hasPrefix)
     }
 
     /// Whether a line starts like a command, a query or a comment.

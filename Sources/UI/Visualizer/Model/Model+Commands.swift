@@ -10,7 +10,12 @@ extension Model {
     mutating func accept(_ prompt: Prompt) {
         let text = prompt.field.text
         switch prompt.kind {
-        case .command: acceptLines(withBareNames(l10n.withNodeIDs(text)))
+        case .command:
+            let line: String = withBareNames(l10n.withNodeIDs(text))
+            acceptLines(line)
+            if prompt.keepsTypo, input.hasError, input.prompt == nil, isMistyped(line) {
+                open(prompt)
+            }
         case .search:
             input.search = text
             dispatch(.searchPrevious)
@@ -34,6 +39,15 @@ extension Model {
             perform(.partition([NodeSetReference(side), NodeSetReference(rest)]))
         }
         synchronize()
+    }
+
+    /// Whether a line that has failed is wrong in itself, rather than just not possible now.
+    private func isMistyped(_ typed: String) -> Bool {
+        let line: Substring = typed.drop { $0 == ":" || $0 == " " }
+        let words: [String] = line.split(separator: " ").map(String.init)
+        guard let word = words.first, Int(word) == nil else { return false }
+        if PromptQuery.screenQuery(named: word) != nil { return words.count > 1 }
+        return !parse(String(line)).isCommand && (words.count > 1 || !backend.takes(word))
     }
 
     /// Reads `x=1`, as a log cell shows it, as `put x 1`.

@@ -10,6 +10,10 @@ extension Model {
         case .resize(let new): size = new
         case .background(let kind): apply(ThemePicker.follow(background: kind, in: self))
         case .endOfInput: hasQuit = true
+        // Outside a prompt, this is more likely escape and another key in quick succession.
+        case .alt where input.prompt == nil && key.afterEscape != nil:
+            handle(.escape)
+            if let second = key.afterEscape, second != .escape { handle(second) }
         case .burst(let text): for key in keys(inBurst: text) { handle(key) }
         default:
             let onlyDismissesNotice = isOnNotice(key)
@@ -84,6 +88,12 @@ extension Model {
         // A `q` somewhere in the text must not end a search.
         guard !searches.isRunning else { return [.paste(text)] }
         let lines = text.split(separator: "\n")
+        // A terminal without bracketed paste sends a paragraph like this.
+        if input.prompt?.isInCaption == true, lines.count > 1, lines[1].contains(" "),
+            !lines[1].hasPrefix(":")
+        {
+            return [.paste(text)]
+        }
         let answersPrompt = input.prompt != nil && lines.count <= 1
         if lines.allSatisfy(Prompt.looksLikeCommand), !answersPrompt { return [.paste(text)] }
         return text.map { $0 == "\n" ? .enter : .character($0) }

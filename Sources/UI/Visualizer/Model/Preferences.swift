@@ -18,6 +18,8 @@ package struct Preferences: Sendable {
     package var newClusterOptions = Options.ofNewSession
     /// Whether the terminal and the theme have enough colors for pale backgrounds.
     package var hasTints = false
+    /// The file that keeps settings from one start to the next.
+    package var configFile = "config.toml"
     /// Whether a step animates the messages.
     package var hasMotion = true
     /// Whether the legend and the key hints are shown.

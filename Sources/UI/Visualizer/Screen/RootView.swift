@@ -53,7 +53,9 @@ package struct RootView: View {
             model.l10n.say("screen.andWork"),
         ]
         buffer.write(lines.map { StyledLine($0, .noticeWarning) }, in: rect)
-        if model.input.prompt != nil {
+        buffer.write(
+            model.shownHeadline(model.l10n).text, .text, in: rect.dropFirst(rows: lines.count))
+        if model.input.prompt != nil || model.input.notice != nil {
             BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
         }
     }

@@ -21,7 +21,7 @@ struct ThemePicker: KeyedOverlay {
         case .end, .pageDown: return [.showTheme(themes.entries.count - 1)]
         case .enter, .character(" "):
             guard themes.chosen != original else { return [.close, .keepTheme] }
-            return [.close, .keepTheme, Self.announce(themes.entry.name, model.l10n)]
+            return [.close, .keepTheme, Self.announce(themes.entry.name, in: model)]
         case .escape, .character("q"), .control("c"): return cancel
         default: return model.preferences.keyMap.action(of: key) == Self.action ? cancel : nil
         }
@@ -46,7 +46,7 @@ struct ThemePicker: KeyedOverlay {
         guard names.count == 1 else { return nil }
         do {
             let index = try model.preferences.themes.index(ofTyped: name, model.l10n)
-            return [.showTheme(index), .keepTheme, announce(name, model.l10n)]
+            return [.showTheme(index), .keepTheme, announce(name, in: model)]
         } catch {
             return [.show(error)]
         }
@@ -64,7 +64,10 @@ struct ThemePicker: KeyedOverlay {
         return [.open(picker)]
     }
 
-    private static func announce(_ name: String, _ l10n: Localizer) -> Effect {
-        .show(Notice(l10n.say("theme.isShownNowTheme", ["name": name])))
+    private static func announce(_ name: String, in model: Model) -> Effect {
+        .show(
+            Notice(
+                model.l10n.say(
+                    "theme.isShownNowTheme", ["name": name, "file": model.preferences.configFile])))
     }
 }
