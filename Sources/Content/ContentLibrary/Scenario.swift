@@ -78,13 +78,16 @@ extension Scenario {
         return ScenarioLibrary.all.first { $0.marks.contains(chapter) } ?? self
     }
 
-    var entry: HelpEntry {
+    func entry(in list: ScenarioGroup) -> HelpEntry {
+        var tests: [String] = []
         var (questions, sentences): ([String], [String]) = ([], [])
         var (title, summary, point) = (name, "", "")
         for line in lines {
             let afterView: EmbeddedLine? = line.after("showing ")?.drop { $0 != UInt8(ascii: "\"") }
             if let text = line.after("say ") ?? line.after("ask ") ?? afterView {
                 sentences.append(text.string)
+            } else if let text = line.after("mark \"Test") {
+                tests.append("Test" + text.string.upToQuote)
             } else if let text = line.after("# Questions: ") {
                 text.addQuestions(to: &questions)
             } else if let text = line.after(Scenario.pointPrefix) {
@@ -95,8 +98,12 @@ extension Scenario {
                 title = text.string.upToQuote
             }
         }
-        return HelpEntry(
+        var entry = HelpEntry(
             .lesson, name, title: summary, meaning: point, places: [HelpEntry.Place(lesson: name)],
             phrases: [title] + questions, sentences: sentences)
+        entry.lessonWords = LessonSearch.Lesson(
+            name: name, description: "\(list.name) \(group) \(name) \(title) \(summary)",
+            tests: tests, captions: sentences, isInCourse: list.style == "course")
+        return entry
     }
 }

@@ -31,9 +31,10 @@ package enum ScenarioLibrary {
 
     package static let all: [Scenario] = groups.flatMap(\.scenarios)
 
-    /// The chapters that are named after a lab's test, by the name of their lesson.
-    package static let tests: [String: [String]] = Dictionary(
-        all.map { ($0.name, $0.marks.filter { $0.hasPrefix("Test") }) }, uniquingKeysWith: +)
+    /// What a search reads of each lesson, by its name.
+    package static let words: [String: LessonSearch.Lesson] = Dictionary(
+        entries.map { ($0.name, $0.lessonWords) }
+    ) { first, _ in first }.compactMapValues(\.self)
 
     /// The group with this name, or else the lessons in this folder.
     package static func group(named name: String) -> ScenarioGroup? {
@@ -43,7 +44,9 @@ package enum ScenarioLibrary {
     }
 
     /// One entry for each lesson, for the search.
-    package static var entries: [HelpEntry] { all.map(\.entry) }
+    package static var entries: [HelpEntry] {
+        groups.flatMap { group in group.scenarios.map { $0.entry(in: group) } }
+    }
 
     /// The scenario with this name; `labs/mit-3a` means the same as `mit-3a`.
     package static func named(_ name: String) -> Scenario? {

@@ -65,7 +65,7 @@ function read(place, { isJump = false, hasScroll = false } = {}) {
   // The whole animation gets the size at which its last scene fits.
   stage.diagram?.reset();
   draw({ scene: scenes[last] });
-  if (hasScroll && !isEmbedded()) scrollToMoment();
+  if (hasScroll && !isEmbedded() && !(isNarrow() && inspector.subject)) scrollToMoment();
   wake();
 }
 
@@ -231,7 +231,8 @@ const topOf = (moment) => moment.getBoundingClientRect().top + window.scrollY;
 const readingLine = () => Math.min(lowestLine(), topOf(moments[0]) + window.scrollY + 1);
 
 function followScrolling() {
-  if (!isArticle() || isEmbedded() || article.live || !article.isScrolledByHand) return;
+  if (!isArticle() || isEmbedded() || !article.isScrolledByHand) return;
+  if (article.live || inspector.subject) return;
   const place = moments.findLastIndex(
     (moment) => moment.getBoundingClientRect().top < readingLine());
   if (Math.max(0, place) === article.at) return;
@@ -310,6 +311,8 @@ function beginArticle() {
     question.open = question.dataset.open === 'yes';
   }));
   moments.forEach((moment, place) => moment.addEventListener('click', (event) => {
+    // A student who reads a hint doesn't mean to give up.
+    if (article.live && firstTask >= 0) return;
     if (place !== article.at && !event.target.closest('summary, a')) read(place, { hasScroll: true });
   }));
   $('earlier').addEventListener('click', () => turn(-1));

@@ -45,7 +45,9 @@ function examine(subject) {
   inspector.subject = subject;
   draw();
   $('inspector').focus({ preventScroll: true });
-  if (isNarrow()) $('actions').scrollIntoView({ block: 'nearest' });
+  if (!isNarrow()) return;
+  $('actions').scrollIntoView({ block: 'end' });
+  $('touches').querySelector('.chosen')?.scrollIntoView({ block: 'nearest' });
 }
 
 function closeInspector() {
@@ -53,6 +55,8 @@ function closeInspector() {
   inspector.subject = null;
   article.isMoving = !article.live && !article.transition.isOver;
   opener?.focus({ preventScroll: true });
+  showInspector();
+  if (!article.live && !isEmbedded()) scrollToMoment();
   wake();
 }
 
@@ -74,21 +78,22 @@ function newWrite(scene) {
 // A compaction stops short of the last applied entry.
 const compaction = (id, log) => `compact n${id} ${log.applied - 1}`;
 
+// Each action keeps its place. One that doesn't apply has no line, and is disabled.
 function nodeActions(node, scene) {
   const { isFrozen, log } = node;
   const id = `n${node.id}`;
+  const isDown = node.role === 'down';
+  const isRunning = !isDown && !isFrozen;
   const isAlone = node.unreachable.length === scene.nodes.length - 1;
-  const network = isAlone ? [say('connect'), `heal ${id}`] : [say('isolate'), `isolate ${id}`];
-  if (node.role === 'down') return [[say('restart'), `restart ${id}`], network];
-  const crash = [say('crash'), `crash ${id}`];
-  if (isFrozen) return [crash, network, [say('thaw'), `thaw ${id}`]];
   const { key, value } = newWrite(scene);
   return [
-    crash, network, [say('freeze'), `freeze ${id}`],
-    [say('writeValue', { key, value }), `propose ${id} put ${key} ${value}`],
-    log.applied - 1 > log.compacted && [say('compact'), compaction(node.id, log)],
-    node.role !== 'leader' && [say('timeOut'), `campaign ${id}`],
-  ].filter(Boolean);
+    isDown ? [say('restart'), `restart ${id}`] : [say('crash'), `crash ${id}`],
+    isAlone ? [say('connect'), `heal ${id}`] : [say('isolate'), `isolate ${id}`],
+    isFrozen ? [say('thaw'), `thaw ${id}`] : [say('freeze'), isDown ? '' : `freeze ${id}`],
+    [say('writeValue', { key, value }), isRunning ? `propose ${id} put ${key} ${value}` : ''],
+    [say('compact'), isRunning && log.applied - 1 > log.compacted ? compaction(node.id, log) : ''],
+    [say('timeOut'), isRunning && node.role !== 'leader' ? `campaign ${id}` : ''],
+  ];
 }
 
 function linkAction(node, other) {
@@ -150,7 +155,21 @@ function messagePanel(number, { messages }) {
 function runAction(line) {
   // The reader may want to drop several messages before any of them arrives.
   const startsClock = Boolean(inspector.subject.node);
+  const top = () => $('actions').getBoundingClientRect().top;
+  const before = top();
   steer((live) => runLine(live, line, startsClock));
+  // On a phone, taking over adds the goal above the buttons.
+  if (isNarrow()) window.scrollBy(0, top() - before);
+}
+
+// Repeats what the column hides: an exercise's task with its hints, or else the current caption.
+function showBrief() {
+  const isTask = firstTask >= 0 && article.at >= firstTask;
+  const places = isTask ? [firstTask, ...moments.keys()] : [article.at];
+  const parts = data.live.isPlayground ? [] : [...new Set(places)].map(
+    (place) => moments[place].querySelector('p, details').outerHTML);
+  const site = document.querySelector('#heading .site')?.outerHTML ?? '';
+  stage.fill('task', site + parts.join(''));
 }
 
 function showInspector() {
@@ -159,6 +178,8 @@ function showInspector() {
   const panel = cluster
     && (subject.node ? nodePanel(subject.node, cluster) : messagePanel(subject.message, cluster));
   $('inspector').hidden = !panel;
+  root.classList.toggle('inspecting', Boolean(panel));
+  if (panel || article.live) showBrief();
   if (!panel) return;
   $('subject').textContent = panel.title;
   refill($('fields'), panel.fields,
@@ -166,7 +187,8 @@ function showInspector() {
   const actions = panel.actions.map(
     ([label, line]) => [label, line, cluster.view.forbidden.includes(line.split(' ')[0])]);
   refill($('actions'), actions, ([label, line, isForbidden]) => button(label, () => runAction(line), {
-    value: line, title: isForbidden ? say('forbidden') : line, disabled: isForbidden ? '' : null,
+    value: line, title: isForbidden ? say('forbidden') : line, class: isForbidden ? 'forbidden' : null,
+    disabled: isForbidden || !line ? '' : null,
   }));
   // A list that changed with every heartbeat would move everything below it.
   const isStill = !article.isMoving && !article.live?.isRunning;

@@ -62,7 +62,9 @@ class Live {
 
   // The headline's two parts. While the clock runs, it is one short sentence.
   get headline() {
-    const { commentary, headline, more } = this.view;
+    const { commentary, headline, more, goals } = this.view;
+    // The last action of an exercise's setup is no news.
+    if (goals.length && !this.journal.length) return [this.scene.headline, this.scene.detail];
     return this.isRunning && commentary ? [commentary, ''] : [headline, more];
   }
 
@@ -89,6 +91,8 @@ class Live {
   get goalsReached() { return this.view.goals.filter((goal) => goal.isReached).length; }
 
   get isSolved() { return this.goalsReached > 0 && this.goalsReached === this.view.goals.length; }
+
+  get isLate() { return this.view.goals.some((goal) => !goal.isReached && this.view.time > goal.deadline); }
 
   // Asks the engine to move on. Returns whether that reaches a main event, or ends a page of the
   // tour or the run.
@@ -140,7 +144,13 @@ class Live {
     this.isRunning = false;
     this.noteNews();
     if (this.view.isBroken || this.restIfIdle()) return;
+    const hadTime = !this.isLate;
     this.advance('step');
+    if (hadTime && this.isLate) {
+      this.back();
+      this.rest = say('noStepInTime');
+      return;
+    }
     this.noteNews();
     this.addToTrail();
   }

@@ -58,8 +58,8 @@ function pressInMinute(live) {
 
 function showMinute(live) {
   const box = $('minute') ?? element('div', { id: 'minute', tabindex: -1, 'aria-live': 'polite' });
-  const home = $(isEmbedded() ? 'stage' : 'text');
-  if (box.parentNode !== home) home.prepend(box);
+  const home = $(isEmbedded() ? 'stage' : isNarrow() ? 'text' : 'brief');
+  if (box.parentNode !== home) home.insertBefore(box, home.id === 'brief' ? null : home.firstChild);
   if (box.dataset.page === `${live.page}`) return;
   box.dataset.page = live.page;
   const hadFocus = box.contains(document.activeElement);

@@ -202,6 +202,7 @@ function takeOrLeave() {
     steer();
     return;
   }
+  inspector.subject = null;
   read(article.at, { isJump: true, hasScroll: true });
   if (data.live.isPlayground) steer();
 }
@@ -253,6 +254,8 @@ async function beginTouching() {
     event.preventDefault();
     runTyped();
   });
+  // The tour's text has another place on a narrow screen.
+  window.addEventListener('resize', () => { if (article.live) showCluster(article.live); });
   window.addEventListener('pagehide', saveSession);
   if (isArticle()) returnToSession();
 }

@@ -35,6 +35,8 @@ package struct HelpEntry: Hashable, Sendable {
     package let sentences: [String]
     /// Whether it is advice on running a system such as etcd or Consul.
     package var isAboutProduction = false
+    /// Nil unless it is a lesson.
+    package var lessonWords: LessonSearch.Lesson?
 
     /// A lesson, and where in it to look.
     package struct Place: Hashable, Sendable {

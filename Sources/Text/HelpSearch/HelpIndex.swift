@@ -52,6 +52,23 @@ package struct HelpIndex: Sendable {
             .map { entries[$0] }
     }
 
+    /// The best lessons for a name, as the list of lessons finds them; none for a question.
+    /// - Returns: with them, whether the name is that of a lesson or is from code.
+    package func lessons(about name: String, limit: Int) -> (
+        places: [HelpEntry.Place], isSpecific: Bool
+    ) {
+        guard name.count > 3,
+            name.allSatisfy({ $0.isLetter || $0.isNumber || "-_.()".contains($0) })
+        else { return ([], false) }
+        let lessons: [LessonSearch.Lesson] = entries.compactMap(\.lessonWords)
+        let search = LessonSearch(name)
+        let matches = search.matches(in: lessons).prefix(limit)
+        let places = matches.map {
+            HelpEntry.Place(lesson: lessons[$0.lesson].name, chapter: $0.chapter)
+        }
+        return (places, search.isCodeName || matches.first?.isExact == true)
+    }
+
     /// Whether a word has a meaning in Raft besides its use in the program; `stop` does not.
     package func explains(_ text: String) -> Bool {
         guard let first = answers(to: text, limit: 1).first else { return false }

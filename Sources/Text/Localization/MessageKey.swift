@@ -37,6 +37,8 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "breach": ["nobody"],
         "cli.export": ["twoArticles", "staleDescriptions", "otherTitle", "rewordedCaption"],
         "cli.file": ["notSimulated"],
+        "cli.look": ["bookmark"],
+        "cli.verify": ["exerciseAlone"],
         "clients": ["more", "title"],
         "comparison": [
             "committed", "differsAt", "leader", "noLeader", "noViolation", "outcome", "sameAt",

@@ -68,10 +68,13 @@ package struct Localizer: Sendable {
 
     /// Gives the display name of a node that fills a placeholder, and nil for any other value.
     private var displayName: MessageCatalog.DisplayName? {
+        guard !names.isEmpty else { return nil }
         #if hasFeature(Embedded)
-            return nil
+            // There, the values of a message have become strings already.
+            return { value in
+                NodeSet(first: names.count).first { $0.description == value }.map(name)
+            }
         #else
-            guard !names.isEmpty else { return nil }
             return { ($0 as? NodeID).map(name) }
         #endif
     }

@@ -1,9 +1,10 @@
+import ContentLibrary
 import ArgumentParser
 import Platform
 import RaftSim
 import Visualizer
 
-/// `raftarium resume`: continues a recording where it ended, in the same file.
+/// `raftarium resume`: returns to a lesson's page, or continues a recording in the same file.
 struct ResumeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(named: "resume")
 
@@ -14,6 +15,22 @@ struct ResumeCommand: ParsableCommand {
 
     func run() throws {
         let folder = StateFolder()
+        let mayReturnToPage: Bool =
+            file == nil && isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1
+        guard mayReturnToPage, let bookmark = folder.bookmark,
+            ScenarioLibrary.named(bookmark.source) != nil || TextFile.isRegular(bookmark.source),
+            var lesson = try? WatchCommand.parse(bookmark.arguments)
+        else { return try resumeRecording(in: folder) }
+        let wasInHall: Bool = lesson.appearance.hall
+        lesson.appearance = appearance
+        if wasInHall, appearance.layout == nil { lesson.appearance.hall = true }
+        try lesson.run(
+            resumingWith: say(
+                folder.latestOwnRecording() == nil ? "cli.resume.atPage" : "cli.resume.atPageOrLast"
+            ))
+    }
+
+    private func resumeRecording(in folder: StateFolder) throws {
         let named = file.map { URL(fileURLWithPath: ScriptSource.path(of: $0)) }
         let empty = file == nil ? Array(folder.recordingsByAge().prefix(while: \.isEmptyFile)) : []
         guard let url = named ?? folder.latestRecording() else {

@@ -61,7 +61,10 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         throw ValidationError(say("cli.parser.unexpectedArgument", ["text": sources[1]]))
     }
 
-    func run() throws {
+    func run() throws { try run(resumingWith: nil) }
+
+    /// - Parameter notice: for `resume`, what to say. The script may have lost its page since.
+    func run(resumingWith notice: String?) throws {
         if let record, FileManager.default.fileExists(atPath: record) {
             throw reportError(say("cli.watch.exists", ["file": record]))
         }
@@ -72,11 +75,12 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         let isDefault = model.world.options.rules == .default
         try model.offerLibrary()
         if isTour { model.startTour() }
-        if let from, let chapters = model.begin(at: from) {
+        if let from, let chapters = model.begin(at: from), notice == nil {
             let list = chapters.map { "\"\($0)\"" }.joined(separator: ", ")
             throw reportError(say("cli.watch.noChapter", ["name": from, "names": list]))
         }
         noteIgnoredOptions(in: &model)
+        if let notice { model.showNotice(notice) }
         try appearance.checkTerminal()
         let recorder = Recorder(
             folder: StateFolder(), url: record.map { URL(fileURLWithPath: $0) })
@@ -151,6 +155,9 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
         let end = self.end || present && from == nil && walkthrough.isSavedFailure
         var model = Model(walkthrough: walkthrough, startsPresentation: present && !end)
         model.lessonState.lessonName = script.lessonName
+        if script.lessonName == nil, TextFile.isRegular(script.name) {
+            model.lessonState.scriptPath = URL(fileURLWithPath: script.name).standardized.path
+        }
         if end {
             model.highlightChanges()
             model.showNotice(say("cli.watch.isEnd", ["name": script.name]))
@@ -186,9 +193,8 @@ extension Model {
                             name: scenario.name, title: scenario.title, summary: scenario.summary,
                             point: scenario.point,
                             isTour: scenario.name == Scenario.tourName,
-                            folder: scenario.group,
                             isListed: !group.unlisted.contains(scenario.name),
-                            tests: ScenarioLibrary.tests[scenario.name] ?? [],
+                            words: ScenarioLibrary.words[scenario.name],
                             text: { scenario.text })
                     })
             })

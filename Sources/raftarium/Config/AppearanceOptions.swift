@@ -103,6 +103,8 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
                 return recorder?.writeError
             })
         app.recordingNews = { recorder?.takeRenameNotice() }
+        let progress = ClassProgress()
+        if let recorder { app.didRecord = { progress.follow(&$0, recordedIn: recorder.url) } }
         app.run()
         CursesTerminal.close()
         // Everything is written by now, so a quit signal need not wait for a busy disk to sync.
@@ -117,13 +119,12 @@ struct AppearanceOptions: ParsableArguments, ValidatedCommand {
         for problem in appearance.problems { printError(problem) }
         if stats { printOut(FrameCostFormatter(l10n).summary(app.stats)) }
         for move in recorder?.renameNotices ?? [] { printError(move) }
+        if let wayBack = progress.wayBack { printOut(wayBack) }
         printWaysToContinue(app.model, recorder)
+        if recorder?.writeError == nil { for line in progress.handIns { printOut(line) } }
     }
 
     private func printWaysToContinue(_ model: Model, _ recorder: Recorder?) {
-        if let (lesson, page) = model.lessonState.bookmark {
-            printOut(say("cli.look.bookmark", ["lesson": lesson, "page": page]))
-        }
         if let warning = recorder?.exitWarning {
             printError(warning)
         } else if let recorder, recorder.hasWritten {

@@ -33,16 +33,18 @@ struct StateFolder {
         let names = try? FileManager.default.contentsOfDirectory(atPath: recordings.path)
         let dated = (names ?? []).filter { $0.hasSuffix(".raft") }.map { name in
             let url = recordings.appendingPathComponent(name)
-            let attributes = try? FileManager.default.attributesOfItem(atPath: url.path)
-            return (url, attributes?[.modificationDate] as? Date ?? .distantPast)
+            return (url, url.modificationDate)
         }
         return dated.sorted { ($0.1, $0.0.path) > ($1.1, $1.0.path) }.map(\.0)
     }
 
     /// The newest recording in which the user did something, or else the newest that can be read.
     func latestRecording() -> URL? {
-        let readable: [URL] = recordingsByAge().filter { !$0.isEmptyFile }
-        return readable.first { !StateFolder.isUnused($0) } ?? readable.first
+        latestOwnRecording() ?? recordingsByAge().first { !$0.isEmptyFile }
+    }
+
+    func latestOwnRecording() -> URL? {
+        recordingsByAge().first { !$0.isEmptyFile && !StateFolder.isUnused($0) }
     }
 
     /// Whether a recording has only a new cluster, or a script that was only read.
@@ -95,6 +97,11 @@ extension URL {
     var pathFromHome: String {
         let home: String = ProcessInfo.processInfo.environment.homeFolder.path + "/"
         return path.hasPrefix(home) ? "~/" + path.dropFirst(home.count) : path
+    }
+
+    var modificationDate: Date {
+        let attributes = try? FileManager.default.attributesOfItem(atPath: path)
+        return attributes?[.modificationDate] as? Date ?? .distantPast
     }
 
     /// Whether the file is empty, as happens when the disk was full.

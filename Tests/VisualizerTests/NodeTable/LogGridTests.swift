@@ -86,7 +86,7 @@ private struct GridReader {
                 found.text.contains(column.isCell ? "t\(term)" : "\(model.glyphs.ellipsis)"),
                 "\(node.id) \(column.indices) of term \(term) reads \(found.text)")
         }
-        guard compacted > 0, table.scene[node.id].undeletedEntries == nil else { return }
+        guard compacted > 0 else { return }
         let shown = table.scene[node.id].log.compacted
         let range = read(axis.start..<axis.rangeEnd(at: shown), y)
         expect(

@@ -75,9 +75,15 @@ package struct Site {
                 : LivePage(
                     engine: $0, isPlayground: page.isPlayground, engineAddress: engineAddress)
         }
-        return HTMLPage.html(
+        let html: String = HTMLPage.html(
             page.script, span: page.script.whole, name: page.name, dark: dark, light: light,
             chosen: theme, live: live, navigation: navigation(from: number))
+        // A takeaway may end by naming the page to go on with.
+        guard let word = page.script.takeaway?.split(separator: " ").last?.dropLast(),
+            word.contains("-"), let other = pages.firstIndex(where: { $0.name == word })
+        else { return html }
+        return html.replacing(
+            " \(word).</p>", with: " <a href=\"\(fileNames[other])\">\(word)</a>.</p>")
     }
 
     private func navigation(from number: Int) -> String {
@@ -137,6 +143,12 @@ package struct Site {
 
     private func list(_ section: Range<Int>, in html: inout SVGWriter) {
         if let heading = pages[section.lowerBound].section { html.element("h2", words: heading) }
+        let withSideViews: Int = pages[section].count {
+            $0.script.pages.contains { $0.focus?.view != nil }
+        }
+        if 2 * withSideViews > section.count {
+            html.element("p", words: catalog.say("site.needsWidth"))
+        }
         html.element(section.count > 1 ? "ol" : "ul") { html in
             for number in section {
                 html.element("li") { html in

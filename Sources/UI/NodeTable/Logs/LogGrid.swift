@@ -163,10 +163,9 @@ struct LogGrid {
             } ?? []
         let isOnDisk: Bool = !undeleted.isEmpty
         let name = Self.name(ofCompacted: range, l10n)
+        let remarks: [String] = height == 1 ? undeleted : []
         let names: [String] =
-            (isOnDisk && height == 1 ? undeleted : [name]) + [
-                range
-            ]
+            [name, range].flatMap { start in remarks.map { "\(start); \($0)" } } + [name, range]
         // Without a blank after the range, its last digit would run into the next term.
         let touchesEntry: Bool =
             axis.hasPageCells && end == axis.left(of: log.compacted + 1) && log.knownRange != nil

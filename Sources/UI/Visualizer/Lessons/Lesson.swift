@@ -1,3 +1,4 @@
+import HelpSearch
 import TerminalUI
 
 /// An entry in the list of lessons: a script that teaches something. The program that embeds
@@ -14,11 +15,10 @@ package struct Lesson: Sendable {
     private let findPoint: @Sendable () -> String?
     /// Whether it is the tour, in which the user presses the keys.
     package let isTour: Bool
-    let folder: String
     /// False for a near-duplicate, which only a search lists.
     let isListed: Bool
-    /// Its chapters that are named after a lab's test; read when the list is searched.
-    let tests: @Sendable () -> [String]
+    /// What a search reads of it; nil if that is only its name, title and summary.
+    private let findWords: @Sendable () -> LessonSearch.Lesson?
     /// The test by which a search has found it, and at which it opens.
     fileprivate(set) var firstChapter: String?
     /// The script; read when the lesson is opened.
@@ -27,8 +27,8 @@ package struct Lesson: Sendable {
     package init(
         name: String, title: String? = nil, summary: String,
         point: @autoclosure @escaping @Sendable () -> String? = nil, isTour: Bool = false,
-        folder: String = "", isListed: Bool = true,
-        tests: @autoclosure @escaping @Sendable () -> [String] = [],
+        isListed: Bool = true,
+        words: @autoclosure @escaping @Sendable () -> LessonSearch.Lesson? = nil,
         text: @escaping @Sendable () -> String
     ) {
         self.name = name
@@ -36,27 +36,16 @@ package struct Lesson: Sendable {
         self.summary = summary
         findPoint = point
         self.isTour = isTour
-        self.folder = folder
         self.isListed = isListed
-        self.tests = tests
+        findWords = words
         self.text = text
     }
 
-    /// The lesson as a search finds it: once if its description has all the words, and otherwise
-    /// once for each test whose name has the rest.
-    fileprivate func matches(of words: [Substring], inGroup group: String) -> [Lesson] {
-        let description: String = "\(group) \(folder) \(name) \(title) \(summary)".lowercased()
-        let isTestName: Bool = words.count == 1 && words[0].hasPrefix("test")
-        let rest: [Substring] =
-            isTestName ? words : words.filter { !description.containsSubstring($0) }
-        guard !rest.isEmpty else { return [self] }
-        return tests().filter { test in rest.allSatisfy { test.lowercased().containsSubstring($0) }
-        }
-        .map { test in
-            var lesson = self
-            lesson.firstChapter = test
-            return lesson
-        }
+    fileprivate func words(inGroup group: String) -> LessonSearch.Lesson {
+        findWords()
+            ?? LessonSearch.Lesson(
+                name: name, description: "\(group) \(name) \(title) \(summary)", tests: [],
+                captions: [], isInCourse: false)
     }
 }
 
@@ -110,15 +99,20 @@ struct LessonCatalog: Sendable {
         return LessonCatalog(groups: shown)
     }
 
-    /// The lessons whose name, title, summary, group or test contain every word of `line`.
+    /// The lessons that a search finds, the best first, under the headings of their groups.
     func filtered(_ line: String) -> LessonCatalog {
-        let words = line.lowercased().split(separator: " ")
-        guard !words.isEmpty else { return self }
-        let found = groups.map { group in
-            var group = group
-            group.lessons = group.lessons.flatMap { $0.matches(of: words, inGroup: group.name) }
-            return group
+        guard !line.allSatisfy({ $0 == " " }) else { return self }
+        let all = groups.flatMap { group in group.lessons.map { (group: group, lesson: $0) } }
+        var found: [LessonGroup] = []
+        for match in LessonSearch(line).matches(
+            in: all.map { $0.lesson.words(inGroup: $0.group.name) })
+        {
+            var (group, lesson) = all[match.lesson]
+            lesson.firstChapter = match.chapter
+            group.lessons = []
+            if found.last?.name != group.name { found.append(group) }
+            found[found.count - 1].lessons.append(lesson)
         }
-        return LessonCatalog(groups: found.filter { !$0.lessons.isEmpty })
+        return LessonCatalog(groups: found)
     }
 }

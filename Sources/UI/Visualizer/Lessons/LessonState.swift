@@ -33,6 +33,8 @@ package struct LessonState: Sendable {
     var catalog = LessonCatalog()
     /// The name of the open lesson; nil outside a lesson, and for scripts that are not built in.
     package var lessonName: String?
+    /// The absolute path of a script that is not built in.
+    package var scriptPath: String?
     /// The model that was set aside when a lesson was opened; empty outside a lesson. (An array,
     /// because a struct cannot contain itself.)
     var suspended: [Model] = []
@@ -101,11 +103,11 @@ package struct LessonState: Sendable {
 
     // MARK: The end of a lesson
 
-    /// The open lesson and the number of its current page, which a recording doesn't keep.
-    package var bookmark: (lesson: String, page: Int)? {
-        guard let lessonName, let stop = presentation?.stop else { return nil }
-        return (lessonName, stop + 1)
-    }
+    /// What opens the script again: a lesson's name, or a path.
+    package var source: String? { lessonName ?? scriptPath }
+
+    /// Nil before the first page, and between two.
+    package var pageNumber: Int? { presentation?.stop.map { $0 + 1 } }
 
     /// The lesson that is open; nil for other scripts.
     var lesson: Lesson? { lessonName.flatMap(catalog.named) }

@@ -29,6 +29,9 @@ package struct App<Screen: Terminal> {
     /// Returns what the user should know after a write, such as a new file name.
     package var recordingNews: () -> String? = { nil }
 
+    /// Called whenever the recording is up to date.
+    package var didRecord: (inout Model) -> Void = { _ in }
+
     package init(
         model: Model, terminal: Screen, frameInterval: Int = 33_000, clock: @escaping () -> Int,
         arrivals: (() -> WatchedLogUpdate?)? = nil,
@@ -138,6 +141,7 @@ package struct App<Screen: Terminal> {
         if chunks.isEmpty, model.recording.problem != nil { chunks = [model.recording.emptyChunk] }
         for chunk in chunks { model.noteRecording(problem: write(chunk)) }
         if !chunks.isEmpty, let news = recordingNews() { model.showNotice(news) }
+        didRecord(&model)
     }
 
     /// Milliseconds to wait for a key; nil means no limit. While paused, the loop wakes only to

@@ -25,8 +25,27 @@ extension Model {
                 let result = lessonState.goals[index].check(from: first, in: player)
             else { continue }
             playback.isPlaying = false
-            showNotice(lessonState.goals[index].announcement(of: result, l10n))
+            var text: String = lessonState.goals[index].announcement(of: result, l10n)
+            if hasSolvedExercise, recording.problem == nil, let file = recording.handIn {
+                runner.noteProgress(now: true)
+                text = l10n.say("exercise.handIn", ["result": text, "file": file])
+            }
+            showNotice(text)
         }
+    }
+
+    package var hasGoals: Bool { !lessonState.goals.isEmpty }
+
+    package var hasSolvedExercise: Bool {
+        hasGoals && lessonState.goals.allSatisfy { $0.result(in: history) != nil }
+    }
+
+    package mutating func nameHandIn(_ file: String) { recording.handIn = file }
+
+    /// Whether a page is the place to continue at. An attempt at an exercise, or new captions, are
+    /// continued from their recording instead.
+    package var isReadingLesson: Bool {
+        isPresenting && !hasUserCaptions && (!hasGoals || isOnScript)
     }
 
     // MARK: Presenting

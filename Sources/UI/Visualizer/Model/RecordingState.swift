@@ -5,6 +5,8 @@ struct RecordingState: Sendable {
     var problem: String?
     /// The file that the user has named for the cluster's recording.
     var fileName: String?
+    /// The file that an exercise is recorded in.
+    var handIn: String?
     /// Which recording is written: 0 for the cluster, and a new number for each lesson.
     private(set) var number = 0
     /// Lines of the current recording that belong to a cluster that has been replaced.

@@ -24,6 +24,10 @@ struct PageOverlay: Overlay {
         if page.isWelcome, isReadToEnd, key == .character(" ") {
             return [.close, .trigger(.playOrPause)]
         }
+        // A remote has no key that closes a page.
+        if model.isPresenting, key == .pageDown && isReadToEnd || key == .pageUp && offset == 0 {
+            return [.close, .resend(key)]
+        }
         guard let new = PageKeys.offset(offset, after: key, on: model.size) else {
             return PageKeys.leave(by: key, in: model)
         }

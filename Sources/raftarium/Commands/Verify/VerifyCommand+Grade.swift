@@ -1,3 +1,4 @@
+import Visualizer
 import ArgumentParser
 import Narrators
 import Platform
@@ -62,11 +63,15 @@ extension VerifyCommand {
         if expected?.startsLike(walkthrough) == false {
             return [Row(file: source.name, note: say("cli.grade.otherWorld"))]
         }
-        return goals.map { report in
+        let author: Walkthrough = expected?.walkthrough ?? walkthrough
+        return goals.enumerated().map { number, report in
             let within = report.within.map { " within \($0)" } ?? ""
-            var row = Row(file: source.name, note: "\(report.goal)\(within)")
+            let task: String? = author.goalItems[number].task(among: author.items)
+            let attempt = Attempt(
+                at: walkthrough.goalItems[number], in: walkthrough, branch: report.reached?.branch)
+            var row = Row(file: source.name, note: task?.inQuotes ?? "\(report.goal)\(within)")
             guard let reached = report.reached else {
-                row.note = reason(for: report.objection, goal: row.note)
+                row.note = reason(for: report.objection, attempt, goal: row.note) + attempt.remarks
                 return row
             }
             row.isReached = true
@@ -76,12 +81,16 @@ extension VerifyCommand {
             if reached.branch != History.firstName {
                 row.note = say("cli.grade.onBranch", ["goal": row.note, "branch": reached.branch])
             }
+            row.note += attempt.remarks
             return row
         }
     }
 
-    private func reason(for objection: GoalReport.Objection?, goal: String) -> String {
+    private func reason(for objection: GoalReport.Objection?, _ attempt: Attempt, goal: String)
+        -> String
+    {
         switch objection {
+        case nil where !attempt.hasActions: say("cli.grade.noAction", ["goal": goal])
         case nil: say("cli.grade.never", ["goal": goal])
         case .late(let time): say("cli.grade.late", ["goal": goal, "time": "\(time)"])
         case .forbidden(let name): say("cli.grade.forbidden", ["goal": goal, "command": name])

@@ -24,12 +24,12 @@ struct VerifyCommand: ParsableCommand, ValidatedCommand {
 
     func validateOptions() throws {
         try reject(say("cli.verify.noFile"), if: !all && files.isEmpty)
-        try reject(say("cli.verify.allAlone"), if: all && (grade || !files.isEmpty))
-        try reject(say("cli.verify.exerciseAlone"), if: !grade && exercise != nil)
+        try reject(
+            say("cli.verify.allAlone"), if: all && (grade || exercise != nil || !files.isEmpty))
     }
 
     func run() throws {
-        if grade { return try gradeAll() }
+        if grade || exercise != nil { return try gradeAll() }
         var worst: Int32 = 0
         if all {
             for scenario in ScenarioLibrary.all {

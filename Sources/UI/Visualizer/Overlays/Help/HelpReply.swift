@@ -58,6 +58,7 @@ package struct HelpReply: Sendable {
             direct.isEmpty
             ? HelpReply.parts(ranked, index)
             : ranked.prefix(2).map { HelpReply.part($0.entry, isAsked: false, index) }
+        parts = Self.adding(lessonsAbout: text, to: parts, index)
         isAnswer = !parts.isEmpty
         guard !isAnswer else { return }
         let topics: [HelpTopic] = [.signs, .keys, .commands, .options]
@@ -65,6 +66,38 @@ package struct HelpReply: Sendable {
             entry.kind == .page && topics.contains { $0.rawValue == entry.name }
         }
         parts = [.nothing(pages.map(HelpReply.row))]
+    }
+
+    private static let lessonsOfName = 3
+
+    /// Offers the lessons that teach a name right after the first answer. For a name from code, they
+    /// come before that answer's own lessons.
+    private static func adding(lessonsAbout name: String, to parts: [Part], _ index: HelpIndex)
+        -> [Part]
+    {
+        let (places, isSpecific) = index.lessons(about: name, limit: lessonsOfName)
+        guard !places.isEmpty else { return parts }
+        let found: [Row] = places.map { row($0, index) }
+        func merged(_ own: [Row]) -> [Row] {
+            var seen: Set<String?> = []
+            let all: [Row] = isSpecific ? found + own : own.prefix(1) + found + own
+            return all.filter { seen.insert($0.place?.lesson).inserted }
+        }
+        let first: [Part] =
+            switch parts.first {
+            case .answer(let text, let lines, let rows) where isSpecific || !rows.isEmpty:
+                [.answer(text, lines: lines, merged(rows))]
+            case .explained(let entry, let rows) where isSpecific || !rows.isEmpty:
+                [.explained(entry, merged(rows))]
+            case .lessons(let rows): [.lessons(merged(rows))]
+            default: parts.prefix(1) + [.lessons(found)]
+            }
+        return first
+            + parts.dropFirst().compactMap { part in
+                guard case .lessons(let rows) = part else { return part }
+                let others: [Row] = rows.filter { !found.contains($0) }
+                return others.isEmpty ? nil : .lessons(others)
+            }
     }
 
     /// A command or an option that was looked up is shown as an example, ready to type.

@@ -177,6 +177,7 @@ struct HelpView: ScrollingPage, ModelLocalizing {
             help = say(.member("\(row.action)", of: "help.pair"))
             keyNames += names(of: opposite.row)
         }
+        if row.action == .tick, model.isOnScript { help = say("help.page.tickInLesson") }
         let texts = TextMetrics.wrap(help, columns: rest, glyphs: model.glyphs).map {
             StyledLine.Span($0, reason == nil ? .menu : .textDim)
         }

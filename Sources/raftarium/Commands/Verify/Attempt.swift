@@ -1,0 +1,34 @@
+import Narrators
+import RaftSim
+
+/// What a student has done after a goal was set, as far as a teacher should know besides the grade.
+struct Attempt {
+    private(set) var hasActions = false
+    private var hasInjectedBug = false
+    private var violated: Invariant?
+
+    /// - Parameter name: the branch that is graded; nil for all.
+    init(at goal: Narrated, in solution: Walkthrough, branch name: String?) {
+        guard let history = solution.runner.history else { return }
+        for branch in history.branches
+        where branch.name == name ?? branch.name && history.isPast(goal.place, of: branch) {
+            for (number, entry) in branch.journal.enumerated()
+            where entry.step + number >= goal.place.moves {
+                hasActions = true
+                if case .breakRule = Command(entry.input) { hasInjectedBug = true }
+            }
+            let end = Place(branch: branch.id, moves: branch.tip.steps + branch.journal.count)
+            let world: Simulation? = history.world(at: end)
+            violated = violated ?? (world?.violation ?? world?.overruled.last)?.invariant
+        }
+    }
+
+    /// Each begins with a semicolon.
+    var remarks: String {
+        let bug: String? = hasInjectedBug ? say("cli.grade.withBug") : nil
+        let violation: String? = violated.map {
+            say("cli.grade.violates", ["invariant": l10n.name($0)])
+        }
+        return [bug, violation].compactMap { $0.map { "; " + $0 } }.joined()
+    }
+}

@@ -1,0 +1,44 @@
+import Platform
+import Visualizer
+
+/// Follows a session for what outlasts it: the page to return to, and the files to hand in.
+final class ClassProgress {
+    private let folder = StateFolder()
+    private var bookmark: Bookmark?
+    private var solutions: [(exercise: String, file: URL)] = []
+
+    /// Call it after every change, so that closing the window loses nothing.
+    func follow(_ model: inout Model, recordedIn file: URL) {
+        if model.hasGoals { model.nameHandIn(file.pathFromHome) }
+        if model.hasSolvedExercise, !solutions.contains(where: { $0.file == file }) {
+            solutions.append((model.lessonState.source ?? file.lastPathComponent, file))
+        }
+        var new: Bookmark?
+        if let source = model.lessonState.source, model.isReadingLesson {
+            // Between two pages, the last one holds.
+            let former: Int? = bookmark?.source == source ? bookmark?.page : nil
+            let rules: [String] = model.preferences.rules.map { ["--rules", $0.rawValue] } ?? []
+            new = Bookmark(
+                source: source, page: model.lessonState.pageNumber ?? former ?? 1,
+                options: (model.preferences.layout == .hall ? ["--hall"] : []) + rules,
+                recording: file.path)
+        }
+        if new != bookmark { folder.save(new) }
+        bookmark = new
+    }
+
+    /// What to print after quitting.
+    var wayBack: String? {
+        bookmark.map {
+            say(
+                "cli.look.wayBack",
+                ["arguments": $0.arguments.map(\.shellQuoted).joined(separator: " ")])
+        }
+    }
+
+    var handIns: [String] {
+        solutions.map {
+            say("cli.look.handIn", ["exercise": $0.exercise, "file": $0.file.path.shellQuoted])
+        }
+    }
+}
