@@ -1,7 +1,7 @@
-import AttachTrials
 import AttachCore
 import AttachGo
 import AttachProcess
+import AttachTrials
 import Foundation
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
-import AttachTrials
 import AttachCore
 import AttachGo
+import AttachTrials
 import Foundation
 import RaftCore
 import TestSupport

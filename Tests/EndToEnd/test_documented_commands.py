@@ -34,7 +34,7 @@ SAMPLES = {
     r"\w+ (NAME|LESSON)": "split-vote",
 }
 # Exit code 1 from these commands is not an error: they found a bug, or no answer to free text.
-MAY_EXIT_WITH_1 = re.compile(r"raftarium (explore|fuzz .*--bug|verify .*--grade|help ['-])")
+MAY_EXIT_WITH_1 = re.compile(r"raftarium (explore|fuzz .*--bug|verify .*--(grade|exercise)|help ['-])")
 # Subcommands that do something useful although their positional argument is missing.
 OPERAND_IS_OPTIONAL = ("watch", "resume", "scenarios", "help")
 
@@ -209,7 +209,7 @@ def create_input_files(folder, line):
         write(folder / "run.raft", BUGGY_SCRIPT)
     for name, extension in re.findall(r"([\w*/-]+)(\.raft|\.log)\b", line):
         file = folder / (name.replace("*", "sample") + extension)
-        if not file.exists():
+        if not file.exists() and f"--record {file.name}" not in line:
             file.parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(folder / f"run{extension}", file)
 

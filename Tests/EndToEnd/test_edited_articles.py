@@ -15,13 +15,15 @@ SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.long) for seed in range(1, 60
 CAPTIONED_LINK = re.compile(r"^(Page \d+)\n\n!\[.*\]\((.*)\)$", re.M)
 
 
-def export(program: Program, file: Path, *lines: str, title: str = "One") -> Result:
+def export(
+    program: Program, file: Path, *lines: str, title: str = "One", options: tuple[str, ...] = ()
+) -> Result:
     """Exports a story in which a line is a caption or, in lower case, a key to write."""
     heading = f"title {title}\n" if title else ""
     text = f"raftarium 1\n{heading}cluster nodes=2\ncampaign n1\nrun 50ms\n"
     for line in lines:
         text += f"propose n1 put {line} 1\nrun 30ms\n" if line.islower() else f'say "{line}"\n'
-    return program.run("export", "-", "--markdown", file, input=text)
+    return program.run("export", "-", "--markdown", file, *options, input=text)
 
 
 def edit(file: Path, old: str, new: str) -> str:
@@ -34,27 +36,49 @@ def picture(file: Path) -> str:
 
 def test_an_untouched_article_is_rewritten(program: Program, folder: Path) -> None:
     file, figures = folder / "a.md", folder / "a-figures"
-    export(program, file, "Old", "x", "Older")
+    export(program, file, "Old", "x", "Same", "y", "Older")
     file.write_text(f"My preface\n\n{file.read_text()}\nMy notes\n", newline="\r\n")
     write(figures / "page-09.svg", "mine")
-    export(program, file, "New")
+    export(program, file, "New", "x", "Same")
     assert re.findall(r"^(?:My|Old|New).*", file.read_text(), re.M) == [
         "My preface",
         "New",
         "My notes",
     ]
-    assert sorted(path.name for path in figures.iterdir()) == ["page-01.svg", "page-09.svg"]
+    assert sorted(path.stem for path in figures.iterdir()) == ["page-01", "page-02", "page-09"]
 
 
 def test_an_edited_article_gets_its_new_pages_printed(program: Program, folder: Path) -> None:
     file = folder / "a.md"
-    export(program, file, "Kept", "x", "Gone")
+    export(program, file, "x", "Kept", "y", "Same", "z", "Gone")
     text = edit(file, "Kept", "- In my words")
-    result = export(program, file, "New", "y", "Kept", "Also")
-    assert file.read_text() == text and "y=1" in picture(folder / "a-figures/page-01.svg")
-    assert re.fullmatch(r"\s*New\n\n!\[.*/page-03.svg\)\n\nAlso\s*", result.stdout)
-    assert re.search(r"no longer match.*: page-02.svg\n", result.stderr)
-    assert "a reworded caption counts as a new page" in result.stderr
+    result = export(program, file, "New", "w", "Kept", "Also", "y", "Same")
+    assert file.read_text() == text and "w=1" in picture(folder / "a-figures/page-01.svg")
+    assert re.fullmatch(r"\s*New\n\n!\[.*/page-04.svg\)\n\nAlso\s*", result.stdout)
+    assert re.search(r"no longer match.*: page-03.svg\n", result.stderr)
+
+
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_only_captions_whose_scene_changed_are_named(
+    program: Program, folder: Path, is_edited: bool
+) -> None:
+    file = folder / "a.md"
+    export(program, file, "Before", "x", "After")
+    if is_edited:
+        edit(file, "# One", "# Mine")
+    look = ("--theme", "default-light", "--size", "70x20")
+    assert "scene" not in export(program, file, "Before", "x", "After", options=look).stderr
+    said = export(program, file, "Before", "y", "After").stderr
+    assert "After" in said and "Before" not in said
+
+
+def test_a_renamed_figure_is_refreshed(program: Program, folder: Path) -> None:
+    file, figure = folder / "a.md", folder / "a-figures/start.svg"
+    export(program, file, "Kept")
+    figure.with_name("page-01.svg").rename(figure)
+    edit(file, "page-01.svg", figure.name)
+    export(program, file, "x", "Kept")
+    assert list(figure.parent.iterdir()) == [figure] and "x=1" in picture(figure)
 
 
 def test_what_is_left_to_do_is_said_until_it_is_done(program: Program, folder: Path) -> None:
@@ -64,21 +88,42 @@ def test_what_is_left_to_do_is_said_until_it_is_done(program: Program, folder: P
     assert "page-02.svg is new, and follows page-01.svg" in export(program, file, *story).stderr
     again = export(program, file, *story).stderr
     lines = re.findall(r"!\[.*", again)
-    assert "0 figures changed" in again and len(lines) == 2
-    edit(file, re.findall(r"!\[.*", file.read_text())[0], "\n\n".join(lines))
+    assert "0 figures changed" in again and len(lines) == 1
+    edit(file, "Mine", f"Mine\n\n{lines[0]}")
     assert ".svg" not in export(program, file, *story).stderr
 
 
-def test_a_first_title_keeps_the_figures_and_another_is_named_as_the_cause(
-    program: Program, folder: Path
-) -> None:
+def test_a_new_title_keeps_the_figures(program: Program, folder: Path) -> None:
     file = folder / "a.md"
     export(program, file, "Kept", title="")
     edit(file, "Kept", "Mine")
-    assert export(program, file, "x", "Kept").stdout.strip() == ""
-    assert "x=1" in picture(folder / "a-figures/page-01.svg")
-    said = export(program, file, "x", "Kept", title="Two").stderr
-    assert "another title" in said and "reworded" not in said
+    for title in ("One", "Two"):
+        assert export(program, file, "Kept", title=title).stdout.strip() == ""
+    assert len(list(folder.glob("a-figures/*"))) == 1
+
+
+def test_the_authors_copy_of_a_figure_is_left_alone(program: Program, folder: Path) -> None:
+    file, copy = folder / "a.md", folder / "a-figures/before.svg"
+    export(program, file, "Kept")
+    shutil.copy(copy.with_name("page-01.svg"), copy)
+    edit(file, "Kept", "![](a-figures/before.svg)")
+    assert "1 figure changed" in export(program, file, "x", "Kept").stderr
+    assert "x=1" not in picture(copy)
+
+
+@pytest.mark.parametrize(
+    "first", ["Start x First y Second", "Start", "Same z Pictures y Only"], ids=str
+)
+def test_a_shared_beginning_does_not_make_two_stories_one(
+    program: Program, folder: Path, first: str
+) -> None:
+    file = folder / "a.md"
+    export(program, file, *first.split())
+    text = write(file, "My preface\n\n" + file.read_text()).read_text()
+    figures = {path: path.read_text() for path in folder.glob("a-figures/*")}
+    result = export(program, file, "Start", "z", "Other", title="Two")
+    assert "nothing was overwritten" in result.stderr and "Other" in result.stdout
+    assert file.read_text() == text and all(path.read_text() == figures[path] for path in figures)
 
 
 def test_an_edited_figure_is_kept(program: Program, folder: Path) -> None:
@@ -95,11 +140,10 @@ def test_another_article_is_refused(program: Program, folder: Path) -> None:
     file = folder / "a.md"
     export(program, file, "Same")
     for text, reason in [
-        (file.read_text() * 2, "more than one"),
         ("", "figures of another article"),
         ("My diary", "not written by an export"),
     ]:
-        result = export(program, write(file, text), "Same", title="Two")
+        result = export(program, write(file, text), "x", "Other", title="Two")
         assert result.code == 2 and reason in result.stderr and file.read_text() == text
 
 
@@ -108,6 +152,7 @@ def test_an_edited_article_from_0_9_is_refreshed(program: Program, folder: Path)
     text = edit(folder / "a.md", "# One", "# Mine")
     result = export(program, folder / "a.md", "y", "Kept")
     assert (result.stdout, (folder / "a.md").read_text()) == ("", text)
+    assert "the scene has changed" in result.stderr
     assert "y=1" in picture(folder / "a-figures/page-01.svg")
 
 
@@ -120,13 +165,16 @@ class Article:
 
 
 class Author:
-    """Works at random on two stories with the same captions, and checks every export."""
+    """Works at random on two stories, and checks every export."""
 
     def __init__(self, program: Program, folder: Path, seed: int) -> None:
         self.program, self.folder, self.random = program, folder, random.Random(seed)
-        self.stories = {title: ["Page 1", title.lower(), "Page 2"] for title in ("One", "Two")}
+        self.stories = {
+            "One": ["a", "Page 1", "b", "Page 2", "c", "Page 3"],
+            "Two": ["x", "Page 1", "y", "Page 4", "z", "Page 5"],
+        }
         self.articles: dict[str, Article] = {}
-        self.count = 2
+        self.count = 5
 
     def revise(self, title: str) -> None:
         lines = self.stories[title]
@@ -135,7 +183,8 @@ class Author:
             new = self.random.choice([f"Page {self.count}", f"k{self.count}"])
             lines.insert(self.random.randrange(len(lines)), new)
         moved = lines.pop(self.random.randrange(len(lines)))
-        if self.random.random() < 0.5:
+        # A story that loses most of its captions counts as another one.
+        if not moved.islower() or self.random.random() < 0.5:
             lines.append(moved)
 
     def edit(self, name: str) -> None:
@@ -193,3 +242,36 @@ def test_revisions_edits_and_renames(program: Program, folder: Path, seed: int) 
         author.revise(title)
         choose([author.edit, author.rename])(choose(sorted(author.articles)))
         author.export(choose(["notes.md", choose(sorted(author.articles))]), title)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_two_stories_keep_their_figures_in_one_article(
+    program: Program, folder: Path, seed: int
+) -> None:
+    """They share their first page. Each revision changes a caption, a write, or the title."""
+    choose, file = random.Random(seed).choice, folder / "a.md"
+    stories = [
+        ["One", "Page 1", "a", "Page 2", "b", "Page 3"],
+        ["Two", "Page 1", "x", "Page 4", "y", "Page 5"],
+    ]
+
+    def publish(story: list[str], to: Path) -> Result:
+        return export(program, to, *story[1:], title=story[0])
+
+    def pictures(article: Path) -> list[str]:
+        return [picture(folder / link) for _, link in CAPTIONED_LINK.findall(article.read_text())]
+
+    publish(stories[0], file)
+    text = edit(file, "# One", "# Mine") + "\n" + publish(stories[1], file).stdout
+    expected = pictures(write(file, text))
+    for revision in range(5):
+        which, place = choose([0, 1]), choose(range(6))
+        story, fresh = stories[which], folder / f"fresh{revision}.md"
+        story[place] += str(revision)
+        result = publish(story, file)
+        publish(story, fresh)
+        expected[3 * which : 3 * which + 3] = pictures(fresh)
+        assert (file.read_text(), result.stdout.strip()) == (text, "")
+        assert pictures(file) == expected and ".svg" not in result.stderr
+        changed = story[place + 1 :: 2] if story[place].islower() else []
+        assert re.findall(r"Page \d+", result.stderr) == changed

@@ -41,7 +41,7 @@ def grade(program, tmp_path):
     def run(exercise, commands, edit=lambda text: text):
         text = edit(program.run("scenarios", "--text", exercise).stdout)
         write(tmp_path / "a.raft", text + commands.replace("; ", "\n") + "\n")
-        return program.run("verify", "--grade", "--exercise", exercise, tmp_path / "a.raft")
+        return program.run("verify", "--exercise", exercise, tmp_path / "a.raft")
 
     return run
 
@@ -63,7 +63,7 @@ def test_an_exercise_takes_more_than_the_obvious(grade, exercise):
     solution, attempt = ATTEMPTS[exercise]
     assert grade(exercise, solution).code == 0
     missed = grade(exercise, attempt)
-    assert missed.code == 1 and "never held" in missed.stdout
+    assert missed.code == 1 and re.search("not (reached|attempted)", missed.stdout)
 
 
 def test_todays_restrictions_apply(grade):
@@ -77,9 +77,18 @@ def test_what_follows_the_goal_is_not_judged(grade):
 
 def test_an_edited_goal_does_not_count(grade):
     result = grade(LEADER, "run 1s", lambda text: text.replace("goal leader == n3", "goal leader"))
-    assert result.code == 1 and "leader == n3" in result.stdout
+    assert result.code == 1 and "Make n3" in result.stdout
+
+
+def test_a_file_without_an_action_is_told_so(grade):
+    assert "not attempted" in grade(LEADER, "").stdout
+
+
+def test_an_injected_bug_is_mentioned(grade):
+    result = grade(LEADER, f"break double-vote; {HONEST}", without_restrictions)
+    assert "a bug was injected" in result.stdout
 
 
 def test_a_late_solution_is_told_so(grade):
     result = grade(LEADER, f"run 11s; {HONEST}")
-    assert result.code == 1 and "first held after 11." in result.stdout
+    assert result.code == 1 and "too late, after 11." in result.stdout

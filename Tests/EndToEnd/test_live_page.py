@@ -176,6 +176,7 @@ def test_sessions_survive_the_story_a_second_attempt_and_a_reload(story):
     story.act(3, "crash n3")
     story.until_text("#rest.shown", "idle")
     first = story.copied_script()
+    story.click("#close")
     story.click(".moment:not(.now) p")
     story.until_text("#said", N3_LEADS)
     story.enter("freeze n2")
@@ -367,3 +368,18 @@ def test_playground_export_does_not_overwrite_a_script(program, folder):
     script = write(folder / "mine.raft", STORY)
     program.run("export", "--live", script)
     assert script.read_text() == STORY
+
+
+@pytest.mark.parametrize("size", [(1366, 768), (390, 844)])
+def test_a_button_stays_under_the_pointer(page, size):
+    page.resize(*size)
+    page.export("exercise-snapshot")
+    page.visit()
+    page.run("$('take').click()")
+    page.examine(1)
+    write_button = "#actions [value^=propose]"
+    before = page.bounds(write_button)
+    for _ in range(2):
+        page.click(write_button)
+        assert page.bounds(write_button) == before
+    assert sum(command.startswith("propose") for command in page.commands()[-2:]) == 2

@@ -64,7 +64,7 @@ def test_a_figure_is_described_in_words_with_its_partition(program, folder):
     text = script() + 'isolate n3\ncampaign n1\nsay "Now."\n'
     program.output("export", "-", "--markdown", folder / "a.md", input=text)
     description = re.search(r'alt="([^"]+)"', rendered(folder / "a.md"))[1]
-    assert "n3: isolated from all other nodes" in description and description.isascii()
+    assert re.search(r"partitioned into.*n1 and n2.*n3", description) and description.isascii()
 
 
 def test_a_missing_folder_is_reported_with_the_name_that_was_given(program, folder):
@@ -137,15 +137,15 @@ def test_a_captioned_transfer_keeps_its_headline(program):
     assert "chunks received)" in frame
 
 
-def test_alt_text_names_the_end_of_a_log_only_if_it_is_uncommitted(program, folder):
+def test_alt_text_names_the_entries_of_each_log(program, folder):
     lines = (
         'raftarium 1; cluster nodes=3 seed=1; campaign n1; run 150ms; say "Settled."; '
         'crash n2; crash n3; propose n1 put a 1; run 20ms; say "Alone."\n'
     )
     program.run("export", "-", "--markdown", str(folder / "a.md"), input=lines.replace("; ", "\n"))
     settled, alone = (folder / "a.md").read_text().split("![")[1:]
-    assert "Its log ends" not in settled
-    assert alone.count("Its log ends") == 1 and "Its log ends at index 2." in alone
+    assert "entries 1 and 2" not in settled
+    assert alone.count("entries 1 and 2") == 1
 
 
 def test_an_export_says_how_to_check_an_unchecked_caption(program, folder):
@@ -153,3 +153,10 @@ def test_an_export_says_how_to_check_an_unchecked_caption(program, folder):
     export = ["export", "-", "--markdown", folder / "a.md"]
     assert "to check captions" in program.run(*export, input=text).stderr
     assert "to check" not in program.run(*export, input=text.replace("unchecked ", "")).stderr
+
+
+def test_alt_text_follows_the_focus(program, folder):
+    script = 'raftarium 1\ncluster nodes=3\nfocus votes\nsay "Look."\n'
+    program.output("export", "-", "--markdown", folder / "a.md", input=script)
+    text = (folder / "a.md").read_text()
+    assert "no vote" in text and "commitIndex" not in text

@@ -62,3 +62,10 @@ def test_the_overlay_compiles(folder):
     # It borrows an action, because `Action` is in another module.
     path.write_text(code.replace("Action.crashList", "Action.help"))
     compile_module(module, "-typecheck", only=path)
+
+
+def test_the_side_view_compiles(folder):
+    code = re.search(r"TermsView.swift`:\n\n```swift\n(.*?)```", GUIDE.read_text(), re.S)[1]
+    path = copy_module("SideViews", folder) / "TermsView.swift"
+    path.write_text(code)
+    compile_module(path.parent, "-typecheck", only=path)

@@ -27,6 +27,7 @@ RULES = {
     "zzCheckSender": "onlyLeaderAppends",
     "zzCheckMatchIndex": "matchIndex acknowledgeWhatMatched",
     "zzCheckAcknowledgment": "acknowledgeWhatMatched",
+    "zzCheckSnapshotReply": "acknowledgeWhatMatched",
     "zzCheckOneVote": "voteOncePerTerm",
     "zzCheckGrant": "votesOfTerm logUpToDate lastTermFirst requestTellsLast",
     "zzCheckElection": "votesOfTerm majority oneLeader higherTermWins leaderIsComplete",

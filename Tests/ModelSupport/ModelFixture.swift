@@ -29,8 +29,10 @@ extension Model {
             clearNotice()
             perform(String(line))
             // A violation and a client's bad news are results, although they look like errors.
-let hasViolated: Bool = !wasStopped && world.verdict.isStopped
-if let notice = input.notice, notice.isError, !hasViolated, !notice.text.hasPrefix("put ") {
+            let hasViolated: Bool = !wasStopped && world.verdict.isStopped
+            if let notice = input.notice, notice.isError, !hasViolated,
+                !notice.text.hasPrefix("put ")
+            {
                 Issue.record("`\(line)` failed: \(notice.text)", sourceLocation: sourceLocation)
             }
         }

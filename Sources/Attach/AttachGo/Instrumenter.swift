@@ -1,5 +1,5 @@
-import AttachTrials
 import AttachCore
+import AttachTrials
 import Platform
 
 extension GoOverlay {

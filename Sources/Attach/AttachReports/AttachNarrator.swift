@@ -1,5 +1,5 @@
-import AttachTrials
 import AttachCore
+import AttachTrials
 import LogChecker
 import LogReports
 import Narrators

@@ -1,5 +1,5 @@
-import AttachTrials
 import AttachCore
+import AttachTrials
 
 /// The result of fuzzing an attached implementation, or of replaying a schedule on it.
 package struct AttachReport {

@@ -1,5 +1,5 @@
-import AttachTrials
 import AttachCore
+import AttachTrials
 import LogReports
 import Narrators
 import RaftSim

@@ -1,5 +1,5 @@
-import AttachTrials
 import AttachCore
+import AttachTrials
 import Narrators
 
 /// Writes lines of the user's code with their values.

@@ -1,5 +1,5 @@
-import AttachTrials
 import AttachCore
+import AttachTrials
 import Narrators
 
 /// A statement or a field at which the debugger stops.

@@ -1,6 +1,6 @@
-import AttachTrials
 import AttachCore
 import AttachReports
+import AttachTrials
 import Narrators
 import RaftSim
 import TerminalUI

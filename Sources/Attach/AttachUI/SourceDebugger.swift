@@ -1,6 +1,6 @@
-import AttachTrials
 import AttachCore
 import AttachReports
+import AttachTrials
 import Debugger
 import Narrators
 import RaftSim

@@ -8,7 +8,8 @@ package enum ManualParagraphs {
     static let pages = [
         "CommandLine", "CheckingYourLogs", "RealClusters", "RecordingsAndExports", "Screen",
         "Configuration", "LinearMode", "Scripts", "TryingSettings", "Attach", "LogFormat",
-        "Debugger", "Source", "AttachRaftstore",
+        "Debugger", "Source", "AttachRaftstore", "ScreenReference", "DebuggerReference",
+        "ExportReference", "RecordingFormat", "AttachReference", "Lessons", "Keys",
     ]
 
     package static var entries: [HelpEntry] { pages.flatMap(entries) }
@@ -16,7 +17,8 @@ package enum ManualParagraphs {
     private static func entries(of page: String) -> [HelpEntry] {
         var entries: [HelpEntry] = []
         var heading = ""
-        var isSkipping = false
+        var isInCode = false
+        var isGenerated = false
         var paragraph: [UInt8] = []
         func end() {
             let text = plain(paragraph)
@@ -28,7 +30,9 @@ package enum ManualParagraphs {
         for line in EmbeddedLine.all(of: "Documentation/Guide/\(page).md") {
             func begins(_ start: StaticString) -> Bool { line.after(start) != nil }
             let isFence = begins("```") || begins("<!--")
-            if isFence { isSkipping.toggle() }
+            if begins("```") { isInCode.toggle() }
+            if begins("<!--") { isGenerated.toggle() }
+            let isSkipping: Bool = isInCode || isGenerated
             let item = line.after("| ") ?? line.after("- ")
             if line.isEmpty || item != nil || begins("#") { end() }
             if isSkipping || isFence || begins("    ") || begins("!") || begins("|-") { continue }

@@ -66,7 +66,11 @@ package struct HelpIndex: Sendable {
         let places = matches.map {
             HelpEntry.Place(lesson: lessons[$0.lesson].name, chapter: $0.chapter)
         }
-        return (places, search.isCodeName || matches.first?.isExact == true)
+        // A term such as matchIndex or PreVote has an answer that knows its lessons better.
+        let isFromLab: Bool =
+            search.isCodeName && name.first?.isUppercase == true
+            && matches.contains { lessons[$0.lesson].isInCourse }
+        return (places, isFromLab || matches.first?.isExact == true)
     }
 
     /// Whether a word has a meaning in Raft besides its use in the program; `stop` does not.

@@ -77,7 +77,7 @@ struct TableWidths {
         return LogAxis.Room(
             modest: rest(margin.preferred), usual: rest(margin.usual), utmost: rest(margin.least),
             besideLongWires: rest(max(margin.preferred, wireStops.first ?? 0)),
-wideCell: ColumnWidth.wideCell(inTableOf: tableWidth))
+            wideCell: ColumnWidth.wideCell(inTableOf: tableWidth))
     }
 
     /// The width of the wires, once the logs' width is known.

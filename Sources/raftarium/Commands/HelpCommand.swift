@@ -104,7 +104,8 @@ struct HelpCommand: ParsableCommand {
         guard let topic = HelpTopic(rawValue: word.lowercased()) else { return nil }
         // Lines that fit are not rewrapped, because they may be aligned.
         let lines = topic.lines(.unicode, l10n).map { line in
-            line.count > TerminalSize.textColumns ? wrapped(line, indent: "    ") : line
+            line.count > TerminalSize.textColumns
+                ? wrapped(line, indent: "    ", first: String(line.prefix { $0 == " " })) : line
         }
         return ([HelpTopicFormatter(l10n).summary(topic), ""] + lines).joined(separator: "\n")
     }

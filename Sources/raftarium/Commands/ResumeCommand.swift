@@ -1,5 +1,5 @@
-import ContentLibrary
 import ArgumentParser
+import ContentLibrary
 import Platform
 import RaftSim
 import Visualizer

@@ -126,7 +126,7 @@ struct WatchCommand: ParsableCommand, ValidatedCommand {
     /// Whether the tour was asked for, by its flag or its name.
     private var isTour: Bool { tour || source == Scenario.tourName }
 
-    private func makeModel() throws -> Model {
+    func makeModel() throws -> Model {
         guard let source, !isTour else {
             let chosen = isTour ? nil : try rules ?? appearance.configuredRules()
             let setup = ClusterSetup(

@@ -203,8 +203,15 @@ struct MarkdownFiles {
         let names: [FigureName] = entries(of: folder).compactMap { FigureName($0) }
         let all = Dictionary(
             uniqueKeysWithValues: names.map { ($0, Self.text(of: file($0, in: folder))) })
-        // A file with a name of the author's is a drawing of theirs, or a figure that was renamed.
-        return all.filter { !$0.key.isAuthors || FigureStamp(in: $0.value) != nil }
+        let originals: [FigureStamp] = all.filter { !$0.key.isAuthors }.values.compactMap(
+            FigureStamp.init(in:))
+        // A file with a name of the author's is their drawing or copy, or a renamed figure.
+        return all.filter { name, svg in
+            guard name.isAuthors else { return true }
+            guard let stamp = FigureStamp(in: svg) else { return false }
+            return links.contains { $0.name == name }
+                && !originals.contains(where: stamp.isOfSamePage)
+        }
     }
 
     private func save(_ figures: [(name: FigureName, svg: String)], in folder: String) throws {

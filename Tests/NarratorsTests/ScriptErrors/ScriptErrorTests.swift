@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import Testing
 
 @testable import Visualizer

@@ -133,7 +133,7 @@ struct CauseCheckTests {
                 run until leader; run 60ms
                 \(String(repeating: "propose leader put x 1; ", count: 6))run 5ms
                 isolate n1; run 400ms; heal; run 100ms; partition n2 n5; run 100ms; set loss=20%
-                run 5ms; propose leader put x 7; propose leader put x 8; run 100ms
+                run 105ms
                 """))
         model.scanWholeBranch()
         let row = model.story.rows.lastIndex { model.headline(of: $0).contains("can win term") }

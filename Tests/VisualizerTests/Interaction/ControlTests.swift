@@ -1,9 +1,9 @@
-@testable import SideViews
 import RaftSim
 import TerminalUI
 import Testing
 
 @testable import NodeTable
+@testable import SideViews
 @testable import Visualizer
 
 @Suite("Controls and their labels")

@@ -105,7 +105,7 @@ struct AuthoringTests {
         #expect(model.input.notice?.text.hasPrefix("crash n2") == true)
         type("run 1s", "say after")
         let text = try #require(try recording().tidied()).description
-        #expect(text.contains("isolate n3\nsay \"before\"\nrun") && !text.contains("crash"))
+        #expect(text.contains("isolate n3\nsay \"before\"\nstep") && !text.contains("crash"))
     }
 
     @Test("retake also removes the narration about that input")

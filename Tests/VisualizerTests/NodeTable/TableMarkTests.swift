@@ -1,7 +1,7 @@
-import TestSupport
 import Narrators
 import RaftSim
 import TerminalUI
+import TestSupport
 import Testing
 
 @testable import NodeTable

@@ -109,7 +109,7 @@ struct MessageInspectorTests {
         var seen: Set<MessageKind> = []
         let asking = "set prevote=on forward=on\ncrash n1\nrestart n1"
         for session in [NetworkViewTests.unrest, StoreViewTests.sending, asking] {
-            var model = modelAfter(session, nodes: 3)
+            var model = modelAfter(session, nodes: session == NetworkViewTests.unrest ? 5 : 3)
             var last = 0
             for step in 0..<300 {
                 let node = 1 + step / 60 % 3

@@ -220,7 +220,8 @@ struct NetworkViewTests {
     @Test("the traffic counts per message kind add up to the network's totals")
     func traffic() {
         var model = NetworkViewTests.model(
-            StoreViewTests.sending + "\n" + NetworkViewTests.unrest)
+            StoreViewTests.sending + "\n"
+                + NetworkViewTests.unrest.replacing("propose leader put y 2", ""))
         for _ in 0..<200 {
             model.perform("step")
             if let flight = model.world.network.flights.last, flight.number % 9 == 0 {

@@ -1,5 +1,5 @@
-import TestSupport
 import Narrators
+import TestSupport
 @testable import SideViews
 import RaftSim
 import TerminalUI

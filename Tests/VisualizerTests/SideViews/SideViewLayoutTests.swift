@@ -10,10 +10,21 @@ struct SideViewLayoutTests {
     @Test("the title lists the views in one order", arguments: SideView.allCases)
     func title(view: SideView) throws {
         let model = try StoreScene.model("", showing: view)
-        let names = ["Messages", "Network", "Snapshots", "Ready", "Disk", "Request", "Clients"]
-        let current = names[try #require(SideView.allCases.firstIndex(of: view))]
+        func name(_ view: SideView) -> String {
+            model.l10n.say(.member(view.rawValue, of: "view.short"))
+        }
+        let (names, current) = (SideView.allCases.map(name), name(view))
         let row = (["History"] + names).joined(separator: " ")
         expectOnScreen(row.replacing(" " + current, with: "▸" + current), in: model)
+    }
+
+    @Test(
+        "a script, a caption and linear mode can each name every view", arguments: SideView.allCases
+    )
+    func names(view: SideView) {
+        #expect(LookPane(rawValue: view.rawValue) != nil)
+        #expect(ShownView.Pane(rawValue: view.rawValue) != nil)
+        #expect(PromptQuery.table.contains { $0.name == view.rawValue })
     }
 
     @Test("with three nodes, every view has nine rows", arguments: SideView.allCases)

@@ -1,8 +1,8 @@
-import Testing
 import Narrators
 import RaftSim
 import TerminalUI
 import TestSupport
+import Testing
 
 @testable import Debugger
 @testable import Visualizer

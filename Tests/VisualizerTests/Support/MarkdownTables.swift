@@ -2,6 +2,7 @@ import Localization
 import Narrators
 import RaftSim
 import RaftTrials
+import Scenes
 import TestSupport
 
 @testable import Visualizer
@@ -45,6 +46,40 @@ extension Localizer {
                 return "| `\(bug.name)` | \(rules.source(bug.rule)) | \(rules.summary(bug)) "
                     + "| \(check), \(bug.firstFailingSeed.seed) |\n"
             }.joined()
+    }
+
+    var keysAsMarkdown: String {
+        let format = ActionFormatter(self)
+        return ActionRow.Group.allCases.map { group in
+            let rows: [String] = Action.table.filter { $0.group == group }.compactMap { row in
+                let keys = keyMap.bindings(to: row.action).map { "`\($0.name.inCell)`" }
+                guard !keys.isEmpty else { return nil }
+                return "| \(keys.joined(separator: " ")) | \(format.help(row.action).inCell) |\n"
+            }
+            return "### \(format.name(group))\n\n| Key | Action |\n|---|---|\n" + rows.joined()
+        }.joined(separator: "\n")
+    }
+
+    var symbolsAsMarkdown: String {
+        "| Symbol | Meaning |\n|---|---|\n"
+            + LegendSymbol.allCases.map {
+                "| `\($0.plainSample(self, .unicode))` | \($0.meanings(self)[0]) |\n"
+            }.joined()
+    }
+
+    var differencesAsMarkdown: String {
+        let format = HelpTopicFormatter(self)
+        let sides = ImplementationDifference.Side.allCases
+        let titles: [String] = ["subject"] + sides.map(format.name) + ["other rule sets"]
+        let rows: [[String]] = ImplementationDifference.allCases.map { point in
+            let texts: [String] = sides.map { format.text($0, of: point) ?? "" }
+            let switches: [String] = point.switches.map {
+                "`\(format.ruleSets(of: $0))`: \(format.text(of: $0))"
+            }
+            return [format.subject(of: point)] + texts + [switches.joined(separator: "<br>")]
+        }
+        let table: [[String]] = [titles, titles.map { _ in "---" }] + rows
+        return table.map { "| \($0.map(\.inCell).joined(separator: " | ")) |\n" }.joined()
     }
 
     var ruleSetsAsMarkdown: String {

@@ -1,9 +1,9 @@
-import Narrators
-import TestSupport
 import ContentLibrary
-import Testing
+import Narrators
 import RaftSim
 import TerminalUI
+import TestSupport
+import Testing
 
 @testable import Visualizer
 
@@ -21,7 +21,8 @@ func modelWithLeader(_ script: String = "") -> Model {
 
 /// A recorded session at 80x24, after some keys.
 func modelAfter(keys: String, start: String = ":campaign n1\n:run 50ms\n") -> Model {
-    var model = modelAfter("", seed: 1, size: Size(width: 80, height: 24), layout: .rows, isRecorded: true)
+    var model = modelAfter(
+        "", seed: 1, size: Size(width: 80, height: 24), layout: .rows, isRecorded: true)
     press(start + keys, on: &model)
     return model
 }

@@ -1,7 +1,7 @@
-import Testing
 import Localization
 import RaftSim
 import TerminalUI
+import Testing
 
 @testable import Visualizer
 

@@ -21,6 +21,9 @@ struct DocTableTests {
             list("commands", "Scripts", words.commandsAsMarkdown),
             list("conditions", "Scripts", words.conditionsAsMarkdown),
             list("options", "Scripts", words.optionsAsMarkdown),
+            list("keys", "Keys", words.keysAsMarkdown),
+            list("symbols", "ScreenReference", words.symbolsAsMarkdown),
+            list("differences", "Differences", words.differencesAsMarkdown),
             list("bugs", "InjectedBugs", words.bugsAsMarkdown),
             list("rule-sets", "Differences", words.ruleSetsAsMarkdown),
         ]

@@ -1,6 +1,6 @@
 import Localization
-import RaftSim
 import Narrators
+import RaftSim
 import TestSupport
 import Testing
 

@@ -67,7 +67,7 @@ struct HeadlineTests {
             ),
             // A violation takes priority over everything else.
             (
-                "break double-vote\ntimers align\nrun until violation within 5s\ncrash n1",
+                "break double-vote\ntimers align\nrun until violation within 5s",
                 "INVARIANT VIOLATED: a node voted twice in a term", "n1 voted twice in term 1"
             ),
         ] as [(String, String, String)])

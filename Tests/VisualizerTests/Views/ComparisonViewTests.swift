@@ -109,7 +109,7 @@ struct ComparisonViewTests {
     func repeatedWrite() {
         let (start, put) = ("campaign n1\nrun 40ms\n", "propose n1 put x 1\nrun 40ms\n")
         var model = modelAfter(
-            start + put + "compact n1\ncompact n2\ncompact n3\nrun 1s\n" + put, nodes: 3)
+            start + put + "compact n1 2\ncompact n2 2\ncompact n3 2\nrun 1s\n" + put, nodes: 3)
         press("=⇞jjjjj-", on: &model)
         let text = screen(of: model).text
         #expect(text.contains("x=1 is committed 2 times") && !text.contains("never"), "\(text)")

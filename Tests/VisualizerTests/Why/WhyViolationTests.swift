@@ -1,6 +1,6 @@
+import Narrators
 import RaftSim
 import RaftTrials
-import Narrators
 import TerminalUI
 import TestSupport
 import Testing

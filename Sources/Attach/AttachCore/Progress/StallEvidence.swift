@@ -204,8 +204,10 @@ struct StallEvidence {
         // A timer that requests reset can't expire at just any time after one.
         let soonest = timeouts.first { $0.ticks > Self.crossingTicks } ?? longest
         let isUnrelated: Bool = soonest.ticks * Self.widestTimeoutRange < longest.ticks
+        // Under a slow leader, a short timeout is no sign of impatience.
+        let isMedianTelling: Bool = ticks > Self.crossingTicks && interval * tick < Self.longSilence
         let isEarly: Bool =
-            (ticks > Self.crossingTicks ? ticks : longest.ticks) * tick < Self.longSilence
+            (isMedianTelling ? ticks : longest.ticks) * tick < Self.longSilence
         if isPunctual, isEarly || isUnrelated {
             let (ticks, last) = isEarly ? (ticks, last) : soonest
             return .impatient(

@@ -24,7 +24,9 @@ extension Walkthrough {
             SessionLine(.narration($0))
         }
         let own: Engine = history.world.setup.engine
-        for (engine, isExact) in [(.newest, false), (own, false), (own, true)] {
+        // Under TinyKV's rules, the engines differ in what a later edit would show.
+        let newest: Engine = history.world.options.rules == .tinykv ? own : .newest
+        for (engine, isExact) in [(newest, false), (own, false), (own, true)] {
             let body =
                 history.world.isObserved
                 ? observations(in: history)

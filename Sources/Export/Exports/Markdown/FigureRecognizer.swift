@@ -43,10 +43,14 @@ struct FigureRecognizer {
         let unstamped: [FigureName] = Set(stored.keys).union(links.map(\.name)).sorted().filter {
             stamps[$0] == nil && !$0.isAuthors
         }
-        for name in unstamped { story.matches[name] = match(byCaptions: inferredPages(of: name)) }
-        if unstamped.contains(where: { story.matches[$0] != nil }) {
-            story.unmatched += unstamped.filter { story.matches[$0] == nil }
-        }
+        var inferred: [FigureName: Match] = [:]
+        for name in unstamped { inferred[name] = match(byCaptions: inferredPages(of: name)) }
+        // Beside another story's figures, a single missing one is more likely that story's.
+        let misses: Int = unstamped.count - inferred.count
+        let isMajority: Bool = inferred.count > misses && (stamps.isEmpty || inferred.count > 1)
+        guard !inferred.isEmpty, story.series != nil || isMajority else { return story }
+        for (name, match) in inferred { story.matches[name] = notingChange(of: name, match) }
+        story.unmatched += unstamped.filter { inferred[$0] == nil }
         return story
     }
 
@@ -54,14 +58,14 @@ struct FigureRecognizer {
         let own = stamps.filter { $0.value.series == series }.sorted { $0.key < $1.key }
         var story = Story(series: series)
         for (name, stamp) in own {
-            story.matches[name] = match(byCaptions: stamp.pages)
-            story.matches[name]?.formerScene = stamp.picture?.scene
+            story.matches[name] = match(byCaptions: stamp.pages).map { notingChange(of: name, $0) }
         }
         for (name, stamp) in own where story.matches[name] == nil {
             let claimed = Set(story.matches.values.map(\.figure))
             story.matches[name] =
                 stamp.picture == nil
                 ? match(byCaptions: inferredPages(of: name))
+                    ?? match(byDescriptionOf: name, except: claimed)
                 : match(byPictureOf: stamp, except: claimed)
             if story.matches[name] == nil { story.unmatched.append(name) }
         }
@@ -83,17 +87,49 @@ struct FigureRecognizer {
             }
     }
 
+    /// A description says little, so the page's number must agree too.
+    private func match(byDescriptionOf name: FigureName, except claimed: Set<Int>) -> Match? {
+        guard let index = article.figures.firstIndex(where: { $0.name == name }),
+            !claimed.contains(index), looksAlike(name, article.figures[index]) == true
+        else { return nil }
+        return Match(figure: index, pages: article.figures[index].pages.map(\.key))
+    }
+
+    /// Whether a file's description agrees with a figure's; nil if it has none of the nodes.
+    private func looksAlike(_ name: FigureName, _ figure: MarkdownArticle.Figure) -> Bool? {
+        guard let nodes = stored[name].flatMap(Self.title).map(DescribedNodes.init), !nodes.isEmpty
+        else { return nil }
+        return !nodes.contradicts(DescribedNodes(figure.description[...]))
+    }
+
+    private func notingChange(of name: FigureName, _ match: Match) -> Match {
+        var match: Match = match
+        let hasChanged: Bool = looksAlike(name, article.figures[match.figure]) == false
+        match.formerScene = stamps[name]?.picture?.scene ?? (hasChanged ? "another" : nil)
+        return match
+    }
+
     private func isConvincing(_ story: Story) -> Bool {
         // The figures of deleted pages pile up, but no longer count once their links are gone.
         let linked = Set(links.map(\.name))
         let isInUse: Bool = !linked.isDisjoint(with: story.unmatched + story.matches.keys)
         let misses: Int = story.unmatched.count { !isInUse || linked.contains($0) }
-        return story.matches.count > misses && evidence(for: story) > 1
+        guard story.matches.count > misses, evidence(for: story) > 1 else { return false }
+        if misses == 0, story.matches.count >= article.figures.count { return true }
+        // If only some figures match, their pictures may come from the same seed and no more.
+        let captions: Int = story.matches.count {
+            stamps[$0.key]?.pages.first == $0.value.pages.first
+        }
+        return captions >= (hasSameTitleAndCluster(story) ? 1 : 2)
+    }
+
+    private func hasSameTitleAndCluster(_ story: Story) -> Bool {
+        story.matches.keys.contains { stamps[$0]?.story == article.story }
     }
 
     /// How many captions and pictures agree. The same title and cluster count as one more.
     private func evidence(for story: Story) -> Int {
-        var count: Int = story.matches.keys.contains { stamps[$0]?.story == article.story } ? 1 : 0
+        var count: Int = hasSameTitleAndCluster(story) ? 1 : 0
         for (name, match) in story.matches {
             if stamps[name]?.pages.first == match.pages.first { count += 1 }
             if stamps[name]?.picture == article.figures[match.figure].picture { count += 1 }
@@ -112,13 +148,11 @@ struct FigureRecognizer {
         }
         let title: Substring? = stored[name].flatMap(Self.title)
         let isTitleUnique: Bool = stored.values.count { Self.title($0) == title } == 1
-        let sentences: [Substring] = isTitleUnique ? title?.split(separator: ". ") ?? [] : []
         for figure in article.figures where figure.name.kind == name.kind {
-            let description: String = SVGWriter.escaped(figure.description)
-            let looksAlike: Bool =
-                !sentences.isEmpty && sentences.allSatisfy { description.containsSubstring($0) }
+            let hasSameTitle: Bool = title == SVGWriter.escaped(figure.description)[...]
+            let isAlike: Bool = isTitleUnique && (looksAlike(name, figure) ?? hasSameTitle)
             let pages: [MarkdownArticle.Page] = figure.pages.filter { page in
-                guard looksAlike || page.number == name.number else { return false }
+                guard isAlike || page.number == name.number else { return false }
                 let caption: String = Self.letters(page.caption[...])
                 return !caption.isEmpty && before.contains { $0.containsSubstring(caption) }
             }

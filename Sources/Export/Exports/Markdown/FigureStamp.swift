@@ -44,6 +44,10 @@ package struct FigureStamp: Equatable {
             picture: second.count > 2 ? Picture(scene: second[1], view: second[2]) : nil)
     }
 
+    package func isOfSamePage(as other: FigureStamp) -> Bool {
+        series == other.series && pages.first == other.pages.first
+    }
+
     var comment: String {
         let first: String = Self.pagesOpening + ([story] + pages).joined(separator: " ") + " -->\n"
         guard let picture else { return first }

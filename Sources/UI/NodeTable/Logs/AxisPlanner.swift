@@ -141,8 +141,8 @@ struct AxisPlanner {
         }
         guard plan.widenCells(to: wideWidth) else { return plan.columns }
         // These labels are not worth shorter wires.
-plan = ColumnBudget(plan.columns, room: room.besideLongWires)
-for end in compactedEnds { name(1...end, &plan) }
+        plan = ColumnBudget(plan.columns, room: room.besideLongWires)
+        for end in compactedEnds { name(1...end, &plan) }
         for gap in columns where gap.kind == .gap {
             plan.widen(gap.indices, to: ColumnWidth.ofLabel(gap.indices))
         }

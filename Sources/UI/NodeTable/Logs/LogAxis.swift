@@ -32,8 +32,8 @@ package struct LogAxis {
         /// What leaves them the least that they need.
         let utmost: Int
         /// What leaves the wires their greatest length.
-let besideLongWires: Int
-/// The least width of a cell with a command.
+        let besideLongWires: Int
+        /// The least width of a cell with a command.
         let wideCell: Int
     }
 

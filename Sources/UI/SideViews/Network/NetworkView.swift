@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// A matrix of who reaches whom; beside it the partitions, the links' faults, and counts of what

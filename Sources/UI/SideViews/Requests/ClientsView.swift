@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// The clients: each one's request and target node, what it is waiting for, and its totals.

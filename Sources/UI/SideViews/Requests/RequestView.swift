@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 import TerminalUI
 
 /// One request followed from the client to its answer: its stages, where it is now, and how long

@@ -1,5 +1,5 @@
-import RaftSim
 import Narrators
+import RaftSim
 
 /// One request followed through the cluster: where it is, and what it waits for.
 package struct RequestViewModel: Localizing {

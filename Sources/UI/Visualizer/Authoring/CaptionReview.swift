@@ -1,8 +1,8 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
 import Scenes
+import SideViews
 
 /// Finds the captions that a what-if may have made false, or true again.
 ///

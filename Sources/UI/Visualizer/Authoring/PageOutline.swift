@@ -1,7 +1,7 @@
-import SideViews
 import Narrators
 import RaftSim
 import Scenes
+import SideViews
 
 /// What a page shows, without times, timers, heartbeats and the numbers of messages. Any change to
 /// the past shifts those, even if the story stays the same.

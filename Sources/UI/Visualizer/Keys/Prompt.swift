@@ -32,6 +32,8 @@ package struct Prompt: Mode, Hashable, Sendable {
     /// Whether a mistyped command stays to be corrected. It does once the user has edited this
     /// line, which never happens in linear mode.
     private(set) var keepsTypo = false
+    /// Whether the line has stayed after an error, and no key has followed.
+    var isRejected = false
 
     init(_ kind: Kind, text: String = "", suggestion: String = "") {
         self.kind = kind
@@ -47,6 +49,12 @@ package struct Prompt: Mode, Hashable, Sendable {
     var layer: ModeLayer { .prompt }
 
     mutating func handle(_ key: Key, in model: Model) -> [Effect]? {
+        // A user who hasn't noticed that the line stayed begins the next one as usual.
+        if isRejected, key == .character(":") {
+            self = Prompt(kind)
+            return []
+        }
+        isRejected = false
         // No command begins with a blank, so that continues the suggestion.
         if case .character(let typed) = key, typed != " " { removeSuggestion() }
         let effects: [Effect]? = edit(with: key, in: model)
@@ -158,7 +166,7 @@ package struct Prompt: Mode, Hashable, Sendable {
     var isInCaption: Bool {
         let line: Substring = field.text.drop { $0 == ":" || $0 == " " }
         return kind == .command && !line.contains("\n")
-            && ["say ", "ask "].contains(where: line.hasPrefix)
+            && ["say", "ask"].contains(line.prefix { $0 != " " })
     }
 
     /// Whether a line starts like a command, a query or a comment.

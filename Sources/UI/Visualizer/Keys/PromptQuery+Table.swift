@@ -1,6 +1,6 @@
-import SideViews
-import RaftSim
 import Narrators
+import RaftSim
+import SideViews
 
 extension PromptQuery {
     /// Every query, in the order of help and completion.

@@ -1,6 +1,6 @@
-import SideViews
-import RaftSim
 import Narrators
+import RaftSim
+import SideViews
 
 /// The answers to queries in linear mode.
 extension LinearApp {

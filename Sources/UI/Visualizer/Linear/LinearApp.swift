@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// Linear mode, for screen readers: it reads a line and prints lines, using the same model and

@@ -1,6 +1,6 @@
-import SideViews
-import RaftSim
 import Narrators
+import RaftSim
+import SideViews
 
 /// Remembers what has been reported, so that only new things are reported.
 struct LinearChangeTracker: Sendable {

@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// The lines about events, menus and input.

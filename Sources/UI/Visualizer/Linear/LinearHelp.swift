@@ -1,5 +1,5 @@
-import SideViews
 import Narrators
+import SideViews
 import TerminalUI
 
 /// Linear mode's help on its commands and keys.

@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 
 /// Presents events, their causes, the forecast, goals and branches in linear mode.
 struct LinearHistoryPresenter: ModelLocalizing {

@@ -1,7 +1,7 @@
-import SideViews
 import Narrators
 import RaftSim
 import Scenes
+import SideViews
 
 /// Presents the logs and their entries in linear mode.
 struct LinearLogPresenter: ModelLocalizing {

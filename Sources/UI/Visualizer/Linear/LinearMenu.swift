@@ -1,6 +1,6 @@
-import SideViews
-import RaftSim
 import Narrators
+import RaftSim
+import SideViews
 
 /// Numbered menus: every choice is a line that could have been typed.
 extension LinearApp {

@@ -1,7 +1,7 @@
-import SideViews
 import Narrators
 import RaftSim
 import Scenes
+import SideViews
 
 /// Presents the nodes in linear mode.
 struct LinearNodePresenter: ModelLocalizing {

@@ -1,6 +1,6 @@
-import SideViews
-import RaftSim
 import Narrators
+import RaftSim
+import SideViews
 
 /// The state of the view before an input line, kept so that changes can be reported afterwards.
 struct LinearViewSnapshot {

@@ -14,7 +14,9 @@ extension Model {
             let line: String = withBareNames(l10n.withNodeIDs(text))
             acceptLines(line)
             if prompt.keepsTypo, input.hasError, input.prompt == nil, isMistyped(line) {
-                open(prompt)
+                var kept: Prompt = prompt
+                kept.isRejected = true
+                open(kept)
             }
         case .search:
             input.search = text
@@ -46,7 +48,10 @@ extension Model {
         let line: Substring = typed.drop { $0 == ":" || $0 == " " }
         let words: [String] = line.split(separator: " ").map(String.init)
         guard let word = words.first, Int(word) == nil else { return false }
-        if PromptQuery.screenQuery(named: word) != nil { return words.count > 1 }
+        if let query = PromptQuery.screenQuery(named: word) {
+            // A query's other errors are answers, such as that a node is still the leader.
+            return words.count > 1 && input.notice?.text.containsSubstring(query.usage) == true
+        }
         return !parse(String(line)).isCommand && (words.count > 1 || !backend.takes(word))
     }
 

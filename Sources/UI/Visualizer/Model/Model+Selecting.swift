@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// Moves the focus and the selection among the panes, and within them.

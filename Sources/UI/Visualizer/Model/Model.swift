@@ -1,8 +1,8 @@
-import SideViews
 import Debugger
 import Localization
 import Narrators
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// The state of the whole program: everything that the screen shows and the keys change.

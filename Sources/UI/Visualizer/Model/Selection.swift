@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 
 /// What the user has selected, focused and scrolled to.
 package struct Selection: Equatable, Sendable {
@@ -119,7 +119,10 @@ package struct Selection: Equatable, Sendable {
 
     /// Shows a side view, or for nil, History below the nodes.
     mutating func show(side view: SideView?) {
-        guard let view else { return (focus, isZoomed) = (.nodes, false) }
+        guard let view else {
+            (focus, isZoomed) = (.nodes, false)
+            return
+        }
         (focus, side, sideOffset) = (.messages, view, 0)
     }
 

@@ -1,7 +1,7 @@
-import SideViews
 import Narrators
 import RaftSim
 import Scenes
+import SideViews
 
 /// Formats the details that a node's page adds to its row; `NodeField` lists all the fields.
 struct NodeDetailFormatter: Localizing {

@@ -1,7 +1,7 @@
-import SideViews
 import Narrators
 import RaftSim
 import Scenes
+import SideViews
 import TerminalUI
 
 /// The values of all fields for one node.

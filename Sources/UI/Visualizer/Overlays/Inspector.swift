@@ -1,6 +1,6 @@
-import SideViews
 import Narrators
 import RaftSim
+import SideViews
 
 /// Finds the page about a node, a message, a ballot or an entry. Each function returns the effects
 /// that open the page, or that say why there is none.

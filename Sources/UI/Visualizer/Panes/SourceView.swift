@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// The lines of the user's code behind an attached cluster. Only the main loop calls it.

@@ -1,6 +1,6 @@
-import SideViews
 import Narrators
 import RaftSim
+import SideViews
 
 /// A part of the screen that can have the focus.
 package enum PaneName: String, Sendable, CaseIterable {

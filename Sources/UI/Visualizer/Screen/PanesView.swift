@@ -1,8 +1,8 @@
-import SideViews
 import Narrators
 import NodeTable
 import RaftSim
 import Scenes
+import SideViews
 import TerminalUI
 
 /// The status line, the node table, the legend and all panes, each with its title and contents.

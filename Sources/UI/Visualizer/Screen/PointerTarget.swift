@@ -1,8 +1,8 @@
-import SideViews
 import Debugger
 import Narrators
 import NodeTable
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// The thing at a point of the screen. The mouse picks it, and the terminal's cursor is placed on

@@ -1,6 +1,6 @@
-import SideViews
 import Narrators
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// The views' names in the title row of the pane that shows them. Their places depend only on the
@@ -23,6 +23,8 @@ struct ViewNames {
     private static let widthForRule = 120
     /// What the names leave at least for the pane's note.
     private static let noteWidth = 14
+    /// From this width on, the note gives way instead.
+    private static let widthForAllNames = 80
 
     /// - Returns: nil if the pane has a plain title.
     init?(of slot: ScreenLayout.Slot, _ layout: ScreenLayout, in model: Model) {
@@ -51,7 +53,8 @@ struct ViewNames {
                 Name(view: view, text: text, rect: Rect(x: x, y: row.y, width: width, height: 1)))
             x += width + gap
         }
-        guard x + Self.noteWidth <= row.maxX else { return nil }
+        let noteWidth: Int = row.width < Self.widthForAllNames ? Self.noteWidth : 0
+        guard x + noteWidth <= row.maxX else { return nil }
     }
 
     /// Draws the row of a frame, with the names in place of its title.

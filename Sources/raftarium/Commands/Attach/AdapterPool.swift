@@ -1,6 +1,6 @@
-import AttachTrials
 import AttachCore
 import AttachProcess
+import AttachTrials
 import Platform
 import RaftTrials
 import Synchronization

@@ -1,6 +1,6 @@
-import AttachTrials
 import AttachCore
 import AttachReports
+import AttachTrials
 import AttachUI
 
 /// Fuzzes an attached implementation or replays a script on it, and fills in the report. It prints

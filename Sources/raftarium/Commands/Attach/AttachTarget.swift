@@ -1,8 +1,8 @@
-import AttachTrials
 import AttachCore
 import AttachGo
 import AttachProcess
 import AttachReports
+import AttachTrials
 import Platform
 
 /// What the user asked to attach: a Go package that we build an adapter for, or their own adapter.

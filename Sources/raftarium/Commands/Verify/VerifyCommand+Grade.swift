@@ -1,8 +1,8 @@
-import Visualizer
 import ArgumentParser
 import Narrators
 import Platform
 import RaftSim
+import Visualizer
 
 extension VerifyCommand {
     /// One row of the table: a file and one of its goals.
@@ -69,7 +69,8 @@ extension VerifyCommand {
             let task: String? = author.goalItems[number].task(among: author.items)
             let attempt = Attempt(
                 at: walkthrough.goalItems[number], in: walkthrough, branch: report.reached?.branch)
-            var row = Row(file: source.name, note: task?.inQuotes ?? "\(report.goal)\(within)")
+            var row = Row(
+                file: source.name, note: task.map { "\"\($0)\"" } ?? "\(report.goal)\(within)")
             guard let reached = report.reached else {
                 row.note = reason(for: report.objection, attempt, goal: row.note) + attempt.remarks
                 return row

@@ -1,8 +1,8 @@
-import SideViews
 import Localization
 import Narrators
 import RaftSim
 import Scenes
+import SideViews
 import TerminalUI
 
 /// A help page on a general topic: `:help signs`, `:help differences`, ….

@@ -1,5 +1,5 @@
-import SideViews
 import Narrators
+import SideViews
 import TerminalUI
 
 /// The message inspector overlay: a line for each field with its value, and beside it what the

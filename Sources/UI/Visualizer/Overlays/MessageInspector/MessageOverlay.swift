@@ -1,6 +1,6 @@
-import SideViews
 import Narrators
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// The page of one message, from which keys lead to the other messages.

@@ -1,7 +1,7 @@
-import SideViews
 import Narrators
 import NodeTable
 import RaftSim
+import SideViews
 import TerminalUI
 
 /// The horizontal axis of the timeline. It measures microseconds, or moves where no clock runs.

@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 
 /// Formats a chain of causes: its two ends with their reasons, and one line for each row between.
 struct CauseChainFormatter: Localizing {

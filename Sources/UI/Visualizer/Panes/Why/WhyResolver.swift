@@ -1,7 +1,7 @@
-import SideViews
 import Debugger
 import Narrators
 import RaftSim
+import SideViews
 
 extension WhyQuestion {
     /// The question that "why not" asks now. In order: about the entry under the log cursor, a
