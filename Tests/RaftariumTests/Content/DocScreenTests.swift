@@ -32,7 +32,8 @@ struct DocScreenTests {
         Screen(
             name: "caption",
             keys:
-                ":title An election\n:say Nobody leads yet.\n:ask Who will win? answer n2\nsss:mark The result\n:say The votes are in.\n",
+                ":title An election\n:say Nobody leads yet.\n:ask Who will win? answer n2\n"
+                + "sss:mark The result\n:say The votes are in.\n",
             shows: "n2 LEADER"),
         Screen(name: "why", keys: refusal + "⎋w", shows: "n3 lacked entry 1"),
         Screen(name: "comparison", keys: refusal + "⎋www-", shows: "n3 wins term 2"),

@@ -166,7 +166,7 @@ struct KeyConsistencyTests {
             ("P", "log length 2, compaction limit 32"),
             ("P..", "log length 11, compaction limit 32"),
             ("py=2\n", "put y 2"), ("pset y 2\n", "\"put\"?"),
-            ("R", "▸Clients"), ("Rr", "─ History"),
+            ("rrrrrrr", "▸Clients"), ("rrrrrrrr", "─ History"),
             (":cut n2 -> n3\n", "the cut is one-way"), (":cut n2 n3\n", "in both directions"),
             (":propose n1 put \"c3 00000001\" \"x 3 24 y\"\n", "c3/1=c3#24"),
             ("?", "start an election"), ("?", "split vote"), ("?", "< >"), ("?", "Quit."),

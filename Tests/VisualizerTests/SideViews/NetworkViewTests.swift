@@ -221,7 +221,7 @@ struct NetworkViewTests {
     func traffic() {
         var model = NetworkViewTests.model(
             StoreViewTests.sending + "\n"
-                + NetworkViewTests.unrest.replacing("propose leader put y 2", ""))
+                + NetworkViewTests.unrest.replacing("propose leader put y 2", with: ""))
         for _ in 0..<200 {
             model.perform("step")
             if let flight = model.world.network.flights.last, flight.number % 9 == 0 {

@@ -103,8 +103,10 @@ enum RunPlan: Equatable {
         }
         if !greeting.points.isEmpty {
             plans += [
-                .overtakenBySnapshot, .overtakenRequest, .slowSnapshot, .pausedStaleLeader,
+                .overtakenBySnapshot, .overtakenBySnapshot, .slowSnapshot, .pausedStaleLeader,
             ]
+            // It takes the earliest turn of the four uniform runs.
+            if stage >= RunPlan.overtakenRequest.stage { plans[1] = .overtakenRequest }
         }
         plans.removeAll { $0.stage > stage }
         let points = greeting.pointsToInterrupt
