@@ -70,8 +70,8 @@ package struct HelpReply: Sendable {
 
     private static let lessonsOfName = 3
 
-    /// Offers the lessons that teach a name right after the first answer. For a name from code, they
-    /// come before that answer's own lessons.
+    /// Offers the lessons that teach a name right after the first answer. For a name from code,
+    /// they come before that answer's own lessons.
     private static func adding(lessonsAbout name: String, to parts: [Part], _ index: HelpIndex)
         -> [Part]
     {
