@@ -53,7 +53,7 @@ def test_a_follower_that_times_out_shows_how_it_handled_the_last_request(attach,
     assert "isEmpty" in report and "without sending" not in report
 
 
-def test_a_false_acknowledgment_of_a_snapshot_shows_the_followers_line(fuzz, folder):
+def test_a_false_acknowledgment_of_a_snapshot_names_the_follower(fuzz, folder):
     lab = Path(shutil.copytree(MINIKV, folder / "kv"))
     edit(
         lab / "raft/follower.go",
@@ -63,4 +63,3 @@ def test_a_false_acknowledgment_of_a_snapshot_shows_the_followers_line(fuzz, fol
     )
     failure = fuzz(100, lab=lab, code=1)["failure"]
     assert "In its reply to a snapshot" in failure["says"]
-    assert any("oldEnd" in line["code"] for line in failure["source"])

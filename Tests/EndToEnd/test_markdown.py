@@ -64,7 +64,7 @@ def test_a_figure_is_described_in_words_with_its_partition(program, folder):
     text = script() + 'isolate n3\ncampaign n1\nsay "Now."\n'
     program.output("export", "-", "--markdown", folder / "a.md", input=text)
     description = re.search(r'alt="([^"]+)"', rendered(folder / "a.md"))[1]
-    assert re.search(r"partitioned into.*n1 and n2.*n3", description) and description.isascii()
+    assert "partitioned into n1 n2 / n3" in description and description.isascii()
 
 
 def test_a_missing_folder_is_reported_with_the_name_that_was_given(program, folder):
