@@ -30,7 +30,7 @@ extension StateFolder {
         return own.modificationDate > bookmarkFile.modificationDate ? nil : bookmark
     }
 
-    /// A failure needs no message, because that of the recording beside it has one.
+    /// A failure is silent, because the recorder already reports that this folder is not writable.
     func save(_ bookmark: Bookmark?) {
         guard let bookmark else {
             unlink(bookmarkFile.path)
