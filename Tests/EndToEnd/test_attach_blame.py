@@ -63,3 +63,4 @@ def test_a_false_acknowledgment_of_a_snapshot_names_the_follower(fuzz, folder):
     )
     failure = fuzz(100, lab=lab, code=1)["failure"]
     assert "In its reply to a snapshot" in failure["says"]
+    assert any("reply.Index = oldEnd" in line["code"] for line in failure["source"])

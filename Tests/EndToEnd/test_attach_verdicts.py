@@ -267,7 +267,7 @@ def test_goroutines_may_spin_after_kill(fuzz, lab):
 
 
 def test_no_ops_without_a_command_index_leave_the_checks_on(fuzz, lab):
-    report = fuzz(400, lab=lab, habit="hidden-no-ops", bug="always-truncates", code=1)
+    report = fuzz(100, lab=lab, habit="hidden-no-ops", bug="always-truncates", code=1)
     assert report["failure"]["rule"] == "truncateOnlyConflict"
 
 

@@ -41,9 +41,10 @@ extension PlannedRound {
         let pauses: Steps = (named.isEmpty ? locks : named).map {
             .run(.pause(follower, point: $0.name))
         }
-        return pauses + [.wait(among: []) { $0[follower].isWaiting }] + proposals(1) + [
-            .replicate(), .run(.resume(follower)),
-        ]
+        var overtaking: Steps = pauses + [.wait(among: []) { $0[follower].isWaiting }]
+        overtaking += proposals(1) + [.replicate(), .run(.resume(follower))]
+        // A heartbeat and a request with an entry usually take different paths through a handler.
+        return overtaking + [.replicate()] + proposals(1) + overtaking
     }
 
     /// Any send may be the one that passes a snapshot to the service, so all are paused.

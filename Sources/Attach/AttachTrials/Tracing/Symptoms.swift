@@ -56,6 +56,7 @@ struct Symptoms {
             lines = [handler].compactMap(\.self).map { ($0, .failure) } + lines
         }
         if case .observed(.matchIndexTooHigh) = finding.kind { addMissingReset(before: after) }
+        if case .observed(.acknowledgedBeyondSnapshot) = finding.kind { addReplyIndex(in: own) }
         if suspicion.isImpatient { addLastRequestBeforeTimeout(of: node) }
         addPauses(of: node)
         if isStall || suspicion.repeats {
@@ -124,6 +125,19 @@ struct Symptoms {
         add([all.waits.last { [.put, .apply].contains(run[$0]?.operation) }], .suspect)
         add([all.waits.first { run[$0]?.operation == .wait }], .related)
         goroutines = all
+    }
+
+    /// Puts first the line that gave a reply its index, or else the line that sent the reply.
+    private mutating func addReplyIndex(in request: Int) {
+        let send: Place? = run.last(before: Place(request, .max), since: request) { line, _ in
+            !line.receivers.isEmpty
+        }
+        guard let send else { return }
+        let reply: Trace.Value? = run[send]?.reads.first { value in
+            value.members.contains { $0.name == "Index" }
+        }
+        let origin = reply.flatMap { Provenance(run).origin(of: $0.selecting("Index"), at: send) }
+        lines.insert((origin?.place ?? send, .failure), at: 0)
     }
 
     /// Adds how a follower handled the last request from a leader before it campaigned.
