@@ -49,3 +49,14 @@ def test_the_named_file_passes_after_the_next_exercise_was_opened(
         pane.until("exit=0")
         file = re.findall(r"Hand in this file: (\S+)", pane.screen())[0]
     assert " yes " in program.output("verify", "--exercise", "exercise-old-entry", file)
+
+
+def test_resume_continues_a_recording_that_the_user_named(program: Program, folder: Path) -> None:
+    program.output("--linear", input=":crash n2\n", XDG_STATE_HOME=folder)
+    with Pane(100, 30, folder) as pane:
+        pane.run(quoted(program, "--record", folder / "mine.raft"))
+        pane.until("PAUSED")
+        pane.press("s", "q")
+        pane.until("To export it")
+        pane.run(quoted(program, "resume"))
+        pane.until("resumed mine.raft")

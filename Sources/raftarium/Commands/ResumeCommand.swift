@@ -15,12 +15,16 @@ struct ResumeCommand: ParsableCommand {
 
     func run() throws {
         let folder = StateFolder()
-        let mayReturnToPage: Bool =
+        let usesBookmark: Bool =
             file == nil && isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1
-        guard mayReturnToPage, let bookmark = folder.bookmark,
-            ScenarioLibrary.named(bookmark.source) != nil || TextFile.isRegular(bookmark.source),
-            var lesson = try? WatchCommand.parse(bookmark.arguments)
-        else { return try resumeRecording(in: folder) }
+        let bookmark: Bookmark? = usesBookmark ? folder.bookmark : nil
+        if let bookmark, bookmark.page == nil {
+            return try resumeRecording(bookmark.recording, in: folder)
+        }
+        guard let page = bookmark?.page,
+            ScenarioLibrary.named(page.source) != nil || TextFile.isRegular(page.source),
+            var lesson = try? WatchCommand.parse(page.arguments)
+        else { return try resumeRecording(file, in: folder) }
         let wasInHall: Bool = lesson.appearance.hall
         lesson.appearance = appearance
         if wasInHall, appearance.layout == nil { lesson.appearance.hall = true }
@@ -30,9 +34,9 @@ struct ResumeCommand: ParsableCommand {
             ))
     }
 
-    private func resumeRecording(in folder: StateFolder) throws {
-        let named = file.map { URL(fileURLWithPath: ScriptSource.path(of: $0)) }
-        let empty = file == nil ? Array(folder.recordingsByAge().prefix(while: \.isEmptyFile)) : []
+    private func resumeRecording(_ path: String?, in folder: StateFolder) throws {
+        let named = path.map { URL(fileURLWithPath: ScriptSource.path(of: $0)) }
+        let empty = path == nil ? Array(folder.recordingsByAge().prefix(while: \.isEmptyFile)) : []
         guard let url = named ?? folder.latestRecording() else {
             throw reportError(say("cli.resume.none", ["folder": folder.recordings.path]))
         }

@@ -1,17 +1,22 @@
 import Platform
 
-/// The page of a lesson that was open last, which its recording doesn't keep.
+/// Where the user left off, if the folder of recordings doesn't show that: on a page of a lesson,
+/// or in a recording that is stored elsewhere.
 struct Bookmark: Codable, Equatable {
-    /// A lesson's name, or the absolute path of a script.
-    let source: String
-    let page: Int
-    /// The options that it was shown with, such as `--hall`.
-    let options: [String]
-    /// The path of the lesson's recording.
-    let recording: String
+    struct Page: Codable, Equatable {
+        /// A lesson's name, or the absolute path of a script.
+        let source: String
+        let number: Int
+        /// The options that it was shown with, such as `--hall`.
+        let options: [String]
 
-    /// The arguments of `raftarium` that open the page.
-    var arguments: [String] { [source, "--from", "\(page)"] + options }
+        /// The arguments of `raftarium` that open the page.
+        var arguments: [String] { [source, "--from", "\(number)"] + options }
+    }
+
+    let page: Page?
+    /// The path of the session's recording.
+    let recording: String
 }
 
 extension StateFolder {
@@ -24,13 +29,18 @@ extension StateFolder {
         guard let data = try? Data(contentsOf: bookmarkFile),
             let bookmark = try? JSONDecoder().decode(Bookmark.self, from: data)
         else { return nil }
+        let recording = URL(fileURLWithPath: bookmark.recording)
+        guard
+            bookmark.page != nil || TextFile.isRegular(recording.path) && Self.hasOwnWork(recording)
+        else { return nil }
         guard let own = latestOwnRecording(), own.path != bookmark.recording else {
             return bookmark
         }
-        return own.modificationDate > bookmarkFile.modificationDate ? nil : bookmark
+        let lastWritten: URL = bookmark.page == nil ? recording : bookmarkFile
+        return own.modificationDate > lastWritten.modificationDate ? nil : bookmark
     }
 
-    /// A failure is silent, because the recorder already reports that this folder is not writable.
+    /// A failure is silent, because quitting prints the full command that leads back.
     func save(_ bookmark: Bookmark?) {
         guard let bookmark else {
             unlink(bookmarkFile.path)

@@ -13,23 +13,27 @@ final class ClassProgress {
         if model.hasSolvedExercise, !solutions.contains(where: { $0.file == file }) {
             solutions.append((model.lessonState.source ?? file.lastPathComponent, file))
         }
-        var new: Bookmark?
-        if let source = model.lessonState.source, model.isReadingLesson {
-            // Between two pages, the last one holds.
-            let former: Int? = bookmark?.source == source ? bookmark?.page : nil
-            let rules: [String] = model.preferences.rules.map { ["--rules", $0.rawValue] } ?? []
-            new = Bookmark(
-                source: source, page: model.lessonState.pageNumber ?? former ?? 1,
-                options: (model.preferences.layout == .hall ? ["--hall"] : []) + rules,
-                recording: file.path)
-        }
+        let page: Bookmark.Page? = page(in: model)
+        let isElsewhere: Bool = !file.path.hasPrefix(folder.recordings.path)
+        let new: Bookmark? =
+            page != nil || isElsewhere ? Bookmark(page: page, recording: file.path) : nil
         if new != bookmark { folder.save(new) }
         bookmark = new
     }
 
+    private func page(in model: Model) -> Bookmark.Page? {
+        guard let source = model.lessonState.source, model.isReadingLesson else { return nil }
+        // Between two pages, the last one holds.
+        let former: Int? = bookmark?.page?.source == source ? bookmark?.page?.number : nil
+        let rules: [String] = model.preferences.rules.map { ["--rules", $0.rawValue] } ?? []
+        return Bookmark.Page(
+            source: source, number: model.lessonState.pageNumber ?? former ?? 1,
+            options: (model.preferences.layout == .hall ? ["--hall"] : []) + rules)
+    }
+
     /// What to print after quitting.
     var wayBack: String? {
-        bookmark.map {
+        bookmark?.page.map {
             say(
                 "cli.look.wayBack",
                 ["arguments": $0.arguments.map(\.shellQuoted).joined(separator: " ")])

@@ -44,7 +44,11 @@ struct StateFolder {
     }
 
     func latestOwnRecording() -> URL? {
-        recordingsByAge().first { !$0.isEmptyFile && !StateFolder.isUnused($0) }
+        recordingsByAge().first(where: Self.hasOwnWork)
+    }
+
+    static func hasOwnWork(_ recording: URL) -> Bool {
+        !recording.isEmptyFile && !isUnused(recording)
     }
 
     /// Whether a recording has only a new cluster, or a script that was only read.

@@ -5,8 +5,10 @@ import RaftSim
 /// Adds, edits and removes captions, marks and questions, so that each change can be undone.
 extension Model {
     /// Whether the user has typed a caption or a question, and so has something to publish.
-    package var hasUserCaptions: Bool {
-        runner.narration.contains { $0.line == 0 && $0.narration.isCaption }
+    package var hasUserCaptions: Bool { !userCaptions.isEmpty }
+
+    var userCaptions: [Narrated] {
+        runner.narration.filter { $0.line == 0 && $0.narration.isCaption }
     }
 
     /// Runs a typed script line. Unlike in a file, a caption needs no quotes and records what is on

@@ -42,10 +42,11 @@ extension Model {
 
     package mutating func nameHandIn(_ file: String) { recording.handIn = file }
 
-    /// Whether a page is the place to continue at. An attempt at an exercise, or new captions, are
-    /// continued from their recording instead.
+    /// Whether a page is the place to continue at. An attempt at an exercise, or new captions on
+    /// this branch, are continued from their recording instead.
     package var isReadingLesson: Bool {
-        isPresenting && !hasUserCaptions && (!hasGoals || isOnScript)
+        guard isPresenting, !hasGoals || isOnScript else { return false }
+        return !userCaptions.contains { history.isPast($0.place, of: history.branch) }
     }
 
     // MARK: Presenting
