@@ -1,5 +1,4 @@
 import AttachCore
-import AttachTrials
 
 /// The files that `go build -overlay` sees in addition to the user's, or in their place.
 ///

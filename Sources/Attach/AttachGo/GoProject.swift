@@ -1,6 +1,5 @@
 import AttachCore
 import AttachProcess
-import AttachTrials
 import Platform
 
 /// A built adapter. Its program exists as long as this value does.

@@ -1,5 +1,4 @@
 import AttachCore
-import AttachTrials
 import LogChecker
 import RaftCore
 
@@ -17,19 +16,18 @@ package struct GoTestWriter {
     }
 
     /// - Parameters:
-    ///   - adapter: runs the project, to find commands that fail whatever the random timeouts are.
+    ///   - isExact: whether the commands fail whatever the random timeouts are.
+    ///   - tick: the milliseconds in one tick.
     ///   - path: where the test will be saved. The file's name decides the test's.
     ///   - summary: lines that describe the failure, for the comment at the top.
     package func text(
-        for failure: FailingSchedule, on adapter: any Adapter, path: String, summary: [String]
+        for finding: AttachFinding, in schedule: Schedule, isExact: Bool, tick: Int, path: String,
+        summary: [String]
     ) -> String {
-        let exact = ScheduleShrinker.withExplicitTimeouts(failure, on: adapter)
-        let schedule = (exact ?? failure).schedule
-        let finding = (exact ?? failure).finding
         let check = GoTestWriter.check(for: finding)
         let setup: String =
             "nodes: \(schedule.setup.nodeCount), base: \(schedule.setup.base), "
-            + "snapshotEvery: \(schedule.setup.snapshotEvery), attempts: \(exact == nil ? 500 : 10)"
+            + "snapshotEvery: \(schedule.setup.snapshotEvery), attempts: \(isExact ? 10 : 500)"
             + GoTestWriter.options(of: schedule.setup) + (check.map { ", check: " + $0 } ?? "")
             + (finding.isWarning || finding.rule == .applyBehindSnapshot ? ", isStrict: true" : "")
         let support =
@@ -40,7 +38,7 @@ package struct GoTestWriter {
             "{{Name}}": name, "{{package}}": source.packageName ?? "raft", " {{setup}} ": setup,
             "{{imports}}": imports(of: support),
             "{{commands}}": schedule.commands.map {
-                "\t\tc." + $0.goCall(tick: adapter.greeting.tick)
+                "\t\tc." + $0.goCall(tick: tick)
             }
             .joined(separator: "\n"),
             "{{check}}": check.map(GoTestWriter.function) ?? GoTestWriter.builtInCheck,

@@ -1,5 +1,4 @@
 import AttachCore
-import AttachTrials
 import Platform
 
 extension GoOverlay {

@@ -308,7 +308,7 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
         let (map, all) = (driver?.code.tracer.map, run.requests.indices)
         var (sites, fields): (Set<SourceMap.Site>, [Trace.Value]) = ([], trace?.fields ?? [])
         for request in map == nil ? all : all.prefix(1) {
-            sites.formUnion(run.trace(request)?.lines.map(SourceMap.Site.init) ?? [])
+            sites.formUnion(run.trace(request)?.lines.map(\.site) ?? [])
             if request == 0 { fields += run.trace(request)?.fields ?? [] }
         }
         return BreakpointParser(
@@ -362,5 +362,12 @@ package final class SourceDebugger: SourcePane, @unchecked Sendable {
     private func stop(at place: Place, in model: inout Model) {
         go(to: place, in: &model)
         model.showNotice(model.l10n.say("source.stopped", ["place": run[place]?.location ?? ""]))
+    }
+}
+
+extension Trace.Line {
+    fileprivate var site: SourceMap.Site {
+        SourceMap.Site(
+            file: file, function: function, text: text, kind: kind.rawValue, line: number)
     }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import AttachCore
 import AttachGo
 import AttachReports
+import AttachTrials
 import AttachUI
 import Platform
 
@@ -121,8 +122,12 @@ struct AttachReporter {
         }
         let narrator = AttachNarrator(l10n)
         let summary = [narrator.sentence(failure.finding), narrator.rule(of: failure.finding)]
+        let adapter: any Adapter = layer.run.attachment.adapter
+        let exact: FailingSchedule? = ScheduleShrinker.withExplicitTimeouts(failure, on: adapter)
+        let tested: FailingSchedule = exact ?? failure
         let text = writer.text(
-            for: failure, on: layer.run.attachment.adapter, path: file,
+            for: tested.finding, in: tested.schedule, isExact: exact != nil,
+            tick: adapter.greeting.tick, path: file,
             summary: summary.compactMap(\.self))
         try save(text, to: file, note: say("cli.attach.wroteTest", ["file": file]))
     }

@@ -1,5 +1,3 @@
-import AttachCore
-
 /// The statements of the user's code that report when they run.
 package struct SourceMap: Decodable {
     package struct Site: Decodable, Hashable {
@@ -10,9 +8,10 @@ package struct SourceMap: Decodable {
 
         package var location: String { "\(file):\(line)" }
 
-        package init(_ traced: Trace.Line) {
-            (file, function, text) = (traced.file, traced.function, traced.text)
-            (kind, line, lastLine) = (traced.kind.rawValue, traced.number, traced.number)
+        /// A statement that is known only because it has run.
+        package init(file: String, function: String, text: String, kind: String, line: Int) {
+            (self.file, self.function, self.text) = (file, function, text)
+            (self.kind, self.line, lastLine) = (kind, line, line)
             isUnused = false
         }
     }
