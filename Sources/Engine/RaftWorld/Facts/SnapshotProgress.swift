@@ -21,6 +21,8 @@ package struct SnapshotProgress: Sendable {
     /// Empty unless it is sent in chunks. They are the facts, whatever the sender believes.
     package let chunks: [Chunk]
     package let stall: Stall?
+    /// Whether the sender has crashed, but every missing chunk is already in flight.
+    package let outlivesSender: Bool
 
     /// A chunk that the sender has to send again doesn't count.
     package var sentChunks: Int { min(attempt.sentChunks, chunks.count { $0 != .unsent }) }
@@ -50,9 +52,23 @@ extension Simulation {
             ? network.flights.filter { $0.message.kind == .snapshot } : []
         return attempts.map { attempt in
             let own: [Flight] = flights.filter { attempt.isCarried(by: $0) }
-            return SnapshotProgress(
-                attempt: attempt, chunks: chunks(of: attempt, own), stall: stall(of: attempt, own))
+            return progress(of: attempt, own)
         }
+    }
+
+    private func progress(of recorded: SnapshotAttempt, _ flights: [Flight]) -> SnapshotProgress {
+        var attempt: SnapshotAttempt = recorded
+        let chunks: [SnapshotProgress.Chunk] = chunks(of: attempt, flights)
+        let outlivesSender: Bool =
+            attempt.failure == .senderCrashed && chunks.contains(.inFlight)
+            && chunks.allSatisfy { $0 == .inFlight || $0 == .received }
+        if outlivesSender {
+            attempt.failure = nil
+            attempt.times.failed = nil
+        }
+        return SnapshotProgress(
+            attempt: attempt, chunks: chunks, stall: stall(of: attempt, flights),
+            outlivesSender: outlivesSender)
     }
 
     /// The snapshot that each node is receiving or has just installed, or its last failure.

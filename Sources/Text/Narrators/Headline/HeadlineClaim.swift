@@ -145,7 +145,8 @@ package enum HeadlineClaim: Sendable {
         let interrupted: [SnapshotProgress] = world.incomingSnapshots.values.filter {
             switch news.topic {
             case .crashed, .crashedWriting:
-                $0.attempt.lastEvent == news.event.number || $0.stall == .down(node)
+                $0.attempt.lastEvent == news.event.number && !$0.outlivesSender
+                    || $0.stall == .down(node)
             case .frozen: $0.stall == .frozen(node)
             case .isolated, .partitioned, .linkCut: $0.stall == .linkCut
             default: false

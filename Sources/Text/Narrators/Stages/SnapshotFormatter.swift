@@ -112,7 +112,8 @@ package struct SnapshotFormatter: Localizing {
         case .generating: say("snapshot.generating", ["sender": sender, "receiver": receiver])
         case .generated: say("snapshot.generated", ["sender": sender, "receiver": receiver])
         case .chosen: say("snapshot.chosen", ["sender": sender, "receiver": receiver])
-        case .sending where progress.receivedChunks == 0 || isAlreadyThere:
+        case .sending
+        where !progress.outlivesSender && (progress.receivedChunks == 0 || isAlreadyThere):
             say("snapshot.sending", ["sender": sender, "receiver": receiver])
         case .sending:
             say("snapshot.receiving", ["sender": sender, "receiver": receiver, "at": tally])

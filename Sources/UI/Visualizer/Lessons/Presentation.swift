@@ -268,12 +268,25 @@ struct Presentation: Sendable {
             return [CaptionView.Piece(.question, question.text)] + (isAnswered ? [answer] : current)
         }
         if !current.isEmpty { return current }
-        let earlier = script.captions(upTo: presentedCount, from: 0)
+        let earlier: [String] = lastCaptions(arrow: arrow)
         if isPlaying, !earlier.isEmpty { return earlier.map { CaptionView.Piece(.aside, $0) } }
         // Between two pages, the usual headline says more about a step than a chapter's name.
         if here != place, !isPlaying, !script.isExercise { return [] }
         let hint = l10n.say("caption.goesOn", ["key": l10n.key(.nextStop)])
         return [CaptionView.Piece(.title, script.scene(at: presentedCount) ?? script.title ?? hint)]
+    }
+
+    /// The text of the latest page that had any, which stays while the next page is played to.
+    private func lastCaptions(arrow: Character) -> [String] {
+        for page in script.stops.prefix(nextStopIndex).reversed() {
+            if let question = page.question {
+                return ["\(question.text) \(arrow) \(question.answer)"]
+            }
+            let texts: [String] = script.captions(
+                upTo: page.items.upperBound, from: page.items.lowerBound)
+            if !texts.isEmpty { return texts }
+        }
+        return []
     }
 }
 

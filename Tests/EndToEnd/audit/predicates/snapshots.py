@@ -166,7 +166,11 @@ def is_chosen(s: Sentence, attempt: Attempt) -> bool:
 def is_on_its_way(s: Sentence, attempt: Attempt) -> bool:
     now, sender, receiver = attempt.truth.now, attempt.sender.id, attempt.receiver.id
     can_arrive = receiver in now.running and not now.is_cut(sender, receiver)
-    return attempt.is_open and can_arrive and not attempt.is_received
+    # Chunks that are in flight no longer need their sender.
+    is_all_sent = attempt.is_sent and attempt.chunks_sent == attempt.chunk_count
+    outlives_sender = is_all_sent and bool(attempt.since("crashed", node=sender))
+    is_under_way = attempt.is_open or (outlives_sender and s.key != "snapshot.sending")
+    return is_under_way and can_arrive and not attempt.is_received
 
 
 @attempt_claim("snapshot.unusable")
