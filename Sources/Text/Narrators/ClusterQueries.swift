@@ -34,8 +34,27 @@ extension Simulation {
     /// Whether a node may time out before those in `nextTimeout`. A voter shows no timer while it
     /// installs a snapshot, but that time counts toward its timeout.
     package var isNextTimeoutUncertain: Bool {
-        nextTimeout != nil
-            && runningNodes.contains { timer(of: $0) == nil && quorum(of: $0).voters.contains($0) }
+        guard nextTimeout != nil else { return false }
+        return isCandidateAboutToGiveUp
+            || runningNodes.contains { timer(of: $0) == nil && quorum(of: $0).voters.contains($0) }
+    }
+
+    /// A candidate that gives up draws a new timeout, so its present timer predicts nothing.
+    package var isCandidateAboutToGiveUp: Bool {
+        guard !follows(.candidateStays) else { return false }
+        return campaigns.all.contains { campaign in
+            cannotWin(campaign)
+                && network.flights.contains { flight in
+                    let message: Message = flight.message
+                    let isRefusal: Bool = message.kind == .voteResponse && message.reject
+                    return isRefusal && message.to == campaign.candidate && isArriving(flight)
+                }
+        }
+    }
+
+    private func isArriving(_ flight: Flight) -> Bool {
+        !flight.isHeld && !flight.isWaiting && !flight.willBeLost
+            && node(flight.message.to)?.isRunning == true
     }
 
     /// Whether attached code is still a candidate, although it has a majority of the votes.
@@ -83,9 +102,7 @@ extension Simulation {
             let restarts =
                 [.append, .heartbeat, .snapshot].contains(message.kind)
                 || message.kind == .voteResponse && message.reject && !follows(.candidateStays)
-            return restarts && !flight.isHeld
-                && !flight.isWaiting && !flight.willBeLost
-                && node(flight.message.to)?.isRunning == true
+            return restarts && isArriving(flight)
         }
     }
 

@@ -8,7 +8,7 @@ package struct SceneBallots: Localizing {
     package let campaigns: [SceneCampaign]
     /// How many older campaigns are no longer known.
     package let forgottenCount: Int
-    /// The ID of the campaign that the last step was about.
+    /// The ID of the campaign that the last step was about, or else of the selected node's latest.
     package let subject: Int?
     private let cluster: ClusterOverview
 
@@ -21,7 +21,10 @@ package struct SceneBallots: Localizing {
         let world = cluster.world
         let current = world.currentCampaigns.map(\.id)
         let hasPast = viewpoint.page == nil || viewpoint.cursor.ballot != nil
-        subject = viewpoint.subject?.campaign
+        let selected: Campaign? = world.currentCampaigns.last {
+            $0.candidate == viewpoint.cursor.node
+        }
+        subject = viewpoint.subject?.campaign ?? selected?.id
         forgottenCount = world.campaigns.dropped
         campaigns = all.filter { hasPast || current.contains($0.id) }.map {
             SceneCampaign(

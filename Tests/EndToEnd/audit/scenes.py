@@ -207,6 +207,13 @@ def forward_to_a_leader_that_crashes(player: Player) -> None:
     _watch(player, 2, 50)
 
 
+def forward_to_a_crashed_leader(player: Player) -> None:
+    _elect(player)
+    player.do("crash n1")
+    player.propose(3)
+    _watch(player, 3, 7)
+
+
 def stop_the_followers(player: Player) -> None:
     _elect(player, "paper")
     _do(player, "propose n1 put k1 1", "run 100ms", "snapshot n2")
@@ -309,6 +316,7 @@ SCENES = {
     skip_the_last_changes: {"notice.stillChanging"},
     remove_the_leader: {"headline.news.lostVote"},
     isolate_the_leader: {"headline.news.unheard"},
+    forward_to_a_crashed_leader: {"event.forwardLost"},
     forward_to_a_leader_that_crashes: {
         *("chart.request", "chart.spokenDone", "chart.spokenOpen", "chart.spokenBlocked"),
         *("request.notAppended", "request.isUncommitted", "request.isCommitted"),

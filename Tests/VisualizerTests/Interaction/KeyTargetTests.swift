@@ -89,6 +89,7 @@ struct KeyTargetTests {
         let before = model.world.digest
         press(String(key), on: &model)
         #expect(bottom(model).contains("which node (1 to 5)?"))
+        #expect(screen(of: model).text.contains("There is no leader") == "pP".contains(key))
         press("xq 90\n", on: &model)
         #expect(model.world.digest == before && model.input.prompt != nil)
         press("⎋", on: &model)

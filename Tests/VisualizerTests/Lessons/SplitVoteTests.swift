@@ -33,7 +33,7 @@ struct SplitVoteTests {
         #expect(
             newest(model).hasPrefix("nobody can win term \(term): each candidate was granted 1"))
         press("c", on: &model)
-        #expect(newest(model).hasSuffix("becomes a follower"))
+        #expect(newest(model).contains("becomes a follower"))
         press("c", on: &model)
         #expect(newest(model).contains("times out and becomes a candidate in term \(term + 1)"))
         let text = why(model)

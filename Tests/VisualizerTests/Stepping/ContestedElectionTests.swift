@@ -32,6 +32,34 @@ struct ContestedElectionTests {
         }
     }
 
+    @Test("a campaign for a term that another node has already won is told to its end")
+    func lateCandidate() throws {
+        var user = try Stepper(
+            "cluster nodes=5 seed=3\nisolate n1\ncampaign n3\nrun 40ms\ncrash n3\nheal\ncampaign n1"
+        )
+        let headlines = user.stops(limit: 2, reading: \.headline)
+        #expect(headlines.first?.contains("refuses to vote for n1") == true, "\(headlines)")
+        #expect(headlines.last == "n1 can no longer win term 1")
+    }
+
+    @Test("after a split vote, History shows that each candidate's timer was reset")
+    func timersAfterSplitVote() throws {
+        var user = try Stepper("cluster nodes=3 seed=7 ordered=on\ntimers align")
+        user.model.size = Size(width: 120, height: 40)
+        #expect(user.stops(limit: 2, reading: \.headline).last == "Nobody wins term 1")
+        #expect(user.model.world.isNextTimeoutUncertain)
+        let first = user.model.history.events.endIndex
+        _ = user.step()
+        let text = screen(of: user.model).text
+        let events = user.model.history.events[first...]
+        let defeats = events.filter { HeadlineTopic($0) == .cannotWin }
+        #expect(defeats.count == 3 && text.ranges(of: "resets its timer").count == 3, "\(text)")
+        let resets = events.filter {
+            if case .fact(.election(.timerReset)) = $0.kind { true } else { false }
+        }
+        #expect(Set(defeats.map(\.step)).isSubset(of: resets.map(\.step)))
+    }
+
     private func check(_ user: inout Stepper, _ story: Comment) throws {
         let first = user.model.history.events.endIndex
         var headlines: [String] = []

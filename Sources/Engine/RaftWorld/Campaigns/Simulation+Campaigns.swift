@@ -7,6 +7,7 @@ extension Simulation {
         var campaign = Campaign(
             id: event, candidate: id, term: term, isPreVote: isPreVote, quorum: quorum(of: id),
             isComplete: source != .log, ballots: Array(repeating: Ballot(), count: nodes.count))
+        campaign.told.followsVictory = !isPreVote && hasHadLeader(term)
         let state = state(of: id)
         switch source {
         case .simulated:

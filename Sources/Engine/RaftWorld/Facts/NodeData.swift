@@ -47,7 +47,10 @@ extension Simulation {
 
     /// The keys of the newest committed entries, newest first.
     private var recentlyWrittenKeys: [[UInt8]] {
-        let state: NodeState = state(of: currentLeader ?? NodeID(1))
+        // During an election, the keys in view must not change, as if the data had.
+        let state: NodeState =
+            currentLeader.map(state(of:)) ?? states.max { $0.commit ?? 0 < $1.commit ?? 0 }
+            ?? state(of: NodeID(1))
         guard state.isSimulated, let log = state.log, let commit = state.commit else { return [] }
         let end: LogIndex = max(log.firstIndex, min(commit, log.lastIndex) + 1)
         return (log.firstIndex..<end).suffix(KeyRanking.maxKeys).reversed().compactMap { index in

@@ -61,6 +61,17 @@ struct FollowedRequests: Sendable {
         return StoryMark(milestone: unfinished[offset].passed.pass(.proposed), request: number)
     }
 
+    /// Of a burst, only the first loss is told. The request is still followed, because a copy of
+    /// its message may arrive.
+    mutating func noteLostForward(from node: NodeID) -> StoryMark {
+        guard
+            let offset = unfinished.firstIndex(where: {
+                $0.request.node == node && $0.passed.isEmpty
+            })
+        else { return .unmarked }
+        return StoryMark(milestone: unfinished[offset].passed.pass(.forwardLost))
+    }
+
     fileprivate mutating func keepResultOfRead(answeredIn event: Int) {
         guard let read else { return }
         if answeredReads.count == Self.mostAnsweredReads { answeredReads.removeFirst() }

@@ -5,6 +5,8 @@ package enum Milestone: UInt8, Hashable, Sendable {
     case probeSent, rejectedAsMissing, rejectedForTerm, retrySent, matchSent, repaired
     case proposed, persisted, entrySent, copied, committed, replied, commitLearned
     case appliedByFollowers
+    /// The message in which a follower forwarded the request to its leader is lost.
+    case forwardLost
     /// The leader has synced the commit index, and applies the entry next.
     case commitSaved
     /// An attached leader's commitIndex has grown, whether or not its reports show why.

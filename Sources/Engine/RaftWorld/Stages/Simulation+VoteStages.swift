@@ -6,6 +6,8 @@ struct ToldVotes: Hashable, Sendable {
     fileprivate var counted: NodeSet = []
     fileprivate var refusals: [VoteRefusal] = []
     fileprivate var wasIgnored = false
+    /// Whether the term's victory came before this campaign, which is then a story of its own.
+    var followsVictory = false
 }
 
 /// An election is told by the votes that decide it. The winner's first message is noted with the
@@ -79,7 +81,7 @@ extension Simulation {
 
     /// "Already voted" is told once in an undecided term, and any other reason once per campaign.
     private mutating func noteRefusal(because reason: VoteRefusal, in index: Int) -> StoryMark {
-        let isAboutTerm: Bool = reason == .alreadyVoted
+        let isAboutTerm: Bool = reason == .alreadyVoted && !campaigns[index].told.followsVictory
         let related: [Campaign] = isAboutTerm ? campaigns.contest(of: index) : [campaigns[index]]
         if related.contains(where: { $0.told.refusals.contains(reason) }) { return .minor }
         if isAboutTerm, isDecided(index) { return .minor }
@@ -95,7 +97,8 @@ extension Simulation {
         guard let index = campaigns.index(of: node, term, isPreVote: isPreVote) else {
             return false
         }
-        return campaigns.contest(of: index).count > 1
+        let losesAlone: Bool = change.reason == .voteLost && campaigns[index].told.followsVictory
+        return campaigns.contest(of: index).count > 1 && !losesAlone
     }
 
     /// Whether a campaign's term has a winner in sight, or can have none. Several nodes can win a

@@ -62,6 +62,8 @@ extension Simulation {
         case .network(.lost(let message, let kind, let from, let to, _)) where kind.isAboutVotes:
             return isMissedVote(message: message, from: from, to: to)
                 ? .stage(.voteLost) : .unmarked
+        case .network(.lost(_, .proposal, let from, _, _)):
+            return stages.requests.noteLostForward(from: from)
         case .observed(.committed):
             if isAttachedLeader(node) { return .stage(.commitReported) }
         case .order(.crashed), .observed(.killed):
@@ -104,7 +106,8 @@ extension Event.Kind {
         switch self {
         case .network(.sent(_, let kind, _)): kind == .append
         case .network(.delivered(_, let kind, _)): kind == .snapshot
-        case .network(.lost(_, let kind, _, _, _)): kind == .snapshot || kind.isAboutVotes
+        case .network(.lost(_, let kind, _, _, _)):
+            kind == .snapshot || kind == .proposal || kind.isAboutVotes
         case .loop(.sending), .loop(.advanced), .store(.queued), .store(.stepped): false
         case .loop, .store, .transfer, .client, .cluster, .order, .observed: true
         case .fact(let fact): fact.mayBeStage

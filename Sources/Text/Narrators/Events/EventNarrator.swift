@@ -21,16 +21,21 @@ package struct EventNarrator: Localizing {
         RepairFormatter(l10n).row(of: event) ?? plainSentence(event)
     }
 
-    /// Describes a vote that is lost, or that arrives twice; nil for any other event.
-    private func mishap(ofVote event: Event) -> String? {
+    private func reason(for loss: LossReason) -> String {
+        say(loss == .dropped ? l10n.source.phrases.dropped : .member("\(loss)", of: "loss"))
+    }
+
+    /// Describes a lost vote or command, or a vote that arrives twice; nil for any other event.
+    private func mishap(_ event: Event) -> String? {
         switch event.kind {
         case .network(.lost(_, let kind, let from, let to, let loss))
         where event.milestone == .voteLost:
-            let reason: MessageKey =
-                loss == .dropped ? l10n.source.phrases.dropped : .member("\(loss)", of: "loss")
             return say(
                 kind == .voteResponse ? "event.voteLost" : "event.preVoteLost",
-                ["from": from, "to": to, "reason": say(reason)])
+                ["from": from, "to": to, "reason": reason(for: loss)])
+        case .network(.lost(_, _, let from, let to, let loss))
+        where event.milestone == .forwardLost:
+            return say("event.forwardLost", ["from": from, "to": to, "reason": reason(for: loss)])
         case .fact(.election(.voteCounted(let voter, _, _, _, _, _))) where event.isRepeat:
             return say("event.voteRepeated", ["node": event.node, "voter": voter])
         default: return nil
@@ -38,7 +43,7 @@ package struct EventNarrator: Localizing {
     }
 
     private func plainSentence(_ event: Event) -> String {
-        if let mishap = mishap(ofVote: event) { return mishap }
+        if let mishap = mishap(event) { return mishap }
         if event.milestone == .commitSaved { return say("event.commitSaved", ["node": event.node]) }
         if event.milestone == .installed, case .loop(.persisted) = event.kind {
             return say("event.logReplaced", ["node": event.node])

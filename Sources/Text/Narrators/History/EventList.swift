@@ -267,7 +267,8 @@ extension Event {
     /// The coarsest level of detail that shows it; nil if it only explains another event.
     package var level: Detail? {
         if milestone?.isStory == true { return .story }
-        if isRepeat { return .messages }
+        // Each candidate's defeat resets its timer, which explains who campaigns next.
+        if isRepeat, HeadlineTopic(self) != .cannotWin { return .messages }
         switch kind {
         case .observed(.noted): return nil
         // Settings that precede the first step are setup, not history.

@@ -121,7 +121,8 @@ extension Milestone {
     fileprivate var mainKind: MainEvent.Kind? {
         switch self {
         case .commitReported: .commit
-        case .voteLost, .replied, .appliedByFollowers, .repaired, .compactionProposed, .truncated,
+        case .voteLost, .forwardLost, .replied, .appliedByFollowers, .repaired, .compactionProposed,
+            .truncated,
             .generating, .snapshotSent, .received, .loaded, .snapshotFailed:
             .stage(self)
         default: nil

@@ -22,6 +22,7 @@ package enum StepTarget: Hashable, Sendable {
         case .rows(let detail, let node):
             return events.first { event in
                 if event.kind.isViolation || event.kind.finding != nil { return true }
+                if event.isRepeat, detail == .story { return false }
                 // The finer levels stop where a message arrives, even if sending it is a stage.
                 let isSending = detail > .story && event.milestone?.isLeadersMessage == true
                 let level = isSending ? nil : event.level

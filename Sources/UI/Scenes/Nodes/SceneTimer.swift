@@ -24,7 +24,9 @@ package struct SceneTimer {
         longestTicks = 2 * cluster.world.options.election
         longest = tick * longestTicks
         let hasLeader = cluster.leader(near: id) != nil
-        isFirst = isElection && !hasLeader && !cluster.timesOut(beside: id, within: timer.left)
+        isFirst =
+            isElection && !hasLeader && !cluster.timesOut(beside: id, within: timer.left)
+            && !cluster.world.isCandidateAboutToGiveUp
         style =
             isFirst ? .timerHigh : hasLeader ? .timerLow : .term(cluster.status(of: id).term ?? 0)
     }

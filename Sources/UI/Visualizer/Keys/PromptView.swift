@@ -41,6 +41,9 @@ struct PromptView: View, ModelLocalizing {
         switch prompt.kind {
         case _ where !prompt.suggestion.isEmpty: l10n.forms("typing.suggestion")
         case .propose(let node): l10n.forms("typing.propose", ["node": node])
+        case .node(let action)
+        where [.propose, .proposeTen].contains(action) && model.world.leader == nil:
+            l10n.forms("typing.nodeOrWait")
         case .node: l10n.forms("typing.node")
         case .partition: l10n.forms("typing.partition")
         case .edit(let entry) where entry?.narrated == nil: l10n.forms("typing.action")

@@ -68,6 +68,7 @@ narrates("event.partitionedInTwo", "partitioned", "side", parts=2)
 narrates("event.linkCut", "linkCut", "from to")
 narrates("event.healed", "healed", "")
 narrates("event.lost", "lost", "message=m from to")
+narrates("event.forwardLost", "lost", "from to", type="MsgProp")
 qualifies("loss.linkCut", reason="linkCut")
 qualifies("loss.receiverDown", reason="receiverDown")
 
