@@ -80,7 +80,7 @@ package struct HelpReply: Sendable {
         let found: [Row] = places.map { row($0, index) }
         func merged(_ own: [Row]) -> [Row] {
             var seen: Set<String?> = []
-            let all: [Row] = isSpecific ? found + own : own.prefix(1) + found + own
+            let all: [Row] = isSpecific ? found + own : Array(own.prefix(1)) + found + own
             return all.filter { seen.insert($0.place?.lesson).inserted }
         }
         let first: [Part] =
