@@ -24,20 +24,26 @@ extension StateFolder {
         recordings.deletingLastPathComponent().appendingPathComponent("bookmark.json")
     }
 
-    /// Nil if the user has worked on something else since.
+    /// Nil if it leads nowhere, or the user has worked on something else since.
     var bookmark: Bookmark? {
         guard let data = try? Data(contentsOf: bookmarkFile),
             let bookmark = try? JSONDecoder().decode(Bookmark.self, from: data)
         else { return nil }
-        let recording = URL(fileURLWithPath: bookmark.recording)
-        guard
-            bookmark.page != nil || TextFile.isRegular(recording.path) && Self.hasOwnWork(recording)
-        else { return nil }
-        guard let own = latestOwnRecording(), own.path != bookmark.recording else {
-            return bookmark
-        }
-        let lastWritten: URL = bookmark.page == nil ? recording : bookmarkFile
-        return own.modificationDate > lastWritten.modificationDate ? nil : bookmark
+        return hasSomethingToResume(bookmark) && !hasNewerWork(than: bookmark) ? bookmark : nil
+    }
+
+    private func hasSomethingToResume(_ bookmark: Bookmark) -> Bool {
+        if bookmark.page != nil { return true }
+        return TextFile.isRegular(bookmark.recording)
+            && Self.hasOwnWork(URL(fileURLWithPath: bookmark.recording))
+    }
+
+    private func hasNewerWork(than bookmark: Bookmark) -> Bool {
+        guard let own = latestOwnRecording(), own.path != bookmark.recording else { return false }
+        // Turning a page rewrites the bookmark, but other work changes only the recording.
+        let lastWritten: URL =
+            bookmark.page == nil ? URL(fileURLWithPath: bookmark.recording) : bookmarkFile
+        return own.modificationDate > lastWritten.modificationDate
     }
 
     /// A failure is silent, because quitting prints the full command that leads back.

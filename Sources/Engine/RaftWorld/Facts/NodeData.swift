@@ -45,13 +45,18 @@ extension Simulation {
         return KeyRanking(versions, recent: recentlyWrittenKeys).keys
     }
 
+    /// The node whose log says what was written last. Without a leader, it is the one that knows of
+    /// the most commits. Otherwise an election would change the keys in view, as if the data had.
+    private var bestInformedNode: NodeState? {
+        if let leader = currentLeader { return state(of: leader) }
+        return states.max { ($0.commit ?? 0) < ($1.commit ?? 0) }
+    }
+
     /// The keys of the newest committed entries, newest first.
     private var recentlyWrittenKeys: [[UInt8]] {
-        // During an election, the keys in view must not change, as if the data had.
-        let state: NodeState =
-            currentLeader.map(state(of:)) ?? states.max { $0.commit ?? 0 < $1.commit ?? 0 }
-            ?? state(of: NodeID(1))
-        guard state.isSimulated, let log = state.log, let commit = state.commit else { return [] }
+        guard let state = bestInformedNode, state.isSimulated,
+            let log = state.log, let commit = state.commit
+        else { return [] }
         let end: LogIndex = max(log.firstIndex, min(commit, log.lastIndex) + 1)
         return (log.firstIndex..<end).suffix(KeyRanking.maxKeys).reversed().compactMap { index in
             switch KeyValueCommand(payload: log[index].payload)?.operations.first {
