@@ -19,6 +19,11 @@ struct LessonSearchTests {
 
     @Test("an exact name comes before the courses")
     func exactName() {
+        let lessons = [("votes-and-terms", true), ("votes", false)].map { name, isInCourse in
+            LessonSearch.Lesson(
+                name: name, description: name, tests: [], captions: [], isInCourse: isInCourse)
+        }
+        #expect(LessonSearch("votes").matches(in: lessons).map(\.lesson) == [1, 0])
         #expect(found("heartbeats").first?.name == "heartbeats")
         #expect(found("TestBasic2B").first?.name == "tinykv-2b-basic")
     }

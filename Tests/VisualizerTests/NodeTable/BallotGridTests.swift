@@ -109,6 +109,15 @@ struct BallotGridTests {
         #expect(screen(of: model).text.contains("n5: 1/32"))
     }
 
+    @Test("a selected candidate gets a column, even if its campaign did not fit")
+    func selectedCandidate() {
+        let campaigns = (1...5).map { "campaign n\($0);" }.joined()
+        var model = model("cluster nodes=9;" + campaigns + "run 3ms", width: 80, height: 24)
+        #expect(!screen(of: model).text.contains("vote for n5?"))
+        press("5", on: &model)
+        #expect(screen(of: model).text.contains("vote for n5?"))
+    }
+
     @Test("a log gets what its lines support")
     func log() throws {
         let lines = [

@@ -96,6 +96,21 @@ struct SnapshotPictureTests {
         #expect(try model.band(of: 5).contains(reason))
     }
 
+    @Test("a transfer whose last chunk has left goes on after its sender's crash")
+    func outlivesSender() throws {
+        var model: Model = Self.restarted(Self.midway)
+        func hasUnsentChunks() throws -> Bool {
+            try #require(model.world.incomingSnapshots[NodeID(5)]).chunks.contains(.unsent)
+        }
+        while try hasUnsentChunks() { model.setUp("step") }
+        model.setUp("crash n3")
+        let text: String = screen(of: model).text
+        #expect(!text.contains("interrupted") && !text.contains("n3 is sending"), "\(text)")
+        #expect(try !model.band(of: 5).contains("n3 crashed"))
+        model.setUp("run 50ms")
+        #expect(model.world.leader == nil && model.world.state(of: NodeID(5)).commit == 44)
+    }
+
     @Test("the next attempt replaces a failure, and says that it started over")
     func restart() throws {
         var model: Model = Self.restarted(

@@ -146,6 +146,21 @@ struct TableMarkTests {
         #expect(text.contains("data: a=1 b=1 c=1 d=1 e=1"))
     }
 
+    @Test("the data line names the same keys after the leader has crashed")
+    func dataWithoutLeader() throws {
+        // n1 misses the writes, so its log can't say which keys are the newest.
+        let writes = "abcdefghijklmnopqrstuvwxyz".map { "propose n2 put \($0) 1\n" }.joined()
+        var model = model("campaign n2\nrun 50ms\ncrash n1\n\(writes)run 300ms")
+        func dataLine() throws -> Substring {
+            try #require(model.band(of: 3).firstMatch(of: /data:( \w=1)+/)).0
+        }
+        let before = try dataLine()
+        #expect(before.contains("z=1"))
+        model.setUp("crash n2")
+        #expect(model.world.leader == nil)
+        #expect(try dataLine() == before)
+    }
+
     @Test("while a batch is replicated, no cell moves and the legend has the marks")
     func batch() throws {
         var model = cluster(writing: "abcdefgh")
