@@ -54,6 +54,19 @@ struct AuthoredPageTests {
         try checkWebPage(try ExportSource(recorded), pages)
     }
 
+    @Test("the first focused page has the same cells as a later one")
+    func firstFocus() throws {
+        let walkthrough = try Walkthrough(
+            script: "raftarium 1\ncluster nodes=3 seed=7\nrun 400ms\nfocus commit\nsay \"Look.\"")
+        let focus = try #require(try ExportSource(walkthrough).pages.first?.focus)
+        var model = Model(showing: walkthrough.runner, size: settings.size, glyphs: .unicode)
+        let figures: [String] = (1...2).map { _ in
+            model.look(at: .focus(focus))
+            return PageFigure(of: model).picture.text
+        }
+        #expect(figures[0].contains("t1") && figures[0] == figures[1])
+    }
+
     @Test("a caption that is undone and said again gets the focus that was typed in between")
     func focusBeforeSecondTry() throws {
         let script = """

@@ -10,8 +10,8 @@ package struct Reservation {
     package let hasIndices: Bool
     package let hasVotesAndTimers: Bool
     package let hasMessages: Bool
-    /// The highest index to keep a cell for: that of the lesson's longest log, or of the entries
-    /// that were just deleted. It is 0 outside a focused page.
+    /// The highest index to keep a cell for: that of the lesson's longest log, or else of the
+    /// longest on this page or the one before. It is 0 outside a focused page.
     package let lastIndex: LogIndex
 
     init(_ viewpoint: Viewpoint, _ cluster: ClusterOverview) {
@@ -23,6 +23,7 @@ package struct Reservation {
         hasVotesAndTimers = !isCompact || viewpoint.shows(.votes) || viewpoint.shows(.timers)
         hasMessages = !isCompact || lesson?.fields.contains(.messages) ?? viewpoint.shows(.messages)
         let formerEnds = cluster.statuses.compactMap { page?.before?.before($0.id)?.lastIndex }
-        lastIndex = page == nil ? 0 : lesson?.longestLog ?? formerEnds.max() ?? 0
+        let ends: [LogIndex] = cluster.logs.map(\.last) + formerEnds
+        lastIndex = page == nil ? 0 : lesson?.longestLog ?? ends.max() ?? 0
     }
 }
