@@ -8,6 +8,8 @@ import RaftSim
 struct Viewer {
     struct Shown {
         let headline: Headline
+        /// The number of the main event that it tells.
+        var event: Int?
         var seconds: Double = 0
         var wasCutShort = false
     }
@@ -33,7 +35,18 @@ struct Viewer {
 
     private mutating func look() {
         let headline: Headline = model.shownHeadline(model.l10n)
-        if headline != shown.last?.headline { shown.append(Shown(headline: headline)) }
+        guard headline != shown.last?.headline else { return }
+        var next = Shown(headline: headline)
+        if case .event(let told)? = model.playback.commentary { next.event = told.event.number }
+        // An action is told at once. If another node does the same in that instant, the next frame
+        // adds it to the sentence, which the user then reads in its longer form.
+        let followsAction = shown.dropLast().last?.wasCutShort == true
+        if followsAction, let last = shown.last, last.seconds <= Self.frame,
+            last.event != nil, last.event == next.event
+        {
+            shown.removeLast()
+        }
+        shown.append(next)
     }
 
     /// - Returns: the seconds that it has played.
