@@ -13,6 +13,8 @@ import Testing
 @Suite("Everything can be opened")
 struct OpeningTests: LessonPaging {
     private static let lessons: [Scenario] = sample(6, of: ScenarioLibrary.all)
+    /// Opening a message replays part of the run, and the labs' stress tests send many thousands.
+    private static let mostMessages: Int = tiered(fast: 20, extended: 300)
 
     private func model(atEndOf scenario: Scenario) throws -> Model {
         var model = Model(walkthrough: try ScriptSource(scenario).run(), startsPresentation: false)
@@ -28,10 +30,12 @@ struct OpeningTests: LessonPaging {
         #expect(text(model).contains("m\(message) "))
     }
 
-    @Test("the inspector opens every message of a lesson", .slow, arguments: lessons)
+    @Test("the inspector opens the messages of a lesson", .slow, arguments: lessons)
     func messages(_ scenario: Scenario) throws {
         let model: Model = try model(atEndOf: scenario)
-        for message in sample(20, of: 1..<model.world.network.sentCount + 1) {
+        let sent: Int = model.world.network.sentCount
+        let spacing: Int = sent / Self.mostMessages + 1
+        for message in stride(from: 1, through: sent, by: spacing) {
             expectInspector(on: message, in: model)
         }
     }
