@@ -95,6 +95,20 @@ struct PlaybackTests {
             ])
     }
 
+    @Test("a frame whose time runs out at the first candidate still shows them all", .slow)
+    func simultaneousAtEndOfFrame() throws {
+        var viewer = try Viewer("cluster nodes=3 seed=7\ntimers align")
+        viewer.watch(for: 1.9)
+        // Each of these frames advances the clock by a microsecond at most.
+        let shortFrame = 15
+        var candidates = 0
+        for _ in 0..<20_000 where candidates == 0 {
+            viewer.model.elapse(microseconds: shortFrame)
+            candidates = viewer.model.world.states.count { $0.role == .candidate }
+        }
+        #expect(candidates == 3)
+    }
+
     @Test("each of two overlapping writes is told to its end")
     func overlappingWrites() throws {
         var viewer = try Viewer(Self.led + "\npropose leader put x 1\nrun 5ms")
