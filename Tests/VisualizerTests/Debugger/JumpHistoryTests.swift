@@ -143,7 +143,7 @@ struct JumpHistoryTests {
         #expect(model.selection.sideOffset == side && model.selection.snapshotsOffset == 0)
     }
 
-    @Test("an automatic change of speed is not announced, and slow motion is shown")
+    @Test("an automatic change of speed is not announced, and slow motion is shown", .slow)
     func speed() {
         var model = Model(size: Size(width: 120, height: 40))
         var told: [String] = []

@@ -80,7 +80,7 @@ struct AppTests {
         #expect(copied(false).screen?.text.contains("the clipboard is not available") == true)
     }
 
-    @Test("p proposes at the leader, and every node applies the entry")
+    @Test("p proposes at the leader, and every node applies the entry", .slow)
     func propose() {
         let app = run(
             Array(repeating: nil, count: 80) + keys("p\n") + Array(repeating: nil, count: 60))

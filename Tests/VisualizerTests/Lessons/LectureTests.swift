@@ -18,7 +18,7 @@ struct LectureTests {
         return lecture
     }
 
-    @Test("an election, the next one, and a split vote", arguments: rules)
+    @Test("an election, the next one, and a split vote", .slow, arguments: rules)
     func election(rules: RuleSet) {
         var lecture = Lecture(80, 24, hall: true, rules: rules)
         lecture.point("an election by itself", most: 3) { lecture in
@@ -150,7 +150,7 @@ struct LectureTests {
     }
 
     @Test(
-        "a lesson opens from the list, and page down alone presents it",
+        "a lesson opens from the list, and page down alone presents it", .slow,
         arguments: [
             ("Figure 8", 2, "figure-8", "may it commit that entry?"),
             ("PreVote off and on", 3, "side-by", "disrupts nobody"),

@@ -17,7 +17,9 @@ struct ProductionLectureTests {
         return lecture
     }
 
-    @Test("a learner joins and is promoted, and the leader is removed", arguments: Lecture.sizes)
+    @Test(
+        "a learner joins and is promoted, and the leader is removed", .slow,
+        arguments: Lecture.sizes)
     func members(width: Int, height: Int) throws {
         var lecture = Self.begun(width, height)
         let leader = try #require(lecture.model.world.leader)
@@ -42,7 +44,7 @@ struct ProductionLectureTests {
     }
 
     @Test(
-        "membership changes happen one at a time, or together through joint consensus",
+        "membership changes happen one at a time, or together through joint consensus", .slow,
         arguments: Lecture.sizes)
     func changes(width: Int, height: Int) throws {
         var lecture = Self.begun(width, height)

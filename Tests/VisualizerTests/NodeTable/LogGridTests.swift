@@ -241,6 +241,7 @@ struct LogGridTests {
 
     @Test(
         "random stories always show the next commit, the first conflict and the newest entry",
+        .slow,
         arguments: [(80, 24, 60), (120, 30, 85), (160, 45, 95)])
     func essentialEntries(width: Int, height: Int, leastPercent: Int) throws {
         var (entries, cells) = (0, 0)

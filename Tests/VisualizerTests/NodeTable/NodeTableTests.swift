@@ -227,7 +227,9 @@ struct NodeTableTests {
         #expect(lines(model).contains { $0.contains("n33 LEADER") })
     }
 
-    @Test("the rows and columns stay in place while the logs grow, and the wires move in steps")
+    @Test(
+        "the rows and columns stay in place while the logs grow, and the wires move in steps", .slow
+    )
     func stable() throws {
         for (width, height) in [(60, 16), (80, 24), (100, 30), (120, 40), (200, 60)] {
             var model = rows(
