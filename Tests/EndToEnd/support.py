@@ -361,8 +361,8 @@ class PtyProcess:
             os.setsid()
             if owns_terminal:
                 fcntl.ioctl(0, termios.TIOCSCTTY, 0)
-            # A shell's background jobs ignore these, and the program would inherit that.
-            for number in (signal.SIGINT, signal.SIGQUIT):
+            # Background jobs and nohup ignore these, and the program would inherit that.
+            for number in (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT):
                 signal.signal(number, signal.SIG_DFL)
             for number in ignored:
                 signal.signal(number, signal.SIG_IGN)
