@@ -279,7 +279,7 @@ def test_a_refusal_that_resets_the_timer_is_a_warning(fuzz):
         ("role-unchecked-after-unlock", None, " got "),
         slow("handler-applies-snapshot", None, "InstallSnapshot"),
         slow("batch-added-to-last-applied", "in applyBatch|The service", "InstallSnapshot"),
-        ("snapshot-index-unchecked", "in apply,|The service", "InstallSnapshot"),
+        slow("snapshot-index-unchecked", "in apply,|The service", "InstallSnapshot"),
     ],
 )
 def test_the_story_names_the_paused_goroutine_and_what_overtook_it(find, bug, waiter, overtaker):

@@ -93,7 +93,7 @@ def test_an_old_snapshot_meets_a_follower_that_has_applied_more(fuzz, lab):
     "bug, words",
     [
         ("backs-into-snapshot", "got nowhere"),
-        ("stalls-on-kept-entries", "got nowhere"),
+        slow("stalls-on-kept-entries", "got nowhere"),
         ("snapshot-index-read-late", "but its bytes were created for index"),
     ],
 )
@@ -115,7 +115,7 @@ def test_conflicting_entries_after_a_snapshot_get_a_warning(fuzz, lab):
     "bug, rule",
     [
         ("vote-saved-with-new-term", "voteOncePerTerm"),
-        ("old-snapshot-clears-vote", "voteOncePerTerm"),
+        slow("old-snapshot-clears-vote", "voteOncePerTerm"),
         ("saves-before-appending", "persistBeforeSend"),
     ],
 )
@@ -125,6 +125,7 @@ def test_a_broken_promise_is_found_with_its_line(fuzz, lab, bug, rule):
     assert any(bug in shown["code"] for shown in failure["source"])
 
 
+@pytest.mark.long
 def test_an_expired_timer_does_not_hide_an_unsaved_vote(fuzz, lab):
     variant = {"habit": "deposed-leader-campaigns", "bug": "vote-saved-with-new-term"}
     assert fuzz(75, lab=lab, code=1, **variant)["failure"]["rule"] == "voteOncePerTerm"
@@ -280,8 +281,8 @@ def test_no_ops_without_a_command_index_leave_the_checks_on(fuzz, lab):
         ("timer-not-reset", "resets the election timer"),
         ("applier-not-woken", "did not apply a committed entry"),
         ("retry-from-start", "which is beyond prevLogIndex"),
-        ("snapshot-drops-entries", "so it should have kept them"),
-        ("old-snapshot-deposes", "stepped down for"),
+        slow("snapshot-drops-entries", "so it should have kept them"),
+        slow("old-snapshot-deposes", "stepped down for"),
         slow("append-below-snapshot", "index out of range"),
     ],
 )

@@ -150,6 +150,8 @@ SLOWEST = [
     "assertions far in the past",
     "endless ticks",
     "endless time",
+    "60,000 pruned branches",
+    "lines far in the future",
 ]
 
 OUT_OF_RANGE = [
