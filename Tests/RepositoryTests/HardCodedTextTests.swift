@@ -24,6 +24,7 @@ struct HardCodedTextTests {
         ("Exports/Markdown/MarkdownArticle.swift", "<details>", "tags"),
         ("RaftSim/Runner/SessionRunner+Recording.swift", "# end", "a comment that `last` reads"),
         ("raftarium/IO/SignedText.swift", "<!--", "a comment that later exports read"),
+        ("Visualizer/Authoring/PageOutline.swift", "", "frozen text that is only hashed"),
         ("Exports/HTML/HTMLPage.swift", "", "style sheets"),
         ("Exports/SVG/ScreenSVG.swift", "ui-monospace", "names of fonts"),
         ("Exports/Text/Transcript.swift", "", "fields of a node as the language spells them"),

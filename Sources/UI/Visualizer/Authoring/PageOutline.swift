@@ -52,7 +52,8 @@ struct PageOutline: Equatable {
         }
     }
 
-    /// The same in every process, so that a figure can record it.
+    /// The same in every process and every version, because users' figures record it. If you reword
+    /// a text that it covers, keep the old wording here, as `candidacy(of:in:)` does.
     var digest: UInt64 {
         var digest = Digest()
         func add(_ texts: [String?]) { for text in texts { digest.add(Array((text ?? "-").utf8)) } }
@@ -83,7 +84,8 @@ struct PageOutline: Equatable {
         let snapshots: [SnapshotProgress] =
             node.sentSnapshots + [node.incomingSnapshot].compactMap(\.self)
         return NodeRow(
-            role: node.role.spoken, fields: fields.map { node.values[$0]?.text(l10n) },
+            role: candidacy(of: node.id, in: model.world) ?? node.role.spoken,
+            fields: fields.map { node.values[$0]?.text(l10n) },
             links: model.facts(of: node.id).value(of: .links).text(l10n),
             configuration: node.status.configuration, logDigest: node.status.log?.lastDigest,
             logBounds: [
@@ -95,6 +97,23 @@ struct PageOutline: Equatable {
                 $0.labels + $0.chunkCounts
             },
             request: node.request.flatMap { UserRequestFormatter($0, l10n).labels.first })
+    }
+
+    /// A running candidate's role and votes as version 1.1 worded them, such as "candidate, with 1
+    /// of 3 votes", where 3 is the majority. This text is only hashed, and must never change.
+    private static func candidacy(of id: NodeID, in world: Simulation) -> String? {
+        guard let node = world.node(id), node.isUp, !node.isFrozen else { return nil }
+        let role: Role? = NodeState(node).role
+        guard role == .candidate || role == .preCandidate else { return nil }
+        let name: String = role == .preCandidate ? "pre-vote" : "candidate"
+        guard let votes = world.votes(for: id)?.granted else { return name }
+        func part(_ half: Majority) -> String {
+            "\(min(half.voters.intersection(votes).count, half.needed)) of \(half.needed)"
+        }
+        let quorum: Quorum = world.quorum(of: id)
+        let new: String = part(quorum.incoming)
+        let share: String = quorum.outgoing.map { "\(new) new and \(part($0)) old" } ?? new
+        return "\(name), with \(share) votes"
     }
 
     private static func text(of flight: Flight, _ l10n: Localizer) -> String {
