@@ -61,8 +61,11 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "staleLeaders", "stillOnDisk", "truncated", "votedRival",
         ],
         "grid.title": ["store"],
-        "headline": ["chunks", "oneEntry", "readLater", "severalEntries"],
-        "headline.more": ["compacts", "needsSnapshot", "snapshotFailed"],
+        "headline": [
+            "chunks", "copies", "copiesOfFirst", "hasVotes", "jointCopies", "jointVotes",
+            "oneEntry", "part", "parts", "readLater", "severalEntries", "votes", "wouldVote",
+        ],
+        "headline.more": ["compacts", "needsSnapshot", "readWaits", "snapshotFailed"],
         "headline.news": ["compacts", "needsSnapshot", "snapshotFailed"],
         "help.signs": [
             "boundaries", "changes", "chunks", "conflict", "copies", "heartbeat", "log", "messages",
@@ -127,7 +130,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "rows": [
             "answer", "chunk", "chunks", "command", "commit", "compacts", "deleted",
             "deletedSeveral", "entries", "entry", "entryNumber", "fastForward", "frozen", "has",
-            "heartbeat",
+            "hasVotes", "heartbeat",
             "heartbeatIn", "held", "lacks", "loads", "logEnds", "makesSnapshot", "manyLead",
             "mayRead", "more", "myVote", "noVote", "notOnDisk", "notWritten", "preVote", "read",
             "ready", "snapshot", "stillLeader", "timeoutNow", "transferLeader", "truncated", "upTo",
@@ -165,8 +168,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "transfer": ["short"],
         "whatIf": ["noMessage"],
         "why": [
-            "butSomethingComes", "butSomethingLeaves", "entryOfHoldItKnows", "isToldOfTerm",
-            "leaderCanReach", "log", "log2", "logNewer", "pressToProposeA", "rivalMayReplace",
+            "bothMajoritiesMustHold", "butSomethingComes", "butSomethingLeaves",
+            "entryOfHoldItKnows", "isToldOfTerm", "leaderCanReach", "log", "log2", "logNewer",
+            "pressToProposeA", "readNeedsQuorum", "rivalMayReplace",
             "sendsWhatFollowsFrom", "soItWouldWin", "soItWouldWinUnless", "theLogsDoNot",
         ],
         "why.silence": ["frozen", "linkCut", "lostOrLate"],

@@ -27,15 +27,6 @@ def majority_of(voters: frozenset[int]) -> int:
     return len(voters) // 2 + 1
 
 
-def required_part(tally: Tally) -> Tally:
-    """A candidate with four votes may be said to have "3 of 3 required votes"."""
-    return [(min(count, needed), needed) for count, needed in tally]
-
-
-def same_tally(shown: Tally, true: Tally) -> bool:
-    return shown in (true, required_part(true))
-
-
 def _data(records: list[Record]) -> Data:
     pairs = ((bytes.fromhex(each["key"]), bytes.fromhex(each["value"])) for each in records)
     return {
@@ -52,6 +43,20 @@ class Entry(NamedTuple):
     def is_more_up_to_date_than(self, other: Self) -> bool:
         """Compares two logs by their last entries (§5.4.1)."""
         return (self.term, self.index) > (other.term, other.index)
+
+
+class Share(NamedTuple):
+    """What "1 of 5 votes and needs 3" says about one half of a configuration."""
+
+    has: int
+    voters: int
+    # None if no majority is named, as is right once it is reached.
+    needs: int | None
+
+    @classmethod
+    def of(cls, has: int, voters: frozenset[int]) -> Self:
+        majority = majority_of(voters)
+        return cls(has, len(voters), majority if has < majority else None)
 
 
 @dataclass(frozen=True)
@@ -88,6 +93,9 @@ class Configuration:
 
     def tally(self, nodes: set[int]) -> Tally:
         return [(len(half & nodes), majority_of(half)) for half in self.halves]
+
+    def shares(self, nodes: set[int]) -> list[Share]:
+        return [Share.of(len(half & nodes), half) for half in self.halves]
 
     def is_quorum(self, nodes: set[int]) -> bool:
         return all(count >= needed for count, needed in self.tally(nodes))

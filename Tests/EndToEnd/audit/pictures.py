@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 from . import predicates
 from .catalog import Catalog
-from .cluster import Node, Record, majority_of, required_part
+from .cluster import Node, Record, majority_of
 from .labels import LabelReader
 from .program import Program
 from .report import Statement
-from .sentence import counts
+from .sentence import counts, shares
 from .session import HEADER, Session
 from .truth import Truth
 
@@ -240,9 +240,8 @@ def _notes(shown: Record, node: Node, truth: Truth) -> Iterator[Finding]:
         incoming = truth.incoming_transfer(node.id)
         is_due = incoming is not None and node.commit < incoming["snapshot"][0]
         yield Comparison("card", False, is_due and node.id in truth.configuration.members, node.id)
-    if shown["role"] == "candidate" and (votes := counts(shown["spokenRole"])):
-        tally = required_part(list(zip(votes[::2], votes[1::2])))
-        yield Comparison("votes", tally, required_part(truth.vote_tally(node.id)), node.id)
+    if shown["role"] == "candidate" and (votes := shares(shown["spokenRole"])):
+        yield Comparison("votes", votes, truth.vote_shares(node.id), node.id)
 
 
 def _chunks(card: Record, progress: list[int], id: int, truth: Truth) -> Iterator[Comparison]:

@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, field
 
-from .cluster import Entry, Moment, Tally
+from .cluster import Entry, Moment, Share
 
 
 class CannotJudge(Exception):
@@ -23,6 +23,18 @@ def node_ids(text: str) -> list[int]:
     """The nodes that a text names, one by one or as in "n1..n6"."""
     ranges = re.findall(r"\bn(\d+)(?:\.\.n(\d+))?", text)
     return [id for first, last in ranges for id in range(int(first), int(last or first) + 1)]
+
+
+def shares(text: str) -> list[Share]:
+    """Reads "1 of 5 votes and needs 3" or "1 of 5 old and 2 of 3 new voters, and needs 3 old".
+
+    The new half comes first, as in `Configuration.halves`.
+    """
+    has, _, needs = text.partition("needs ")
+    needed = {half: int(count) for count, half in re.findall(r"(\d+) ?(old|new)?", needs)}
+    found = re.findall(r"(\d+) of (\d+) ?(old|new)?", has)
+    found.sort(key=lambda share: share[2] == "old")
+    return [Share(int(count), int(voters), needed.get(half)) for count, voters, half in found]
 
 
 @dataclass(eq=False)
@@ -102,10 +114,8 @@ class Sentence:
         text = self.values[placeholder]
         return float(text.rstrip(" ms")) * (1 if text.endswith("ms") else 1000)
 
-    def tally(self, placeholder: str) -> Tally:
-        """Reads "1 of 2" or "1 of 2 new and 2 of 3 old"."""
-        values = self.counts(placeholder)
-        return list(zip(values[::2], values[1::2]))
+    def shares(self, placeholder: str) -> list[Share]:
+        return shares(self.values[placeholder])
 
     # The text around it
 

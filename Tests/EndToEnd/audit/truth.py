@@ -2,7 +2,7 @@
 
 from functools import cached_property
 
-from .cluster import Configuration, Data, Entry, Moment, Node, Record, Tally, matching
+from .cluster import Configuration, Data, Entry, Moment, Node, Record, Share, Tally, matching
 from .history import History
 
 # These events restart, stop or delay their node's election timer.
@@ -115,6 +115,11 @@ class Truth:
         if not node.is_campaigning:
             return []
         return node.configuration.tally(self.grants(self.latest("roleChanged", node=id)))
+
+    def vote_shares(self, id: int) -> list[Share]:
+        """The same among all voters of each half."""
+        halves = self.nodes[id].configuration.halves
+        return [Share.of(has, half) for (has, _), half in zip(self.vote_tally(id), halves)]
 
     # Timers
 

@@ -91,7 +91,8 @@ struct ProductionLectureTests {
             lecture.wait(for: "x is 1")
             lecture.type("aR")
             let others = (1...5).map(NodeID.init).filter { $0 != first }
-            lecture.expect("1 of 3 required acknowledgments, and none from \(others[0]),")
+            lecture.expect("a read has 1 of 5 acknowledgments")
+            lecture.expect("none from \(others[0]),")
         }
         lecture.wait { $0.world.leader != first }
         lecture.wait(seconds: 5)

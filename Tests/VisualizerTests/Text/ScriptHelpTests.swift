@@ -50,8 +50,8 @@ struct ScriptHelpTests {
         ScriptHelpTests.check("ruleSource", Rule.allCases.map(\.name))
         ScriptHelpTests.check(
             "headline.news", HeadlineTopic.allCases.filter { $0 != .stage }.map { "\($0)" })
-        ScriptHelpTests.check(
-            "headline.more", HeadlineTopic.allCases.filter { $0 != .stage }.map { "\($0)" })
+        let withMore = HeadlineTopic.allCases.filter { $0 != .stage && $0 != .readWaits }
+        ScriptHelpTests.check("headline.more", withMore.map { "\($0)" })
         ScriptHelpTests.check("bug", Bug.allCases.map { String(describing: $0) })
         ScriptHelpTests.check("invariant", Invariant.allCases.map { "\($0)" })
         let sentences = Rule.allCases.map(RuleFormatter(ScriptHelpTests.l10n).statement)

@@ -29,7 +29,7 @@ struct NodeDetailsTests {
         let model = model(NodeDetailsTests.proposed)
         var linear = LinearApp(model: model)
         let lines = linear.answer("nodes")
-        #expect(lines[0].hasPrefix("Now: The write x=1 is not committed yet. It has 1 of 3"))
+        #expect(lines[0].hasPrefix("Now: The write x=1 is not committed yet. It has 1 of 5"))
         for node in model.world.nodes.map(\.id) {
             let page = NodeDetailFormatter(model.l10n).page(
                 of: model.facts(of: node), telling: NodeField.rowFields)
@@ -110,7 +110,8 @@ struct NodeDetailsTests {
         let headline = HeadlineFormatter(model.l10n).headline(
             of: model.world, model.history.events)
         #expect(headline.text == "n1 and n2 are candidates in term 1")
-        #expect(headline.more == "so far, n1 has 1 of 3 votes and n2 has 1 of 3 votes")
+        let shares = "n1 has 1 of 5 votes and n2 has 1 of 5 votes"
+        #expect(headline.more == "so far, \(shares); the winner needs 3")
     }
 
     @Test("the legend and help explain only the symbols on the screen")

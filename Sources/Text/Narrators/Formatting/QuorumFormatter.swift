@@ -3,6 +3,11 @@ import TerminalUI
 
 /// Formats quorum sizes and vote counts, also in joint consensus.
 package struct QuorumFormatter: Localizing {
+    /// What a tally counts.
+    package enum Unit {
+        case votes, preVotes, acknowledgments
+    }
+
     package let l10n: Localizer
 
     package init(_ l10n: Localizer) { self.l10n = l10n }
@@ -19,26 +24,46 @@ package struct QuorumFormatter: Localizing {
             ])
     }
 
-    /// "2 of 3", or the same for each half in joint consensus.
-    package func tally(_ nodes: NodeSet, of quorum: Quorum) -> String {
-        guard let old = quorum.outgoing else { return part(nodes, of: quorum.incoming) }
-        return say(
-            "headline.parts",
-            ["new": part(nodes, of: quorum.incoming), "old": part(nodes, of: old)])
-    }
-
-    /// A whole sentence on both halves; nil outside joint consensus.
-    func jointTally(_ nodes: NodeSet, of quorum: Quorum, areVotes: Bool) -> String? {
-        quorum.outgoing.map {
-            say(
-                areVotes ? "headline.jointVotes" : "headline.jointCopies",
-                ["new": part(nodes, of: quorum.incoming), "old": part(nodes, of: $0)])
+    /// What follows "has": "1 of 5 votes and needs 3". It names only the majorities that these
+    /// nodes fall short of.
+    package func tally(_ unit: Unit, from nodes: NodeSet, of quorum: Quorum) -> String {
+        let share: String = share(unit, from: nodes, of: quorum)
+        let new: Majority = quorum.incoming
+        guard let old = quorum.outgoing else {
+            return new.isReached(by: nodes)
+                ? share : say("quorum.needs", ["share": share, "needed": new.needed])
+        }
+        return switch (old.isReached(by: nodes), new.isReached(by: nodes)) {
+        case (true, true): share
+        case (false, true): say("quorum.needsOld", ["share": share, "old": old.needed])
+        case (true, false): say("quorum.needsNew", ["share": share, "new": new.needed])
+        case (false, false):
+            say("quorum.needsBoth", ["share": share, "old": old.needed, "new": new.needed])
         }
     }
 
-    private func part(_ nodes: NodeSet, of half: Majority) -> String {
-        let count = min(half.voters.intersection(nodes).count, half.needed)
-        return say("headline.part", ["count": count, "needed": half.needed])
+    /// "1 of 5 votes", or "votes from 1 of 5 old and 2 of 3 new voters" in joint consensus.
+    func share(_ unit: Unit, from nodes: NodeSet, of quorum: Quorum) -> String {
+        let new: NodeSet = quorum.incoming.voters
+        let has: Int = new.intersection(nodes).count
+        guard let old = quorum.outgoing?.voters else {
+            return switch unit {
+            case .votes: say("quorum.votes", count: new.count, ["has": has])
+            case .preVotes: say("quorum.preVotes", count: new.count, ["has": has])
+            case .acknowledgments: say("quorum.acknowledgments", count: new.count, ["has": has])
+            }
+        }
+        let voters: String = say(
+            "quorum.jointVoters",
+            [
+                "old": old.intersection(nodes).count, "oldVoters": old.count, "new": has,
+                "newVoters": new.count,
+            ])
+        return switch unit {
+        case .votes: say("quorum.jointVotes", ["voters": voters])
+        case .preVotes: say("quorum.jointPreVotes", ["voters": voters])
+        case .acknowledgments: say("quorum.jointAcknowledgments", ["voters": voters])
+        }
     }
 
     /// Says how many voters are needed, in the singular or plural.

@@ -159,9 +159,11 @@ package struct HeadlineFormatter: Localizing {
     private func headline(ofRead claim: HeadlineClaim) -> Headline? {
         switch claim {
         case .readWaits(let leader, let nodes, let quorum):
-            let heard = QuorumFormatter(l10n).tally(nodes, of: quorum)
+            let tally = QuorumFormatter(l10n).tally(.acknowledgments, from: nodes, of: quorum)
             let silent = l10n.names(quorum.voters.subtracting(nodes), most: 4)
-            return headline(.readWaits, [("node", leader), ("heard", heard), ("silent", silent)])
+            return Headline(
+                text: say("headline.news.readWaits", ["node": leader]),
+                more: say("headline.readTally", ["tally": tally, "silent": silent]))
         case .readResult(let node, let key, let value):
             let (key, value) = (l10n.text(key), value.map(CommandFormatter(l10n).shortValue))
             let result =
@@ -304,17 +306,16 @@ package struct HeadlineFormatter: Localizing {
             case .silence:
                 say(campaign.grants.count > 1 ? "headline.othersSilent" : "headline.nobodyElse")
             }
-        let votes = say(
-            campaign.isPreVote ? "headline.wouldVote" : "headline.votes",
-            [
-                "share": QuorumFormatter(l10n).tally(campaign.grants, of: campaign.quorum),
-                "rest": rest,
-            ])
-        let joint = QuorumFormatter(l10n).jointTally(
-            campaign.grants, of: campaign.quorum, areVotes: true)
+        let tally: String = QuorumFormatter(l10n).tally(
+            campaign.isPreVote ? .preVotes : .votes, from: campaign.grants, of: campaign.quorum)
+        // A joint tally fills the line by itself.
+        let votes: String =
+            campaign.quorum.outgoing == nil
+            ? say("headline.voteTally", ["tally": tally, "rest": rest])
+            : say("headline.jointVoteTally", ["tally": tally])
         return headline(
             campaign.isPreVote ? .asksFirst : .campaigns,
-            [("node", campaign.node), ("term", campaign.term), ("votes", joint ?? votes)])
+            [("node", campaign.node), ("term", campaign.term), ("votes", votes)])
     }
 
     private func headline(_ vote: VoteClaim) -> Headline {
@@ -335,15 +336,22 @@ package struct HeadlineFormatter: Localizing {
     }
 
     private func headline(among rivals: [CampaignProgress]) -> Headline {
-        let votes = rivals.prefix(5).map {
-            say(
-                "headline.hasVotes",
-                ["node": $0.node, "share": QuorumFormatter(l10n).tally($0.grants, of: $0.quorum)])
+        let shares: [String] = rivals.prefix(5).map {
+            let share = QuorumFormatter(l10n).share(.votes, from: $0.grants, of: $0.quorum)
+            return say("headline.rivalShare", ["node": $0.node, "share": share])
         }
+        let votes: String = l10n.series(shares)
+        // During a membership change, the rivals may need different majorities.
+        let quorum: Quorum = rivals[0].quorum
+        let needSameMajority: Bool =
+            quorum.outgoing == nil && rivals.allSatisfy { $0.quorum == quorum }
+        let isOpen: Bool = !rivals.contains { quorum.isReached(by: $0.grants) }
         let (nodes, term) = (l10n.names(rivals.map(\.node)), rivals[0].term)
         return Headline(
             text: say("headline.compete", ["nodes": nodes, "term": term, "count": rivals.count]),
-            more: say("headline.competeMore", ["votes": l10n.series(votes)]))
+            more: needSameMajority && isOpen
+                ? say("headline.competeTally", ["votes": votes, "needed": quorum.needed])
+                : say("headline.competeMore", ["votes": votes]))
     }
 
     // MARK: Entries
@@ -401,10 +409,10 @@ package struct HeadlineFormatter: Localizing {
         case .ownTerm: more = say("headline.olderTerm", ["term": term])
         case .acknowledgments(let nodes, let quorum, let next):
             more = say(
-                range.count == 1 ? "headline.copies" : "headline.copiesOfFirst",
-                ["share": QuorumFormatter(l10n).tally(nodes, of: quorum)])
-            more += clause(next, of: leader)
-            more = QuorumFormatter(l10n).jointTally(nodes, of: quorum, areVotes: false) ?? more
+                range.count == 1 ? "headline.entryTally" : "headline.firstEntryTally",
+                ["tally": QuorumFormatter(l10n).tally(.acknowledgments, from: nodes, of: quorum)])
+            // A joint tally fills the line by itself.
+            if quorum.outgoing == nil { more += clause(next, of: leader) }
         }
         if let known = backlog.committed {
             more = say(

@@ -1,7 +1,8 @@
 import RaftSim
 
 /// What the headline can be about. Among the events of one moment, the topic listed first here
-/// wins. A topic's texts are in the catalog under its name, except for `stage`'s.
+/// wins. A topic's texts are in the catalog under its name, except for `stage`'s and the second
+/// line of `readWaits`.
 package enum HeadlineTopic: Int, CaseIterable {
     case cannotStart, lacksCommitted, wiped, crashed, crashedWriting, restarted, frozen, thawed
     case partitioned, isolated, linkCut, rejoined, healed, linkMended

@@ -128,11 +128,8 @@ package struct CommitExplainer: Localizing {
             say("why.noEntryOfOwnTerm", ["id": leader, "term": term])
         case .needsMajority(let entry, let companion, let quorum) where quorum.outgoing != nil:
             say(
-                "why.bothMajoritiesMustHold",
-                [
-                    "place": l10n.entry(entry),
-                    "share": QuorumFormatter(l10n).tally(companion.acknowledged, of: quorum),
-                ])
+                "why.bothMajoritiesMustStore",
+                ["place": l10n.entry(entry), "tally": tally(companion.acknowledged, of: quorum)])
         case .needsMajority(let entry, let companion, let quorum):
             say(
                 "why.aMajorityMustHold", count: companion.acknowledged.count,
@@ -145,6 +142,10 @@ package struct CommitExplainer: Localizing {
             "\(l10n.name(node)) " + clause(blocker, leader: leader, index: entry.index)
         default: line(ofWaiting: claim)
         }
+    }
+
+    private func tally(_ acknowledged: NodeSet, of quorum: Quorum) -> String {
+        QuorumFormatter(l10n).tally(.acknowledgments, from: acknowledged, of: quorum)
     }
 
     private func line(ofWaiting claim: CommitClaim) -> String {
@@ -164,9 +165,7 @@ package struct CommitExplainer: Localizing {
         case .joint(let wait):
             "\(say("headline.staysJoint")): \(HeadlineFormatter(l10n).reason(wait))."
         case .readNeedsQuorum(let leader, let nodes, let quorum):
-            say(
-                "why.readNeedsQuorum",
-                ["leader": leader, "share": QuorumFormatter(l10n).tally(nodes, of: quorum)])
+            say("why.readAwaitsMajority", ["leader": leader, "tally": tally(nodes, of: quorum)])
         case .readVoter(let node, let leader, let blocker):
             "\(l10n.name(node)) " + clause(blocker, leader: leader, index: 0)
         case .readNeedsCommit(let leader, let term):

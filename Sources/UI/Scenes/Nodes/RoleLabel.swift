@@ -46,8 +46,9 @@ package struct RoleLabel {
             let quorum = cluster.world.quorum(of: node.id)
             let format = QuorumFormatter(l10n)
             let boxes = format.boxes(votes, of: quorum, glyphs)
-            let share = format.tally(votes, of: quorum)
-            let spoken = l10n.say("rows.hasVotes", ["role": name, "share": share])
+            let unit: QuorumFormatter.Unit = role == .preCandidate ? .preVotes : .votes
+            let tally = format.tally(unit, from: votes, of: quorum)
+            let spoken = l10n.say("rows.roleTally", ["role": name, "tally": tally])
             self.init(["\(name) \(boxes)", name], .text, spoken: spoken)
         case .follower:
             let (forms, style) = RoleLabel.follower(status, in: cluster, l10n)

@@ -2,7 +2,7 @@
 
 import re
 
-from ..cluster import Entry, Node, Tally, same_tally
+from ..cluster import Entry, Node, Share
 from ..sentence import CannotJudge, Sentence, counts, node_ids
 from ..truth import Truth
 from .membership import states_quorum
@@ -48,8 +48,8 @@ def _write(s: Sentence) -> str:
     return "put " + s.values["command"].replace("=", " ")
 
 
-def _acknowledgments(leader: Node, entry: Entry) -> Tally:
-    return leader.configuration.tally(leader.acknowledgments(entry.index))
+def _acknowledgments(leader: Node, entry: Entry) -> list[Share]:
+    return leader.configuration.shares(leader.acknowledgments(entry.index))
 
 
 def deciding_leader(s: Sentence, truth: Truth) -> Node:
@@ -105,11 +105,10 @@ def compaction_is_pending(s: Sentence, truth: Truth) -> bool:
     return bool(_pending(s.parent, truth))
 
 
-@claim("headline.copies", "headline.copiesOfFirst", "headline.jointCopies")
+@claim("headline.entryTally", "headline.firstEntryTally")
 def has_acknowledgments(s: Sentence, truth: Truth) -> bool:
-    shown = s.tally("share") if "share" in s else s.tally("new") + s.tally("old")
     pending = _pending(s.context(*PENDING), truth)
-    return any(same_tally(shown, _acknowledgments(leader, entry)) for leader, entry in pending)
+    return any(s.shares("tally") == _acknowledgments(leader, entry) for leader, entry in pending)
 
 
 @claim("headline.isWritten")
@@ -182,11 +181,9 @@ def has_that_many_acknowledgments(s: Sentence, truth: Truth) -> bool:
     return s.count == len(deciding_leader(s, truth).acknowledgments(s["place"]))
 
 
-@claim("why.bothMajoritiesMustHold")
+@claim("why.bothMajoritiesMustStore")
 def has_acknowledgments_in_both_halves(s: Sentence, truth: Truth) -> bool:
-    return same_tally(
-        s.tally("share"), _acknowledgments(deciding_leader(s, truth), s.entry("place"))
-    )
+    return s.shares("tally") == _acknowledgments(deciding_leader(s, truth), s.entry("place"))
 
 
 @claim("why.theEntryIsOf")

@@ -1,6 +1,6 @@
 """Why there is no leader, and what a node needs to win."""
 
-from ..cluster import Node, matching, same_tally
+from ..cluster import Node, matching
 from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
 from .membership import states_quorum
@@ -63,15 +63,24 @@ def are_candidates_in_one_term(s: Sentence, truth: Truth) -> bool:
     return all(node.role == "candidate" and node.term == nodes[0].term for node in nodes)
 
 
-@claim("headline.hasVotes", "headline.votes", "headline.wouldVote", "rows.hasVotes")
+@claim("headline.voteTally", "headline.jointVoteTally", "rows.roleTally")
 def has_votes(s: Sentence, truth: Truth) -> bool:
-    id = s["node"] if "node" in s else s.subject
-    return same_tally(s.tally("share"), truth.vote_tally(id))
+    id = s.subject
+    is_pre_vote = truth.nodes[id].role == "precandidate"
+    names_pre_votes = "pre-vote" in s.values["tally"]
+    return s.shares("tally") == truth.vote_shares(id) and names_pre_votes == is_pre_vote
 
 
-@claim("headline.jointVotes")
-def has_votes_in_both_halves(s: Sentence, truth: Truth) -> bool:
-    return same_tally(s.tally("new") + s.tally("old"), truth.vote_tally(s.subject))
+@claim("headline.rivalShare")
+def rival_has_votes(s: Sentence, truth: Truth) -> bool:
+    shown = [(share.has, share.voters) for share in s.shares("share")]
+    return shown == [(share.has, share.voters) for share in truth.vote_shares(s["node"])]
+
+
+@claim("headline.competeTally")
+def every_rival_needs_that_many(s: Sentence, truth: Truth) -> bool:
+    needs = ([share.needs for share in truth.vote_shares(id)] for id in s.ids("votes"))
+    return all(each == [s["needed"]] for each in needs)
 
 
 @claim("why.asksInTermOf", "why.asksAboutTerm")

@@ -1,6 +1,6 @@
 """Reads through ReadIndex, and what they are waiting for."""
 
-from ..cluster import Record
+from ..cluster import Record, Share
 from ..sentence import Sentence
 from ..truth import Truth
 from .narration import narrates, recorded
@@ -39,7 +39,7 @@ def reads_wait_for_a_majority(s: Sentence, truth: Truth) -> bool:
     return len(_unconfirmed(s.subject, truth)) == s.count
 
 
-@claim("why.readNeedsQuorum", "headline.more.readWaits")
+@claim("why.readAwaitsMajority", "headline.readTally")
 def read_lacks_acknowledgments(s: Sentence, truth: Truth) -> bool:
     leader = truth.nodes[s.subject]
     waiting = _unconfirmed(leader.id, truth)
@@ -48,11 +48,13 @@ def read_lacks_acknowledgments(s: Sentence, truth: Truth) -> bool:
     # Only a node that has replied since the read was queued can have acknowledged it.
     replies = truth.past("delivered", node=leader.id)
     heard = {reply["from"] for reply in replies if reply["step"] > waiting[0]["step"]}
-    most = leader.configuration.tally(heard | {leader.id})
-    shown = s.tally("share" if "share" in s else "heard")
-    has_right_quorum = [needed for _, needed in shown] == leader.configuration.majorities
-    is_possible = all(count <= limit for (count, _), (limit, _) in zip(shown, most))
-    return has_right_quorum and is_possible and any(count < needed for count, needed in shown)
+    possible = heard | {leader.id}
+    shown, halves = s.shares("tally"), leader.configuration.halves
+    is_each_right = all(
+        share == Share.of(share.has, half) and share.has <= len(half & possible)
+        for share, half in zip(shown, halves)
+    )
+    return len(shown) == len(halves) and is_each_right and any(share.needs for share in shown)
 
 
 @claim("why.readNeedsCommit", "headline.news.readTooEarly", "grid.readsWaitForCommit")

@@ -9,7 +9,7 @@ from .registry import claim
 
 def _awaited(s: Sentence) -> Entry:
     """The entry that the leader needs on a majority."""
-    about = s.context("why.ofHoldItAre", "why.aMajorityMustHold", "why.bothMajoritiesMustHold")
+    about = s.context("why.ofHoldItAre", "why.aMajorityMustHold", "why.bothMajoritiesMustStore")
     return about.entry("place")
 
 
