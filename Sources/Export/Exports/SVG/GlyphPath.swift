@@ -4,6 +4,7 @@ struct GlyphPath {
         case line(width: Int)
         /// A filled area, with its opacity in percent.
         case area(percent: Int)
+        case arrowhead
     }
 
     let kind: Kind
@@ -24,7 +25,7 @@ struct GlyphPath {
     /// Whether a row of this character looks like one that is stretched.
     static func stretches(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar {
-        case "─", "━", "═", "█", "▓", "▒", "░", "▀": true
+        case "─", "━", "█", "▓", "▒", "░", "▀", "▄": true
         default: false
         }
     }
@@ -32,32 +33,14 @@ struct GlyphPath {
     private init?(_ scalar: Unicode.Scalar, _ cell: (width: Int, height: Int)) {
         let (right, bottom) = (cell.width, cell.height)
         let center = (x: right / 2, y: bottom / 2)
-        func end(_ x: Int, _ y: Int, of symbols: String) -> (x: Int, y: Int) {
-            symbols.unicodeScalars.contains(scalar) ? (x, y) : center
-        }
-        // Cross the center in one stroke: two would show a seam.
-        let arms = [
-            [end(center.x, 0, of: "│┃└┘├┤┴┼╵"), end(center.x, bottom, of: "│┃┌┐├┤┬┼╷")],
-            [end(0, center.y, of: "─━┐┘┤┬┴┼╴"), end(right, center.y, of: "─━┌└├┬┴┼╶")],
-        ].filter { $0[0] != $0[1] }
-        if !arms.isEmpty {
-            let width = scalar == "━" || scalar == "┃" ? 4 : 2
-            (kind, strokes) = (.line(width: width), arms)
-            return
-        }
-        if let lines = GlyphPath.doubleLines(scalar, right, bottom, center) {
-            (kind, strokes) = (.line(width: 1), lines)
-            return
-        }
-        if scalar == "┄" {
-            let dashes = (0..<3).map { $0 * right / 3 }.map { left in
-                [(x: left, y: center.y), (x: left + right / 6, y: center.y)]
-            }
-            (kind, strokes) = (.line(width: 2), dashes)
+        if let lines = Self.lines(scalar, right, bottom, center) {
+            let isHeavy: Bool = "━┃┏┓┗┛╍".unicodeScalars.contains(scalar)
+            (kind, strokes) = (.line(width: isHeavy ? 4 : 2), lines)
             return
         }
         guard let area = GlyphPath.area(scalar, right, bottom, center) else { return nil }
-        (kind, strokes) = (.area(percent: area.percent), [area.corners])
+        kind = area.corners.count == 3 ? .arrowhead : .area(percent: area.percent)
+        strokes = [area.corners]
     }
 
     /// - Parameter columns: how many cells to stretch it across.
@@ -67,47 +50,83 @@ struct GlyphPath {
                 let (x, y) = (origin.x + corner.x * columns, origin.y + corner.y)
                 path += "\(number == 0 ? "M" : "L")\(x) \(y)"
             }
-            if case .area = kind { path += "Z" }
+            if case .line = kind { continue }
+            path += "Z"
         }
     }
 
-    /// The strokes of a trunk and its joints.
-    private static func doubleLines(
+    private static func lines(
         _ scalar: Unicode.Scalar, _ right: Int, _ bottom: Int, _ center: (x: Int, y: Int)
     ) -> [[(x: Int, y: Int)]]? {
-        guard "═║╗╣╝╖╢╜".unicodeScalars.contains(scalar) else { return nil }
         func isOne(of symbols: String) -> Bool { symbols.unicodeScalars.contains(scalar) }
-        let (top, end) = (isOne(of: "╗╖") ? center.y : 0, isOne(of: "╝╜") ? center.y : bottom)
-        let columns = scalar == "═" ? [] : [center.x - 2, center.x + 2]
-        let rows =
-            isOne(of: "═╗╣╝") ? [center.y - 2, center.y + 2] : scalar == "║" ? [] : [center.y]
-        return columns.map { [(x: $0, y: top), (x: $0, y: end)] }
-            + rows.map { [(x: 0, y: $0), (x: columns.last ?? right, y: $0)] }
+        func end(_ x: Int, _ y: Int, of symbols: String) -> (x: Int, y: Int) {
+            isOne(of: symbols) ? (x, y) : center
+        }
+        // The ends of a corner's arms.
+        let side = (x: isOne(of: "╭╰┏┗") ? right : 0, y: center.y)
+        let edge = (x: center.x, y: isOne(of: "╭╮┏┓") ? bottom : 0)
+        switch scalar {
+        case "┄": return dashes(3, along: right).map { $0.map { (x: $0, y: center.y) } }
+        case "╌", "╍": return dashes(2, along: right).map { $0.map { (x: $0, y: center.y) } }
+        case "╎": return dashes(3, along: bottom).map { $0.map { (x: center.x, y: $0) } }
+        case "┏", "┓", "┗", "┛": return [[side, center, edge]]
+        case "╭", "╮", "╰", "╯":
+            // Three short strokes pass for a quarter circle.
+            let across: Int = (side.x - center.x).signum()
+            let down: Int = (edge.y - center.y).signum()
+            let bend: [(x: Int, y: Int)] = [(5, 0), (2, 1), (1, 2), (0, 5)]
+            return [
+                [side] + bend.map { (center.x + $0.x * across, center.y + $0.y * down) } + [edge]
+            ]
+        case "□":
+            let (top, end) = (center.y - 4, center.y + 4)
+            return [[(2, top), (right - 2, top), (right - 2, end), (2, end), (2, top - 1)]]
+        default:
+            // Cross the center in one stroke: two would show a seam.
+            let arms = [
+                [end(center.x, 0, of: "│┃└┘├┤┴┼╵"), end(center.x, bottom, of: "│┃┌┐├┤┬┼╷")],
+                [end(0, center.y, of: "─━┐┘┤┬┴┼╴"), end(right, center.y, of: "─━┌└├┬┴┼╶")],
+            ].filter { $0[0] != $0[1] }
+            return arms.isEmpty ? nil : arms
+        }
+    }
+
+    /// The start and end of each dash.
+    private static func dashes(_ count: Int, along length: Int) -> [[Int]] {
+        (0..<count).map { $0 * length / count }.map { [$0, $0 + length / (2 * count)] }
     }
 
     private static func area(
         _ scalar: Unicode.Scalar, _ right: Int, _ bottom: Int, _ center: (x: Int, y: Int)
     ) -> (percent: Int, corners: [(x: Int, y: Int)])? {
-        func box(
-            _ left: Int, _ right: Int, _ percent: Int, isHalf: Bool = false
-        ) -> (Int, [(x: Int, y: Int)]) {
-            let bottom = isHalf ? center.y : bottom
-            let corners = [(left, 0), (right, 0), (right, bottom), (left, bottom)]
-            return (percent, corners.map { (x: $0, y: $1) })
+        func box(_ columns: ClosedRange<Int>, _ rows: ClosedRange<Int>, percent: Int = 100)
+            -> (Int, [(x: Int, y: Int)])
+        {
+            let (left, right) = (columns.lowerBound, columns.upperBound)
+            let (top, bottom) = (rows.lowerBound, rows.upperBound)
+            return (percent, [(left, top), (right, top), (right, bottom), (left, bottom)])
         }
-        func arrowhead(from base: Int, to tip: Int) -> (Int, [(x: Int, y: Int)]) {
-            (100, [(base, center.y - 6), (tip, center.y), (base, center.y + 6)])
-        }
+        let (wide, leftHalf, rightHalf) = (0...right, 0...center.x, center.x...right)
+        let (tall, upperHalf, lowerHalf) = (0...bottom, 0...center.y, center.y...bottom)
+        let (above, below) = (center.y - 6, center.y + 6)
         switch scalar {
-        case "█": return box(0, right, 100)
-        case "▓": return box(0, right, 75)
-        case "▒": return box(0, right, 50)
-        case "░": return box(0, right, 25)
-        case "▀": return box(0, right, 100, isHalf: true)
-        case "▌": return box(0, center.x, 100)
-        case "▐": return box(center.x, right, 100)
-        case "►": return arrowhead(from: 0, to: right)
-        case "◄": return arrowhead(from: right, to: 0)
+        case "█": return box(wide, tall)
+        case "▓": return box(wide, tall, percent: 75)
+        case "▒": return box(wide, tall, percent: 50)
+        case "░": return box(wide, tall, percent: 25)
+        case "▀": return box(wide, upperHalf)
+        case "▄": return box(wide, lowerHalf)
+        case "▌": return box(leftHalf, tall)
+        case "▐": return box(rightHalf, tall)
+        case "▘": return box(leftHalf, upperHalf)
+        case "▝": return box(rightHalf, upperHalf)
+        case "▖": return box(leftHalf, lowerHalf)
+        case "▗": return box(rightHalf, lowerHalf)
+        case "■": return box(1...right - 1, above + 1...below - 1)
+        case "►": return (100, [(0, above), (right, center.y), (0, below)])
+        case "◄": return (100, [(right, above), (0, center.y), (right, below)])
+        case "▲": return (100, [(0, below), (center.x, above), (right, below)])
+        case "▼": return (100, [(0, above), (center.x, below), (right, above)])
         default: return nil
         }
     }

@@ -145,7 +145,14 @@ package struct ScreenSVG {
                     ["d": data, "fill": "none", "stroke": paint, "stroke-width": "\(width)"])
             case .area(let percent):
                 let opacity = percent == 100 ? nil : "0.\(percent)"
-                svg.element("path", ["d": data, "fill": paint, "fill-opacity": opacity])
+                // A half block continues a background, and must meet it without a seam.
+                svg.element(
+                    "path",
+                    [
+                        "d": data, "fill": paint, "fill-opacity": opacity,
+                        "shape-rendering": "crispEdges",
+                    ])
+            case .arrowhead: svg.element("path", ["d": data, "fill": paint])
             }
         }
     }
