@@ -33,7 +33,10 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "attach.pause": ["note"],
         "attach.remaining": ["snapshots"],
         "attach.says": ["harmlessVote"],
-        "ballot": ["last"],
+        "ballot": [
+            "needs", "hopeless", "won", "passed", "wonShort", "ended", "atLeast", "joint",
+            "jointLost", "jointWon", "jointEnded", "anotherRequest", "anotherReply", "last",
+        ],
         "breach": ["nobody"],
         "cli.export": ["twoArticles", "staleDescriptions", "otherTitle", "rewordedCaption"],
         "cli.file": ["notSimulated"],
@@ -55,12 +58,13 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "firstMinute.key": ["committed", "leader", "patience"],
         "firstMinute.page": ["election", "patience"],
         "grid": [
+            "empty", "committed", "committedAt", "partition",
             "foldedEntries", "entries", "inspectMessage", "inspectNode", "leadOneTerm", "lost",
             "lostSeveral",
             "staleLeader",
             "staleLeaders", "stillOnDisk", "truncated", "votedRival",
         ],
-        "grid.title": ["store"],
+        "grid.title": ["timer", "matchIndex", "nextIndex", "ticks", "store"],
         "headline": [
             "chunks", "copies", "copiesOfFirst", "hasVotes", "jointCopies", "jointVotes",
             "oneEntry", "part", "parts", "readLater", "severalEntries", "votes", "wouldVote",
@@ -86,7 +90,13 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "theTermThereSkips", "whatItSaysAnd", "whatItSaysAndWhat", "whatItSaysLater",
             "whereTheLogsMay",
         ],
-        "legend": ["elided", "narrowFold", "narrowMemory", "rival", "truncated"],
+        "legend": [
+            "missing", "ballotRequest", "ballotReply", "unsentReply", "lostBallot", "stored",
+            "appendEntries", "installSnapshot", "requestVote", "noEntries", "appendReply",
+            "voteReply", "snapshotReply", "heartbeatReply", "applied", "underlinedApplied",
+            "acknowledged", "message", "timer", "undeleted", "severalEntries", "elided",
+            "narrowFold", "narrowMemory", "rival", "truncated",
+        ],
         "linear": [
             "beingMadeLeft", "beingSentAs", "beingTakenOverLeft", "chunks", "disk", "fileOn", "it",
             "memory", "name", "ofReceived", "phase", "queue", "request", "round", "sentAgain",
@@ -113,6 +123,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "nodePage": ["conflicts", "getsSnapshot", "known", "knownWaiting"],
         "notice": ["faster", "onlyDetails", "slower"],
+        "opening": ["logs"],
         "page": [
             "nobodyYet", "ownVote", "timers", "leadsTooWhy", "receives", "heartbeats",
             "compactedNote", "votesNeeded", "green", "timer", "noTimerRuns", "rings", "joint",
@@ -164,6 +175,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
         "theme": ["missing"],
+        "time": ["terms"],
         "tour": ["stuck", "letTimePass", "pressEnter", "tourStepOfTour", "waits"],
         "transfer": ["short"],
         "whatIf": ["noMessage"],
@@ -174,6 +186,9 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "sendsWhatFollowsFrom", "soItWouldWin", "soItWouldWinUnless", "theLogsDoNot",
         ],
         "why.silence": ["frozen", "linkCut", "lostOrLate"],
-        "wire": ["emptyAppend", "jointVotes", "leads", "timesOutFirst", "votedFor", "votes"],
+        "wire": [
+            "ok", "match", "noMatch", "emptyAppend", "jointVotes", "leads", "timesOutFirst",
+            "votedFor", "votes",
+        ],
     ]
 }

@@ -204,11 +204,18 @@ extension CursesTerminal {
                 (used, isUsed) = ((style, pair(of: style)), true)
             }
             guard index >= first, let used else { continue }
+            var (scalar, modifiers) = (cell.scalar, used.style.modifiers)
+            // In many fonts, a lower half block ends above the bottom of its cell, which leaves a
+            // seam across a card. The upper half in reverse video is the same shape without one.
+            if scalar == "▄", cell.modifiers.fill != nil, depth >= .colors256 {
+                scalar = "▀"
+                modifiers = modifiers.union(.reversed)
+            }
             row.append(
                 cc_cell(
-                    scalar: cell.scalar.value, first_mark: cell.firstMark.value,
+                    scalar: scalar.value, first_mark: cell.firstMark.value,
                     second_mark: cell.secondMark.value, pair: used.pair,
-                    width: cell.width, modifiers: used.style.modifiers.rawValue))
+                    width: cell.width, modifiers: modifiers.rawValue))
         }
         cc_put_row(Int32(y), Int32(columns.lowerBound), row, Int32(row.count))
     }

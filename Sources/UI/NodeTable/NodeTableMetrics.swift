@@ -3,27 +3,22 @@ import RaftCore
 /// How tall the table of nodes is. It depends on the screen and the number of nodes, not on what
 /// the logs hold, so the rows stay in place while the cluster runs.
 package struct NodeTableMetrics: Hashable {
-    /// The lines of a node's band: 1 has the cells, 2 adds the rail, 3 a second line of cells,
-    /// 4 a blank line between the bands, and 5 one at the top of each.
+    /// The lines of each node. 1 is a line of text, 2 adds a base below it, 3 a second line of
+    /// text, 4 an upper edge, 5 a third line of text, and 6 a blank line between the nodes.
     package let lines: Int
     /// How many nodes there is room for.
     package let shown: Int
-    /// The rows of the headings and nodes, without the legend.
+    /// The rows of the heading and the nodes.
     package let height: Int
 
-    package static let headings = 2
-    package static let spacedLines = 4
-    package static let paddedLines = 5
+    package static let headings = 1
+    /// From this many lines on, an entry has its command below its term.
+    package static let tallLines = 3
+    package static let edgedLines = 4
+    package static let mostLines = 6
 
-    var isSpaced: Bool { lines >= Self.spacedLines }
-    /// The blank lines of a band above the node's name.
-    var padding: Int { lines == Self.paddedLines ? 1 : 0 }
-
-    /// The rows of the band of a node whose name is in row `y`.
-    func band(at y: Int) -> Range<Int> { y - padding..<y + min(3, lines) }
-
-    /// The line of a band that runs below its cells, or its only line.
-    static func rail(of lines: Int) -> Int { min(2, lines - 1) }
+    /// The lines of text on a card.
+    var textLines: Int { lines < Self.tallLines ? 1 : lines <= Self.edgedLines ? 2 : 3 }
 
     /// - Parameter rows: the most that the table may take. Nodes that don't fit are hidden.
     package init(nodes: Int, walls: Int, lines: Int, rows: Int) {
@@ -35,40 +30,75 @@ package struct NodeTableMetrics: Hashable {
         height = Self.height(nodes: shown, walls: walls, lines: lines) + (shown < nodes ? 1 : 0)
     }
 
-    /// The rows of a table that shows all these nodes. The last node needs no blank line.
+    /// The rows of a table that shows all these nodes. A partition's wall takes a blank line if
+    /// there is one, and the last node needs none.
     package static func height(nodes: Int, walls: Int, lines: Int) -> Int {
-        headings + nodes * lines + walls - (lines >= spacedLines ? 1 : 0)
+        headings + nodes * lines + (lines == mostLines ? -1 : walls)
     }
 }
 
-/// The row at which each node and each wall of the table starts, counted from its top.
+/// The rows of one node, counted from the top of the screen.
+package struct Band {
+    /// The row of its upper edge, which is half a row high.
+    let top: Int?
+    package let text: Range<Int>
+    /// The row of its lower edge, which shows its timer and which entries are applied.
+    let base: Int?
+
+    /// Whether it has several lines of text.
+    var isTall: Bool { text.count > 1 }
+    /// The row of its wires.
+    package var wire: Int { isTall ? text.lowerBound + 1 : text.lowerBound }
+    /// Its last row, where a leader or candidate has its rail.
+    var rail: Int { base ?? text.upperBound - 1 }
+    package var rows: Range<Int> { (top ?? text.lowerBound)..<rail + 1 }
+
+    /// The rows for words beside a wire, the best first.
+    var rowsBesideWire: [Int] {
+        (isTall ? [text.lowerBound] : []) + span(wire + 1, rail + 1)
+    }
+
+    init(from y: Int, _ metrics: NodeTableMetrics) {
+        top = metrics.lines >= NodeTableMetrics.edgedLines ? y : nil
+        let first: Int = top == nil ? y : y + 1
+        text = first..<first + metrics.textLines
+        base = metrics.lines > 1 ? text.upperBound : nil
+    }
+
+    /// A band of a single row.
+    init(row y: Int) {
+        top = nil
+        text = y..<y + 1
+        base = nil
+    }
+}
+
+/// The rows of each node and each wall of the table.
 package struct NodeTableLayout {
-    package private(set) var nodes: [(id: NodeID, y: Int)] = []
+    /// From top to bottom.
+    package private(set) var nodes: [(id: NodeID, band: Band)] = []
+    /// The rows between the groups.
     private(set) var walls: [Int] = []
 
     /// - Parameters:
     ///   - groups: the sides of a partition; one group if there is none.
     ///   - shown: the nodes that there is room for.
-    init(_ metrics: NodeTableMetrics, groups: [NodeSet], shown: NodeSet) {
-        var y = NodeTableMetrics.headings
+    ///   - top: the table's first row.
+    init(_ metrics: NodeTableMetrics, groups: [NodeSet], shown: NodeSet, top: Int) {
+        var y = top + NodeTableMetrics.headings
         for (index, group) in groups.enumerated() {
             if index > 0 {
-                walls.append(y)
-                y += 1
+                let hasBlankLine: Bool =
+                    metrics.lines == NodeTableMetrics.mostLines && !nodes.isEmpty
+                if !hasBlankLine { y += 1 }
+                walls.append(y - 1)
             }
             for node in group.intersection(shown) {
-                nodes.append((node, y + metrics.padding))
+                nodes.append((node, Band(from: y, metrics)))
                 y += metrics.lines
             }
         }
     }
 
-    /// The same layout with the rows of the nodes counted from the top of the screen.
-    package func moved(by rows: Int) -> NodeTableLayout {
-        var layout = self
-        layout.nodes = nodes.map { ($0.id, $0.y + rows) }
-        return layout
-    }
-
-    package func y(of node: NodeID) -> Int? { nodes.first { $0.id == node }?.y }
+    package func band(of node: NodeID) -> Band? { nodes.first { $0.id == node }?.band }
 }

@@ -6,16 +6,10 @@ import RaftSim
 /// The cases are in order of importance. Those of a passing event come before those that stay on
 /// the screen, which a reader has had time to learn.
 package enum LegendSymbol: String, CaseIterable {
-    case term, probe, conflicting, nextIndex
-    case counted, ballotRequest, ballotReply, unsentReply, lostBallot
-    case chunkReceived, chunkInFlight, chunkLost, chunkUnsent, undeleted, pendingApplied
-    case memory, inFlight, countedCopy, acknowledged, matchIndex
-    // Help describes these kinds of messages. The legend names the very ones that are drawn.
-    case appendEntries, severalEntries, noEntries, installSnapshot
-    case requestVote, appendReply, voteReply
-    case snapshotReply, held, message, moreMessages
-    case committed, folded, stored, applied, underlinedApplied, compacted, unknown
-    case heartbeatReply, missing, candidate, crash, noLeader, timer
+    case conflicting, probe, nextIndex, matchIndex, chunkLost, pendingApplied, held, moreMessages
+    case memory, stored, inFlight, unknown, folded, compacted, committed, applied, timer
+    case term, indexes, acknowledged, countedCopy, counted, message, port
+    case chunkReceived, chunkInFlight, chunkUnsent, candidate, crash, noLeader
 
     package init(_ state: EntryState) {
         self =
@@ -27,9 +21,22 @@ package enum LegendSymbol: String, CaseIterable {
             }
     }
 
+    /// Whether the picture has words beside it, so that only the full legend lists it.
+    package var isLabeled: Bool {
+        switch self {
+        case .conflicting, .probe, .nextIndex, .matchIndex, .chunkLost, .pendingApplied, .held,
+            .moreMessages, .memory, .stored, .inFlight, .unknown, .folded, .committed, .applied,
+            .timer, .compacted:
+            false
+        case .term, .indexes, .acknowledged, .countedCopy, .counted, .message, .port,
+            .chunkReceived, .chunkInFlight, .chunkUnsent, .candidate, .crash, .noLeader:
+            true
+        }
+    }
+
     /// What a symbol means: a sentence for help, then shorter forms for the legend.
     package func meanings(_ l10n: Localizer) -> [String] {
-        let forms = l10n.forms(.member(rawValue, of: "legend"))
+        let forms = l10n.forms(.member(keyName, of: "legend"))
         guard l10n.wording != .paper else { return forms }
         return switch self {
         case .probe: [forms[0], l10n.say("probe.inCode")]
@@ -38,19 +45,16 @@ package enum LegendSymbol: String, CaseIterable {
         default: forms
         }
     }
-}
 
-extension ClusterOverview {
-    /// The term of a symbol's sample. It is one that has such an entry, or else a solid `t2` beside
-    /// the word "committed" could be a false claim.
-    package func exampleTerm(of symbol: LegendSymbol) -> Term {
-        let terms = logs.flatMap { log in
-            (log.stateEnds + [log.last]).filter { index in
-                log.knownRange?.contains(index) == true
-                    && LegendSymbol(log.state(at: index))
-                        == (symbol == .underlinedApplied ? .committed : symbol)
-            }.map(log.term)
+    /// The keys that these are named after are retired, because they describe another look.
+    private var keyName: String {
+        switch self {
+        case .stored: "hollow"
+        case .applied: "brightBase"
+        case .timer: "timerEdge"
+        case .acknowledged: "tally"
+        case .message: "wire"
+        default: rawValue
         }
-        return max(1, terms.max() ?? statuses.compactMap { $0.last?.term }.max() ?? 1)
     }
 }

@@ -8,8 +8,11 @@ package struct Reservation {
     package let isCompact: Bool
     /// The commit and applied indices.
     package let hasIndices: Bool
-    package let hasVotesAndTimers: Bool
-    package let hasMessages: Bool
+    /// Only a page keeps room for these on the nodes' cards.
+    package let hasVotes: Bool
+    package let hasTimers: Bool
+    /// For messages or ballots.
+    package let hasWires: Bool
     /// The highest index to keep a cell for: that of the lesson's longest log, or else of the
     /// longest on this page or the one before. It is 0 outside a focused page.
     package let lastIndex: LogIndex
@@ -18,10 +21,16 @@ package struct Reservation {
         let (page, lesson) = (viewpoint.page, viewpoint.lesson)
         let isCompact = page.map { lesson?.hasSideViews ?? ($0.focus.view != nil) } ?? false
         self.isCompact = isCompact
+        func isKept(_ field: PageFocus.Field) -> Bool {
+            page?.shows(field) == true || !isCompact && lesson?.fields.contains(field) == true
+        }
         hasIndices =
             viewpoint.shows(.commit) || !isCompact && lesson?.fields.contains(.commit) != false
-        hasVotesAndTimers = !isCompact || viewpoint.shows(.votes) || viewpoint.shows(.timers)
-        hasMessages = !isCompact || lesson?.fields.contains(.messages) ?? viewpoint.shows(.messages)
+        hasVotes = isKept(.votes)
+        hasTimers = isKept(.timers)
+        hasWires =
+            viewpoint.shows(.messages) || viewpoint.shows(.ballots)
+            || lesson?.fields.isDisjoint(with: [.messages, .ballots]) == false
         let formerEnds = cluster.statuses.compactMap { page?.before?.before($0.id)?.lastIndex }
         let ends: [LogIndex] = cluster.logs.map(\.last) + formerEnds
         lastIndex = page == nil ? 0 : lesson?.longestLog ?? ends.max() ?? 0

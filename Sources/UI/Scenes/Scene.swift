@@ -53,12 +53,22 @@ package struct Scene: Localizing {
 
     package subscript(id: NodeID) -> SceneNode { nodes[id.arrayIndex] }
 
+    /// All that travels on the wires. A page that shows ballots without messages has their votes.
+    package var traffic: SceneMessages? {
+        messages
+            ?? ballots.map { SceneMessages(cluster, [], l10n, glyphs, where: $0.includes) }
+    }
+
     package var cursor: Viewpoint.Cursor { viewpoint.cursor }
-    package var appearance: SourceAppearance { cluster.world.source.appearance }
     /// Whether it is a lesson's page with a `focus`. That has less in it, and spells more out.
     package var isFocused: Bool { viewpoint.page != nil }
     /// Whether the cluster is playing.
     package var isMoving: Bool { viewpoint.isMoving }
+
+    /// Whether it may say whose election timer expires first.
+    package var revealsNextElection: Bool {
+        viewpoint.revealsNextElection && !viewpoint.hasOpenQuestion
+    }
 
     /// The forms of a line below the nodes.
     package var footnote: [String] { pageNotes?.footnote ?? [] }
@@ -87,23 +97,42 @@ package struct Scene: Localizing {
             : say("rows.groups", ["sizes": l10n.series(sizes.map { "\($0)" })])
     }
 
+    /// The forms of how many voters a side has, and whether they are a majority; empty if the page
+    /// hides that.
+    package func voters(on nodes: NodeSet) -> [String] {
+        guard viewpoint.shows(.quorum) else { return [] }
+        let side: PartitionSide = cluster.world.side(of: nodes)
+        let size: String = say("band.voters", count: side.voters.count)
+        if side.hasQuorum { return forms("band.majority", ["voters": size]) }
+        guard cluster.quorum.isReached(by: side.voters) else {
+            return forms("band.noMajority", ["voters": size])
+        }
+        return forms("band.tooFewRunning", ["voters": size, "running": side.runningVoters.count])
+    }
+
+    // MARK: Tallies
+
+    package func tally(of campaign: Campaign) -> SceneTally {
+        SceneTally(campaign, BallotFormatter(campaign, in: cluster.world, l10n), glyphs)
+    }
+
+    /// Nil if it is unknown, or the page hides it.
+    package func tally(ofLeader id: NodeID) -> SceneTally? {
+        guard viewpoint.shows(.quorum), self[id].emphasis != .nothing else { return nil }
+        let tally = SceneTally(
+            of: id, named: viewpoint.page?.focus.entries, in: cluster, l10n, glyphs)
+        // What is committed is another field.
+        return tally?.isSettled == true && !marksCommitted ? nil : tally
+    }
+
     // MARK: Entries
 
     /// The last index of the longest log.
     package var lastIndex: LogIndex { cluster.logs.map(\.last).max() ?? 0 }
     /// The highest committed index.
     package var committed: LogIndex { cluster.committed }
-    /// A node whose log has all committed entries, the leader if possible.
-    package var holderOfCommitted: NodeID? {
-        let holders = nodes.filter {
-            $0.log.last >= committed && $0.log.conflict ?? .max > committed
-        }
-        return (holders.first { $0.id == cluster.currentLeader } ?? holders.first)?.id
-    }
     /// Whether it points out the committed and the applied entries.
     package var marksCommitted: Bool { viewpoint.shows(.commit) }
-    /// Whether it points out where a log has no entries.
-    package var marksMissing: Bool { !isFocused }
 
     /// The entries that matter most, for a renderer that has to fold some.
     package struct EntriesOfInterest {
@@ -152,25 +181,10 @@ package struct Scene: Localizing {
         return say(change.isJoint ? "focus.joint" : "focus.new")
     }
 
-    /// The term of a symbol's sample in the legend.
-    package func exampleTerm(of symbol: LegendSymbol) -> Term {
-        if symbol == .probe, let probed = nodes.compactMap({ $0.check?.probed.term }).max() {
-            return probed
-        }
-        let marker = nodes.flatMap { $0.markers }.first { $0.symbol == symbol }
-        return marker?.term ?? cluster.exampleTerm(of: symbol)
-    }
-
     // MARK: Data and snapshots
 
     /// Words the nodes' data, the keys that tell them apart first.
     package var dataFormatter: DataFormatter {
         DataFormatter(l10n, naming: cluster.world.tellingKeys)
-    }
-
-    package var hasSnapshots: Bool {
-        nodes.contains {
-            $0.incomingSnapshot != nil || $0.needsSnapshot || !$0.sentSnapshots.isEmpty
-        }
     }
 }

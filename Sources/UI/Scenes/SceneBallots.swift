@@ -1,5 +1,6 @@
 import Narrators
 import RaftSim
+import TerminalUI
 
 /// The elections that a scene shows.
 package struct SceneBallots: Localizing {
@@ -33,11 +34,13 @@ package struct SceneBallots: Localizing {
         }
     }
 
-    /// Whether a leader from an earlier election is at work, as beside an isolated candidate.
-    package var isBesideLeader: Bool {
-        guard let leader = cluster.currentLeader else { return false }
-        return cluster.world.reachesMajority(leader)
-            && !campaigns.contains { $0.campaign.candidate == leader }
+    /// The color of a candidate's card and wires. Rivals take the colors in turn.
+    package func style(of campaign: Campaign) -> StyleRole {
+        let earlier: Int = cluster.world.campaigns.all.count {
+            $0.competes(with: campaign) && $0.id < campaign.id
+        }
+        let colors: [StyleRole] = [.roleCandidate, .messageVote, .notice]
+        return campaign.isPreVote ? .rolePreCandidate : colors[earlier % colors.count]
     }
 
     package func formatter(of campaign: Campaign) -> BallotFormatter {
@@ -46,10 +49,13 @@ package struct SceneBallots: Localizing {
 
     /// Whether a message is shown in a ballot.
     package func includes(_ flight: Flight) -> Bool {
-        guard flight.message.kind.isAboutVotes,
-            let id = cluster.world.campaigns.campaign(of: flight)?.id
-        else { return false }
+        guard let id = campaignID(of: flight) else { return false }
         return campaigns.contains { $0.campaign.id == id }
+    }
+
+    /// Nil unless it is a vote request or a reply to one.
+    package func campaignID(of flight: Flight) -> Int? {
+        flight.message.kind.isAboutVotes ? cluster.world.campaigns.campaign(of: flight)?.id : nil
     }
 
     /// The request or the reply that a ballot is waiting for, if it is in flight.

@@ -114,11 +114,8 @@ package struct SceneLabeler: Localizing {
     }
 
     private func label(of timer: SceneTimer) -> SceneLabel {
-        let milliseconds: Microseconds = (timer.left.microseconds + 999) / 1000
-        let left: String =
-            l10n.wording == .tinykv
-            ? say("grid.ticksLeft", count: timer.ticksLeft) : "\(milliseconds) ms"
-        let text = say(timer.isElection ? "page.timeoutIn" : "grid.heartbeatIn", ["left": left])
+        let text = say(
+            timer.isElection ? "page.timeoutIn" : "grid.heartbeatIn", ["left": timer.text(l10n)])
         return SceneLabel(text: text, kind: timer.isFirst ? .strong : .plain)
     }
 

@@ -1,5 +1,4 @@
 import RaftSim
-import Scenes
 import TerminalUI
 import Visualizer
 
@@ -9,6 +8,7 @@ struct CaptionedScreen {
     /// The last command that was run.
     var command = ""
     private var chapter: (name: String, number: Int)?
+    private var legend = HeldLegend()
     private let chapterCount: Int
     private let size: Size
     /// The number of rows that the longest caption needs, so that the layout never jumps.
@@ -38,18 +38,15 @@ struct CaptionedScreen {
         TextMetrics.wrap(TextMetrics.unshaped(caption.text), columns: max(1, width - 4))
     }
 
-    func symbols(of model: Model) -> Set<LegendSymbol> {
-        var model = model
-        model.handle(.resize(Size(width: size.width, height: size.height - captionRows)))
-        return model.drawnSymbols
-    }
-
-    func frame(of model: Model, _ glyphs: Glyphs) -> ScreenBuffer {
+    mutating func frame(of model: Model, _ glyphs: Glyphs) -> ScreenBuffer {
         var model = model
         let screen = Size(width: size.width, height: size.height - captionRows)
         model.handle(.resize(screen))
         var drawn = ScreenBuffer(size: screen, glyphs: glyphs)
-        RootView(model).render(in: Rect(screen), on: &drawn)
+        var panes = PaneCache()
+        panes.legend = legend
+        RootView(model).render(in: Rect(screen), on: &drawn, keeping: &panes)
+        legend = panes.legend
         guard screen.height >= Arrangement.rows.smallest.height else { return drawn }
         renderCommand(in: Rect(screen).row(screen.height - 1), on: &drawn)
         var buffer = drawn.lowered(by: captionRows)

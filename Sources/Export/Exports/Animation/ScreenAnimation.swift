@@ -1,6 +1,5 @@
 import Narrators
 import RaftSim
-import Scenes
 import TerminalUI
 import Visualizer
 
@@ -20,8 +19,6 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         package var speed: Speed?
         /// An extra speed-up factor for the simulation. It does not shorten captions.
         var speedup = 1
-        /// What the legend lists while the cluster moves.
-        var marks: [LegendSymbol]?
         /// Whether captions are drawn above the screen. If not, they appear only as subtitles.
         package var hasCaptions = true
         /// Whether frames are drawn. If not, the animation yields only captions and marks.
@@ -64,7 +61,6 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     /// Whether a caption has been shown, so that the way to the next one needs no sentences.
     private var hasShownCaption = false
     /// Set during a rehearsal.
-    private var census: MarkCensus?
     /// The command of the next move, which appears together with its effect.
     private var nextCommand: String?
     private var queue: [Scene] = []
@@ -88,7 +84,6 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         playhead = Playhead(script, span, reportsProgress: settings.hasFrames)
         moment = (span.start, playhead.history.world.now)
         camera = PageCamera(script, span, settings: settings)
-        camera.model.preferences.marksOfAnimation = settings.marks
         pacer = Pacer(at: playhead.history)
         closingMark = span.closingMark
         screen = CaptionedScreen(script, settings.size, hasCaptions: settings.hasCaptions)
@@ -265,11 +260,6 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
         nextFrame = (time / interval + 1) * interval
         guard isDirty else { return }
         isDirty = false
-        if isPlaying, census?.isDue(at: time) == true {
-            aimCamera()
-            let symbols: Set<LegendSymbol> = screen.symbols(of: camera.model)
-            census?.add(symbols, at: time)
-        }
         guard settings.hasFrames else { return }
         queue.append(Scene(time: time, change: .frame(frame())))
     }
@@ -289,19 +279,18 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     /// The target length of an animation, in microseconds, when no speed was given.
     static let targetLength = 180_000_000
 
-    /// Plays the animation once without frames. That finds the marks for its legend, and speeds up
-    /// the simulation if it would last longer than `targetLength`.
+    /// Plays the animation once without frames, and speeds up the simulation if it would last longer
+    /// than `targetLength`.
     static func rehearsed(
         _ settings: Settings, for script: ExportSource, _ span: ExportSource.Span
     ) -> Settings {
+        guard settings.speed == nil else { return settings }
         var settings = settings
         settings.hasFrames = false
         var play = ScreenAnimation(script, span: span, settings: settings)
-        play.census = MarkCensus()
         while play.next() != nil {}
         settings.hasFrames = true
-        settings.marks = play.census?.marks
-        guard settings.speed == nil, play.now > targetLength else { return settings }
+        guard play.now > targetLength else { return settings }
         // Captions and pauses keep their length; only the rest is sped up.
         let left = Swift.max(targetLength - (play.now - play.moving), targetLength / 3)
         settings.speedup = (play.moving + left - 1) / left

@@ -70,7 +70,7 @@ struct SceneTable: Localizing {
         html.element("th", ["scope": "row"], words: l10n.name(node.id))
         html.element(
             "td", ["class": fill.map { "\($0) \(color)" }],
-            words: node.isCandidate ? node.plainRole : node.role.spoken)
+            words: node.isCandidate ? node.role.text : node.role.spoken)
         html.element("td", words: fields.joined(separator: ", "))
         html.element("td") { html in
             addEntries(of: node.log, to: &html)
@@ -84,7 +84,7 @@ struct SceneTable: Localizing {
     private func messages(to id: NodeID) -> [String] {
         guard scene.isFocused, let messages = scene.messages else { return [] }
         return messages.inFlight.filter { $0.flight.message.to == id }.map { message in
-            let name: String = messages.packet(of: [message], namesHub: false).names[0]
+            let name: String = messages.packet(of: [message]).names[0]
             return say(
                 "page.messageTitle", ["name": name, "from": message.flight.message.from, "to": id])
         }.uniqued()

@@ -271,7 +271,7 @@ function drawLegend({ nodes, columns }, legend) {
     }
     for (const marker of log.markers) add(marker.symbol, signOf(marker));
     if (log.arriving.length) add('inFlight', '', 'cell arriving');
-    if (log.applied) add('underlinedApplied', '━');
+    if (log.applied) add('applied', '━');
     if (timer) add('timer', '◯');
   }
   // The fill tells the state, whatever its color, so a gray sample gets a colored one beside it.
@@ -294,7 +294,7 @@ function drawFixedLegend(legend) {
   const cell = (state) => tag('i', { class: `cell ${state}`, ...colored(termColor(1)) }, '');
   return labeledSamples(new Map([
     ['committed', cell('committed')], ['stored', cell('stored')],
-    ['underlinedApplied', tag('i', {}, '━')], ['timer', tag('i', {}, '◯')],
+    ['applied', tag('i', {}, '━')], ['timer', tag('i', {}, '◯')],
   ]), legend);
 }
 

@@ -40,45 +40,46 @@ package struct BallotFormatter: Localizing {
             : forms("ballot.terms", ["range": "\(campaign.terms.lowerBound)\(glyphs.dash)\(term)"])
     }
 
-    /// The votes that the candidate has counted, and what they amount to.
-    package var tally: [String] {
-        let (votes, quorum) = (campaign.votes.granted, campaign.quorum)
-        let (count, needed) = (votes.intersection(quorum.incoming.voters).count, quorum.needed)
-        if let old = quorum.outgoing {
-            let had = votes.intersection(old.voters).count
-            let halves = forms(
-                "ballot.joint",
-                ["old": had, "oldNeeded": old.needed, "new": count, "needed": needed])
-            return halves.dropLast().compactMap(jointOutcome) + halves
+    /// The votes that the candidate has counted, among all voters.
+    package var votes: [String] {
+        let shares: [String] = counter.shares
+        guard campaign.isComplete else {
+            return forms("tally.atLeast", ["share": shares[0]])
+                + forms("tally.atLeast", ["share": shares[shares.count - 1]]).suffix(1)
         }
+        let hasHalves: Bool = campaign.quorum.outgoing != nil
+        return hasHalves ? shares : [say("tally.votes", ["share": shares[0]])] + shares
+    }
+
+    /// What those votes amount to.
+    package var verdict: [String] {
+        let hasMajority: Bool = campaign.quorum.isReached(by: campaign.votes.granted)
+        let needs: [String] = counter.needs
         switch campaign.outcome {
-        case .won where count >= needed:
-            return forms(campaign.isPreVote ? "ballot.passed" : "ballot.won", count: count)
-        case _ where !campaign.isComplete:
-            return forms("ballot.atLeast", ["votes": count, "needed": needed])
-        case .won: return forms("ballot.wonShort", ["votes": count, "needed": needed])
-        case .ended: return forms("ballot.ended", ["votes": count, "needed": needed])
-        case .running where cannotWin: return forms("ballot.hopeless", count: count)
-        case .running:
-            return forms(
-                "ballot.needs", count: count, ["more": max(0, needed - count), "needed": needed])
+        case .won where hasMajority || !campaign.isComplete:
+            return forms(campaign.isPreVote ? "tally.passed" : "tally.won")
+        case .won: return forms("tally.wonShort")
+        case .ended: return forms("tally.ended")
+        case .running where cannotWin:
+            return forms("tally.cannotWin", ["needs": needs[needs.count - 1]])
+        case .running: return hasMajority ? forms("tally.majority") : needs
         }
     }
 
-    /// A joint tally with what it amounts to; nil while that is open.
-    private func jointOutcome(_ tally: String) -> String? {
-        switch campaign.outcome {
-        case .running: cannotWin ? say("ballot.jointLost", ["tally": tally]) : nil
-        case .won: say("ballot.jointWon", ["tally": tally])
-        case .ended: say("ballot.jointEnded", ["tally": tally])
-        }
+    /// The votes and their verdict in one line.
+    package var tally: String {
+        say("tally.line", ["counted": votes[0], "verdict": verdict[verdict.count - 1]])
+    }
+
+    private var counter: TallyFormatter {
+        TallyFormatter(campaign.votes.granted, of: campaign.quorum, l10n)
     }
 
     /// The term, the question and the tally in one line.
     package var summary: String {
         say(
             "ballot.summary",
-            ["term": term(.unicode)[0], "question": question[0], "tally": tally[0]])
+            ["term": term(.unicode)[0], "question": question[0], "tally": tally])
     }
 
     // MARK: One cell

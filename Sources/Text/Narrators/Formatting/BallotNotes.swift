@@ -73,7 +73,7 @@ package struct BallotNotes {
         _ fact: Fact, at node: NodeID, _ formats: [NodeID: BallotFormatter]
     ) -> String? {
         guard case .refusal(let candidate, let answer, _) = fact, let format = formats[candidate]
-        else { return formats[node]?.tally[0] }
+        else { return formats[node]?.tally }
         let refusal =
             if case .no = answer {
                 format.say("ballot.noTo", ["node": candidate])

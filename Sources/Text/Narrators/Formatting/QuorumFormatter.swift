@@ -1,5 +1,4 @@
 import RaftSim
-import TerminalUI
 
 /// Formats quorum sizes and vote counts, also in joint consensus.
 package struct QuorumFormatter: Localizing {
@@ -78,19 +77,5 @@ package struct QuorumFormatter: Localizing {
         quorum.outgoing == nil
             ? say("why.votesNeeded", count: quorum.needed, ["quorum": quorum.needed])
             : say("why.votesOfBothHalves", ["quorum": needed(quorum)])
-    }
-
-    /// Above this count, numbers replace the boxes.
-    private static let maxBoxes = 4
-
-    /// One box for each vote that a majority needs, filled for each voter in `nodes`. A joint
-    /// configuration has two groups of boxes, joined by `+`.
-    package func boxes(_ nodes: NodeSet, of quorum: Quorum, _ glyphs: Glyphs) -> String {
-        [quorum.outgoing, quorum.incoming].compactMap(\.self).map { half in
-            let count = min(half.needed, half.voters.intersection(nodes).count)
-            guard half.needed <= Self.maxBoxes else { return "\(count)/\(half.needed)" }
-            return String(repeating: glyphs.boxFull, count: count)
-                + String(repeating: glyphs.boxEmpty, count: half.needed - count)
-        }.joined(separator: "+")
     }
 }

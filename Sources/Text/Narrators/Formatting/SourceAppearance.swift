@@ -6,22 +6,17 @@ package struct SourceAppearance {
     package var busyDivisor = 100
     /// The earliest step that can be shown.
     package var firstStep = 0
-    package var hasTimerTitle = true
-    /// Whether the legend explains marks in terms of the simulator's disks.
-    package var hasDetailedLegend = false
     /// Whether a finding may take the headline's second line from its rule.
     package var wrapsFindings = false
 
     fileprivate init(of source: ClusterSource) {
         switch source {
-        case .simulated: hasDetailedLegend = true
-        case .log: break
+        case .simulated, .log: break
         case .attached:
             // Its messages arrive within a tenth of a tick.
             busyDivisor = 250
             // Nothing is known about the nodes before they have started.
             firstStep = 1
-            hasTimerTitle = false
             // A finding ends with where to look, which matters more than its rule.
             wrapsFindings = true
         }

@@ -12,8 +12,6 @@ struct AxisContents {
     let reservation: Reservation
     /// The highest index shown.
     let last: LogIndex
-    /// The index after which a snapshot's card needs room; nil if no node needs a snapshot.
-    let cardStart: LogIndex?
     /// Whether a cell has a second line for its command.
     let isTall: Bool
     /// The number of digits in the highest term.
@@ -26,22 +24,17 @@ struct AxisContents {
     /// the first chunk to the last stage.
     init(of nodes: [SceneNode], in scene: Scene, isTall: Bool) {
         logs = nodes.map(\.log)
-        var cardStarts: [LogIndex] = []
         for node in nodes {
             let attempt = node.incomingSnapshot?.attempt
             if let index = attempt?.position?.index { snapshots.append(index) }
             if let former = attempt?.formerState, attempt?.hasReplacedLog == true {
                 logs.append(NodeLog(former: former))
-                cardStarts.append(former.lastIndex ?? 0)
-            } else if attempt != nil || node.needsSnapshot {
-                cardStarts.append(node.log.last)
             }
         }
         self.isTall = isTall
         l10n = scene.l10n
         interest = scene.entriesOfInterest
         reservation = scene.reservation
-        cardStart = cardStarts.max()
         last = (logs.map(\.last) + snapshots + [reservation.lastIndex]).max() ?? 0
         termDigits = String(logs.map { $0.term(at: $0.last) }.max() ?? 0).count
     }
@@ -91,7 +84,7 @@ struct AxisContents {
     /// The width at which the cells of an index show their commands, whatever their state.
     func commandWidth(at index: LogIndex) -> Int {
         var measured: [Term] = []
-        var width = ColumnWidth.cell
+        var width = 0
         for log in logs where log.knownRange?.contains(index) == true {
             let term = log.term(at: index)
             guard !measured.contains(term), let command = log.command(at: index, l10n) else {
@@ -99,7 +92,7 @@ struct AxisContents {
             }
             measured.append(term)
             let text = TextMetrics.width(isTall ? command : "t\(term) \(command)")
-            width = max(width, ColumnWidth.tallCell, text + 1)
+            width = max(width, text + ColumnWidth.sides)
         }
         return min(width, ColumnWidth.longestCell)
     }

@@ -1,3 +1,4 @@
+import Narrators
 import RaftCore
 import RaftSim
 import Scenes
@@ -109,7 +110,12 @@ struct AxisPlanner {
         for end in compactedEnds {
             // Where the range ends inside a fold, that fold's mark follows its numbers.
             let isInsideFold: Bool = !columns.contains { $0.indices.upperBound == end }
-            plan.widen(1...end, to: ColumnWidth.ofLabel(1...end) + (isInsideFold ? 1 : 0))
+            let mark: Int = isInsideFold ? LogRow.foldMarkWidth : 0
+            plan.widen(1...end, to: ColumnWidth.ofLabel(1...end) + mark)
+        }
+        // The oldest fold is the longest, so it says which entries it stands for.
+        if let oldest = columns.first, oldest.kind == .fold {
+            plan.widen(oldest.indices, to: ColumnWidth.ofLabel(oldest.indices))
         }
         return plan.columns
     }
@@ -140,8 +146,6 @@ struct AxisPlanner {
             plan.widenCell(at: index, to: wideWidth(at: index))
         }
         guard plan.widenCells(to: wideWidth) else { return plan.columns }
-        // These labels are not worth shorter wires.
-        plan = ColumnBudget(plan.columns, room: room.besideLongWires)
         for end in compactedEnds { name(1...end, &plan) }
         for gap in columns where gap.kind == .gap {
             plan.widen(gap.indices, to: ColumnWidth.ofLabel(gap.indices))
@@ -154,7 +158,9 @@ struct AxisPlanner {
     }
 
     private func name(_ compacted: ClosedRange<LogIndex>, _ plan: inout ColumnBudget) {
-        let name = LogGrid.name(ofCompacted: compacted.text(.ascii), contents.l10n)
-        plan.widen(compacted, to: TextMetrics.width(name) + 1)
+        let range: String = compacted.text(.ascii)
+        let name: String =
+            contents.isTall ? contents.l10n.compactedWord : contents.l10n.name(ofCompacted: range)
+        plan.widen(compacted, to: TextMetrics.width(name) + ColumnWidth.sides)
     }
 }

@@ -19,29 +19,26 @@ struct ColumnBudget {
         _ = widen(position, by: width - columns[position].width)
     }
 
-    /// Widens the cells after an index, newest first, until one cannot have all that it wants.
+    /// Widens the cells, newest first, until one cannot have all that it wants.
     /// - Returns: whether all have got it.
     @discardableResult
-    mutating func widenCells(after oldest: LogIndex = 0, to width: (LogIndex) -> Int) -> Bool {
+    mutating func widenCells(to width: (LogIndex) -> Int) -> Bool {
         for position in columns.indices.reversed() where columns[position].isCell {
             let index: LogIndex = columns[position].indices.lowerBound
-            guard index > oldest else { return true }
             guard widen(position, by: width(index) - columns[position].width) else { return false }
         }
         return true
     }
 
     /// Widens the longest fold or gap among some indices, so that together they have a width.
-    /// - Parameter acceptsLess: whether a part of that width is of any use.
-    mutating func widen(_ indices: ClosedRange<LogIndex>, to width: Int, acceptsLess: Bool = false)
-    {
+    mutating func widen(_ indices: ClosedRange<LogIndex>, to width: Int) {
         let inside = columns.indices.filter { indices.contains(columns[$0].indices.lowerBound) }
         let ranges = inside.filter { !columns[$0].isCell }
         guard
             let longest = ranges.max(by: { columns[$0].indices.count < columns[$1].indices.count })
         else { return }
         let lacking = inside.reduce(width) { $0 - columns[$1].width }
-        _ = widen(longest, by: acceptsLess ? min(lacking, spare) : lacking)
+        _ = widen(longest, by: lacking)
     }
 
     private mutating func widen(_ position: Int, by extra: Int) -> Bool {

@@ -1,32 +1,27 @@
 import RaftSim
 
-/// The widths of the columns of a `LogAxis`, each including the blank after it.
+/// The widths of the columns of a `LogAxis`, each including what separates it from its neighbors.
 enum ColumnWidth {
-    /// `t1`, or a fold. On a focused page, a term without its `t` between half blocks.
+    /// `t1` or a fold's mark, after a blank.
     static let narrowCell = 3
-    /// `t1`, with room for one bracket.
-    static let cell = 4
-    /// `(t1)`, above a command.
-    static let tallCell = 5
-    /// `t1 name=alice`. A longer command is cut short, so that it doesn't crowd out its neighbors.
+    /// What the sides of a full cell add to its text.
+    static let sides = 2
+    /// `x=1` between the sides.
+    static let leastFullCell = 5
+    /// A longer command is cut short, so that it doesn't crowd out its neighbors.
     static let longestCell = 14
-    /// `1–42`.
+    /// `1–42` between the sides.
     static let narrowGap = 6
-    /// What a pair of brackets adds.
-    static let brackets = 2
 
-    /// The least width of a cell with a command. A large window gives the commands some air.
-    static func wideCell(inTableOf width: Int) -> Int {
-        switch width {
-        case ..<160: 5
-        case ..<200: 6
-        default: 8
-        }
+    /// The usual width of a cell with a command. A large window gives the commands some air.
+    static func wideCell(inTableOf width: Int, textLines: Int) -> Int {
+        if textLines > 2, width >= 160 { return 11 }
+        return width < 100 || textLines == 1 ? 6 : 7
     }
 
     /// Room for a range such as `1–42`.
     static func ofLabel(_ indices: ClosedRange<LogIndex>) -> Int {
         let first = indices.count > 1 ? "\(indices.lowerBound)-" : ""
-        return "\(first)\(indices.upperBound) ".utf8.count
+        return "\(first)\(indices.upperBound)".utf8.count + sides
     }
 }

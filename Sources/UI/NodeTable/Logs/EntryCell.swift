@@ -2,146 +2,138 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// One entry as a block in its term's color. On a focused page it holds its own marks; elsewhere
-/// `EntryRow` puts them between the cells.
+/// One entry, or a folded run of them. Its color is its term, and its shape says what its node
+/// knows: dashed in memory, hollow on disk, solid once committed, and with a bright base once
+/// applied.
 struct EntryCell {
     let term: Term
     let state: EntryState
-    /// Its command or its key, if there may be room for that.
+    /// The forms of what stands for its term, the longest first.
+    var labels: [String]
+    /// Its command, or the range of a fold.
     var caption: String?
-    /// Added to the whole cell, as underlining is for an applied entry that has no bar below it.
-    var modifiers: Modifiers = []
-    /// Whether its column is so narrow that the term is a bare number.
-    var isNarrow = false
+    /// Its state in words, for a cell with three lines.
+    var remark: String?
+    var isApplied = false
     /// Whether it is only in memory, which `state` hides for a conflicting entry.
     var isUnwritten = false
+    var isGray = false
 
     /// The width of `t1 com…`. Less than that doesn't identify a command.
-    private static let minShortened = 7
+    private static let leastShortened = 7
 
-    var style: StyleRole { .term(term) }
-    private var number: String { term > 0 ? "\(term)" : "?" }
-
-    private var attributes: Modifiers {
-        if state == .committed { return modifiers.union(.solid) }
-        return state == .memory || isUnwritten ? modifiers : modifiers.union(.pale)
+    private var color: Ink {
+        isGray ? .gray : Ink(state == .conflicting ? .logConflict : .term(term))
     }
 
-    private var termAttributes: Modifiers {
-        modifiers.contains(.dim) ? attributes : attributes.union(.bold)
-    }
-
-    /// The brackets that show the state where the background cannot.
-    private func brackets(_ canvas: Canvas) -> (open: Character, close: Character)? {
-        let isPlain = !canvas.hasTints
-        return switch state {
-        case .committed: nil
-        case .memory: ("(", ")")
-        case .stored: isPlain ? ("[", "]") : nil
-        case .conflicting where isUnwritten: ("(", "!")
-        case .conflicting: (isPlain && !isNarrow ? "[" : " ", "!")
+    func draw(in columns: Range<Int>, _ band: Band, on canvas: inout Canvas) {
+        let isNarrow: Bool = columns.count < ColumnWidth.leastFullCell
+        // A narrow cell has a blank before it, and a full one half a blank on each side.
+        let body: Range<Int> = isNarrow ? columns.dropFirst() : columns
+        if state == .committed {
+            drawSolid(
+                Slab(columns: body, band: band, ink: fill(canvas), hasSides: !isNarrow), &canvas)
+        } else if isNarrow {
+            drawNarrowHollow(in: body, band, on: &canvas)
+        } else if band.isTall, canvas.glyphs == .unicode {
+            drawFramed(in: body, band, on: &canvas)
+        } else {
+            drawBracketed(in: body, band, on: &canvas)
         }
     }
 
-    /// Draws the cell in the columns from `x` to just before `end`, one or two lines high.
-    func draw(_ x: Int, _ end: Int, _ y: Int, height: Int, on canvas: inout Canvas) {
-        canvas.symbols.formUnion([.term, LegendSymbol(state)])
-        if height == 1, drawTightly(x, end, y, on: &canvas) { return }
-        for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
-        var (left, right) = (x, end)
-        // Half a pair of square brackets is hard to read, and a cell that is not solid says enough.
-        if let (open, close) = brackets(canvas), end - x > (state == .stored ? 2 : 1) {
-            // Where both brackets do not fit beside the term, the closing one is enough.
-            if end - x >= number.count + 2 {
-                canvas.put(open, at: x, y, style, attributes)
-                let needsRoom = end - x < 5 || height == 1 && caption != nil
-                left += open == " " && needsRoom && !isNarrow ? 0 : 1
-            }
-            right -= 1
-            canvas.put(close, at: right, y, style, attributes)
-            if state == .conflicting {
-                let (style, attributes): (StyleRole, Modifiers) =
-                    isNarrow ? (.linkCut, .pale) : (.logConflict, .solid)
-                canvas.put(close, at: right, y, style, attributes.union(.bold))
-            }
-        }
-        let name = canvas.fitting((isNarrow ? [] : ["t" + number]) + [number, "t"], right - left)
-        let leansRight: Bool = end - x == 3 && !isNarrow
-        drawTerm(name, left..<right, y, height: height, leansRight: leansRight, on: &canvas)
-        if height > 1, end - x > 2 { drawCaption(x, end, y + 1, on: &canvas) }
+    private func fill(_ canvas: borrowing Canvas) -> Ink {
+        // A deep gray would be the lightest part of a crashed node.
+        color.with(isGray && canvas.hasTints ? .pale : .deep)
     }
 
-    /// Draws `t1` or `t1 x=1`, or the `…` of a fold that ends with this entry.
-    func drawUnmarked(
-        _ columns: Range<Int>, _ y: Int, height: Int, isFold: Bool, on canvas: inout Canvas
+    private func drawSolid(_ slab: Slab, _ canvas: inout Canvas) {
+        slab.drawBody(on: &canvas)
+        var ink: Ink = slab.ink
+        if isApplied {
+            slab.drawBase(highlightedIn: isGray ? .line : color.with(.bright), on: &canvas)
+            if slab.band.base == nil { ink = ink.with(.underlined) }
+        } else {
+            slab.drawBase(on: &canvas)
+        }
+        drawText(in: slab.inside, slab.band, ink, isGray ? ink : ink.bold, on: &canvas)
+    }
+
+    private func drawFramed(in columns: Range<Int>, _ band: Band, on canvas: inout Canvas) {
+        let stroke: Frame.Stroke = isUnwritten ? .dashed : state == .conflicting ? .heavy : .thin
+        let frame = Frame(columns: columns, band: band, stroke: stroke, ink: color)
+        frame.draw(on: &canvas)
+        guard state == .conflicting, !isGray else {
+            return drawText(
+                in: frame.inside, band, color, isGray ? color : Ink.text.bold, on: &canvas)
+        }
+        let tint: Ink = color.with(.pale)
+        for y in span(frame.top + 1, band.rail) { canvas.fill(" ", frame.inside, y, tint) }
+        drawText(in: frame.inside, band, band.top == nil ? color : tint, tint.bold, on: &canvas)
+    }
+
+    /// For a cell of one line, and in ASCII, where frames would be a clutter.
+    private func drawBracketed(in columns: Range<Int>, _ band: Band, on canvas: inout Canvas) {
+        // A gray tint is what a crashed node's committed entries have.
+        let isTinted: Bool = canvas.hasTints && !isUnwritten && !isGray
+        let slab = Slab(
+            columns: columns, band: band, ink: isTinted ? color.with(.pale) : color, hasSides: true)
+        if isTinted { slab.drawBody(on: &canvas) }
+        for y in band.text where !isTinted || canvas.glyphs != .unicode {
+            canvas.put(isUnwritten ? "(" : "[", at: columns.lowerBound, y, color)
+            canvas.put(isUnwritten ? ")" : "]", at: columns.upperBound - 1, y, color)
+        }
+        drawText(in: slab.inside, band, slab.ink, slab.ink, on: &canvas)
+    }
+
+    /// A frame would leave no room for the term. Where a tint can't tell the state, a line does.
+    private func drawNarrowHollow(in body: Range<Int>, _ band: Band, on canvas: inout Canvas) {
+        let glyphs: Glyphs = canvas.glyphs
+        let isTinted: Bool = canvas.hasTints && !isUnwritten && !isGray
+        let slab = Slab(columns: body, band: band, ink: isTinted ? color.with(.pale) : color)
+        if isTinted {
+            slab.drawBody(on: &canvas)
+            if band.isTall, glyphs == .unicode { slab.drawBase(on: &canvas) }
+        } else if let base = band.base, glyphs == .unicode {
+            canvas.fill(isUnwritten ? glyphs.dashedLine : glyphs.horizontal, body, base, color)
+        } else {
+            let line: Character = isUnwritten ? glyphs.dashedLane : glyphs.lane
+            canvas.put(line, at: body.lowerBound - 1, band.text.lowerBound, color)
+        }
+        var cell: EntryCell = self
+        if state == .conflicting, band.isTall {
+            cell.caption = "!"
+        } else if state == .conflicting {
+            canvas.put("!", at: body.lowerBound - 1, band.wire, color.bold)
+        }
+        cell.drawText(in: body, band, slab.ink, slab.ink, isMarked: false, on: &canvas)
+    }
+
+    /// Draws the term, and as much of the command as identifies it.
+    private func drawText(
+        in columns: Range<Int>, _ band: Band, _ termInk: Ink, _ captionInk: Ink,
+        isMarked: Bool = true, on canvas: inout Canvas
     ) {
-        let (x, end) = (columns.lowerBound, columns.upperBound)
-        canvas.symbols.insert(isFold ? .folded : .term)
-        canvas.symbols.insert(LegendSymbol(state))
-        for line in 0..<height { canvas.fill(" ", x, end, y + line, style, attributes) }
-        let name: String = isFold ? String(canvas.glyphs.ellipsis) : "t" + number
-        drawTerm(name, columns, y, height: height, leansRight: isFold, on: &canvas)
-        if height > 1 { drawCaption(x, end, y + 1, on: &canvas) }
-    }
-
-    /// Draws the term and, in a cell of one line, as much of the command as identifies it.
-    private func drawTerm(
-        _ name: String, _ columns: Range<Int>, _ y: Int, height: Int, leansRight: Bool,
-        on canvas: inout Canvas
-    ) {
-        var top: String = name
-        if height == 1, let caption, case let whole = "\(name) \(caption)",
-            columns.count >= min(Self.minShortened, canvas.width(whole))
-        {
-            top = TextMetrics.truncated(whole, columns: columns.count, glyphs: canvas.glyphs)
+        let hasMark: Bool = isMarked && state == .conflicting
+        let forms: [String] = hasMark ? labels.map { $0 + "!" } + labels : labels
+        var label: String = canvas.fitting(forms, columns.count)
+        let top: Int = band.text.lowerBound
+        guard band.isTall else {
+            if let caption, case let whole = "\(label) \(caption)",
+                columns.count >= min(Self.leastShortened, canvas.width(whole))
+            {
+                label = TextMetrics.truncated(whole, columns: columns.count, glyphs: canvas.glyphs)
+            }
+            return canvas.center(label, in: columns, top, captionInk)
         }
-        let start =
-            columns.lowerBound + (columns.count - canvas.width(top) + (leansRight ? 1 : 0)) / 2
-        if top != name { canvas.put(top, start, y, style, attributes) }
-        canvas.put(name, start, y, style, termAttributes)
-    }
-
-    private func drawCaption(_ x: Int, _ end: Int, _ y: Int, on canvas: inout Canvas) {
-        guard let caption, end - x >= min(ColumnWidth.cell, canvas.width(caption)) else { return }
-        let text = TextMetrics.truncated(caption, columns: end - x, glyphs: canvas.glyphs)
-        // A key of one letter stands below the term's digit.
-        canvas.center(text, x, end - x == 2 ? end + 1 : end, y, style, attributes)
-    }
-
-    /// Draws `t1(x=1)` or `t1 x=1!` where only `t1 x=1` fits. Brackets come and go, so they take
-    /// the place of the blanks rather than widen the cell.
-    /// - Returns: false if the cell doesn't need that, or is too narrow even so.
-    private func drawTightly(_ x: Int, _ end: Int, _ y: Int, on canvas: inout Canvas) -> Bool {
-        guard let caption, let (open, close) = brackets(canvas) else {
-            return false
+        canvas.center(label, in: columns, top, termInk)
+        let leastCaption: Int = ColumnWidth.leastFullCell - ColumnWidth.sides
+        if let caption, columns.count >= min(leastCaption, canvas.width(caption)) {
+            let text = TextMetrics.truncated(caption, columns: columns.count, glyphs: canvas.glyphs)
+            canvas.center(text, in: columns, top + 1, captionInk)
         }
-        let isConflict = state == .conflicting
-        let text = "t\(number)\(isConflict && !isUnwritten ? " " : open)\(caption)"
-        guard (0..<ColumnWidth.brackets).contains(end - x - canvas.width(text)) else {
-            return false
-        }
-        let right = canvas.put(text, x, y, style, attributes)
-        canvas.put("t" + number, x, y, style, termAttributes)
-        canvas.put(
-            close, at: right, y, isConflict ? .logConflict : style,
-            isConflict ? [.solid, .bold] : attributes)
-        return true
-    }
-
-    /// Draws a cell two or three columns wide. Half blocks keep it apart from its neighbors.
-    func drawNarrow(_ x: Int, _ end: Int, _ y: Int, height: Int, on canvas: inout Canvas) {
-        guard state == .committed, number.count < end - x else {
-            let hasGap = brackets(canvas) == nil && number.count + 1 == end - x
-            return draw(x, hasGap ? end - 1 : end, y, height: height, on: &canvas)
-        }
-        guard canvas.glyphs == .unicode else {
-            return draw(x, end - 1, y, height: height, on: &canvas)
-        }
-        let start = end - 1 - number.count
-        draw(start, end - 1, y, height: height, on: &canvas)
-        for line in 0..<height {
-            canvas.fill(canvas.glyphs.rightHalf, x, start, y + line, style)
-            canvas.put(canvas.glyphs.leftHalf, at: end - 1, y + line, style)
+        if let remark, band.text.count > 2, canvas.width(remark) <= columns.count {
+            canvas.center(remark, in: columns, top + 2, termInk)
         }
     }
 }

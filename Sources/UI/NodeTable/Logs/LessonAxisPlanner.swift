@@ -11,13 +11,14 @@ struct LessonAxisPlanner {
     let contents: AxisContents
     let room: LogAxis.Room
 
+    /// Room for `compacted`, and for that word beside its range.
     private static let gap = 12
-    private static let wideGap = 24
+    private static let wideGap = 20
 
     /// The columns of the first option that fits; nil if `AxisPlanner` has to choose them.
     var columns: [Column]? {
         guard contents.reservation.lastIndex > 0 else { return nil }
-        return first(of: pageOptions).map(widened) ?? first(of: narrowOptions)?.columns
+        return first(of: fullOptions).map(widened) ?? first(of: narrowOptions)?.columns
     }
 
     private func first(of options: [Option]) -> ColumnBudget? {
@@ -25,31 +26,28 @@ struct LessonAxisPlanner {
             .first
     }
 
-    /// From the best to the worst.
-    private var pageOptions: [Option] {
-        // The widths at which a short command such as `x=1` fits.
-        let (generous, tight) = contents.isTall ? (8, 6) : (10, 8)
-        let pitches = [generous, tight, ColumnWidth.tallCell, ColumnWidth.cell]
-        let besideLongWires: [Option] = pitches.flatMap {
+    /// Cells with a command, from the best to the worst.
+    private var fullOptions: [Option] {
+        // A cell of one line has its term before its command.
+        let term: Int = contents.isTall ? 0 : "t1 ".count
+        let generous: Int = max(room.wideCell, "compact".count + ColumnWidth.sides)
+        let tight: Int = ColumnWidth.leastFullCell + term
+        let pitches: [Int] = Array((tight...max(tight, generous)).reversed())
+        let besideLongWires: [Option] = pitches.dropLast().flatMap {
             [($0, Self.wideGap, room.modest), ($0, Self.gap, room.modest)]
         }
-        if contents.reservation.isCompact {
-            let widest: [Option] = (tight...generous + ColumnWidth.brackets).reversed().map {
-                ($0, ColumnWidth.narrowGap, room.usual)
-            }
-            return widest + besideLongWires + [
-                (ColumnWidth.cell, ColumnWidth.narrowGap, room.usual)
-            ]
-        }
-        guard !contents.isTall else { return besideLongWires }
         // The commands matter more than the length of the wires.
-        return [besideLongWires[0], (tight + 1, Self.gap, room.usual)] + besideLongWires
+        let besideShortWires: [Option] = pitches.suffix(2).flatMap {
+            [($0, Self.gap, room.usual), ($0, ColumnWidth.narrowGap, room.usual)]
+        }
+        return besideLongWires + besideShortWires
     }
 
-    /// Cells with only a term, which are better than a fold.
+    /// Cells with little more than a term, which are better than a fold.
     private var narrowOptions: [Option] {
         let options: [Option] = [
-            (ColumnWidth.cell, Self.gap, room.usual),
+            (ColumnWidth.narrowGap, Self.gap, room.usual),
+            (ColumnWidth.narrowCell + 1, Self.gap, room.usual),
             (ColumnWidth.narrowCell, Self.gap, room.usual),
             (ColumnWidth.narrowCell, ColumnWidth.narrowGap, room.utmost),
             (ColumnWidth.narrowCell - 1, ColumnWidth.narrowGap, room.usual),
@@ -58,25 +56,11 @@ struct LessonAxisPlanner {
         return options.filter { $0.pitch > contents.termDigits }
     }
 
-    /// Makes room for a snapshot's card and, if the table changes between pages anyway, for long
-    /// commands, at the expense of the columns that are still empty.
+    /// Makes room for long commands if the table changes between pages anyway.
     private func widened(_ cells: ColumnBudget) -> [Column] {
+        guard contents.reservation.isCompact else { return cells.columns }
         var plan = ColumnBudget(cells.columns, room: room.usual)
-        if let start = contents.cardStart, start < contents.last {
-            plan.widen(
-                start + 1...contents.last, to: SnapshotCard.preferredWidth + 1, acceptsLess: true)
-        }
-        var columns = plan.columns
-        guard contents.reservation.isCompact, !contents.isTall else { return columns }
-        let lastUsed = (contents.logs.map(\.last) + contents.snapshots).max() ?? 0
-        let pitch = columns.last?.width ?? 0
-        for position in columns.indices where columns[position].indices.lowerBound > lastUsed {
-            columns[position].width = min(pitch, ColumnWidth.cell)
-        }
-        plan = ColumnBudget(columns, room: room.usual)
         plan.widenCells(to: contents.commandWidth)
-        plan.widenCells { $0 > lastUsed ? 0 : contents.commandWidth(at: $0) + ColumnWidth.brackets }
-        plan.widenCells(after: lastUsed) { _ in pitch }
         return plan.columns
     }
 }

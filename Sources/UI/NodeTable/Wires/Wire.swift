@@ -3,148 +3,273 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// The packets on one line between a node, at the left, and a leader, at the right.
+/// One wire between a hub and a node, with the messages on it. Requests travel left, and replies
+/// right. What the hub knows about the node rests at the hub's end.
 ///
-/// A packet's name trails its head, and both move with the elapsed fraction of its flight. When
-/// space is short, names get shorter, then heads lose their text, then names are dropped. While
-/// the cluster plays, the names go first, so that a third of the wire stays free to travel on.
+/// It is drawn in three passes, so that the nodes' notes come before its captions.
 struct Wire {
-    struct Placed {
-        let packet: Packet
-        var head = ""
-        var name = ""
-        var x = 0
-        /// The arrowhead, the head with a blank on each side, and the name with one on each side.
-        var width = 2
-    }
+    let route: Route
+    private let hub: Hub
+    private let hubColor: Ink
+    private let scene: Scene
+    private let ballot: BallotCell?
+    /// Where messages travel.
+    private var track: Range<Int>
+    /// The tokens that have no place yet, the most important first.
+    private var waiting: [Token]
+    private var placed: [(token: Token, columns: Range<Int>, y: Int, words: String)] = []
+    private var restingLabel = ""
 
-    let y: Int
-    private(set) var placed: [Placed] = []
-    /// How many packets found no room.
-    private(set) var hidden = 0
-    private let start: Int
-    private let end: Int
+    /// What rests on a wire leaves this much of it to a message.
+    private static let leastTrack = 18
 
-    init(_ packets: [Packet], _ start: Int, _ end: Int, _ y: Int, _ glyphs: Glyphs, isMoving: Bool)
-    {
-        (self.start, self.end, self.y) = (start, end, y)
-        let order = packets.enumerated().sorted {
-            ($1.element.rank, $0.offset) < ($0.element.rank, $1.offset)
-        }
-        placed = order.prefix(max(1, (end - start) / 3)).map { Placed(packet: $0.element) }
-        hidden = packets.count - placed.count
-        let room = end - start - (hidden > 0 ? 3 : 0)
-        assignLabels(in: room, glyphs, isMoving: isMoving)
-        spread(to: start + room)
-    }
+    private var y: Int { route.band.wire }
+    private var peer: SceneNode { scene[route.peer] }
 
-    /// Allocates the space: first heads, then a short name for each, then the longest names.
-    private mutating func assignLabels(in room: Int, _ glyphs: Glyphs, isMoving: Bool) {
-        let travel: Int = isMoving ? (room + 2) / 3 : 0
-        var spare = room - placed.reduce(0) { $0 + $1.width }
-        func take(_ index: Int, head: String, name: String, keeping reserve: Int = 0) -> Bool {
-            // A packet that never has a head has a dot instead.
-            let bare = name.isEmpty || placed[index].packet.head.isEmpty ? 2 : 1
-            let width =
-                (head.isEmpty ? bare : TextMetrics.width(head, glyphs: glyphs) + 3)
-                + (name.isEmpty ? 0 : TextMetrics.width(name, glyphs: glyphs) + 2)
-            guard width - placed[index].width <= spare - reserve else { return false }
-            spare -= width - placed[index].width
-            (placed[index].head, placed[index].name, placed[index].width) = (head, name, width)
-            return true
-        }
-        for index in placed.indices { _ = take(index, head: placed[index].packet.head, name: "") }
-        for index in placed.indices {
-            let name = placed[index].packet.names.last ?? ""
-            guard !take(index, head: placed[index].head, name: name, keeping: travel), !isMoving
-            else { continue }
-            // A request's name says more than its head, but a reply's head is the answer.
-            if placed[index].packet.isOutbound { _ = take(index, head: "", name: name) }
-        }
-        for index in placed.indices where !placed[index].name.isEmpty {
-            // Some of the wire stays free, so that the packet is seen to move.
-            let reserve = max(travel, placed[index].packet.rank == .heartbeat ? room / 4 : 2)
-            _ = placed[index].packet.names.first {
-                take(index, head: placed[index].head, name: $0, keeping: reserve)
+    init(_ route: Route, of view: HubView, messages: [SceneMessage], _ scene: Scene) {
+        self.route = route
+        self.scene = scene
+        hub = view.hub
+        hubColor = view.color
+        track = route.columns
+        let ballot: BallotCell? = hub.campaign.flatMap { BallotCell(of: route.peer, in: $0, scene) }
+        self.ballot = ballot
+        waiting = Token.bundles(of: messages, in: scene).map { token in
+            var token: Token = token
+            let isFromRole: Bool = [.roleLeader, .roleCandidate].contains(token.packet.style)
+            if isFromRole { token.packet.style = view.fill.style }
+            if token.packet.isOutbound, token.messages[0].flight.message.kind == .append {
+                token.packet.details = scene[route.peer].check?.question ?? []
             }
+            return ballot?.describing(token) ?? token
+        }
+        let lost: LostMessage? = scene.messages?.lost.first {
+            [$0.from, $0.to] == ($0.isOutbound ? [hub.node, route.peer] : [route.peer, hub.node])
+        }
+        if let lost, let packet = scene.messages?.packet(of: lost), hub.hasWires {
+            waiting.append(Token(messages: [], packet: packet, isSelected: false))
         }
     }
 
-    /// Puts each packet as close to its true position as it can be without covering another.
-    private mutating func spread(to end: Int) {
-        for index in placed.indices {
-            let slack = max(0, end - start - placed[index].width)
-            let offset = placed[index].packet.progress.head(in: slack + 1)
-            placed[index].x = start + (placed[index].packet.isOutbound ? slack - offset : offset)
-        }
-        placed.sort { ($0.x, $0.packet.number) < ($1.x, $1.packet.number) }
-        var edge = start
-        for index in placed.indices {
-            placed[index].x = max(placed[index].x, edge)
-            edge = placed[index].x + placed[index].width
-        }
-        edge = end
-        for index in placed.indices.reversed() {
-            placed[index].x = max(start, min(placed[index].x, edge - placed[index].width))
-            edge = placed[index].x
-        }
+    private var cut: SceneMessages.Cut? {
+        hub.isActive ? scene.messages?.cut(from: hub.node, to: route.peer) : nil
     }
 
-    func draw(chosen: Int?, on canvas: inout Canvas) {
-        let glyphs = canvas.glyphs
-        canvas.fill(glyphs.wire, start, end, y, .border)
-        // The wire is lit from the sender to the packet.
-        for item in placed where item.packet.state != .lost {
-            let isOutbound = item.packet.isOutbound
-            canvas.fill(
-                glyphs.wire, isOutbound ? item.x : start, isOutbound ? end : item.x, y,
-                item.packet.style)
+    // MARK: The line
+
+    mutating func drawLine(on canvas: inout Canvas) {
+        guard hub.hasWires else { return }
+        let glyphs: Glyphs = canvas.glyphs
+        if !hub.startsAtLogs, track.count >= Self.leastTrack {
+            let name: String = canvas.fitting([" \(scene.l10n.name(route.peer)) "], track.count / 3)
+            track = span(canvas.put(name, track.lowerBound, y, .line), track.upperBound)
+        } else if !hub.startsAtLogs {
+            track = track.dropFirst()
         }
-        for item in placed { draw(item, isChosen: item.packet.number == chosen, on: &canvas) }
-        if hidden > 0 {
-            canvas.put("+\(min(hidden, 99))", before: end, y, .text, .bold)
-            canvas.symbols.insert(.moreMessages)
-        }
+        let isBroken: Bool = !peer.status.isUp || cut?.isMutual == true
+        let isLeaders: Bool = hubColor.style == .roleLeader
+        let ink: Ink =
+            isLeaders && !isBroken && canvas.hasTints ? Ink(.roleLeader, .deep).edge : .line
+        canvas.fillBehind(isBroken ? glyphs.dashedLine : glyphs.wire, track, y, ink)
+        drawLeg(isBroken && !route.isLegShared ? glyphs.dashedLane : glyphs.lane, ink, on: &canvas)
     }
 
-    private func draw(_ item: Placed, isChosen: Bool, on canvas: inout Canvas) {
-        let (packet, glyphs) = (item.packet, canvas.glyphs)
-        let style = isChosen ? .cursor : packet.style
-        let tip: Character =
-            switch packet.state {
-            case .flying: packet.isOutbound ? glyphs.arrowLeft : glyphs.arrowRight
-            case .held: glyphs.paused
-            case .lost: glyphs.times
-            }
-        let name = item.name.isEmpty ? "" : " \(item.name) "
-        let hasDot = item.head.isEmpty && item.width - canvas.width(name) > 1
-        let isChunks = item.head.first == glyphs.boxFull
-        var parts: [(text: String, modifiers: Modifiers)] = [
-            (String(tip), .bold),
-            item.head.isEmpty
-                ? (hasDot ? String(glyphs.dot) : "", [])
-                : (" \(item.head) ", isChunks ? [] : [.solid, .bold]),
-            (name, isChosen ? .solid : []),
-        ]
-        if !packet.isOutbound { parts.reverse() }
-        var x = item.x
-        for part in parts { x = canvas.put(part.text, x, y, style, part.modifiers) }
-        canvas.keepWhole(item.x..<max(item.x, x), y)
-        let isHeld = packet.state == .held
-        guard name.isEmpty else {
-            // A name doesn't say what the dot or the boxes beside it mean.
-            let isEmptyAppend: Bool = packet.symbol == .noEntries && packet.rank != .heartbeat
-            canvas.symbols.insert(
-                isHeld ? .held : isChunks || isEmptyAppend ? packet.symbol : .message)
+    private func drawLeg(_ line: Character, _ ink: Ink, on canvas: inout Canvas) {
+        let (glyphs, x) = (canvas.glyphs, track.upperBound)
+        for row in route.leg {
+            // A nearer wire has drawn its part of a shared leg, and has joined it.
+            guard canvas.claim(x..<x + 1, row) || !route.isLegShared else { continue }
+            canvas.put(line, at: x, row, ink)
+        }
+        let joins: Bool = route.isLegShared && !route.isOutermost
+        let corner: Character =
+            joins ? glyphs.junction : route.isDown ? glyphs.turnUp : glyphs.turnDown
+        canvas.put(corner, at: x, y, ink)
+        canvas.claim(x..<x + 1, y)
+    }
+
+    // MARK: What is on the line
+
+    /// - Parameter copies: the entry that the leader counts, and whose copies it has counted.
+    mutating func drawRiders(copies: (index: LogIndex, nodes: NodeSet)?, on canvas: inout Canvas) {
+        guard hub.hasWires else {
+            ballot?.draw(in: hub.columns, route.band, on: &canvas)
             return
         }
-        let sample = parts.map {
-            StyledLine.Span(
-                $0.text.split(separator: " ").joined(separator: " "), packet.style, $0.modifiers)
+        drawResting(copies: copies, on: &canvas)
+        // A reply passes beside the wire while a request is on it.
+        let hasRequest: Bool = waiting.contains { $0.packet.isOutbound && $0.packet.state != .lost }
+        let canPass: Bool = !route.band.rowsBesideWire.isEmpty
+        let tokens: [Token] = waiting
+        waiting = []
+        for token in tokens {
+            let passes: Bool = canPass && hasRequest && !token.packet.isOutbound
+            if passes || isOvershadowed(token) || !ride(token, on: &canvas) {
+                waiting.append(token)
+            }
         }
-        canvas.unnamedMessages.append(
-            DrawnMarks.Message(
-                symbol: isHeld ? .held : packet.symbol, name: packet.kindName, sample: sample,
-                hasHead: !item.head.isEmpty))
+        if let cut {
+            let rows: [Int] =
+                cut.isMutual ? [y] + route.band.rowsBesideWire : route.band.rowsBesideWire + [y]
+            canvas.place(
+                cut.labels, in: track, rows: rows, near: Canvas.leftEnd, Ink(.linkCut, .bold))
+        }
+        // The reason for a refusal comes before any note.
+        if let ballot, let reason = ballot.reason(unlessIn: placed.map(\.words) + [restingLabel]) {
+            canvas.place(
+                reason, in: track, rows: route.band.rowsBesideWire, near: Canvas.rightEnd, .soft)
+        }
+    }
+
+    /// Beside a message that stands out, a routine one in the same direction has only its arrowhead.
+    private func isOvershadowed(_ token: Token) -> Bool {
+        !token.standsOut && !token.isSelected && token.packet.state != .lost
+            && placed.contains {
+                $0.token.standsOut && $0.token.packet.isOutbound == token.packet.isOutbound
+            }
+    }
+
+    private mutating func drawResting(
+        copies: (index: LogIndex, nodes: NodeSet)?, on canvas: inout Canvas
+    ) {
+        var forms: [String] = []
+        var ink: Ink = hubColor
+        let box: Character = canvas.glyphs.boxFull
+        if let ballot {
+            guard !ballot.isInFlight else { return }
+            forms = ballot.labels(canvas.glyphs)
+            ink = ballot.ink
+        } else if let copies, copies.nodes.contains(route.peer) {
+            forms = scene.forms("wire.holds", ["index": copies.index]).map { "\(box) \($0)" }
+            forms.append("\(box)")
+        }
+        let room: Int = waiting.isEmpty ? track.count : max(3, track.count - Self.leastTrack)
+        restingLabel = canvas.fitting(forms.flatMap { [" \($0) ", $0] }, min(room, track.count))
+        let columns: Range<Int> = track.suffix(canvas.width(restingLabel))
+        guard !restingLabel.isEmpty, canvas.isFree(columns, y) else { return }
+        canvas.put(restingLabel, columns.lowerBound, y, ink)
+        if restingLabel.contains(box) {
+            canvas.marks.symbols.insert(ballot == nil ? .countedCopy : .counted)
+        }
+    }
+
+    /// Puts a token on the wire, and lights the way that it has come.
+    private mutating func ride(_ token: Token, on canvas: inout Canvas) -> Bool {
+        let labels: [String] = token.labels(hasCaption: !route.band.rowsBesideWire.isEmpty)
+        let free: Range<Int> = track.dropLast(canvas.width(restingLabel))
+        guard
+            let (columns, label) = token.draw(
+                labels, in: free, y, isFilled: route.band.base != nil, on: &canvas)
+        else { return false }
+        let isFirst: Bool = placed.isEmpty
+        placed.append((token, columns, y, label))
+        guard isFirst, token.packet.state != .lost else { return true }
+        let glyphs: Glyphs = canvas.glyphs
+        let line: Character = token.standsOut && glyphs == .unicode ? glyphs.heavyLine : glyphs.wire
+        if token.packet.isOutbound {
+            canvas.fillBehind(line, span(columns.upperBound, track.upperBound), y, token.color)
+            if !route.isLegShared { drawLeg(glyphs.lane, token.color, on: &canvas) }
+        } else if token.standsOut {
+            canvas.fillBehind(line, span(track.lowerBound, columns.lowerBound), y, token.color)
+            drawArrival(of: token, on: &canvas)
+        }
+        return true
+    }
+
+    /// An arrowhead at the port shows where a reply is going.
+    private func drawArrival(of token: Token, on canvas: inout Canvas) {
+        guard !route.isLegShared, let row = route.isDown ? route.leg.first : route.leg.last else {
+            return
+        }
+        let arrow: Character = route.isDown ? canvas.glyphs.arrowUp : canvas.glyphs.arrowDown
+        canvas.put(arrow, at: track.upperBound, row, token.color)
+    }
+
+    // MARK: What is beside the line
+
+    /// Draws the passing replies, the captions, and the messages that have only an arrowhead.
+    /// - Returns: the numbers of the messages that are neither drawn nor counted.
+    mutating func drawRest(on canvas: inout Canvas) -> [Int] {
+        // A reply that matters comes before the captions, and a routine one after them.
+        var unplaced: [Token] = []
+        for token in waiting where !token.standsOut || !squeeze(token, on: &canvas) {
+            unplaced.append(token)
+        }
+        for index in placed.indices where placed[index].y == y {
+            let (token, columns, _, label) = placed[index]
+            placed[index].words +=
+                drawCaption(of: token, at: columns, label: label, on: &canvas) ?? ""
+        }
+        unplaced = unplaced.filter { isOvershadowed($0) || !squeeze($0, on: &canvas) }
+
+        var missing: [Int] = []
+        for (token, _, _, words) in placed {
+            let hidden: [Int] = token.messages.dropFirst().filter {
+                !token.drawArrowhead(of: $0, in: track, y, on: &canvas)
+            }.map(\.flight.number)
+            let isCounted: Bool = token.names.contains(where: words.containsSubstring)
+            if isCounted { canvas.marks.countedMessages += hidden } else { missing += hidden }
+        }
+        for token in unplaced {
+            missing += token.messages.filter {
+                !token.drawArrowhead(of: $0, in: track, y, on: &canvas)
+            }.map(\.flight.number)
+        }
+        let rows: [Int] = route.band.rowsBesideWire
+        if canvas.count(missing, in: track, rows: [y] + rows, scene.l10n) { missing = [] }
+        if let ballot, hub.hasWires {
+            canvas.place(ballot.details, in: track, rows: rows, near: Canvas.rightEnd, .dim)
+        }
+        return missing
+    }
+
+    private mutating func squeeze(_ token: Token, on canvas: inout Canvas) -> Bool {
+        pass(token, on: &canvas) || (token.standsOut || placed.isEmpty) && ride(token, on: &canvas)
+    }
+
+    private mutating func pass(_ token: Token, on canvas: inout Canvas) -> Bool {
+        guard !token.packet.isOutbound else { return false }
+        for row in route.band.rowsBesideWire {
+            guard
+                let (columns, label) = token.draw(
+                    token.labels(hasCaption: true), in: track, row, isFilled: false, on: &canvas)
+            else { continue }
+            placed.append((token, columns, row, label))
+            if token.standsOut { drawArrival(of: token, on: &canvas) }
+            return true
+        }
+        return false
+    }
+
+    /// Writes what a token's label leaves out: its name, and the fields that decide its fate.
+    private func drawCaption(
+        of token: Token, at columns: Range<Int>, label: String, on canvas: inout Canvas
+    ) -> String? {
+        let isNamed: Bool = token.packet.names.contains { label.hasPrefix($0) }
+        let details: [String] = token.packet.details
+        let names: [String] = isNamed ? [] : token.tellingNames
+        let both: [String] = names.prefix(1).flatMap { name in details.map { "\(name): \($0)" } }
+        return canvas.place(
+            both.prefix(1) + details + names, in: track, rows: route.band.rowsBesideWire,
+            near: columns.lowerBound + (token.packet.isOutbound ? 1 : 0),
+            details.isEmpty ? .dim : .soft)
+    }
+}
+
+extension Canvas {
+    /// Writes how many messages have found no room.
+    /// - Returns: false if that has found none either.
+    mutating func count(_ numbers: [Int], in columns: Range<Int>, rows: [Int], _ l10n: Localizer)
+        -> Bool
+    {
+        guard !numbers.isEmpty else { return true }
+        let forms: [String] = l10n.forms("wire.more", count: numbers.count).suffix(1)
+        guard place(forms, in: columns, rows: rows, near: Canvas.rightEnd, Ink.text.bold) != nil
+        else {
+            return false
+        }
+        marks.symbols.insert(.moreMessages)
+        marks.countedMessages += numbers
+        return true
     }
 }

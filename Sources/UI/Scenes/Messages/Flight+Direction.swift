@@ -15,8 +15,6 @@ extension MessageKind {
 
 extension Flight {
     var isChunkReply: Bool { if case .reply = cargo { true } else { false } }
-    /// Whether it is a snapshot or a chunk of one.
-    var carriesSnapshot: Bool { message.kind == .snapshot && !isChunkReply }
 
     package var isOutbound: Bool { !isChunkReply && message.kind.isOutbound }
 
@@ -32,6 +30,7 @@ extension Flight {
     package func isAlike(_ other: Flight) -> Bool {
         kind == other.kind && isHeld == other.isHeld && message.reject == other.message.reject
             && message.entries.isEmpty == other.message.entries.isEmpty
+            && isHeartbeat == other.isHeartbeat
             && message.from == other.message.from && message.to == other.message.to
     }
 }

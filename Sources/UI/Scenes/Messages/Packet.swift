@@ -2,11 +2,12 @@ import Narrators
 import RaftSim
 import TerminalUI
 
-/// One message on a wire, or several of one kind that travel close together.
+/// One message on a wire, or several of one kind that travel together. Every list of forms starts
+/// with the longest.
 package struct Packet {
     package enum State { case flying, held, lost }
-    /// When space is short, a lower rank is dropped first.
-    package enum Rank: Comparable { case heartbeat, emptyAppend, other }
+    /// When space is short, a lower rank gives way first. Only `other` stands out.
+    package enum Rank: Comparable { case heartbeat, routine, other }
 
     /// The number of the message that arrives first.
     package let number: Int
@@ -14,22 +15,30 @@ package struct Packet {
     package let isOutbound: Bool
     package let progress: FlightProgress
     package let state: State
-    /// The text in the block at its head, such as a command or `yes`; empty for a plain arrow.
-    package private(set) var head = ""
-    /// The name of its RPC, the longest form first.
-    package private(set) var names: [String] = []
-    /// Its name without its contents, for a legend.
-    package private(set) var kindName: String
+    /// The name of its RPC.
+    package var names: [String]
+    /// Whether its name belongs in its label, because its contents mean little without it.
+    package private(set) var needsName = false
+    /// What follows the name of a bundle, such as ` ×6`.
+    private var count = ""
+    /// What it carries or answers, such as a command or `ok`; empty if its name says it all.
+    package var contents: [String] = []
+    /// The fields that decide its fate, such as prevLogIndex during a repair.
+    package var details: [String] = []
     package var style: StyleRole
-    package let rank: Rank
-    /// What help has to explain if there is no room for the name.
-    package private(set) var symbol = LegendSymbol.message
+    package private(set) var rank: Rank
+
+    /// Its names, with the number of its messages if there are several.
+    package var countedNames: [String] { count.isEmpty ? names : names.map { $0 + count } }
+
+    /// A longer command would leave a message no way to travel.
+    private static let longestCommand = 12
 
     /// - Parameters:
     ///   - flights: messages of one kind on one link, the first to arrive first.
-    ///   - namesHub: whether the wire does not show which leader or candidate is at its far end.
+    ///   - isNews: false for an acknowledgment of entries that the leader has counted already.
     init(
-        _ flights: [Flight], _ progress: FlightProgress, namesHub: Bool, _ l10n: Localizer,
+        _ flights: [Flight], _ progress: FlightProgress, isNews: Bool, _ l10n: Localizer,
         _ glyphs: Glyphs
     ) {
         let (flight, message) = (flights[0], flights[0].message)
@@ -38,92 +47,91 @@ package struct Packet {
         self.progress = progress
         state = flight.isHeld ? .held : .flying
         let isEmpty = message.kind == .append && flight.completeMessage?.entries.isEmpty == true
-        rank =
-            flight.isHeld
-            ? .other : flight.isHeartbeat ? .heartbeat : isEmpty ? .emptyAppend : .other
-        style = message.reject ? .messageReplyNo : .term(message.entries.last?.term ?? message.term)
-        names = Self.wireNames(of: flight.kind, l10n)
-        if let name = flight.fields?.name { names = [name] }
-        kindName = message.kind == .heartbeat ? names[names.count - 1] : names[0]
+        let isRoutine: Bool = isEmpty || !isNews || flight.isChunkReply
+        rank = flight.isHeartbeat ? .heartbeat : isRoutine ? .routine : .other
+        style = message.reject ? .messageReplyNo : isOutbound ? .roleLeader : .textDim
+        names = flight.fields?.name.map { [$0] } ?? Self.wireNames(of: flight.kind, l10n)
         if message.kind == .snapshot || flights.allSatisfy({ $0.completeMessage != nil }) {
             describe(flights, l10n, glyphs)
         } else if let isYes = flight.fields?.isSuccess, message.kind.isResponse {
-            head = l10n.say(isYes ? "rows.yes" : "rows.no")
+            contents = [l10n.say(isYes ? "rows.yes" : "rows.no")]
+            style = isYes ? .messageReplyOK : .messageReplyNo
         }
-        if namesHub {
-            let hub = l10n.name(isOutbound ? message.from : message.to)
-            let end = isOutbound ? l10n.say("wire.from", ["node": hub]) : "\(glyphs.arrow) \(hub)"
-            names = names.map { "\($0) \(end)" }
-        }
+        if flights.count > 1 { count = " \(glyphs.times)\(flights.count)" }
         if state == .held {
             names = names.map { l10n.say("wire.held", ["message": $0]) } + names.suffix(1)
-            kindName = l10n.say("wire.held", ["message": kindName])
             style = .messageDelayed
+            rank = .other
         }
     }
 
     init(_ lost: LostMessage, _ l10n: Localizer) {
         (number, isOutbound) = (lost.number, lost.isOutbound)
-        (progress, state, style, rank) = (.halfWay, .lost, .messageLost, .emptyAppend)
-        kindName = l10n.say("network.lost")
+        (progress, state, style, rank) = (.halfWay, .lost, .messageLost, .routine)
         names =
             Self.wireNames(of: lost.cargoKind, l10n).map {
                 "\($0) \(l10n.say("network.lost"))"
             } + [l10n.say("network.lost")]
     }
 
-    /// Gives a rejection its reason in place of its name.
-    package mutating func explain(by check: SceneCheck) {
-        names = check.answer.prefix(1).flatMap { ["\(kindName): \($0)", $0] }
-    }
-
-    /// Adds what the messages carry to the head and the names.
     private mutating func describe(_ flights: [Flight], _ l10n: Localizer, _ glyphs: Glyphs) {
         let message = flights[0].message
-        var detail = ""
         switch message.kind {
-        case .snapshot:
-            (style, symbol) = (.messageSnapshot, .snapshotReply)
-            if flights[0].carriesSnapshot {
-                symbol = .installSnapshot
-                head = String(repeating: glyphs.boxFull, count: min(4, flights.count))
-            }
-        case .vote, .preVote:
-            head = l10n.name(message.from) + "?"
-            if message.kind == .vote { symbol = .requestVote }
+        case .snapshot: describeSnapshot(flights, l10n, glyphs)
+        case .vote, .preVote: style = .roleCandidate
         case .voteResponse, .preVoteResponse:
-            head = l10n.say(message.reject ? "rows.no" : "rows.yes")
-            if message.kind == .voteResponse { symbol = .voteReply }
-        case .append where !message.entries.isEmpty:
-            let first = flights.map(\.message.index).min() ?? 0
-            let last = flights.map { $0.message.index + $0.message.entries.count }.max() ?? 0
-            let command = CommandFormatter(l10n).cell(message.entries[0])
-            // Messages that share a place on the wire need not carry consecutive entries.
-            let count: Int =
-                flights.count == 1
-                ? last - first : Set(flights.flatMap { $0.message.entries.map(\.index) }).count
-            symbol = count == 1 ? .appendEntries : .severalEntries
-            head =
-                count == 1
-                ? TextMetrics.truncated(command, columns: 5, glyphs: glyphs)
-                : "\(glyphs.times)\(count)"
-            if count == last - first { detail = (first + 1...last).text(glyphs) }
+            contents = [l10n.say(message.reject ? "rows.no" : "rows.yes")]
+            if !message.reject { style = .messageReplyOK }
+        case .append where !message.entries.isEmpty: describeEntries(flights, l10n, glyphs)
         case .append where message.isBeat:
-            symbol = .noEntries
             if l10n.wording == .paper { names = l10n.forms("wire.heartbeat") }
-            kindName = names[names.count - 1]
         case .append:
-            (symbol, detail) = (.noEntries, l10n.say("wire.commit", ["index": message.commit]))
-            if l10n.wording == .paper { kindName = symbol.meanings(l10n).last ?? kindName }
-        case .heartbeat: symbol = .noEntries
-        case .heartbeatResponse: symbol = .heartbeatReply
+            let commit: String = l10n.say("wire.commit", ["index": message.commit])
+            names = names.flatMap { ["\($0) \(commit)", $0] }
+        case .appendResponse where rank == .heartbeat:
+            if l10n.wording == .paper {
+                names = Self.wireNames(of: .message(.heartbeatResponse), l10n)
+            }
         case .appendResponse:
-            let index = flights.map(\.message.index).max() ?? 0
-            (symbol, head) = (.appendReply, l10n.say(message.reject ? "rows.no" : "wire.ok"))
-            detail = l10n.say(message.reject ? "wire.noMatch" : "wire.match", ["index": index])
+            let index: LogIndex = flights.map(\.message.index).max() ?? 0
+            contents = l10n.forms(message.reject ? "wire.rejects" : "wire.has", ["index": index])
+            if !message.reject { style = .messageReplyOK }
         default: break
         }
-        if !detail.isEmpty { names = names.flatMap { ["\($0) \(detail)", $0] } }
+    }
+
+    private mutating func describeEntries(_ flights: [Flight], _ l10n: Localizer, _ glyphs: Glyphs)
+    {
+        let entries: [Entry] = flights.flatMap { $0.message.entries }
+        let indexes = Set(entries.map(\.index))
+        guard let first = indexes.min(), let last = indexes.max() else { return }
+        style = .term(entries[entries.count - 1].term)
+        if indexes.count == 1 {
+            let command: String = TextMetrics.truncated(
+                CommandFormatter(l10n).cell(entries[0]), columns: Self.longestCommand,
+                glyphs: glyphs)
+            contents = [command, "#\(first)"]
+        } else if indexes.count == last - first + 1 {
+            contents = l10n.forms("wire.entries", ["range": (first...last).text(glyphs)])
+        } else {
+            contents = l10n.forms("wire.someEntries", ["number": indexes.count])
+        }
+    }
+
+    private mutating func describeSnapshot(_ flights: [Flight], _ l10n: Localizer, _ glyphs: Glyphs)
+    {
+        style = flights[0].isChunkReply ? .textDim : .messageSnapshot
+        let numbers: [Int] = flights.compactMap {
+            if case .chunk(let chunk) = $0.cargo { chunk.number + 1 } else { nil }
+        }
+        guard let first = numbers.min(), let last = numbers.max() else { return }
+        needsName = true
+        let isRun: Bool = Set(numbers).count == last - first + 1
+        contents =
+            isRun
+            ? l10n.forms(
+                "wire.chunks", count: last - first + 1, ["range": (first...last).text(glyphs)])
+            : l10n.forms("wire.someChunks", ["number": numbers.count])
     }
 
     /// The name of a message on a wire, the longest form first.
@@ -138,7 +146,7 @@ package struct Packet {
         case .message(.appendResponse): replies(to: .append)
         case .message(.voteResponse): replies(to: .vote)
         case .message(.preVoteResponse): replies(to: .preVote)
-        case .message(.heartbeatResponse): replies(to: .heartbeat).dropLast()
+        case .message(.heartbeatResponse): replies(to: .heartbeat)
         case .message(.readIndexResponse): replies(to: .readIndex)
         case .chunkReply: replies(to: .snapshot)
         default: [MessageFormatter(l10n).shortName(kind)]

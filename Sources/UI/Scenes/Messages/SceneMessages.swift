@@ -23,19 +23,32 @@ package struct SceneMessages {
     private let l10n: Localizer
     private let glyphs: Glyphs
 
-    init(_ cluster: ClusterOverview, _ lost: [LostMessage], _ l10n: Localizer, _ glyphs: Glyphs) {
+    /// - Parameter isShown: which of the messages in flight to include.
+    init(
+        _ cluster: ClusterOverview, _ lost: [LostMessage], _ l10n: Localizer, _ glyphs: Glyphs,
+        where isShown: (Flight) -> Bool = { _ in true }
+    ) {
         self.cluster = cluster
         self.l10n = l10n
         self.glyphs = glyphs
         let now = cluster.world.now
-        inFlight = cluster.flights.map { SceneMessage($0, at: now) }
+        inFlight = cluster.flights.filter(isShown).map { SceneMessage($0, at: now) }
         self.lost = lost.filter { $0.wasLostInTransit && !$0.kind.isAboutVotes }
     }
 
     /// Names one message, or several that are alike and are drawn as one.
-    /// - Parameter namesHub: whether the name has to say which leader or candidate is at one end.
-    package func packet(of messages: [SceneMessage], namesHub: Bool) -> Packet {
-        Packet(messages.map(\.flight), messages[0].progress, namesHub: namesHub, l10n, glyphs)
+    package func packet(of messages: [SceneMessage]) -> Packet {
+        let flights: [Flight] = messages.map { $0.flight }
+        return Packet(
+            flights, messages[0].progress, isNews: flights.contains(where: isNews), l10n, glyphs)
+    }
+
+    private func isNews(_ flight: Flight) -> Bool {
+        guard flight.message.kind == .appendResponse, let reply = flight.completeMessage,
+            !reply.reject, cluster.leaders.contains(reply.to),
+            let known = cluster.world.indexes(of: reply.from, at: reply.to)
+        else { return true }
+        return reply.index > known.match
     }
 
     package func packet(of lost: LostMessage) -> Packet { Packet(lost, l10n) }
@@ -44,7 +57,7 @@ package struct SceneMessages {
     package struct Cut {
         /// The longest form first.
         package let labels: [String]
-        package var letsRequestsPass = false
+        package var isMutual = false
     }
 
     package func cut(from hub: NodeID, to node: NodeID) -> Cut? {
@@ -57,12 +70,11 @@ package struct SceneMessages {
         switch (cluster.world.network[hub, node].isCut, cluster.world.network[node, hub].isCut) {
         case (true, true):
             let texts = [l10n.say("rows.noLink", ["node": hub]), l10n.say("wire.cut")]
-            return Cut(labels: texts.map(walled) + ["\(glyphs.wall)"])
+            return Cut(labels: texts.map(walled) + ["\(glyphs.wall)"], isMutual: true)
         case (true, false):
             return Cut(labels: oneWay(l10n.say("rows.nothingFrom", ["node": hub]), hub, node))
         case (false, true):
-            let labels = oneWay(l10n.say("rows.nothingTo", ["node": hub]), node, hub)
-            return Cut(labels: labels, letsRequestsPass: true)
+            return Cut(labels: oneWay(l10n.say("rows.nothingTo", ["node": hub]), node, hub))
         case (false, false): return nil
         }
     }

@@ -58,7 +58,7 @@ struct LogMarkers {
             return page.shows(.progress) && page.isAbout(node.id, in: cluster.world)
         }
         let isOfInterest =
-            underRepair.contains(node.id) || viewpoint.cursor.row != nil
+            underRepair.contains(node.id) || viewpoint.cursor.row == node.id
             || viewpoint.isPresenting
         return isOfInterest && cluster.isCatchingUp(node.id)
     }

@@ -6,14 +6,16 @@ import TerminalUI
 package struct RoleLabel {
     /// The longest form first.
     package let forms: [String]
-    /// For a leader or candidate, the table uses the color of its term instead.
     package let style: StyleRole
     /// The text for a screen reader, which cannot convey capitals or boxes.
     package let spoken: String
 
+    /// Whether it believes that it leads, although a later term has had a leader.
+    package private(set) var isStale = false
+
     package var text: String { forms[0] }
 
-    package init(_ node: Node, in cluster: ClusterOverview, _ l10n: Localizer, _ glyphs: Glyphs) {
+    package init(_ node: Node, in cluster: ClusterOverview, _ l10n: Localizer) {
         let status = cluster.status(of: node.id)
         guard node.isUp else {
             self.init([l10n.say("rows.crashed")], .roleDown)
@@ -34,22 +36,23 @@ package struct RoleLabel {
         switch role {
         case .leader where cluster.world.isDeposed(node.id):
             let forms = l10n.forms("rows.oldLeader")
-            self.init(forms, .text, spoken: forms[0].lowercased())
+            self.init(forms, .roleLeader, spoken: forms[0].lowercased())
+            isStale = true
         case .leader:
-            self.init([l10n.say("rows.leader")], .text, spoken: l10n.say("linear.leader"))
+            self.init([l10n.say("rows.leader")], .roleLeader, spoken: l10n.say("linear.leader"))
         case .candidate, .preCandidate:
             let name = l10n.say(role == .preCandidate ? "rows.asksFirst" : "rows.candidate")
+            let style: StyleRole = role == .preCandidate ? .rolePreCandidate : .roleCandidate
             guard let votes = cluster.world.votes(for: node.id)?.granted else {
-                self.init([name], .text)
+                self.init([name], style)
                 return
             }
             let quorum = cluster.world.quorum(of: node.id)
             let format = QuorumFormatter(l10n)
-            let boxes = format.boxes(votes, of: quorum, glyphs)
             let unit: QuorumFormatter.Unit = role == .preCandidate ? .preVotes : .votes
             let tally = format.tally(unit, from: votes, of: quorum)
             let spoken = l10n.say("rows.roleTally", ["role": name, "tally": tally])
-            self.init(["\(name) \(boxes)", name], .text, spoken: spoken)
+            self.init([name], style, spoken: spoken)
         case .follower:
             let (forms, style) = RoleLabel.follower(status, in: cluster, l10n)
             self.init(forms, style)

@@ -11,6 +11,8 @@ package struct SceneCheck {
     package private(set) var hasDeleted = false
     /// The follower's answer; empty until it has one.
     package let answer: [String]
+    /// The request's prevLogIndex and prevLogTerm.
+    package let question: [String]
     /// The question or its answer with the index, for a picture that can't point at the entry.
     package let summary: [String]
 
@@ -18,6 +20,9 @@ package struct SceneCheck {
         let probed = check.previous
         self.probed = probed
         isRejected = check.isRejected
+        question = l10n.forms(
+            l10n.wording == .tinykv ? "probe.labQuestion" : "probe.question",
+            ["index": probed.index, "term": probed.term])
         switch check.result {
         case .pending: answer = []
         case .missing: answer = l10n.forms("probe.missing")
@@ -41,12 +46,6 @@ package struct SceneCheck {
     /// The answer, with its index unless that would shorten it.
     package var locatedAnswer: [String] {
         answer.flatMap { form in summary.filter { $0.hasSuffix(form) } + [form] }
-    }
-
-    package func isRejection(_ flight: Flight) -> Bool {
-        let reply = flight.message
-        return isRejected && reply.kind == .appendResponse && reply.reject
-            && reply.index == probed.index
     }
 
     /// The style of its words.

@@ -19,6 +19,7 @@ package struct SceneNode {
         package let term: Term
         /// That leader, if there is another one that might be meant.
         package let owner: NodeID?
+        package let leader: NodeID
     }
 
     package let log: NodeLog

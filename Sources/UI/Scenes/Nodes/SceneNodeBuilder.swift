@@ -50,7 +50,7 @@ struct SceneNodeBuilder {
         let id = log.status.id
         let server = cluster.world.nodes[id.arrayIndex]
         let data = cluster.world.data(of: id)
-        var node = SceneNode(log: log, role: RoleLabel(server, in: cluster, l10n, glyphs))
+        var node = SceneNode(log: log, role: RoleLabel(server, in: cluster, l10n))
         addFields(to: &node)
         node.isAppliedAhead = data?.staleIndex.map { log.applied ?? 0 > $0 } ?? false
         node.isUnderRepair = underRepair.contains(id)
@@ -95,7 +95,7 @@ struct SceneNodeBuilder {
                 guard let (leader, indexes) = cluster.progress(of: id) else { break }
                 node.progress = SceneNode.Progress(
                     indexes: indexes, term: leader.term ?? 0,
-                    owner: cluster.hasOtherLeader ? leader.id : nil)
+                    owner: cluster.hasOtherLeader ? leader.id : nil, leader: leader.id)
             default: node.values[field] = cluster.value(of: field, at: id)
             }
         }

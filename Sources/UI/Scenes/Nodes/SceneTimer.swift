@@ -1,6 +1,5 @@
 import Narrators
 import RaftSim
-import TerminalUI
 
 /// What is left of a node's election timer, or of a leader's heartbeat timer.
 package struct SceneTimer {
@@ -9,10 +8,8 @@ package struct SceneTimer {
     package let ticksLeft: Int
     /// The longest possible election timeout, which gives all such timers one scale.
     package let longest: Duration
-    package let longestTicks: Int
     /// Whether no leader is reachable, and this timer expires before the others on its side.
     package let isFirst: Bool
-    package let style: StyleRole
 
     /// - Returns: nil if the node has no running timer, or if that is unknown.
     init?(of id: NodeID, in cluster: ClusterOverview) {
@@ -21,13 +18,25 @@ package struct SceneTimer {
         isElection = timer.kind == .election
         left = timer.left
         ticksLeft = Int(clamping: (left.microseconds + tick.microseconds - 1) / tick.microseconds)
-        longestTicks = 2 * cluster.world.options.election
-        longest = tick * longestTicks
+        longest = tick * (2 * cluster.world.options.election)
         let hasLeader = cluster.leader(near: id) != nil
         isFirst =
             isElection && !hasLeader && !cluster.timesOut(beside: id, within: timer.left)
             && !cluster.world.isCandidateAboutToGiveUp
-        style =
-            isFirst ? .timerHigh : hasLeader ? .timerLow : .term(cluster.status(of: id).term ?? 0)
+    }
+
+    /// What is left, in ticks under TinyKV's names.
+    package func text(_ l10n: Localizer) -> String {
+        guard l10n.wording != .tinykv else { return l10n.say("grid.ticksLeft", count: ticksLeft) }
+        let milliseconds: Microseconds = (left.microseconds + 999) / 1000
+        guard milliseconds >= 1000 else { return "\(milliseconds) ms" }
+        return "\(milliseconds / 1000).\(milliseconds / 100 % 10) s"
+    }
+
+    /// How many of some columns stand for the time that is left; at least one.
+    package func length(among columns: Int) -> Int {
+        let scale: Microseconds = max(1, longest.microseconds)
+        let length = (Microseconds(columns) * min(left.microseconds, scale) + scale / 2) / scale
+        return max(1, Int(length))
     }
 }

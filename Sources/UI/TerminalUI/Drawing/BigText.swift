@@ -56,7 +56,7 @@ package struct BigText: Hashable, Sendable {
                     : String(form[row].flatMap { $0 == "#" ? "██" : "  " })
                 buffer.put(
                     cells, at: Point(x: x, y: rect.y + row), style: style,
-                    modifiers: modifiers.union(.large), maxWidth: width)
+                    modifiers: modifiers.union(.shape), maxWidth: width)
             }
             x += width + scale.rawValue
         }

@@ -111,15 +111,30 @@ package struct ScreenBuffer: Equatable, Sendable {
         modifiers: Modifiers = []
     ) {
         let area = rect.intersection(bounds)
-        let scalar = drawable(character)
-        let cell = Cell(scalar: scalar, width: 1, style: style, modifiers: modifiers)
-        guard !area.isEmpty else { return }
-        // Only the cells at the two edges can cut a wide character in half.
         for y in area.y..<area.maxY {
-            set(cell, area.x, y)
-            set(cell, area.maxX - 1, y)
+            fill(
+                row: y, columns: area.x..<area.maxX, with: character, style: style,
+                modifiers: modifiers)
         }
-        if area.width > 2 { change(area) { $0 = cell } }
+    }
+
+    /// Fills some columns of one row. The table of nodes does this hundreds of times in a frame.
+    package mutating func fill(
+        row y: Int, columns: Range<Int>, with character: Character, style: StyleRole,
+        modifiers: Modifiers
+    ) {
+        let start: Int = columns.lowerBound < 0 ? 0 : columns.lowerBound
+        let end: Int = columns.upperBound > size.width ? size.width : columns.upperBound
+        guard start < end, y >= 0, y < size.height else { return }
+        let cell = Cell(scalar: drawable(character), width: 1, style: style, modifiers: modifiers)
+        // Only the cells at the two edges can cut a wide character in half.
+        set(cell, start, y)
+        guard end - start > 1 else { return }
+        set(cell, end - 1, y)
+        let first: Int = y * size.width + start
+        cells.withUnsafeMutableBufferPointer { cells in
+            cells.baseAddress?.advanced(by: first).update(repeating: cell, count: end - start)
+        }
     }
 
     /// Changes every cell of a rectangle in place.
@@ -149,6 +164,10 @@ package struct ScreenBuffer: Equatable, Sendable {
     /// Gives what is drawn another style, and keeps the characters.
     package mutating func paint(_ rect: Rect, style: StyleRole) {
         change(rect) { $0.style = style }
+    }
+
+    package mutating func add(_ modifiers: Modifiers, to rect: Rect) {
+        change(rect) { $0.modifiers = $0.modifiers.union(modifiers) }
     }
 
     /// Replaces each cell's style with the result of `new`, and keeps the characters.

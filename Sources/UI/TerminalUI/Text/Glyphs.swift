@@ -29,42 +29,42 @@ package enum Glyphs: Hashable, Sendable {
 
     package var barFull: Character { pick("█", "#") }
     package var barRest: Character { pick("░", ".") }
-    /// In a log: an entry in flight, the compacted range, and the line under applied entries.
-    package var inFlight: Character { pick("▒", ":") }
+    /// In a log: the place of an entry in flight, and the compacted range.
+    package var inFlight: Character { pick("░", ":") }
     package var compacted: Character { pick("░", "/") }
-    package var applied: Character { pick("━", "=") }
-    /// A chunk of a snapshot that has been received.
-    package var chunk: Character { pick("▌", "#") }
+    /// In a snapshot's progress bar, a chunk that is in flight.
+    package var chunkInFlight: Character { pick("▒", "<") }
     /// Under a log: the leader's matchIndex and nextIndex for it.
     package var matchIndex: Character { pick("▲", "^") }
     package var nextIndex: Character { pick("↑", ">") }
-    package var bracketEnd: Character { pick("┤", "|") }
-    /// The ends of the bracket below a probed entry.
-    package var probeStart: Character { pick("└", "\\") }
-    package var probeEnd: Character { pick("┘", "/") }
     package var leftHalf: Character { pick("▌", "|") }
     package var rightHalf: Character { pick("▐", "|") }
-    /// A message that carries no entries.
+    package var upperHalf: Character { pick("▀", "-") }
+    package var lowerHalf: Character { pick("▄", " ") }
     package var dot: Character { pick("•", "*") }
     /// In the timeline: a candidate, a tick of the time axis, and the present.
-    package var campaign: Character { pick("◊", "?") }
+    package var campaign: Character { pick("▒", "?") }
     package var tick: Character { pick("┬", "+") }
     package var nowMarker: Character { pick("▼", "v") }
-    /// The double line from a leader or candidate to its wires.
-    package var trunk: Character { pick("═", "=") }
-    package var trunkDown: Character { pick("║", "|") }
-    /// Where that line, and where a wire, joins the trunk: at its top, middle and bottom.
-    package var trunkJoints: [Character] { pick(["╗", "╣", "╝"], ["+", "+", "+"]) }
-    package var wireJoints: [Character] { pick(["╖", "╢", "╜"], ["+", "+", "+"]) }
+    package var heavyLine: Character { pick("━", "=") }
+    /// A wire that nothing can pass, along a row and down a column.
+    package var dashedLine: Character { pick("╌", ".") }
+    package var dashedLane: Character { pick("╎", ":") }
+    /// Where a wire turns down or up toward its port, or joins another that does.
+    package var turnDown: Character { pick("╮", "+") }
+    package var turnUp: Character { pick("╯", "+") }
+    package var junction: Character { pick("┤", "+") }
+    package var arrowUp: Character { pick("▲", "^") }
+    package var arrowDown: Character { pick("▼", "v") }
+    /// The band between the sides of a partition.
+    package var band: Character { pick("╍", "/") }
     /// Where three lines merge into the middle one.
     package var mergeJoints: [Character] { pick(["┐", "┼", "┘"], ["+", "+", "+"]) }
-    /// A required vote or acknowledgment: received, and still missing.
+    /// A voter in a tally: counted, and not counted.
     package var boxFull: Character { pick("■", "#") }
     package var boxEmpty: Character { pick("□", "_") }
     /// Marks a link that no message can cross.
     package var wall: Character { pick("×", "X") }
-    /// Half a box, at the end of a timer's bar.
-    package var halfBox: Character { pick("▪", ":") }
     /// The dash in a range of numbers.
     package var dash: Character { pick("–", "-") }
     /// The brackets around a bar. Unicode needs none, because the cells show where the bar ends.

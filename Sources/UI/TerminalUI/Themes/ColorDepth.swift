@@ -44,16 +44,6 @@ extension Color {
         if case .rgb = self { nearest(among: 16...255) } else { self }
     }
 
-    /// The lightest of the 256 colors that has about this hue. Orange becomes yellow, because
-    /// pink means trouble.
-    var lightestIn256: Color? {
-        guard let (red, green, blue) = components else { return nil }
-        let middle = min(red, green, blue) + max(red, green, blue)
-        func level(_ part: Int) -> UInt8 { 2 * part > middle ? 5 : 4 }
-        let isOrange = red > green && green > blue
-        return .indexed(16 + 36 * level(red) + 6 * (isOrange ? 5 : level(green)) + level(blue))
-    }
-
     /// The nearest of the 16 palette colors, taking the values xterm gives them.
     var quantizedTo16: Color {
         switch self {
@@ -107,7 +97,7 @@ extension Color {
     ///
     /// Plain RGB distance overrates blue and underrates green. The weights here depend on the mean
     /// red, which matches perception well and costs only a few integer operations.
-    private func distance(to other: Color) -> Int {
+    func distance(to other: Color) -> Int {
         guard let mine = components, let its = other.components else { return Int.max }
         let redMean = (mine.red + its.red) / 2
         let red = mine.red - its.red
@@ -116,7 +106,7 @@ extension Color {
         return (512 + redMean) * red * red + 1024 * green * green + (767 - redMean) * blue * blue
     }
 
-    private static let cubeLevels = [0, 95, 135, 175, 215, 255]
+    static let cubeLevels = [0, 95, 135, 175, 215, 255]
 
     private static let xtermColors: [(red: Int, green: Int, blue: Int)] = [
         (0, 0, 0), (205, 0, 0), (0, 205, 0), (205, 205, 0),

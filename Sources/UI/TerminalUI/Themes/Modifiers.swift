@@ -32,15 +32,37 @@ package struct Modifiers: OptionSet, Hashable, Sendable {
     package static let underlined = Modifiers(rawValue: 4)
     package static let reversed = Modifiers(rawValue: 8)
     package static let italic = Modifiers(rawValue: 16)
-    /// Marks a cell as part of a large character, which an underline or a background color would
-    /// break apart. This modifier is never sent to the terminal.
-    static let large = Modifiers(rawValue: 32)
-    /// Puts the text on a tint of its own color, where the terminal has enough colors. The theme
-    /// resolves this modifier; it is never sent to the terminal.
-    package static let pale = Modifiers(rawValue: 64)
+
+    // The theme resolves the following modifiers. They are never sent to the terminal.
+
+    /// Marks a block character as part of a larger shape, which an underline or a background color
+    /// would break apart. Together with a fill, the character has that fill's color.
+    package static let shape = Modifiers(rawValue: 32)
+    /// The three fills, of which a cell has at most one. See `Fill`.
+    package static let pale = Modifiers(rawValue: Fill.pale.rawValue << fillShift)
+    package static let deep = Modifiers(rawValue: Fill.deep.rawValue << fillShift)
+    package static let bright = Modifiers(rawValue: Fill.bright.rawValue << fillShift)
+
+    /// A cell has no room for another byte, so the fill takes the two highest bits of this one.
+    private static let fillShift: UInt8 = 6
+
+    package var fill: Fill? { Fill(rawValue: rawValue >> Self.fillShift) }
+
+    /// Those that a terminal understands.
+    var resolved: Modifiers { Modifiers(rawValue: rawValue & (Self.shape.rawValue - 1)) }
 
     static let named: [(name: String, modifier: Modifiers)] = [
         ("bold", .bold), ("dim", .dim), ("underlined", .underlined), ("reversed", .reversed),
         ("italic", .italic),
     ]
+}
+
+/// A background that a theme derives from a role's color, so that theme files need not name it.
+package enum Fill: UInt8, CaseIterable, Sendable {
+    /// A tint behind text in the role's own color. Below 256 colors, there is none.
+    case pale = 1
+    /// A dark, saturated color behind white text. Below 256 colors, this is reverse video.
+    case deep
+    /// A light color behind black text. Below 256 colors, this is reverse video too.
+    case bright
 }

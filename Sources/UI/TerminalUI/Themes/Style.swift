@@ -27,9 +27,12 @@ package struct Style: Hashable, Sendable {
             && modifiers.union(other.modifiers).isDisjoint(with: seen)
     }
 
-    /// The style for part of a large character: bold, in the background color if there is one.
-    func adjusted(large isLarge: Bool) -> Style {
-        isLarge ? Style(foreground: background ?? foreground, modifiers: [.bold]) : self
+    /// The style for part of a shape: in the background color if there is one, and without the
+    /// modifiers that would break it apart.
+    var asShape: Style {
+        Style(
+            foreground: background ?? foreground,
+            modifiers: modifiers.subtracting([.underlined, .reversed, .italic]))
     }
 
     /// This style with another one laid over it.

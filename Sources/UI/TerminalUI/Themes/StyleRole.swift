@@ -45,6 +45,12 @@ package enum StyleRole: UInt8, CaseIterable, Sendable {
         term > 0 ? logTerms[term % logTerms.count] : .textDim
     }
 
+    /// As an overlay, these roles put a gray plate behind text of any color: that of a follower's
+    /// card, and a fainter one.
+    package static let plates: [StyleRole] = [.roleFollower, .border]
+
+    var isPlate: Bool { self == .roleFollower || self == .border }
+
     package static let logTerms: [StyleRole] = [
         .logTerm0, .logTerm1, .logTerm2, .logTerm3, .logTerm4, .logTerm5, .logTerm6, .logTerm7,
     ]

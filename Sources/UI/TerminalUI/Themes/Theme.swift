@@ -14,13 +14,8 @@ package struct Theme: Equatable, Sendable {
     package let paper: Paper
     /// One table for each depth, with one style for each role, in the order of the cases.
     let styles: [[Style]]
-    /// The backgrounds of pale cells, in true color and as the nearest of the 256 colors.
-    private var tints: [StyleRole: Tint] = [:]
-
-    private struct Tint: Equatable {
-        let exact: Color
-        let indexed: Color
-    }
+    private let exactFills: DerivedColors
+    private let indexedFills: DerivedColors
 
     /// - Parameter styles: each role's own style at each depth; `style(of:depth:)` combines them.
     init(name: String, kind: Kind, accessibility: Accessibility, paper: Paper, styles: [[Style]]) {
@@ -29,17 +24,14 @@ package struct Theme: Equatable, Sendable {
         self.accessibility = accessibility
         self.paper = paper
         self.styles = styles
-        for role in StyleRole.logTerms + [.textDim, .logSnapshot, .linkCut, .messageSnapshot] {
-            let percent =
-                (kind == .dark ? 24 : 16)
-                + (accessibility.colorVisions.isEmpty || accessibility.isHighContrast ? 0 : 8)
-            let tint = style(for: role, depth: .trueColor).foreground?
-                .mixed(percent: percent, into: paper.background)
-            // Among 256 colors, the nearest to a light tint is a gray, like that of the rows.
-            let hue =
-                kind == .light && StyleRole.logTerms.contains(role) ? tint?.lightestIn256 : nil
-            tints[role] = tint.map { Tint(exact: $0, indexed: hue ?? $0.quantizedTo256) }
+        func derive(at depth: ColorDepth) -> DerivedColors {
+            let mixer = ColorMixer(kind, accessibility, paper, isIndexed: depth == .colors256)
+            return DerivedColors(
+                from: styles[Int(ColorDepth.trueColor.rawValue)],
+                shown: styles[Int(depth.rawValue)], mixer)
         }
+        exactFills = derive(at: .trueColor)
+        indexedFills = derive(at: .colors256)
     }
 
     /// Whether the background is dark with light text, or light with dark text.
@@ -68,28 +60,47 @@ package struct Theme: Equatable, Sendable {
         let table = styles[Int(depth.rawValue)]
         let base = table[Int(StyleRole.background.rawValue)]
         let text = table[Int(StyleRole.text.rawValue)]
-        let isLarge = cell.modifiers.contains(.large)
-        let own = table[Int(cell.style.rawValue)].adjusted(large: isLarge)
+        let isShape = cell.modifiers.contains(.shape)
+        let own =
+            isShape ? table[Int(cell.style.rawValue)].asShape : table[Int(cell.style.rawValue)]
         var style = Style(
             foreground: own.foreground ?? text.foreground ?? .default,
             background: own.background ?? base.background ?? .default,
-            modifiers: own.modifiers.union(cell.modifiers.subtracting([.large, .pale])))
-        if cell.modifiers.contains(.pale), depth >= .colors256, let tint = tints[cell.style] {
-            style.background = depth == .trueColor ? tint.exact : tint.indexed
-            // Color-blind-safe colors are too dark to read on their own tints.
-            if !accessibility.colorVisions.isEmpty {
-                style.foreground = text.foreground ?? .default
+            modifiers: own.modifiers.union(cell.modifiers.resolved))
+        if let fill = cell.modifiers.fill {
+            if let colors = derived(at: depth)?.colors(of: fill, for: cell.style) {
+                style.foreground = isShape ? colors.ground : colors.text
+                if !isShape { style.background = colors.ground }
+                // The fill stands out by itself, so bold is free to mark a change.
+                style.modifiers = cell.modifiers.resolved
+                // A fill has a meaning, so the background of a row or menu stays behind it.
+                if cell.overlay != .selection, cell.overlay != .match { return style }
+            } else if fill != .pale, !isShape {
+                style.modifiers = style.modifiers.union(.reversed)
             }
-            // A tint has a meaning, so the background of a row or menu stays behind it.
-            if cell.overlay == .row || cell.overlay == .menu { return style }
         }
         guard let overlay = cell.overlay else { return style.readable(text.foreground) }
+        if overlay.isPlate {
+            guard let colors = derived(at: depth)?.colors(of: cell.style, on: overlay) else {
+                return style
+            }
+            return Style(
+                foreground: colors.text, background: colors.ground, modifiers: style.modifiers)
+        }
         let upper = table[Int(overlay.rawValue)]
         if own.background != nil, upper.background != nil {
             // The text color was chosen for a background that the overlay replaces.
             style.foreground = text.foreground ?? .default
         }
         return style.patched(with: upper).readable(text.foreground)
+    }
+
+    private func derived(at depth: ColorDepth) -> DerivedColors? {
+        switch depth {
+        case .trueColor: exactFills
+        case .colors256: indexedFills
+        case .colors16, .colors8, .mono: nil
+        }
     }
 
     /// A theme without colors, used when no theme could be read.

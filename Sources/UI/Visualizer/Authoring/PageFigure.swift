@@ -21,14 +21,14 @@ package struct PageFigure {
     /// A reader can't scroll, so an inspector gets more rows than it needs.
     private static let inspectorRows = 200
 
-    /// The headline of this step, the nodes, the legend, and the page's pane and inspector.
+    /// The headline of this step, the nodes, and the page's pane and inspector.
     package init(of original: Model, columns: Int? = nil) {
         let width: Int = max(columns ?? Self.usualColumns, Self.fewestColumns)
         let model: Model = Self.framing(original, columns: width)
         let layout: ScreenLayout? = model.layout
         let pane: PaneName? = model.paneInFigure
         var areas: [Rect?] = [
-            layout?.status, layout?.table, layout?.legend, pane.flatMap { layout?.rect(of: $0) },
+            layout?.status, layout?.table, pane.flatMap { layout?.rect(of: $0) },
             pane == .time ? nil : layout?.rect(of: .time),
         ]
         if model.input.overlay != nil { areas = [Rect(model.size).dropLast(rows: 1)] }
@@ -83,7 +83,6 @@ package struct PageFigure {
         let rest: Rect = sheet.bounds.suffix(rows: extraRows)
         let (top, bottom) = (rest.prefix(rows: lines.count), rest.dropFirst(rows: lines.count))
         sheet.write(lines, in: top.inset(columns: 1))
-        sheet.overlay(top, style: .row, replacing: false)
         inspector?.render(model, in: bottom, on: &sheet)
         return sheet.compacting([top] + areas + [bottom])
     }

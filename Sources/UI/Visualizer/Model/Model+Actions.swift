@@ -101,7 +101,7 @@ extension Model {
         case .rebuild: backend.requestBuild(in: &self)
         case .source, .breakpoint, .editor: _ = source?.perform(action, in: &self)
         case .back: stepOut()
-        case .hints: toggleHints()
+        case .hints: cycleHints()
         case .mouse: toggleMouse()
         case .suspend: wantsSuspend = true
         case .quit: hasQuit = true
@@ -156,10 +156,18 @@ extension Model {
         }
     }
 
-    private mutating func toggleHints() {
-        preferences.showsHints.toggle()
-        guard !preferences.showsHints else { return }
-        showNotice(l10n.say("notice.hintsOff", ["key": l10n.key(.hints)]))
+    /// Goes from the brief legend to the full one, then to no hints at all, and back.
+    private mutating func cycleHints() {
+        if preferences.hasFullLegend {
+            preferences.hasFullLegend = false
+            preferences.showsHints = false
+            showNotice(l10n.say("notice.hintsOff", ["key": l10n.key(.hints)]))
+        } else if preferences.showsHints {
+            preferences.hasFullLegend = true
+            showNotice(l10n.say("notice.fullLegend", ["key": l10n.key(.hints)]))
+        } else {
+            preferences.showsHints = true
+        }
     }
 
     /// While mouse capture is off, the terminal can select text.

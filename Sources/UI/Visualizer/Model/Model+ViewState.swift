@@ -20,9 +20,7 @@ extension Model {
                 nodes: world.nodes.count,
                 groups: pictured.lessonViewpoint.rowGroups(in: pictured.world).count,
                 captionRows: CaptionView.rows(self, in: size), focus: selection.focus,
-                isZoomed: selection.isZoomed, hasLegend: preferences.showsHints,
-                hasTallies: focusedPage != nil || selectedCampaign != nil
-                    || !world.campaignsInNews.isEmpty,
+                isZoomed: selection.isZoomed, hasFullLegend: preferences.hasFullLegend,
                 lesson: lessonExtent, page: focusedPage?.focus,
                 isLesson: isPresenting || hasFocus, hasEvents: history.tipMoves > 0,
                 isFigure: preferences.isFigure,
@@ -37,8 +35,8 @@ extension Model {
             && preferences.showsKeys
     }
 
-    /// Whether pale cells can be shown by their background. A lecture hall needs brackets.
-    var hasTints: Bool { preferences.hasTints && arrangement != .hall }
+    /// Whether pale cells can be shown by their background.
+    var hasTints: Bool { preferences.hasTints }
 
     package var menu: [MenuItem] { ActionMenuViewModel(model: self).items }
 

@@ -24,10 +24,10 @@ package struct Preferences: Sendable {
     package var hasMotion = true
     /// Whether the legend and the key hints are shown.
     package var showsHints = true
+    /// Whether the legend explains every mark, in rows of its own.
+    var hasFullLegend = false
     /// Whether the screen is drawn for a reader, who has no keys and only one branch.
     var isExport = false
-    /// What the legend lists while an exported animation moves, the commonest first.
-    package var marksOfAnimation: [LegendSymbol]?
     /// Whether the frame is a figure in an article, where nothing plays.
     var isFigure = false
     /// Whether bytes and milliseconds of each frame are shown.

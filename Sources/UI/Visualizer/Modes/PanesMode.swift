@@ -121,7 +121,7 @@ struct PanesMode: Mode {
         let repairs: [Action] =
             (model.world.partitionGroups.count > 1 ? [.healAll] : []) + (canRestart ? [.undo] : [])
         let rest: [Action] = [
-            .visitedBack, .help, .quit, .whatIf, .fault, .partition, .menu, .nextView,
+            .visitedBack, .help, .quit, .why, .whatIf, .fault, .partition, .menu, .nextView,
         ]
         return [.overrule, .playOrPause, .stepForward, .stepBack, .propose]
             + (repairs.isEmpty || model.isAmongMessages ? [.fault] : repairs) + rest

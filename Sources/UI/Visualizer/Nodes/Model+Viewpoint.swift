@@ -44,6 +44,7 @@ extension Model {
         viewpoint.changes = playback.changes
         viewpoint.subject = player.subject
         viewpoint.isMoving = playback.runningCommentary != nil
+        viewpoint.revealsNextElection = playback.revealsNextElection
         viewpoint.cursor.node = selectedNode
         viewpoint.cursor.indexInView = selection.logIndexInFocus(in: world)
         if selection.focus == .log {

@@ -14,7 +14,7 @@ package struct NodeFacts {
     package init(_ id: NodeID, in cluster: ClusterOverview, _ l10n: Localizer, _ glyphs: Glyphs) {
         (self.cluster, self.l10n) = (cluster, l10n)
         status = cluster.status(of: id)
-        role = RoleLabel(cluster.world.nodes[id.arrayIndex], in: cluster, l10n, glyphs)
+        role = RoleLabel(cluster.world.nodes[id.arrayIndex], in: cluster, l10n)
     }
 
     private var node: Node { cluster.world.nodes[status.id.arrayIndex] }

@@ -40,14 +40,16 @@ package struct TableAnimation: Sendable {
     }
 
     /// The frames, each drawn over the previous screen.
-    func frames(on screen: ScreenBuffer) -> [ScreenBuffer] {
+    func frames(on screen: ScreenBuffer, legend: HeldLegend) -> [ScreenBuffer] {
         models.map { model in
             var buffer = screen
             guard let layout = model.layout, let table = layout.table else { return buffer }
             buffer.fill(table)
-            let rows = NodeTableView(model, layout)
-            rows?.render(on: &buffer)
-            rows?.renderCursor(on: &buffer)
+            guard let rows = NodeTableView(model, layout) else { return buffer }
+            let marks: DrawnMarks = rows.render(on: &buffer)
+            if model.preferences.showsHints {
+                legend.render(for: rows, room: marks.legendRoom, layout, on: &buffer)
+            }
             if layout.arrangement == .hall { LargeHeadline.brighten(in: table, on: &buffer) }
             return buffer
         }

@@ -11,9 +11,9 @@ package enum Arrangement: String, Sendable, CaseIterable {
     case onePane = "one"
     /// Large letters and no dim text, so that it is readable from the back of a lecture hall.
     case hall
-    /// At most two lines per node, and the timeline in one row.
+    /// At most three lines per node, and the timeline in one row.
     case small = "80x24"
-    /// At most three lines per node; History beside Why.
+    /// At most four lines per node; History beside Why.
     case medium = "120x40"
     /// History beside the messages, and Why over the invariants.
     case large = "200x60"
@@ -40,9 +40,10 @@ package enum Arrangement: String, Sendable, CaseIterable {
     /// The most lines that a node may take.
     var maxLines: Int {
         switch self {
-        case .small, .onePane, .panes: 2
-        case .medium: 3
-        case .rows, .hall, .large: 5
+        case .onePane, .panes: 2
+        case .small: 3
+        case .medium: 4
+        case .rows, .hall, .large: 6
         }
     }
 }

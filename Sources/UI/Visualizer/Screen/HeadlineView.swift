@@ -6,6 +6,7 @@ import TerminalUI
 /// a violation, or a sentence about the current state with its reason below.
 struct HeadlineView: View {
     @Shared var model: Model
+    var leavesRoomForTime = false
 
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard rect.height > 0 else { return }
@@ -28,7 +29,8 @@ struct HeadlineView: View {
         guard !misleadsReader else { return }
         // Leave room for the badge at the end of the first row.
         let badge =
-            model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1
+            (model.lessonState.hasCaptions ? 0 : PauseBadge(model: model).width(buffer.glyphs) + 1)
+            + (leavesRoomForTime ? PauseBadge.timeWidth : 0)
         var headline = model.shownHeadline(model.l10n)
         if !headline.isViolation, TextMetrics.width(headline.more) > rect.width - 2 {
             headline.more = model.l10n.fitting(rect.width - 2, buffer.glyphs, tried: 1) {
@@ -47,13 +49,15 @@ struct HeadlineView: View {
         for (index, line) in lines.prefix(rect.height).enumerated() {
             let room = rect.width - 2 - (index == 0 ? badge : 0)
             let text = TextMetrics.truncated(line, columns: room, glyphs: buffer.glyphs)
-            buffer.write(" \(text)", style, index == 0 ? .bold : [], in: rect.row(index))
+            let isDetail: Bool = index > 0 && !headline.isViolation
+            buffer.write(
+                " \(text)", isDetail ? .logUncommitted : style, index == 0 ? .bold : [],
+                in: rect.row(index))
         }
         if model.isExperimenting, rect.height > 2 {
             let rows: Int = GoalView.rows(model, in: model.size)
             GoalView(model: model).render(in: rect.suffix(rows: rows), on: &buffer)
         }
-        buffer.overlay(rect, style: .row, replacing: false)
     }
 
     /// Below an exported caption, old news would seem to be about it. Below a question, any

@@ -94,9 +94,7 @@ struct LargeHeadline: View {
     static func brighten(in rect: Rect, on buffer: inout ScreenBuffer) {
         buffer.mapStyles(rect) { style in
             switch style {
-            case .textDim, .eventFuture, .hint, .messageHeartbeat, .logBoundary, .timerLow: .text
-            // The compacted range needs a style that has a tint.
-            case .logSnapshot: .messageSnapshot
+            case .textDim, .eventFuture, .hint, .messageHeartbeat, .logUncommitted: .text
             default: style
             }
         }

@@ -2,13 +2,13 @@ import Narrators
 import RaftSim
 import TerminalUI
 
-/// The program's name and its main keys, in the place where a new cluster's logs will appear.
-struct OpeningView: View, ModelLocalizing {
+/// The program's name and its main keys, below a new cluster, where its history will appear.
+struct OpeningView: ModelLocalizing {
     @Shared var model: Model
 
     private typealias Hint = (actions: [Action], label: String)
 
-    /// The columns that separate it from the nodes, and its two lists from each other.
+    /// The columns that separate the name from the keys, and the two lists from each other.
     private static let gap = 3
 
     private var watching: [Hint] {
@@ -26,17 +26,46 @@ struct OpeningView: View, ModelLocalizing {
         ]
     }
 
-    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        buffer.fill(rect)
-        let area = rect.dropFirst(columns: Self.gap)
-        let name = StyledLine(say("opening.name"), .titleFocus, .bold)
-        let note = TextMetrics.fitting(
-            forms("opening.logs"), columns: area.width, glyphs: model.glyphs)
-        let keys = keyLines(columns: area.width)
-        let whole = [name, StyledLine(note, .textDim), StyledLine()] + keys
-        let lines = whole.count <= area.height ? whole : [name] + keys
-        let margin = max(0, area.height - lines.count + 1) / 2
-        buffer.write(lines, in: area.dropFirst(rows: margin))
+    func render(_ layout: ScreenLayout, on buffer: inout ScreenBuffer) {
+        guard let table = layout.table, model.selection.focus == .nodes, layout.legend.isEmpty
+        else {
+            return
+        }
+        let rows: Int = layout.bottom.y - table.maxY
+        let area = Rect(x: table.x, y: table.maxY, width: table.width, height: rows)
+        let name: String = say("opening.name")
+        let capitals: String = BigText.capitals(name)
+        let largeWidth: Int = BigText.width(capitals)
+        let besideLarge: [StyledLine] = keyLines(columns: area.width - largeWidth - 2 * Self.gap)
+        let isLarge: Bool =
+            BigText.canShow(capitals, model.glyphs) && besideLarge.count <= watching.count
+        let nameWidth: Int = isLarge ? largeWidth : TextMetrics.width(name)
+        let keys: [StyledLine] = keyLines(columns: area.width - nameWidth - 2 * Self.gap)
+        guard keys.count <= area.height else { return }
+
+        buffer.fill(area)
+        let block: Rect = area.dropFirst(rows: (area.height - keys.count + 1) / 2).dropFirst(
+            columns: 2)
+        if isLarge {
+            renderLarge(capitals, in: block, on: &buffer)
+        } else {
+            buffer.write(name, .roleLeader, .bold, in: block)
+        }
+        buffer.write(keys, in: block.dropFirst(columns: nameWidth + Self.gap))
+    }
+
+    /// The letters go through the colors of the picture, from the leader's to the first terms'.
+    private func renderLarge(_ name: String, in rect: Rect, on buffer: inout ScreenBuffer) {
+        let colors: [StyleRole] = [
+            .roleLeader, .term(3), .term(8), .term(6), .roleCandidate, .term(4), .term(1), .term(7),
+            .term(2),
+        ]
+        var rest: Rect = rect
+        for (position, letter) in name.enumerated() {
+            let text = String(letter)
+            BigText(text, .single, colors[position % colors.count]).render(in: rest, on: &buffer)
+            rest = rest.dropFirst(columns: BigText.width(text))
+        }
     }
 
     /// Both lists side by side or, if that is too wide, taking turns in one column.

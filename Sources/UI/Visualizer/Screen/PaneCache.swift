@@ -25,19 +25,32 @@ package struct PaneCache {
     /// The panes that the last frame had to draw.
     private(set) var redrawn: Set<PaneName> = []
 
+    /// What the legend explains, which outlives the panes while the cluster plays.
+    package var legend = HeldLegend()
+
     package init() {}
 
     /// Clears the cache if `key` has changed, because then any pane may look different.
     mutating func validate(at key: ScreenCacheKey) {
         guard self.key != key else { return }
-        let shown = shown
-        self = PaneCache()
-        (self.key, self.shown) = (key, shown)
+        self.key = key
+        panes = []
+        screen = nil
+        redrawn = []
     }
 
     /// The cached pane, if the part of the selection that it shows is unchanged.
     func pane(at slot: ScreenLayout.Slot, key: PaneCacheKey) -> Entry? {
         panes.first { $0.slot == slot && $0.key == key }
+    }
+
+    /// What the table has drawn, together with the timeline's symbols.
+    var marks: DrawnMarks {
+        var marks: DrawnMarks = panes.first { $0.slot.pane == .nodes }?.marks ?? DrawnMarks()
+        for pane in panes where pane.slot.pane == .time {
+            marks.symbols.formUnion(pane.marks.symbols)
+        }
+        return marks
     }
 
     /// Caches a frame, before any overlays are drawn on it.
@@ -94,20 +107,14 @@ struct ScreenCacheKey: Equatable {
     }
 }
 
-/// The part of the selection that one pane shows, without the cursors drawn on top of it.
+/// The part of the selection that one pane shows.
 struct PaneCacheKey: Equatable {
     private var selection: Selection
-    /// While any node is selected, those that are catching up have more markers.
-    private var hasSelectedNode = false
 
-    init(of pane: PaneName, _ layout: ScreenLayout, in model: Model) {
+    init(of pane: PaneName, in model: Model) {
         selection = model.selection
         switch pane {
         case .nodes:
-            hasSelectedNode = model.selectedNode != nil
-            // Which node is selected matters only for the log's cursor, and for which nodes fit.
-            let hasAll = layout.metrics.shown >= model.world.nodes.count
-            if hasAll, selection.focus != .log { selection.node = nil }
             (selection.row, selection.rowKey, selection.sideOffset) = (nil, nil, 0)
             selection.entry = nil
         // With the focus, the timeline scrolls to the lane of the selected node.

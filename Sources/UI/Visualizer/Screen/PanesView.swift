@@ -5,7 +5,7 @@ import Scenes
 import SideViews
 import TerminalUI
 
-/// The status line, the node table, the legend and all panes, each with its title and contents.
+/// The status line, the node table and all panes, each with its title and contents.
 struct PanesView: ModelLocalizing {
     @Shared var model: Model
     /// The model at the cursor, for History and Why. The other panes may show an earlier cause.
@@ -27,14 +27,10 @@ struct PanesView: ModelLocalizing {
 
     /// Draws the panes that changed since the last frame, and copies the others from `cache`.
     func render(on buffer: inout ScreenBuffer, keeping cache: inout PaneCache) {
-        if let screen = cache.screen {
-            buffer = screen
-        } else {
-            renderStatus(on: &buffer)
-        }
+        if let screen = cache.screen { buffer = screen }
         var new: Set<PaneName> = []
         let panes = layout.slots.map { slot -> PaneCache.Entry in
-            let key = PaneCacheKey(of: slot.pane, layout, in: model)
+            let key = PaneCacheKey(of: slot.pane, in: model)
             let old = cache.pane(at: slot, key: key)
             let question = slot.pane == .why ? WhyQuestion.missing(in: present) : nil
             if let old, old.question == question { return old }
@@ -51,22 +47,8 @@ struct PanesView: ModelLocalizing {
                 slot: slot, key: key, why: why?.viewModel, question: question,
                 marks: marks)
         }
-        if let table, new.contains(.nodes) || new.contains(.time) {
-            buffer.fill(layout.legend)
-            table.legend(of: legendContents(of: table, drawn: DrawnMarks(panes.map(\.marks))))
-                .render(in: layout.legend, on: &buffer)
-        }
         cache.store(panes, new: new, on: buffer)
-        table?.renderCursor(on: &buffer)
-    }
-
-    /// While the cluster moves, marks come and go faster than their legend could be read.
-    private func legendContents(of table: NodeTableView, drawn: DrawnMarks) -> Legend.Contents {
-        guard model.playback.runningCommentary == nil else {
-            return .fixed(model.preferences.marksOfAnimation ?? table.commonMarks)
-        }
-        let isExportedStill: Bool = model.preferences.isExport && model.playback.isPlaying
-        return .drawn(drawn, isBrief: isExportedStill && !model.world.isObserved)
+        renderStatus(on: &buffer)
     }
 
     private func title(of card: CardView) -> PaneFrame {
@@ -80,14 +62,11 @@ struct PanesView: ModelLocalizing {
     var symbols: Set<LegendSymbol> {
         var buffer = ScreenBuffer(size: model.size, glyphs: model.glyphs)
         let own = layout.slots.filter { !layout.isTitled($0.pane) }
-        return DrawnMarks(own.map { renderContents(of: $0, nil, on: &buffer) }).allSymbols
+        return Set(own.flatMap { renderContents(of: $0, nil, on: &buffer).symbols })
     }
 
     private func renderStatus(on buffer: inout ScreenBuffer) {
-        let badge =
-            layout.badge == layout.status ? PauseBadge(model: model).width(buffer.glyphs) + 1 : 0
-        StatusLine(model: model, hasTable: table != nil && layout.parts != .namesAndGrid).render(
-            in: layout.status.dropLast(columns: badge), on: &buffer)
+        StatusLine(model: model, layout: layout).render(on: &buffer)
         if layout.arrangement == .onePane {
             TabLine(model: model, layout: layout).render(in: layout.tabs, on: &buffer)
         }
@@ -150,6 +129,8 @@ struct PanesView: ModelLocalizing {
             let rows = present.visibleRows
             if let index = rows.offset(of: selected) { parts.append("\(index + 1)/\(rows.count)") }
         }
+        // The status line needs the room of the hints.
+        guard layout.statusInTitle == nil else { return parts.joined(separator: "  ") }
         let isNodeSelected = model.selection.focus == .nodes && model.selectedNode != nil
         if parts.isEmpty, model.preferences.showsKeys, isNodeSelected {
             return say("screen.inspectsNode", ["key": l10n.key(.inspect), "node": model.target])

@@ -28,17 +28,24 @@ package struct RootView: View {
         panes.validate(at: ScreenCacheKey(model, layout, on: buffer))
         let view = PanesView(model: model, layout: layout)
         view.render(on: &buffer, keeping: &panes)
-        if model.isOpening, let table = layout.table, let logs = view.table?.axis?.start {
-            OpeningView(model: model).render(in: table.dropFirst(columns: logs), on: &buffer)
-            view.table?.shadeBands(on: &buffer)
+        if model.isOpening { OpeningView(model: model).render(layout, on: &buffer) }
+        HeadlineView(model: model.pictured, leavesRoomForTime: layout.hasTimeInHeadline)
+            .render(in: layout.captions, on: &buffer)
+        let isMoving: Bool = model.playback.runningCommentary != nil
+        let movingHeadline: String? = isMoving ? buffer.text(in: layout.captions.row(0)) : nil
+        if layout.hasTimeInHeadline {
+            PauseBadge(model: model.pictured).renderTime(in: layout.badge, on: &buffer)
         }
-        HeadlineView(model: model.pictured).render(in: layout.captions, on: &buffer)
         PauseBadge(model: model).render(in: layout.badge, on: &buffer)
+        if let table = view.table, model.preferences.showsHints {
+            let marks: DrawnMarks = panes.marks
+            panes.legend.follow(marks, under: movingHeadline)
+            panes.legend.render(for: table, room: marks.legendRoom, layout, on: &buffer)
+        }
         if layout.arrangement == .hall {
             LargeHeadline(model: model.pictured).render(in: layout.largeHeadline, on: &buffer)
             LargeHeadline.brighten(in: rect, on: &buffer)
         }
-        if model.focusedPage != nil { view.table?.recede(on: &buffer) }
         SourceView(model: model).render(layout, on: &buffer)
         for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
         BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)

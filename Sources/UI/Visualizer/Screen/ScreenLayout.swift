@@ -13,7 +13,11 @@ package struct ScreenLayout: Sendable {
     }
 
     package let arrangement: Arrangement
+    /// The status line's own row; empty on a short screen, if `statusInTitle` has to do.
     package let status: Rect
+    /// History's title row, if the status line goes there first. Its own row then has what is left
+    /// over, and is usually blank.
+    package private(set) var statusInTitle: Rect?
     /// The row of pane names, used when one pane is shown at a time.
     package let tabs: Rect
     /// The text to read first. In the `hall` arrangement it is below the large letters.
@@ -26,6 +30,7 @@ package struct ScreenLayout: Sendable {
     package private(set) var slots: [Slot] = []
     /// The panes that the tab key cycles through, visible or not.
     package let reachable: [PaneName]
+    /// The full legend; empty unless the user has asked for it.
     private(set) var legend: Rect
     let metrics: NodeTableMetrics
     let parts: NodeTableView.Parts
@@ -38,9 +43,7 @@ package struct ScreenLayout: Sendable {
         var captionRows: Int
         var focus: PaneName
         var isZoomed: Bool
-        var hasLegend = true
-        /// Whether the ballot grid's tallies or a page's footnote take a row of the legend.
-        var hasTallies = false
+        var hasFullLegend = false
         var lesson: LessonExtent?
         var page: PageFocus?
         /// Whether it shows a lesson, with or without a `focus` on its pages, and not free play.
@@ -63,6 +66,13 @@ package struct ScreenLayout: Sendable {
         /// Whether the page's focus has opened the side view.
         var hasPageView: Bool { focus == .messages && page?.view != nil }
 
+        /// Whether a page has a line below the nodes. All pages of its lesson keep that row.
+        var hasFootnote: Bool {
+            let fields: Set<PageFocus.Field>? =
+                hasPageView ? page?.fields : lesson?.fields ?? page?.fields
+            return fields?.isDisjoint(with: [.client, .config]) == false
+        }
+
         var isTableFocused: Bool { focus == .nodes || focus == .log }
     }
 
@@ -76,22 +86,21 @@ package struct ScreenLayout: Sendable {
         static let screenWithHeadline = 16
         /// From this height on, the large letters, the table and a pane all fit.
         static let screenWithLettersAndPane = 30
+        /// On a shorter screen, the status line gives its row to the nodes if it can.
+        static let screenWithStatusRow = 30
     }
 
     /// Thresholds in columns.
     private enum Columns {
-        /// On a narrower screen, a node's third line matters less than History's rows.
-        static let tallNodes = 100
-        /// On a narrower screen, the values of that line don't fit.
-        static let leastForTallNodes = 80
+        /// On a narrower screen, a third line of text would make the entries tall and thin.
+        static let largeNodes = 160
+        /// On a narrower screen, the headline needs its whole row.
+        static let timeInHeadline = 100
         /// On a narrower screen, the timeline is too coarse to be worth a lane for each node.
         static let lanes = 100
         /// If a side view's diagram leaves it less, Why is not readable.
         static let whyBesideDiagram = 36
     }
-
-    /// The most lines of a node that doesn't show the commands of its log.
-    private static let compactNodeLines = 2
 
     /// Places, from the top: large letters, captions, the status line, tabs, the table, whatever
     /// fits below the table, and the bottom line.
@@ -108,24 +117,47 @@ package struct ScreenLayout: Sendable {
         let hasTabs = arrangement == .onePane
         largeHeadline = rect.prefix(rows: letterRows)
         captions = rect.prefix(rows: statusRow).dropFirst(rows: letterRows)
-        status = rect.row(statusRow)
         tabs = hasTabs ? rect.row(statusRow + 1) : rect.prefix(rows: 0)
         bottom = rect.row(rect.height - 1)
         legend = rect.prefix(rows: 0)
         let showsHeadline = needs.captionRows == 0 && !captions.isEmpty
+        let sharesTitle: Bool = showsHeadline && Self.sharesTitle(on: rect.size, arrangement, needs)
+        let hasStatusRow: Bool = !sharesTitle || rect.height >= Heights.screenWithStatusRow
+        status = rect.row(statusRow).prefix(rows: hasStatusRow ? 1 : 0)
         badge = showsHeadline ? captions.row(0) : status
 
-        let body = rect.dropFirst(rows: statusRow + (hasTabs ? 2 : 1)).dropLast(rows: 1)
+        let rowsAbove: Int = status.maxY + tabs.height
+        let body = rect.dropFirst(rows: rowsAbove).dropLast(rows: 1)
         let paneReplacesTable = !needs.isTableFocused && (needs.isZoomed || hasTabs)
-        let request = Self.rowRequest(in: body.size, arrangement, needs)
+        let footnote: Int = needs.hasFootnote ? 1 : 0
+        let request = Self.rowRequest(in: body.dropLast(rows: footnote).size, arrangement, needs)
         let shares = Self.share(request, arrangement, needs)
         metrics = request.table(lines: shares.nodeLines)
         if paneReplacesTable {
             slots = [Slot(pane: needs.focus, rect: body)]
         } else {
-            slots = [Slot(pane: .nodes, rect: body.prefix(rows: metrics.height))]
-            placeBelowTable(shares, in: body.dropFirst(rows: metrics.height), needs)
+            let rows: Int = metrics.height + footnote
+            slots = [Slot(pane: .nodes, rect: body.prefix(rows: rows))]
+            placeBelowTable(shares, in: body.dropFirst(rows: rows), needs)
         }
+        if sharesTitle { statusInTitle = self.rect(of: .history)?.row(0) }
+    }
+
+    /// Whether the time has room beside the headline.
+    var hasTimeInHeadline: Bool { statusInTitle != nil && badge.width >= Columns.timeInHeadline }
+
+    /// Whether History is sure to be below the table, with room in its title row.
+    private static func sharesTitle(on size: Size, _ arrangement: Arrangement, _ needs: Needs)
+        -> Bool
+    {
+        let showsHistory: Bool =
+            (needs.isTableFocused || needs.focus == .history) && !needs.isZoomed
+        let isFreePlay: Bool = !needs.isLesson && !needs.isFigure && needs.lesson == nil
+        let rowsForNodes: Int = size.height - Heights.headline - Rows.pane - 1
+        let table: Int = NodeTableMetrics.height(
+            nodes: needs.nodes, walls: needs.groups - 1, lines: 1)
+        return [.rows, .small].contains(arrangement) && showsHistory && isFreePlay
+            && table <= rowsForNodes
     }
 
     /// Shares the height: from a list in free play, and otherwise with the table first.
@@ -138,8 +170,7 @@ package struct ScreenLayout: Sendable {
         }
         return TableFirstRows(
             request: request, fillsScreen: fillsScreen,
-            isTableAlone: isTableAlone(arrangement, needs), isFocusedLesson: needs.lesson != nil,
-            hasFootnote: needs.hasPageView && needs.page?.fields.contains(.client) == true
+            isTableAlone: isTableAlone(arrangement, needs), isFocusedLesson: needs.lesson != nil
         ).shares
     }
 
@@ -151,14 +182,13 @@ package struct ScreenLayout: Sendable {
             isAlone
             ? needs.wantsTimeline == true : arrangement != .hall && needs.wantsTimeline != false
         let isRoomy = [.rows, .medium, .large].contains(arrangement) && body.width >= Columns.lanes
-        let hasTallNodes = hasTallNodes(in: body, arrangement, needs)
         // A figure has no window to fill.
-        let mostLines: Int = min(
-            arrangement.maxLines, needs.isFigure ? NodeTableMetrics.spacedLines : .max)
+        let isLarge: Bool =
+            !needs.isFigure && (body.width >= Columns.largeNodes || arrangement == .hall)
+        let mostLines: Int = min(arrangement.maxLines, isLarge ? .max : NodeTableMetrics.edgedLines)
         return RowRequest(
             rows: body.height, nodes: needs.nodes, walls: needs.groups - 1,
-            maxNodeLines: hasTallNodes ? mostLines : compactNodeLines,
-            hasLegend: needs.hasLegend, hasTimeline: hasTimeline,
+            maxNodeLines: mostLines, hasTimeline: hasTimeline,
             hasLanes: isRoomy && !isAlone && needs.lesson == nil,
             reserved: needs.isTableFocused ? 0 : rowsForPane(among: body.height, needs),
             askedRows: askedRows(arrangement, needs))
@@ -215,19 +245,6 @@ package struct ScreenLayout: Sendable {
         return isLogFocused && needs.isZoomed ? .withoutWires : .all
     }
 
-    /// Whether the nodes may take extra lines, such as one for the commands in their logs.
-    private static func hasTallNodes(in body: Size, _ arrangement: Arrangement, _ needs: Needs)
-        -> Bool
-    {
-        let isWideEnough: Bool = body.width >= Columns.leastForTallNodes
-        if needs.lesson != nil { return isWideEnough }
-        let table: Int = NodeTableMetrics.height(
-            nodes: needs.nodes, walls: max(1, needs.groups - 1), lines: compactNodeLines + 1)
-        let pane: Int = askedRows(arrangement, needs) ?? Rows.history
-        let hasSpareRows: Bool = body.height >= table + Rows.fullLegend + Rows.timeline + pane
-        return body.width >= Columns.tallNodes || needs.isFigure || isWideEnough && hasSpareRows
-    }
-
     private static func order(_ arrangement: Arrangement) -> [PaneName] {
         switch arrangement {
         case .rows, .hall:
@@ -263,36 +280,26 @@ package struct ScreenLayout: Sendable {
 
     /// Places the legend, the timeline and the panes in the rows that they were given.
     private mutating func placeBelowTable(_ shares: RowShares, in rect: Rect, _ needs: Needs) {
-        placeLegend(in: rect.prefix(rows: shares.legend), needs)
-        let rest = rect.dropFirst(rows: shares.legend)
+        // The legend takes its rows from the timeline and the panes, so that no node moves.
+        var timeline: Int = shares.timeline
+        if needs.hasFullLegend {
+            let isRoomy: Bool = rect.height >= Rows.legend + Rows.pane
+            legend = rect.prefix(rows: isRoomy ? Rows.legend : Rows.tightLegend)
+            let spare: Int = rect.height - legend.height - Rows.pane
+            if timeline > spare { timeline = spare > 0 ? Rows.timeline : 0 }
+        }
+        let rest = rect.dropFirst(rows: legend.height)
         guard !rest.isEmpty else { return }
         if needs.focus == .time { return place(.time, in: rest) }
 
-        // The lanes belong with the nodes. A single row of terms goes below the panes.
+        if timeline > 0, needs.hasEvents { place(.time, in: rest.prefix(rows: timeline)) }
+        let panes = rest.dropFirst(rows: timeline)
         let isAlone = Self.isTableAlone(arrangement, needs)
-        let rows = shares.timeline
-        let isTimelineFirst = isAlone || rows > Rows.timeline
-        if rows > 0, needs.hasEvents {
-            place(.time, in: isTimelineFirst ? rest.prefix(rows: rows) : rest.suffix(rows: rows))
-        }
-        let panes = isTimelineFirst ? rest.dropFirst(rows: rows) : rest.dropLast(rows: rows)
         if !isAlone, panes.height >= Rows.smallestPane { placePanes(in: panes, needs) }
     }
 
     private mutating func place(_ pane: PaneName, in rect: Rect) {
         slots.append(Slot(pane: pane, rect: rect))
-    }
-
-    /// Places the legend, and gives its first row to the table if that has tallies or a footnote.
-    private mutating func placeLegend(in rect: Rect, _ needs: Needs) {
-        legend = rect
-        let isLessonWithoutFootnotes =
-            needs.lesson?.fields.isDisjoint(with: [.ballots, .client, .config]) == true
-        let rowsToKeep = isLessonWithoutFootnotes ? 1 : 0
-        guard needs.hasTallies, rect.height > rowsToKeep, let table else { return }
-        let taller = Rect(x: table.x, y: table.y, width: table.width, height: table.height + 1)
-        slots[0] = Slot(pane: .nodes, rect: taller)
-        legend = rect.dropFirst(rows: 1)
     }
 
     /// Places the history or the focused pane, with others beside it as the arrangement says.

@@ -1,65 +1,125 @@
 import Debugger
 import Narrators
-import NodeTable
 import RaftSim
 import TerminalUI
 
-/// The title of the table: the term, the leader, the majority, the rules, the speed and the time.
-struct StatusLine: View, ModelLocalizing {
+/// A quiet line about the cluster as a whole: the majority, the rules, the speed and the time.
+struct StatusLine: ModelLocalizing {
     @Shared var model: Model
-    var hasTable = false
+    let layout: ScreenLayout
 
-    func render(in rect: Rect, on buffer: inout ScreenBuffer) {
-        Canvas.draw(in: rect, on: &buffer, hasTints: false) { canvas in
-            canvas.fill(canvas.glyphs.horizontal, rect.x, rect.maxX, rect.y, .border)
-            var end = rect.maxX - 1
-            func putRight(_ part: StyledLine.Span, after x: Int) {
-                guard end - canvas.width(part.text) - 2 > x else { return }
-                end = canvas.put(" \(part.text) ", before: end, rect.y, part.style, part.modifiers)
-            }
-            for part in warnings { putRight(part, after: rect.x) }
-            // Parts that do not fit are left out, the least important first.
-            var x = rect.x + 1
-            let time = canvas.width(l10n.time(model.world.now)) + 2
-            for (index, (forms, style, modifiers)) in left.enumerated() {
-                let text = canvas.fitting(
-                    forms, end - x - 3 - (index > (hasTable ? 0 : 1) ? time : 0))
-                if !text.isEmpty { x = canvas.put(" \(text) ", x, rect.y, style, modifiers) + 1 }
-            }
-            for part in right.reversed() { putRight(part, after: x - 1) }
-            for part in settings(within: end - x, canvas) { putRight(part, after: x - 1) }
-        }
+    private struct Part {
+        /// The longest first.
+        let forms: [String]
+        var style = StyleRole.textDim
+        var modifiers: Modifiers = []
+        /// Parts are written in this order, from left to right.
+        let place: Place
     }
 
-    /// The parts on the left, each with its forms from long to short.
-    private var left: [(forms: [String], style: StyleRole, modifiers: Modifiers)] {
+    private enum Place: Comparable { case cluster, majority, setting, position, time, warning }
+
+    func render(on buffer: inout ScreenBuffer) {
+        var rest: [Part] = parts
+        if let row = layout.statusInTitle {
+            // What comes and goes has the other row, so that it pushes nothing aside.
+            let steady: [Place] = [.majority, .setting, .time]
+            func isInTitle(_ part: Part) -> Bool {
+                layout.status.isEmpty || steady.contains(part.place)
+            }
+            let rule: Rect = longestRule(in: row, of: buffer)
+            rest =
+                rest.filter { !isInTitle($0) }
+                + render(rest.filter(isInTitle), in: rule, on: &buffer)
+        }
+        let badge: Int =
+            layout.badge == layout.status ? PauseBadge(model: model).width(buffer.glyphs) + 1 : 0
+        _ = render(rest, in: layout.status.dropLast(columns: badge), on: &buffer)
+    }
+
+    /// The part of a title row between the title and the note.
+    private func longestRule(in row: Rect, of buffer: borrowing ScreenBuffer) -> Rect {
+        let glyphs: Glyphs = buffer.glyphs
+        let rules: [Unicode.Scalar] = "\(glyphs.horizontal)\(glyphs.horizontalFocus)"
+            .unicodeScalars.map { $0 }
+        var (best, start) = (row.prefix(columns: 0), row.x)
+        for x in row.x..<row.maxX {
+            if !rules.contains(buffer[x, row.y].scalar) {
+                start = x + 1
+            } else if x - start > best.width {
+                // The rule's first column stays, to part the title from the status.
+                best = Rect(x: start + 1, y: row.y, width: x - start, height: 1)
+            }
+        }
+        return best
+    }
+
+    /// Writes parts at the right end of a row.
+    /// - Returns: those that do not fit.
+    private func render(_ parts: [Part], in rect: Rect, on buffer: inout ScreenBuffer) -> [Part] {
+        guard !rect.isEmpty, !parts.isEmpty else { return parts }
+        let glyphs: Glyphs = buffer.glyphs
+        let separator: String = glyphs == .unicode ? " \(glyphs.missing) " : "  "
+        var room: Int = rect.width - 2 + separator.count
+        var chosen: [(place: Place, span: StyledLine.Span)] = []
+        var rest: [Part] = []
+        for part in parts {
+            let fits = { TextMetrics.width($0, glyphs: glyphs) + separator.count <= room }
+            guard let text = part.forms.first(where: fits) else {
+                rest.append(part)
+                continue
+            }
+            room -= TextMetrics.width(text, glyphs: glyphs) + separator.count
+            chosen.append((part.place, StyledLine.Span(text, part.style, part.modifiers)))
+        }
+        guard !chosen.isEmpty else { return rest }
+        let spans = chosen.sorted { $0.place < $1.place }.map { [$0.span] }
+            .joined(separator: [StyledLine.Span(separator, .border)])
+        let line = StyledLine([StyledLine.Span(" ")] + spans + [StyledLine.Span(" ")])
+        line.render(in: rect.suffix(columns: line.width(glyphs)), on: &buffer)
+        return rest
+    }
+
+    /// The most important first.
+    private var parts: [Part] {
+        let time = Part(forms: [l10n.time(model.world.now)], place: .time)
+        return warnings + leadership + (layout.hasTimeInHeadline ? [] : [time]) + cluster + position
+            + settings
+    }
+
+    /// The table shows the terms and the leaders by itself.
+    private var leadership: [Part] {
+        guard layout.table == nil || layout.parts == .namesAndGrid else { return [] }
         let world = model.world
-        let leaders = world.leaders.filter { !$0.isDeposed }
-        var parts: [(forms: [String], style: StyleRole, modifiers: Modifiers)] = []
+        var parts: [Part] = []
         if let term = world.currentTerm {
-            parts.append(([say("status.term", ["term": term])], .term(term), .bold))
+            let text: String = say("status.term", ["term": term])
+            parts.append(Part(forms: [text], style: .term(term), modifiers: .bold, place: .cluster))
         }
-        // The table shows the leaders by itself.
-        if !hasTable || leaders.isEmpty && model.focusedPage == nil {
-            let names = leaders.map { say("rows.leads", ["node": $0.id]) }
-            let nobody = say(world.leaders.isEmpty ? "rows.nobodyLeads" : "rows.noCurrentLeader")
-            parts.append(([names.isEmpty ? nobody : l10n.series(names)], .text, .bold))
+        let names = world.leaders.filter { !$0.isDeposed }.map {
+            say("rows.leads", ["node": $0.id])
         }
+        let nobody = say(world.leaders.isEmpty ? "rows.nobodyLeads" : "rows.noCurrentLeader")
+        let text: String = names.isEmpty ? nobody : l10n.series(names)
+        return parts + [Part(forms: [text], style: .text, modifiers: .bold, place: .cluster)]
+    }
+
+    private var cluster: [Part] {
+        let world = model.world
         switch world.source {
-        case .attached(let name): return parts + [([name], .textDim, [])]
-        case .log: return parts
+        case .attached(let name): return [Part(forms: [name], place: .cluster)]
+        case .log: return []
         case .simulated: break
         }
+        var parts: [Part] = []
         if let rules = world.ruleSet, rules != .default {
-            parts.append(([RuleSetFormatter(l10n).name(rules)], .text, []))
+            parts.append(Part(forms: [RuleSetFormatter(l10n).name(rules)], place: .cluster))
         }
         guard model.shows(.quorum) else { return parts }
         if let length = logLength {
-            parts.append(
-                (
-                    forms("status.logLength", ["length": length, "limit": world.options.gcLimit]),
-                    .text, []
-                ))
+            let texts = forms(
+                "status.logLength", ["length": length, "limit": world.options.gcLimit])
+            parts.append(Part(forms: texts, place: .cluster))
             // A narrow screen has room for only one of them.
             if model.size.width < 100, world.clusterQuorum.outgoing == nil { return parts }
         }
@@ -75,7 +135,7 @@ struct StatusLine: View, ModelLocalizing {
             }
             ?? l10n.forms(
                 "rows.majority", ["needed": quorum.needed, "voters": quorum.voters.count])
-        return parts + [(majority, .textDim, [])]
+        return parts + [Part(forms: majority, place: .majority)]
     }
 
     /// From ten entries on, as after one burst of proposals, a log's limit starts to matter.
@@ -92,41 +152,42 @@ struct StatusLine: View, ModelLocalizing {
     }
 
     /// What is wrong with the run or its recording, and what will stop it. These come first.
-    private var warnings: [StyledLine.Span] {
+    private var warnings: [Part] {
         let problem = model.recording.problem.map { _ in say("status.notRecorded") }
-        let texts = [problem, InvariantFormatter(l10n).label(model.world.verdict)].compactMap(
-            \.self)
-        var spans: [StyledLine.Span] = texts.map { StyledLine.Span($0, .invariantBroken, .bold) }
-        if let condition = model.runner.stopCondition {
-            let text: String = l10n.withDisplayNames(
-                say("status.stopsWhen", ["condition": condition]))
-            spans.append(
-                StyledLine.Span(
-                    TextMetrics.truncated(
-                        text, columns: model.size.width / 2 - 4, glyphs: model.glyphs),
-                    .noticeWarning))
+        let texts: [String?] = [problem, InvariantFormatter(l10n).label(model.world.verdict)]
+        var parts: [Part] = texts.compactMap(\.self).map {
+            Part(forms: [" \($0) "], style: .invariantBroken, modifiers: .bold, place: .warning)
         }
-        return spans
+        if let condition = model.runner.stopCondition {
+            let text: String = TextMetrics.truncated(
+                l10n.withDisplayNames(say("status.stopsWhen", ["condition": condition])),
+                columns: model.size.width / 2 - 4, glyphs: model.glyphs)
+            parts.append(Part(forms: [text], style: .noticeWarning, place: .warning))
+        }
+        return parts
     }
 
-    /// The recording and the speed, as far as they fit.
-    private func settings(within room: Int, _ canvas: Canvas) -> [StyledLine.Span] {
+    /// The speed and the recording.
+    private var settings: [Part] {
         guard !model.preferences.isFigure, model.focusedPage == nil || model.playback.isPlaying
         else { return [] }
-        var parts: [StyledLine.Span] = []
-        if model.runner.isRecorded, model.recording.problem == nil, !model.isPresenting {
-            parts.append(StyledLine.Span(say("status.recording"), .textDim))
-        }
-        let speeds: [String] = SpeedFormatter(l10n).labels(model.playback.tempo)
-        let speed: String = canvas.fitting(
-            speeds, parts.reduce(room - 2) { $0 - canvas.width($1.text) - 2 })
-        return speed.isEmpty ? parts : parts + [StyledLine.Span(speed, .textDim)]
+        let speed = Part(forms: SpeedFormatter(l10n).labels(model.playback.tempo), place: .setting)
+        let isRecording: Bool =
+            model.runner.isRecorded && model.recording.problem == nil && !model.isPresenting
+        return [speed]
+            + (isRecording ? [Part(forms: [say("status.recording")], place: .setting)] : [])
     }
 
-    /// The other parts on the right, least important first.
-    private var right: [StyledLine.Span] {
+    /// The branch and the step.
+    private var position: [Part] {
         let history = model.history
-        var parts = [StyledLine.Span(l10n.time(model.world.now), .textDim)]
+        var parts: [Part] = []
+        if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil,
+            model.lessonState.shownTour == nil
+        {
+            let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
+            parts.append(Part(forms: [say("status.on", ["name": name])], place: .position))
+        }
         // The layouts with more panes are for debugging, where `goto` needs step numbers.
         if model.arrangement != .rows, model.arrangement != .hall,
             model.lessonState.presentation == nil
@@ -134,13 +195,7 @@ struct StatusLine: View, ModelLocalizing {
             let steps = say(
                 "status.step",
                 ["stepCount": history.stepCount, "tipStepCount": history.tipStepCount])
-            parts.insert(StyledLine.Span(steps, .textDim), at: 0)
-        }
-        if history.branches.count > 1, !model.preferences.isExport, model.focusedPage == nil,
-            model.lessonState.shownTour == nil
-        {
-            let name = TextMetrics.truncated(history.branch.name, columns: 20, glyphs: model.glyphs)
-            parts.append(StyledLine.Span(say("status.on", ["name": name]), .textDim))
+            parts.append(Part(forms: [steps], place: .position))
         }
         return parts
     }
@@ -150,11 +205,21 @@ struct StatusLine: View, ModelLocalizing {
 struct PauseBadge: View, ModelLocalizing {
     @Shared var model: Model
 
+    /// The room for the time before the badge, which holds `9999.999s`.
+    static let timeWidth = 10
+
+    func renderTime(in rect: Rect, on buffer: inout ScreenBuffer) {
+        let time: String = l10n.time(model.world.now)
+        let badge: Int = text.isEmpty ? 0 : width(buffer.glyphs) + 1
+        buffer.write(
+            time, .textDim, in: rect.dropLast(columns: badge + 1).suffix(columns: time.count))
+    }
+
     func render(in rect: Rect, on buffer: inout ScreenBuffer) {
         guard !text.isEmpty else { return }
         buffer.write(
-            " \(text) ", .statusPaused, .bold,
-            in: area(in: rect))
+            " \(text) ", model.hasTints ? .logSnapshot : .statusPaused,
+            model.hasTints ? [.pale, .bold] : .bold, in: area(in: rect))
     }
 
     func area(in row: Rect) -> Rect {

@@ -19,10 +19,10 @@ struct ViewNames {
 
     /// On a narrower screen, History keeps its plain title.
     private static let widthForHistory = 100
-    /// From this width on, the rule shows between the names.
-    private static let widthForRule = 120
     /// What the names leave at least for the pane's note.
     private static let noteWidth = 14
+    /// What they leave for the status line, if that has no row of its own.
+    private static let statusWidth = 28
     /// From this width on, the note gives way instead.
     private static let widthForAllNames = 80
 
@@ -41,8 +41,7 @@ struct ViewNames {
         let views: [SideView?] = (sharesPane ? [nil] : []) + SideView.available(in: model.world)
         guard model.preferences.showsKeys, views.contains(current) else { return nil }
 
-        let gap: Int =
-            row.width >= Self.widthForRule ? 3 : row.width >= Self.widthForHistory ? 2 : 1
+        let gap: Int = row.width >= Self.widthForHistory ? 2 : 1
         var x: Int = row.x + 2
         for view in views {
             let text: String =
@@ -54,7 +53,8 @@ struct ViewNames {
             x += width + gap
         }
         let noteWidth: Int = row.width < Self.widthForAllNames ? Self.noteWidth : 0
-        guard x + noteWidth <= row.maxX else { return nil }
+        let statusWidth: Int = layout.status.isEmpty ? Self.statusWidth : 0
+        guard x + noteWidth + statusWidth <= row.maxX else { return nil }
     }
 
     /// Draws the row of a frame, with the names in place of its title.

@@ -37,7 +37,7 @@ struct DiagramBallots {
             json.color(.term(campaign.term))
             json.label("title", title.joined(separator: ": "))
             json.label("question", format.question[0])
-            json.label("tally", format.tally[0])
+            json.label("tally", format.tally)
             json.objects("ballots", of: nodes) {
                 write(ballotOf: $1, in: campaign, format, to: &$0)
             }

@@ -61,7 +61,7 @@ struct DiagramColumns {
             guard index == range.upperBound else { return json.field("last", range.upperBound) }
             json.label("configuration", scene.configurationLabel(at: index))
             guard let (_, nodes, quorum) = scene.acknowledgments(of: index) else { return }
-            let boxes: String = QuorumFormatter(scene.l10n).boxes(nodes, of: quorum, scene.glyphs)
+            let boxes: String = TallyFormatter(nodes, of: quorum, scene.l10n).boxes(scene.glyphs)
             json.label("acknowledgments", boxes)
         }
         if scene.marksCommitted { json.field("committed", scene.committed) }

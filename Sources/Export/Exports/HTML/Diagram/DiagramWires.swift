@@ -27,7 +27,7 @@ struct DiagramWires {
             for bundle in bundles(of: messages) {
                 json.object { json in
                     Self.write(bundle[0], to: &json)
-                    write(messages.packet(of: bundle, namesHub: false), to: &json)
+                    write(messages.packet(of: bundle), to: &json)
                 }
             }
             // As in the terminal, a row has only its newest loss.
@@ -65,9 +65,8 @@ struct DiagramWires {
     }
 
     private func write(_ packet: Packet, to json: inout JSONText) {
-        // A vote request's head is its candidate, whom the wire shows.
-        let hasContents: Bool = !packet.head.isEmpty && packet.symbol != .requestVote
-        json.labels("labels", packet.names.map { hasContents ? "\($0): \(packet.head)" : $0 })
+        let contents: String = packet.contents.first.map { ": \($0)" } ?? ""
+        json.labels("labels", packet.names.map { $0 + contents })
         json.color(packet.style)
         json.flag("isRoutine", packet.rank != .other)
     }

@@ -72,7 +72,7 @@ struct DiagramWriter {
         json.node("id", node.id)
         json.label("name", labeler.l10n.name(node.id))
         json.field("role", node.roleCode)
-        json.label("roleLabel", node.plainRole)
+        json.label("roleLabel", node.role.text)
         json.label("spokenRole", node.role.spoken)
         json.field("term", node.status.term ?? 0)
         json.label("termLabel", labeler.term(of: node))
@@ -141,9 +141,6 @@ extension Scene {
 
 extension SceneNode {
     var isCandidate: Bool { status.role == .candidate || status.role == .preCandidate }
-
-    /// Its role without a candidate's votes, which are in the ballots.
-    var plainRole: String { role.forms[isCandidate ? role.forms.count - 1 : 0] }
 
     fileprivate var roleCode: String {
         guard status.isUp else { return "down" }

@@ -76,13 +76,13 @@ package struct ComparisonTimeline: Localizing {
             canvas.fill(glyphs.missing, start, start + column(of: run.end.now) + 1, top, .border)
             for (columns, term, leads, labels) in reigns(of: run) {
                 let (x, look): (Int, Modifiers) = (
-                    start + columns.lowerBound, leads ? [.solid, .bold] : [.pale]
+                    start + columns.lowerBound, leads ? [.deep, .bold] : []
                 )
-                canvas.fill(
-                    leads ? " " : glyphs.campaign, x, x + columns.count, top, .term(term), look)
+                let style: StyleRole = leads ? .term(term) : .roleCandidate
+                canvas.fill(leads ? " " : glyphs.campaign, x, x + columns.count, top, style, look)
                 let label = canvas.fitting(
                     labels.map { " \($0) " } + labels.suffix(1), columns.count)
-                canvas.put(label, x, top, .term(term), look)
+                canvas.put(label, x, top, style, look)
             }
         }
     }
@@ -93,9 +93,7 @@ package struct ComparisonTimeline: Localizing {
         /// Labels are placed in the order of their importance, where there is still room.
         func place(_ text: String, at x: Int, _ style: StyleRole) {
             let end = start + x + canvas.width(text)
-            guard x >= 0, end <= start + width,
-                canvas.freeColumns(start + x, end, y) == start + x..<end
-            else { return }
+            guard x >= 0, end <= start + width, canvas.isFree(start + x..<end, y) else { return }
             canvas.put(text, start + x, y, style)
         }
         let (now, time) = (column(of: sides.time), l10n.time(sides.time))

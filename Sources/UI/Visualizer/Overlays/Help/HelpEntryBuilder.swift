@@ -23,8 +23,7 @@ package struct HelpEntryBuilder: Localizing {
     /// A symbol is found by how it looks in either glyph set, and by each of its glyphs.
     private func entry(_ symbol: LegendSymbol) -> HelpEntry {
         let samples = Glyphs.symbolSets.map { symbol.plainSample(l10n, $0) }
-        let bracket = symbol == .probe ? "\(Glyphs.unicode.probeStart)" : ""
-        let glyphs = (samples[0] + bracket).filter { !$0.isASCII }.map(String.init)
+        let glyphs = samples[0].filter { !$0.isASCII }.map(String.init)
         var entry = HelpEntry(
             .symbol, samples[0], title: samples[0], meaning: symbol.meanings(l10n)[0],
             phrases: samples + glyphs)

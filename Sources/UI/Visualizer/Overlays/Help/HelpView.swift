@@ -91,17 +91,15 @@ struct HelpView: ScrollingPage, ModelLocalizing {
     /// Explains the symbols that the table and the timeline show now.
     private func legend(columns: Int) -> [StyledLine] {
         guard filter.isEmpty, let layout = model.layout else { return [] }
-        let shown = PanesView(model: model, layout: layout).symbols
-        let (term, glyphs) = (model.overview.exampleTerm, model.glyphs)
+        let panes = PanesView(model: model, layout: layout)
+        let (shown, glyphs) = (panes.symbols, model.glyphs)
+        let legend = panes.table?.legend(of: shown)
         let indent = 8
         let lines = LegendSymbol.allCases.filter(shown.contains).flatMap { symbol in
             let meaning = symbol.meanings(l10n)[0]
             return TextMetrics.wrap(meaning, columns: columns - indent, glyphs: glyphs).enumerated()
                 .map { index, text in
-                    let sample =
-                        index == 0
-                        ? symbol.sample(term: term(symbol), l10n, glyphs, hasTints: model.hasTints)
-                        : []
+                    let sample = index == 0 ? legend?.sample(of: symbol, glyphs) ?? [] : []
                     let rest =
                         indent - 1 - TextMetrics.width(sample.map(\.text).joined(), glyphs: glyphs)
                     let gap = StyledLine.Span(String(repeating: " ", count: max(1, rest)))

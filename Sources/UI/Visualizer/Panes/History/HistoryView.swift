@@ -53,7 +53,7 @@ struct HistoryView: View {
 
     /// The number of rows below *now*: the same whether playing or paused, so that nothing jumps.
     private func futureRows(in height: Int) -> Int {
-        guard model.playback.isForecastShown, height >= 4, !model.input.isActionListOpen else {
+        guard model.playback.isForecastShown, height >= 3, !model.input.isActionListOpen else {
             return 0
         }
         return height >= 9 ? min(HistoryView.maxForecastRows, height / 4 - 1) : 1

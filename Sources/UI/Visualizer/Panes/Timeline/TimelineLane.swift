@@ -142,26 +142,34 @@ struct TimelineLane {
         var (color, modifiers): (StyleRole, Modifiers) = (slice.term > 0 ? style : .border, [])
         switch slice.role {
         case nil:
-            (filler, color) = (glyphs.missing, .roleDown)
+            (filler, color) = (glyphs.missing, .messageLost)
             labels = ["\(glyphs.wall) \(l10n.say("rows.crashed")) ", "\(glyphs.wall)"]
-            if end - x < canvas.width(labels[0]) { canvas.symbols.insert(.crash) }
+            if end - x < canvas.width(labels[0]) { canvas.marks.symbols.insert(.crash) }
         case .leader:
-            (filler, color, modifiers) = (" ", style, [.solid, .bold])
+            (filler, color, modifiers) = (" ", style, .deep)
             let forms = l10n.forms("time.leads", ["term": slice.term])
             labels = forms.map { " \($0) " } + forms.suffix(2)
         case .candidate, .preCandidate:
-            (filler, color, modifiers) = (glyphs.campaign, style, [.pale, .bold])
+            (filler, color) = (glyphs.campaign, .roleCandidate)
             labels = end - x > 5 ? ["\(glyphs.campaign) t\(slice.term) "] : []
-            canvas.symbols.insert(.candidate)
+            canvas.marks.symbols.insert(.candidate)
         case .follower: labels = slice.term > 0 ? ["t\(slice.term)"] : []
         }
         let isCut = slice.role != nil && slice.reach != .majority
         if isCut, slice.role == .follower { color = .linkCut }
-        if isCut, filler != glyphs.campaign { filler = glyphs.wall }
-        canvas.fill(filler, x, end, y, color, modifiers)
+        if isCut, slice.role == .follower { filler = glyphs.dashedLine }
+        // Most of the lanes are followers' lines, so those stay in the background.
+        if filler == glyphs.horizontal, canvas.hasTints {
+            canvas.fill(filler, x, end, y, style, [slice.term > 0 ? .deep : .pale, .shape])
+        } else {
+            canvas.fill(filler, x, end, y, color, modifiers)
+        }
         let named = canvas.put(isNew ? canvas.fitting(labels, end - x) : "", x, y, color, modifiers)
         guard isCut else { return }
         let word = l10n.say(slice.reach == .nobody ? "time.isolated" : "time.minority")
-        canvas.put(canvas.fitting([" \(word) "], end - named - 1), named + 1, y, color, modifiers)
+        let forms: [String] = ["\(glyphs.wall) \(word) ", "\(glyphs.wall)"]
+        let text: String = canvas.fitting(forms, end - named)
+        canvas.put(text, named, y, color, modifiers)
+        if text == forms[1] { canvas.marks.symbols.insert(.crash) }
     }
 }

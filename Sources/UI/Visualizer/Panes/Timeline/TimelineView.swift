@@ -5,7 +5,7 @@ import Scenes
 import TerminalUI
 
 /// The timeline: a lane for each node with its terms, elections, leaderships, crashes and
-/// partitions. In a single row it shows the terms and their leaders, like Figure 5 of the paper.
+/// partitions. In a single row it shows the leaders and the elections, like Figure 5 of the paper.
 struct TimelineView: ModelLocalizing {
     @Shared var model: Model
     private let rect: Rect
@@ -15,7 +15,7 @@ struct TimelineView: ModelLocalizing {
         _model = Shared(wrappedValue: model)
         self.rect = rect
         let names = model.world.nodes.map { TextMetrics.width(model.l10n.name($0.id)) }.max() ?? 2
-        let title = model.l10n.say(rect.height > 1 ? "screen.time" : "time.terms")
+        let title = model.l10n.say("screen.time")
         let start = rect.x + max(min(names, rect.width / 8) + 4, TextMetrics.width(title) + 3)
         scale = TimelineScale(model, from: start, to: rect.maxX - 1)
     }
@@ -33,11 +33,22 @@ struct TimelineView: ModelLocalizing {
                 let name = TextMetrics.truncated(
                     l10n.name(lane.node), columns: scale.start - rect.x - 3,
                     glyphs: canvas.glyphs)
-                canvas.put(name, rect.x + 2, rect.y + 1 + row, .logUncommitted, .bold)
+                let style: StyleRole = nameStyle(of: lane.node)
+                canvas.put(
+                    name, rect.x + 2, rect.y + 1 + row, style, style == .textDim ? [] : .bold)
                 lane.draw(from: scale.start, rect.y + 1 + row, l10n, on: &canvas)
             }
             drawMarks(rect.y + 1 + lanes.count, on: &canvas)
             drawBranches(rect.y + 2 + lanes.count, on: &canvas)
+        }
+    }
+
+    private func nameStyle(of node: NodeID) -> StyleRole {
+        switch model.world.state(of: node).role {
+        case .leader: .roleLeader
+        case .candidate: .roleCandidate
+        case .preCandidate: .rolePreCandidate
+        case .follower, nil: .textDim
         }
     }
 
@@ -84,48 +95,59 @@ struct TimelineView: ModelLocalizing {
         canvas.put(glyphs.nowMarker, at: now, y, .eventNow, .bold)
     }
 
-    /// Draws one block for each term: solid while it has a leader, and pale while it has none.
+    /// Draws one block for each leader's term, and the elections between them.
     private func drawTerms(_ lanes: [TimelineLane], on canvas: inout Canvas) {
-        canvas.put(say("time.terms"), rect.x + 1, rect.y, .textDim)
-        var lastLed: Term = 0
-        let slices = (0..<scale.covered).map { column -> TermSlice in
-            var newest = TermSlice(term: 0, leader: nil)
-            var highest = 0
-            for lane in lanes {
-                guard let slice = lane.slices[column] else { continue }
-                highest = max(highest, slice.term)
-                if slice.role == .leader, slice.term >= newest.term {
-                    newest = TermSlice(term: slice.term, leader: lane.node)
-                }
-            }
-            // A candidate with a higher term does not end a leader's term, but a later leader does.
-            lastLed = max(lastLed, newest.term)
-            return newest.leader != nil && newest.term == lastLed
-                ? newest : TermSlice(term: highest, leader: nil)
-        }
+        canvas.put(say("screen.time"), rect.x + 2, rect.y, .title)
         let now = scale.x(of: scale.now)
-        for (columns, slice) in slices.runs {
+        for (columns, slice) in termSlices(of: lanes).runs {
             let (x, end) = (scale.start + columns.lowerBound, scale.start + columns.upperBound)
-            let (style, term) = (StyleRole.term(slice.term), slice.term)
-            guard let leader = slice.leader else {
-                canvas.fill(canvas.glyphs.missing, x, end, rect.y, style, .pale)
+            if let leader = slice.leader {
+                let style = StyleRole.term(slice.term)
+                var forms = l10n.forms("time.leadsTerm", ["term": slice.term, "node": leader])
+                let stale: NodeID? = model.world.leaders.first(where: \.isDeposed)?.id
+                if let stale, stale != leader, (x..<end).contains(now) {
+                    forms =
+                        forms.prefix(2).map { say("time.withStale", ["text": $0, "node": stale]) }
+                        + forms
+                }
+                canvas.fill(" ", x, end, rect.y, style, .deep)
+                let label = canvas.fitting(forms.map { " " + $0 } + forms.suffix(1), end - x)
+                canvas.put(label, x, rect.y, style, .deep)
+            } else if slice.hasCandidate {
+                canvas.fill(canvas.glyphs.campaign, x, end, rect.y, .roleCandidate)
+                canvas.marks.symbols.insert(.candidate)
+            } else {
+                canvas.fill(canvas.glyphs.horizontal, x, end, rect.y, .border)
                 // On an earlier period, the words would be read as a claim about the present.
                 let words = (x..<end).contains(now) ? [" \(say("rows.nobodyLeads")) "] : []
-                let label = canvas.fitting(words, end - x)
-                canvas.put(label, x, rect.y, style, .pale)
-                if label.isEmpty { canvas.symbols.insert(.noLeader) }
-                continue
+                canvas.put(canvas.fitting(words, end - x - 2), x + 1, rect.y, .textDim)
+                canvas.marks.symbols.insert(.noLeader)
             }
-            let forms = l10n.forms("time.termLedBy", ["term": term, "node": leader])
-            canvas.fill(" ", x, end, rect.y, style, .solid)
-            let label = canvas.fitting(forms.dropLast().map { " " + $0 } + forms.suffix(2), end - x)
-            canvas.put(label, x, rect.y, style, [.solid, .bold])
         }
         guard scale.now < scale.last else { return }
         // The "now" marker never hides a term's number or a leader's name.
         let below = Character(canvas.buffer[now, rect.y].scalar)
         let isText = below.isLetter || below.isNumber
         canvas.put(isText ? below : canvas.glyphs.nowMarker, at: now, rect.y, .eventNow, .bold)
+    }
+
+    private func termSlices(of lanes: [TimelineLane]) -> [TermSlice] {
+        var lastLed: Term = 0
+        return (0..<scale.covered).map { column in
+            var newest = TermSlice()
+            var hasCandidate = false
+            for lane in lanes {
+                guard let slice = lane.slices[column] else { continue }
+                if slice.role == .leader, slice.term >= newest.term {
+                    newest = TermSlice(term: slice.term, leader: lane.node)
+                }
+                if slice.role == .candidate || slice.role == .preCandidate { hasCandidate = true }
+            }
+            // A candidate with a higher term does not end a leader's term, but a later leader does.
+            lastLed = max(lastLed, newest.term)
+            let isLed: Bool = newest.leader != nil && newest.term == lastLed
+            return isLed ? newest : TermSlice(hasCandidate: hasCandidate)
+        }
     }
 
     /// Draws each mark's name below its position, moved right if it would overlap the previous one.
@@ -171,6 +193,7 @@ struct TimelineView: ModelLocalizing {
 }
 
 private struct TermSlice: Equatable {
-    let term: Term
-    let leader: NodeID?
+    var term: Term = 0
+    var leader: NodeID?
+    var hasCandidate = false
 }

@@ -12,7 +12,7 @@ struct RowList {
 
     /// A part, and the total to which it grows.
     private enum Step {
-        case nodeLines(Int), legend(Int), timeline(Int), pane(Int)
+        case nodeLines(Int), timeline(Int), pane(Int)
         /// A row for a partition's wall, so that the first partition costs the nodes no line.
         case wall
     }
@@ -23,31 +23,29 @@ struct RowList {
         guard let askedRows = request.askedRows else {
             return [
                 .wall,
-                .legend(1),
                 .pane(stacksPanes ? Rows.stackedPanes : Rows.smallestPane),
                 .nodeLines(2),
                 .pane(Rows.pane),
-                .timeline(Rows.timeline),
-                .legend(Rows.fullLegend),
                 .nodeLines(3),
+                .timeline(Rows.timeline),
+                .nodeLines(4),
                 lanes,
                 .pane(stacksPanes ? 2 * Rows.history : Rows.history),
-                .nodeLines(4),
                 .nodeLines(5),
+                .nodeLines(6),
             ]
         }
-        // A pane that the user has asked for moves ahead of the timeline and the legend.
+        // A pane that the user has asked for moves ahead of the timeline.
         return [
             .nodeLines(2),
-            .pane(Rows.belowTallNodes),
+            .pane(Rows.askedPaneBelowTallNodes),
             .nodeLines(3),
             .pane(askedRows),
             .timeline(Rows.timeline),
-            .legend(1),
-            .legend(Rows.fullLegend),
-            lanes,
             .nodeLines(4),
+            lanes,
             .nodeLines(5),
+            .nodeLines(6),
         ]
     }
 
@@ -61,15 +59,10 @@ struct RowList {
         return granted.spareWall > 0 ? lendingWall(to: granted.shares) : granted.shares
     }
 
-    /// Until there is a partition, the wall's row goes to a missing timeline, or else to the
-    /// legend's second row, or else to the pane.
+    /// Until there is a partition, the wall's row goes to a missing timeline, or else to the pane.
     private func lendingWall(to granted: RowShares) -> RowShares {
         var shares = granted
-        if shares.timeline == 0, request.hasTimeline {
-            shares.timeline = Rows.timeline
-        } else if shares.legend == 1 {
-            shares.legend = Rows.fullLegend
-        }
+        if shares.timeline == 0, request.hasTimeline { shares.timeline = Rows.timeline }
         return shares
     }
 
@@ -77,7 +70,6 @@ struct RowList {
     private func isWanted(_ step: Step) -> Bool {
         switch step {
         case .nodeLines(let lines): lines <= request.maxNodeLines
-        case .legend: request.hasLegend
         case .timeline(let rows): rows > Rows.timeline ? request.hasLanes : request.hasTimeline
         case .pane: true
         // An actual wall is part of the table.
@@ -88,8 +80,7 @@ struct RowList {
     private func height(of grants: Grants) -> Int {
         let table = NodeTableMetrics.height(
             nodes: request.nodes, walls: request.walls, lines: grants.shares.nodeLines)
-        return table + grants.spareWall + grants.shares.legend + grants.shares.timeline
-            + grants.pane
+        return table + grants.spareWall + grants.shares.timeline + grants.pane
     }
 
     /// What the steps so far have given out.
@@ -102,7 +93,6 @@ struct RowList {
             var next = self
             switch step {
             case .nodeLines(let lines): next.shares.nodeLines = lines
-            case .legend(let rows): next.shares.legend = rows
             case .timeline(let rows): next.shares.timeline = rows
             case .pane(let rows): next.pane = max(pane, rows)
             case .wall: next.spareWall = 1

@@ -7,7 +7,6 @@ import NodeTable
 struct RowShares {
     /// The lines of each node.
     var nodeLines = 1
-    var legend = 0
     /// One row for the terms, and with lanes, one more for each node.
     var timeline = 0
 }
@@ -19,7 +18,6 @@ struct RowRequest {
     /// The rows that separate the sides of a partition.
     let walls: Int
     let maxNodeLines: Int
-    let hasLegend: Bool
     let hasTimeline: Bool
     /// Whether the timeline may have a lane for each node.
     let hasLanes: Bool
@@ -38,7 +36,9 @@ struct RowRequest {
 
 /// The heights of the parts below the table. A pane's height includes its title.
 enum Rows {
-    static let fullLegend = 2
+    /// The full legend, and what it gets if a pane would be left too little.
+    static let legend = 3
+    static let tightLegend = 2
     /// The timeline without its lanes.
     static let timeline = 1
     /// A title and one line, such as the latest event.
@@ -47,14 +47,14 @@ enum Rows {
     static let pane = 4
     /// Two such panes, one above the other.
     static let stackedPanes = 2 * pane
-    /// History with eight rows. From there on, air between the nodes helps more than older events.
-    static let history = 9
+    /// History with six rows. From there on, larger nodes help more than older events.
+    static let history = 7
     /// A pane that the user has asked for.
     static let askedPane = 10
     /// A diagram that the user has asked for, with room for its notes.
     static let askedDiagram = 13
     /// The lanes are a luxury, so they must leave a pane that was asked for even more.
     static let askedPaneBelowLanes = 14
-    /// What a node's third line must leave: the legend, the timeline and a pane.
-    static let belowTallNodes = fullLegend + timeline + pane
+    /// What a node's third line must leave of a pane that was asked for.
+    static let askedPaneBelowTallNodes = 7
 }

@@ -1,0 +1,149 @@
+import Narrators
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// Chooses the words beside a node's log, the most important first.
+struct NodeNotes: Localizing {
+    let scene: Scene
+    let node: SceneNode
+    let cards: CardColumns
+    let band: Band
+
+    var l10n: Localizer { scene.l10n }
+
+    /// - Parameter leftByFrame: the words that a snapshot's frame has had no room for.
+    func notes(leftByFrame: [[String]]) -> [Note] {
+        var notes: [Note] = repair + snapshots(leftByFrame: leftByFrame)
+        if node.status.lastIndex == nil { notes.append(Note([l10n.unknown], .dim)) }
+        if let note = node.note, note.isUrgent {
+            notes.append(Note(note.forms, Ink(note.style), isVital: true))
+        }
+        if let request = node.request { notes.append(note(on: request)) }
+        if let note = node.note, !note.isUrgent {
+            var words = Note(note.forms, node.isGray ? .gray : Ink(note.style))
+            // The cells show a conflict too.
+            words.mayHideLine = note.style != .logConflict
+            notes.append(words)
+        }
+        // A page's captions refer to these.
+        notes += (node.remarks + [node.snapshotContents]).map { Note($0, .text, isVital: true) }
+        notes += sentSnapshots
+        if let range = node.undeletedEntries {
+            let forms: [String] = forms("grid.undeleted", ["range": range.text(scene.glyphs)])
+            notes.append(Note(forms, Ink(.noticeWarning)))
+        }
+        return (notes + selectedFields + heartbeat).filter { !$0.forms.isEmpty }
+    }
+
+    private var repair: [Note] {
+        if let dropped = node.dropped {
+            let forms: [String] =
+                forms("rows.deletedEntries", ["entries": l10n.entries(dropped.indices)])
+                + forms("focus.dropped")
+            return [Note(forms, Ink(.noticeError, .bold), isVital: true)]
+        }
+        guard let check = node.check else { return [] }
+        // Without a base, there is no mark at the entry.
+        let forms: [String] = band.base == nil ? check.summary : check.locatedAnswer
+        return [Note(forms, Ink(check.style, .bold), isVital: true)]
+    }
+
+    private func snapshots(leftByFrame: [[String]]) -> [Note] {
+        guard let progress = node.incomingSnapshot else {
+            let forms: [String] = node.needsSnapshot ? forms("snapshot.label.needed") : []
+            return [Note(forms, node.isGray ? .gray : Ink(.noticeWarning))]
+        }
+        let ink = Ink(progress.isInterrupted ? .linkCut : .messageSnapshot, .bold)
+        let attempt: SnapshotAttempt = progress.attempt
+        guard attempt.hasReplacedLog else {
+            let hasRestarted: Bool = attempt.setback != nil && !progress.isInterrupted
+            return leftByFrame.map { Note($0, ink, isVital: true) }
+                + [Note(hasRestarted ? forms("snapshot.label.startedOver") : [], .soft)]
+        }
+        let isUnloaded: Bool = !attempt.hasReplacedData && attempt.formerData != nil
+        return [
+            Note(SnapshotFormatter(progress, l10n).labels, ink, isVital: true),
+            Note(isUnloaded ? forms("data.notLoaded") : [], Ink(.noticeWarning)),
+        ]
+    }
+
+    /// Several receivers share a snapshot.
+    private var sentSnapshots: [Note] {
+        guard let newest = node.sentSnapshots.last else { return [] }
+        let stage: SnapshotAttempt.Stage = newest.attempt.stage
+        let nodes: String = l10n.list(
+            NodeSet(node.sentSnapshots.filter { $0.attempt.stage == stage }.map(\.attempt.receiver))
+        )
+        let names: [String] = [SnapshotFormatter(newest, l10n).name, say("snapshot.label.unnamed")]
+        if stage > .generating {
+            let addressed: [String] = names.map {
+                say("snapshot.label.addressed", ["name": $0, "nodes": nodes])
+            }
+            let contents: [String] = newest.attempt.data.map(scene.dataFormatter.forms) ?? []
+            return [Note(contents.map { "\(addressed[0]): \($0)" } + addressed, .soft)]
+        }
+        return [Note(forms("card.generating", ["nodes": nodes]), .soft)]
+    }
+
+    private func note(on request: UserRequest) -> Note {
+        let ink: Ink =
+            switch request.outcome {
+            case .waiting, .forwarded: .text
+            case .unknown, .refusal(.staleCommand): Ink(.noticeWarning, .bold)
+            default: Ink(request.isSuccess ? .messageReplyOK : .messageReplyNo, .bold)
+            }
+        return Note(UserRequestFormatter(request, l10n).labels, ink, isVital: true)
+    }
+
+    /// What the card of the selected node has no room for.
+    private var selectedFields: [Note] {
+        guard scene.cursor.node == node.id, !scene.isFocused else { return [] }
+        var notes: [Note] = []
+        if cards.data == nil, let data = node.data {
+            notes.append(Note(scene.dataFormatter.labeledForms(data.map), .soft))
+        }
+        if cards.vote == nil, let vote = node.values[.vote] {
+            let hasVoted: Bool = vote != .node(.none)
+            let text: String =
+                hasVoted ? say("grid.voted", ["node": vote.text(l10n)]) : say("grid.noVote")
+            notes.append(Note([text], .soft))
+        }
+        if let timer = node.timer, timer.isElection, !scene.isMoving {
+            notes.append(Note(forms("page.timeoutIn", ["left": timer.text(l10n)]), .soft))
+        }
+        return notes
+    }
+
+    /// A leader has no election timer. The digits of its other timer would flicker while it plays.
+    private var heartbeat: [Note] {
+        guard let timer = node.timer, !timer.isElection, !scene.isMoving, !node.isGray,
+            scene.isFocused || scene.cursor.node == node.id
+        else { return [] }
+        return [Note(forms("grid.heartbeatIn", ["left": timer.text(l10n)]), .dim)]
+    }
+
+    /// The leader's matchIndex and nextIndex for the node, while they say more than its log does.
+    var progress: Note? {
+        guard let progress = node.progress else { return nil }
+        let isSelected: Bool = scene.cursor.row == node.id
+        let isReachable: Bool = scene.sides.contains {
+            $0.contains(node.id) && $0.contains(progress.leader)
+        }
+        guard isSelected || isReachable && isBehind else { return nil }
+        let (match, next) = (progress.indexes.match, progress.indexes.next)
+        var forms: [String] = forms(
+            l10n.wording == .tinykv ? "wire.labProgress" : "wire.progress",
+            ["match": match, "next": next])
+        if let owner = progress.owner { forms = forms.map { "\(l10n.name(owner)): \($0)" } }
+        let isOfInterest: Bool = isSelected || node.isUnderRepair && node.status.isUp
+        return Note(forms, isOfInterest ? Ink(.roleLeader) : .dim, isVital: isOfInterest)
+    }
+
+    /// In tight rows, the numbers of an ordinary write would crowd out its messages.
+    private var isBehind: Bool {
+        guard let missing = node.log.standing?.missing else { return node.isUnderRepair }
+        return band.top != nil || node.isUnderRepair
+            || missing.entries.lowerBound <= scene.committed && node.arrivingAppends.isEmpty
+    }
+}

@@ -1,0 +1,211 @@
+import Narrators
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// Draws one frame of a `NodeTableView`. What is drawn first has the first claim on the room: cards
+/// and logs, then wires with what is on them, then notes, and last of all captions and the heading.
+struct TablePainter: Localizing {
+    private let table: NodeTableView
+    /// The column after each node's log, by `arrayIndex`.
+    private var logEnds: [Int]
+    /// The words that each snapshot's frame has had no room for.
+    private var leftByFrames: [NodeID: [[String]]] = [:]
+    /// The vital notes that have found no room beside their nodes.
+    private var homeless: [Note] = []
+
+    private var scene: Scene { table.scene }
+    var l10n: Localizer { table.scene.l10n }
+
+    init(_ table: NodeTableView) {
+        self.table = table
+        logEnds = Array(repeating: table.cards.end - 1, count: table.scene.nodes.count)
+    }
+
+    mutating func draw(on canvas: inout Canvas) {
+        drawNodes(on: &canvas)
+        var wiring = Wiring(scene, table.sides, table.layout, logEnds: logEnds)
+        let words: [NodeID: [Note]] = wiring.drawWires(on: &canvas)
+        for side in table.sides where !side.race.isEmpty {
+            for (id, band) in table.layout.nodes where side.side.contains(id) {
+                TimerRace(scene: scene, columns: side.race).draw(scene[id], in: band, on: &canvas)
+            }
+        }
+        for (id, band) in table.layout.nodes {
+            drawNotes(of: scene[id], in: band, first: words[id] ?? [], wiring.views, on: &canvas)
+        }
+        var missing: [Int] = table.hasWires ? wiring.drawRest(on: &canvas) : []
+        drawWalls(on: &canvas)
+        drawHiddenNodes(counting: &missing, on: &canvas)
+        drawHeading(wiring.views, counting: missing, on: &canvas)
+        if let point = table.ballotCursor {
+            canvas.put(canvas.glyphs.now, at: point.x, point.y, .cursor)
+        }
+        let below: Int = canvas.area.y + table.metrics.height
+        let room: Range<Int> = span(table.cards.card.lowerBound, canvas.area.maxX)
+        canvas.putFirst(scene.footnote, in: room, below, Ink.text.bold)
+    }
+
+    private mutating func drawNodes(on canvas: inout Canvas) {
+        var cards = NodeCards(scene, table.cards)
+        var logs: LogRow? = table.axis.map { LogRow(scene, $0) }
+        for (id, band) in table.layout.nodes {
+            let node: SceneNode = scene[id]
+            cards.draw(node, in: band, on: &canvas)
+            guard let axis = table.axis else { continue }
+            var end: Int
+            if let frame = table.snapshotFrame(of: node, in: band) {
+                let logEnd: Int = logs?.draw(node, in: frame.logBand, on: &canvas) ?? axis.start
+                leftByFrames[id] = frame.draw(besideLog: logEnd, on: &canvas)
+                end = band.isTall ? frame.columns.upperBound : logEnd
+                if let base = band.base { canvas.claim(frame.columns, base) }
+            } else {
+                end = logs?.draw(node, in: band, on: &canvas) ?? axis.start
+                end = logs?.drawSlots(of: node, after: end, in: band, on: &canvas) ?? end
+                let cursor: LogIndex? = scene.cursor.entry.flatMap {
+                    $0.node == id ? $0.index : nil
+                }
+                LogMarks(node: node, axis: axis, band: band, l10n: l10n)
+                    .draw(cursor: cursor, on: &canvas)
+            }
+            if end > axis.start { logEnds[id.arrayIndex] = end }
+        }
+    }
+
+    /// - Parameter first: the words of the node's tally that are still to be placed.
+    private mutating func drawNotes(
+        of node: SceneNode, in band: Band, first: [Note], _ hubs: [HubView], on canvas: inout Canvas
+    ) {
+        let chooser = NodeNotes(scene: scene, node: node, cards: table.cards, band: band)
+        let unframed: [[String]] =
+            table.axis == nil
+            ? node.incomingSnapshot.map { [SnapshotFormatter($0, l10n).labels] } ?? [] : []
+        var notes: [Note] = first + chooser.notes(leftByFrame: leftByFrames[node.id] ?? unframed)
+        let columns: Range<Int> = span(logEnds[node.id.arrayIndex], table.right)
+        if let progress = chooser.progress {
+            // It is what the leader knows, so it stands at the leader's end of the wire.
+            let rows: [Int] = band.base.map { [$0] } ?? []
+            let wire: Range<Int>? = hubs.first { $0.hub.node == node.progress?.leader }?.routes
+                .first { $0.peer == node.id }?.columns
+            let isPlaced: Bool =
+                canvas.place(
+                    progress.forms, in: wire ?? columns, rows: rows, near: Canvas.rightEnd,
+                    progress.ink)
+                != nil
+            if !isPlaced, progress.isVital { notes.append(progress) }
+        }
+        guard !notes.isEmpty else { return }
+
+        var space: NoteSpace = space(of: node.id, in: band, columns, hubs, canvas)
+        homeless += space.draw(notes, on: &canvas).filter(\.isVital).map { note in
+            Note(note.forms.map { "\(l10n.name(node.id)): \($0)" }, note.ink)
+        }
+    }
+
+    private func space(
+        of node: NodeID, in band: Band, _ columns: Range<Int>, _ hubs: [HubView], _ canvas: Canvas
+    ) -> NoteSpace {
+        let lines: [Int] = Array(span(band.text.lowerBound, band.rail + 1))
+        if let own = hubs.last(where: { $0.hub.node == node && $0.hub.isActive }) {
+            let desk: Range<Int> = own.hub.hasWires ? own.desk : columns
+            // The tally has the first line to itself.
+            let good: [Int] = band.text.dropFirst(own.hasTally ? 1 : 0).map { $0 }
+            let poor: [Int] = lines.filter { !good.contains($0) }.reversed()
+            return NoteSpace(good: good.map { ($0, desk) }, poor: poor.map { ($0, desk) }, canvas)
+        }
+        let hasWire: Bool = hubs.contains {
+            $0.hub.hasWires && $0.routes.contains { $0.peer == node }
+        }
+        let good: [Int] = hasWire ? band.rowsBesideWire : lines
+        return NoteSpace(
+            good: good.map { ($0, columns) }, poor: hasWire ? [(band.wire, columns)] : [], canvas)
+    }
+
+    private func drawWalls(on canvas: inout Canvas) {
+        guard let band = table.layout.nodes.first?.band, scene.sides.count > 1 else { return }
+        for (y, (above, below)) in zip(
+            table.layout.walls, zip(scene.sides, scene.sides.dropFirst()))
+        {
+            PartitionWall(
+                scene: scene, above: above, below: below, y: y, ink: PartitionWall.ink(in: band)
+            ).draw(on: &canvas)
+        }
+    }
+
+    /// Sums up the nodes that have no row, with their messages and their votes.
+    private func drawHiddenNodes(counting missing: inout [Int], on canvas: inout Canvas) {
+        guard table.layout.nodes.count < scene.nodes.count else { return }
+        let shown = NodeSet(table.layout.nodes.map(\.id))
+        let hidden: [SceneNode] = scene.nodes.filter { !shown.contains($0.id) }
+        let y: Int = canvas.area.y + table.metrics.height - 1
+        let areFollowers: Bool = hidden.allSatisfy { $0.status.role == .follower }
+        let text: String = say(
+            areFollowers ? "grid.moreFollowers" : "grid.moreNodes", count: hidden.count)
+        let row: Range<Int> = span(table.cards.card.lowerBound, table.right)
+        canvas.putFirst(["\(canvas.glyphs.ellipsis) \(text)"], in: row, y, .dim)
+        if !missing.isEmpty,
+            canvas.place(
+                forms("wire.more", count: missing.count), in: row, rows: [y], near: Canvas.leftEnd,
+                .dim) != nil
+        {
+            canvas.marks.countedMessages += missing
+            missing = []
+        }
+        for hub in table.sides.flatMap(\.hubs) {
+            guard let campaign = hub.campaign?.campaign else { continue }
+            let answers: [Ballot.Answer?] = hidden.map { campaign[$0.id].answer }
+            let refusals: Int = answers.count { if case .no = $0 { true } else { false } }
+            let sums = forms(
+                "ballot.hidden", ["yes": answers.count { $0 == .yes }, "no": refusals])
+            canvas.place(sums, in: hub.columns, rows: [y], near: Canvas.rightEnd, .dim)
+        }
+    }
+
+    /// - Parameter missing: the messages that nothing else shows.
+    private func drawHeading(_ hubs: [HubView], counting missing: [Int], on canvas: inout Canvas) {
+        let y: Int = canvas.area.y
+        let heading = TableHeading(scene: scene, cards: table.cards, y: y)
+        let row: Range<Int> = span(0, table.right + 1)
+        if let axis = table.axis { heading.drawIndexes(of: axis, on: &canvas) }
+        // Above the cards, words take the place of headings that a reader has had time to learn.
+        let aboveCards: Range<Int> = span(0, table.cards.end)
+        var omitted: [String] = heading.note(onOmitted: table.sides.flatMap(\.omitted))
+        if !missing.isEmpty {
+            let counts: [String] = forms("wire.more", count: missing.count)
+            let both: [String] = omitted.suffix(1).flatMap { campaigns in
+                counts.dropLast().map {
+                    say("wire.moreOfBoth", ["campaigns": campaigns, "messages": $0])
+                }
+            }
+            let text: String? = canvas.place(
+                both + counts, in: aboveCards, rows: [y], near: Canvas.leftEnd, .dim)
+            if let text {
+                canvas.marks.countedMessages += missing
+                if both.contains(text) { omitted = [] }
+            }
+        }
+        for note in homeless {
+            canvas.place(note.forms, in: row, rows: [y], near: Canvas.rightEnd, note.ink)
+        }
+        for (side, top) in zip(table.sides, [y] + table.layout.walls) {
+            heading.drawTitles(
+                of: hubs.filter { side.side.contains($0.hub.node) }, top, on: &canvas)
+        }
+        let hasOpenRivals: Bool = table.sides.flatMap(\.omitted).contains { $0.outcome == .running }
+        if !hasOpenRivals { heading.drawCardHeadings(on: &canvas) }
+        canvas.place(omitted, in: row, rows: [y], near: Canvas.leftEnd, .dim)
+        if hasOpenRivals { heading.drawCardHeadings(on: &canvas) }
+        var isTimerNamed: Bool = heading.drawTimerHeading(on: &canvas)
+        if let race = table.sides.first?.race, TimerRace(scene: scene, columns: race).isShown {
+            isTimerNamed = canvas.putFirst(forms("card.race"), in: race, y, .dim) || isTimerNamed
+        }
+        canvas.marks.isTimerNamed = isTimerNamed
+        let start: Int = table.axis?.end ?? table.cards.end
+        let free: Range<Int>? = canvas.freeRuns(in: span(start, table.right), y).max {
+            $0.count < $1.count
+        }
+        canvas.marks.legendRoom = free.map {
+            Rect(x: $0.lowerBound, y: y, width: $0.count, height: 1)
+        }
+    }
+}

@@ -1,0 +1,42 @@
+import Narrators
+import RaftSim
+import Scenes
+import TerminalUI
+
+/// With no leader and no candidate, the election timers take the place of the wires.
+struct TimerRace {
+    let scene: Scene
+    let columns: Range<Int>
+
+    static let usualWidth = 22
+    /// In less room, the bars would be no longer than those of the cards.
+    private static let leastWidth = 16
+    private static let digitsWidth = " 12 ticks".count
+
+    var isShown: Bool { columns.count >= Self.leastWidth }
+
+    func draw(_ node: SceneNode, in band: Band, on canvas: inout Canvas) {
+        guard isShown, let timer = node.timer, timer.isElection else { return }
+        let glyphs: Glyphs = canvas.glyphs
+        let isFirst: Bool = timer.isFirst && scene.revealsNextElection
+        // The first one has the color of the role that it is heading for.
+        let ink: Ink = isFirst && !node.isGray ? Ink(.roleCandidate) : .line
+        let fill: Ink = ink.with(ink == .line ? .deep : .bright).edge
+        let track: Range<Int> = columns.dropFirst().dropLast(Self.digitsWidth)
+        let bar: Range<Int> = track.prefix(timer.length(among: track.count))
+        if band.isTall, glyphs == .unicode {
+            canvas.fill(glyphs.lowerHalf, bar, band.wire - 1, fill)
+            canvas.claim(bar, band.wire - 1)
+        }
+        // Full blocks in neighboring rows would merge into one shape.
+        canvas.fill(band.base == nil ? glyphs.heavyLine : glyphs.barFull, bar, band.wire, fill)
+        canvas.claim(bar, band.wire)
+        let end: Int = canvas.put(
+            " " + timer.text(scene.l10n), bar.upperBound, band.wire, isFirst ? ink.bold : .soft)
+        guard isFirst else { return }
+        let forms: [String] = scene.forms("card.first", ["node": node.id]).map {
+            "  \(glyphs.arrowLeft) \($0)"
+        }
+        canvas.put(canvas.fitting(forms, columns.upperBound - end), end, band.wire, ink)
+    }
+}

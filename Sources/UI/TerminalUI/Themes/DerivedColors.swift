@@ -1,0 +1,72 @@
+/// The fills and plates of a theme at one color depth, each with a text color that is readable on
+/// it. They all come from the colors of the theme's roles, so that any theme has its own.
+struct DerivedColors: Equatable, Sendable {
+    struct Pair: Equatable, Sendable {
+        let ground: Color
+        let text: Color
+    }
+
+    /// By role, and then by fill. Empty for a role that has no color to derive them from.
+    private var fills: [[Pair]]
+    /// By plate, and then by the role of the text. Empty if the theme has no colors.
+    private var plates: [[Pair]] = []
+
+    /// Deriving takes time when the program starts, so only these roles have fills.
+    private static let filledRoles: [StyleRole] =
+        StyleRole.logTerms + StyleRole.plates + [
+            .roleLeader, .roleCandidate, .rolePreCandidate, .rolePaused, .messageVote, .notice,
+            .messageReplyOK, .messageReplyNo, .messageSnapshot, .messageLost, .messageDelayed,
+            .logConflict, .logSnapshot, .linkCut, .textDim,
+        ]
+    /// The roles of the text on a plate. Any other gets the plate's own text color.
+    private static let rolesOnPlates: [StyleRole] =
+        StyleRole.logTerms + [
+            .text, .textDim, .logUncommitted, .roleDown, .roleLearner, .rolePaused, .messageLost,
+            .noticeWarning,
+        ]
+
+    /// - Parameters:
+    ///   - exact: each role's style in true color.
+    ///   - shown: each role's style at the mixer's depth.
+    init(from exact: [Style], shown: [Style], _ mixer: ColorMixer) {
+        fills = Array(repeating: [], count: exact.count)
+        for role in Self.filledRoles {
+            let index = Int(role.rawValue)
+            guard let color = exact[index].ownColor else { continue }
+            fills[index] = Fill.allCases.map {
+                mixer.pair($0, of: color, for: role, shownAs: shown[index].ownColor ?? color)
+            }
+        }
+        for plate in StyleRole.plates {
+            guard let ground = colors(of: .pale, for: plate)?.ground else {
+                plates.append([])
+                continue
+            }
+            let plain = Pair(ground: ground, text: mixer.readable(nil, on: ground))
+            var pairs: [Pair] = Array(repeating: plain, count: exact.count)
+            for role in Self.rolesOnPlates {
+                let text: Color = mixer.readable(shown[Int(role.rawValue)].foreground, on: ground)
+                pairs[Int(role.rawValue)] = Pair(ground: ground, text: text)
+            }
+            plates.append(pairs)
+        }
+    }
+
+    func colors(of fill: Fill, for role: StyleRole) -> Pair? {
+        let pairs: [Pair] = fills[Int(role.rawValue)]
+        return pairs.isEmpty ? nil : pairs[Int(fill.rawValue) - 1]
+    }
+
+    /// - Parameter plate: one of `StyleRole.plates`.
+    func colors(of role: StyleRole, on plate: StyleRole) -> Pair? {
+        let pairs: [Pair] = plates[plate == StyleRole.plates[0] ? 0 : 1]
+        return pairs.isEmpty ? nil : pairs[Int(role.rawValue)]
+    }
+}
+
+extension Style {
+    /// The color by which a reader knows it; nil if that is the terminal's own, which is unknown.
+    fileprivate var ownColor: Color? {
+        [background, foreground].first { $0?.components != nil } ?? nil
+    }
+}
