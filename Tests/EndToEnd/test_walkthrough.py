@@ -42,16 +42,18 @@ def compile_module(module, *options, only=None):
 
 def test_the_marker_compiles(folder):
     guide = GUIDE.read_text()
-    method, sample = re.findall(r"^   ```swift\n(.*?)   ```", guide, re.M | re.S)
+    method, sign, sample = re.findall(r"^   ```swift\n(.*?)   ```", guide, re.M | re.S)
     call = re.search(r"put `(.*?)` first in `markers", guide)[1]
     # In a replacement, @ stands for the text that was found.
     scenes = copy_module("Scenes", folder)
-    edit(scenes / "LegendSymbol.swift", "case counted,", "@ commitIndex,")
+    edit(scenes / "LegendSymbol.swift", "case conflicting,", "@ commitIndex,")
+    edit(scenes / "LegendSymbol.swift", "case .conflicting,", "@ .commitIndex,")
     edit(scenes / "Nodes/LogMarker.swift", "countedCopy(in: log) +", f"{call} @")
     edit(scenes / "Nodes/LogMarker.swift", "private func countedCopy", method + "@")
     compile_module(scenes, "-emit-module", "-o", folder / "Scenes.swiftmodule")
     table = copy_module("NodeTable", folder)
-    edit(table / "LegendSymbol+Sample.swift", "case .countedCopy:", sample + "@")
+    edit(table / "Logs/LogMarks.swift", "case .matchIndex:", sign + "@")
+    edit(table / "Legend/LegendSymbol+Sample.swift", "case .countedCopy:", sample + "@")
     compile_module(table, "-typecheck")
 
 
