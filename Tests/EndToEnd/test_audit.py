@@ -31,6 +31,19 @@ def test_every_statement_is_true(report: Report) -> None:
     assert report.false.total() == 0, report.summary()
 
 
+@pytest.mark.parametrize(
+    "key",
+    [
+        *("frame-state", "frame-follows", "frame-cell-state", "frame-compacted", "frame-boxes"),
+        *("html-side", "html-votes", "html-ballot", "html-chunks"),
+        *("grid.compacted", "grid.chunks", "snapshot.label.from", "snapshot.label.addressed"),
+    ],
+)
+def test_pictures_are_understood(report: Report, key: str) -> None:
+    """These checks depend on a pattern, and would pass if it matched nothing."""
+    assert report.judged[key] > 0
+
+
 def test_sessions_reach_every_situation(report: Report) -> None:
     assert [name for name in SITUATIONS if not report.situations[name]] == []
 

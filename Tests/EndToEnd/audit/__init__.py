@@ -6,7 +6,7 @@
    tells which template and which values each `sentence` of an answer came from.
 3. `history`, `truth`, `attempts` and `user_requests` derive the facts from the reports alone.
 4. `predicates` judge the sentences, and `pictures` judges a frame and a web page's data.
-   It passes their `labels` to the same predicates.
+   It reads the frame's `node_table`, and passes `labels` and `tallies` to the same predicates.
 
 `auditor` runs these steps for each seed, and collects the verdicts in a `report`.
 """

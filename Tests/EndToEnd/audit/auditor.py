@@ -58,7 +58,7 @@ def audit_session(program: Program, catalog: Catalog, session: Session, report: 
             text = sentence.line.text
             statement = Statement(sentence.key, session, answer.moment, answer.question, text)
             report.add(statement, judge(sentence, truths[answer.moment.number]))
-    examiners = [small_frames] if session.is_closeup else [pictures, small_frames]
+    examiners = [pictures, small_frames]
     if not session.is_closeup or session.is_played:
         examiners.append(commentary)
     for examiner in examiners:

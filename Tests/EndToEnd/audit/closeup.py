@@ -6,7 +6,7 @@ It is the only kind of session with asynchronous writes.
 from .episodes import RULE_SETS
 from .player import Player
 from .program import Program
-from .session import Session
+from .session import ONE_LINE_ROWS, Session
 from .walkthrough import LEADER, MAX_STEPS, RECEIVER
 
 NEWCOMER = 4
@@ -41,9 +41,9 @@ def look_closely(program: Program, seed: int) -> Session:
         _watch(player, set(), "commitAdvanced")
         _watch(player, {"persisted", "sending"}, "applied")
         _watch(player, WORKER_STAGES, "truncated", "compacted")
-        player.draw()
+        player.draw(ONE_LINE_ROWS)
         player.do("run 60ms")
-        player.draw("160x24")
+        player.draw("160x24", id=LEADER)
         player.draw(view="snapshots")
         player.do(f"restart n{RECEIVER}")
         _watch(player, WORKER_STAGES, "snapshotApplied")

@@ -21,7 +21,7 @@ from .session import Session
 from .truth import Truth
 
 COLUMNS, ROWS = 80, 24
-CLOCK = re.compile(r"(\d+\.\d+)s ─")
+CLOCK = re.compile(r"^─ History .* (\d+\.\d+)s$", re.M)
 # The templates of History's rows, and playback's own.
 FAMILIES = ("playback.", "event.", "fact.", "store.", "transfer.", "client.", "members.")
 # What a placeholder can stand for, unless it is a number or a node.
@@ -45,7 +45,9 @@ def judge(
         for variants in catalog.messages[key].values()
         for variant in variants
     ]
-    frames = _frames(program, session.script(truth.now))
+    frames = list(_frames(program, session.script(truth.now)))
+    if not frames:
+        raise RuntimeError(f"seed {session.seed}: no frame of the cast shows the time")
     for (since_ms, before), (until_ms, text) in pairwise(frames):
         if not text or text == before:
             continue
@@ -72,8 +74,8 @@ def _frames(program: Program, script: str) -> Iterator[tuple[int, str]]:
         if kind != "o":
             continue
         stream.feed(output)
-        first, second, status = (
-            "".join(screen.buffer[y][x].data for x in range(COLUMNS)).strip() for y in range(3)
-        )
-        if clock := CLOCK.search(status):
+        rows = [screen.buffer[y] for y in range(ROWS)]
+        lines = ["".join(row[x].data for x in range(COLUMNS)).strip() for row in rows]
+        first, second = lines[:2]
+        if clock := CLOCK.search("\n".join(lines)):
             yield round(float(clock[1]) * 1000), "" if second else first

@@ -10,10 +10,12 @@ from .catalog import PLACEHOLDER, Catalog
 from .cluster import Moment
 from .sentence import Answer, Line, Sentence
 
-KEYS = re.compile(
-    r"(snapshot|ending)\.label\..*|data\.(labeled|notLoaded)|grid\.(chunks|onDisk|undeleted)"
-    r"|export\.generating|snapshot\.startedOver|page\.interrupted"
+SHARED_KEYS = (
+    r"(snapshot|ending)\.label\..*|data\.(labeled|notLoaded)|grid\.(chunks|undeleted)"
+    r"|snapshot\.startedOver|page\.interrupted"
 )
+FRAME_KEYS = re.compile(rf"{SHARED_KEYS}|card\.generating")
+PAGE_KEYS = re.compile(rf"{SHARED_KEYS}|export\.generating")
 # What a placeholder can stand for, unless it is a number or a node.
 VALUES = {
     "name": r"snapshot(?: [\d–]+)?",
@@ -27,12 +29,14 @@ VALUES = {
     "reason": r".+",
     "state": r".+",
     "value": r"[^)]+",
+    "needs": r"needs .+",
+    "voters": r"\d+(?: voters?)?",
     "fates": r"\d+ \w+(?:, \d+ \w+)*",
 }
 
 
 class LabelReader:
-    def __init__(self, catalog: Catalog, keys: re.Pattern[str] = KEYS) -> None:
+    def __init__(self, catalog: Catalog, keys: re.Pattern[str]) -> None:
         self.patterns = [
             (key, pattern_of(variant, VALUES))
             for key in filter(keys.fullmatch, catalog.keys)

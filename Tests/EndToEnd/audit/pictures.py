@@ -8,22 +8,29 @@ from typing import NamedTuple
 
 from . import predicates
 from .catalog import Catalog
-from .cluster import Node, Record, majority_of
-from .labels import LabelReader
+from .cluster import Entry, Node, Record, majority_of
+from .labels import FRAME_KEYS, PAGE_KEYS, LabelReader
+from .node_table import Cell, NodeRow, NodeTable, Phrase, Side, State, read_table
 from .program import Program
 from .report import Statement
-from .sentence import counts, shares
+from .sentence import Sentence, counts, shares
 from .session import HEADER, Session
+from .tallies import TALLY, TallyReader, boxes_and_numbers, campaign_above, campaign_heading
 from .truth import Truth
 
 FRAMES_PER_SESSION = 2
-NODE_ROW = re.compile(r"^. n(\d) (.*?) +(?:term |t)(\d+) +commit(?:ted)? +(\d+)", re.M)
-# A node's first line, and the indented ones below it.
-NODE_BLOCK = re.compile(r"^. n(\d) (.* commit.*(?:\n  (?!n\d ).*)*)", re.M)
-BALLOT_HEADING = re.compile(r"^(.*?)(?:would )?(?:vote )?(?:for )?n\d\?", re.M)
-DATA_LINE = re.compile(r"━ (\d+ keys?[^━\n]*|k\d+=[^━\n]*) ━")
-LABEL_BORDER = re.compile(r"  +|[\n\[\]\u2500-\u259f]")
-TITLE = re.compile(r"^─ term (\d+) ─.*?(?:majority|joint consensus): ([^─]*)", re.M)
+MAJORITY = re.compile(r"^─ History .*?(?:majority|joint consensus): ([^─·]*)", re.M)
+# What the table adds to a snapshot's label, and the chunks that it counts there.
+SNAPSHOT_SUFFIX = re.compile(
+    r", to replace this log$|(?<=chunks) received$|: (?P<chunks>\d+/\d+)$|(?<=for n\d): .*"
+)
+ROLES = {
+    "leader": r"(stale )?LEADER",
+    "candidate": r"candidate",
+    "precandidate": r"pre-vote",
+    "follower": r"follower|follows n\d|learner|new|removed|(voter, )?(joining|leaving)",
+    "down": r"crashed",
+}
 LETTERS = {"follower": "F", "candidate": "C", "precandidate": "P", "leader": "L", "down": "X"}
 
 
@@ -45,15 +52,16 @@ class Label(NamedTuple):
     must_be_known: bool = True
 
 
-Finding = Comparison | Label
+Finding = Comparison | Label | Sentence
 
 
 def judge(
     program: Program, catalog: Catalog, session: Session, truths: list[Truth]
 ) -> Iterator[tuple[Statement, bool | None]]:
-    reader = LabelReader(catalog)
-    for view, examine in (("frame", _frames), ("html", _page)):
-        for truth, finding in examine(program, session, truths):
+    tallies = TallyReader(catalog)
+    for view, examine, keys in (("frame", _frames, FRAME_KEYS), ("html", _page, PAGE_KEYS)):
+        reader = LabelReader(catalog, keys)
+        for truth, finding in examine(program, session, truths, tallies):
             for key, text, verdict in _verdicts(view, finding, reader, truth):
                 yield Statement(key, session, truth.now, f"export --{view}", text), verdict
 
@@ -63,6 +71,8 @@ def _verdicts(
 ) -> Iterator[tuple[str, str, bool | None]]:
     if isinstance(finding, Comparison):
         yield f"{view}-{finding.name}", str(finding), finding.shown == finding.true
+    elif isinstance(finding, Sentence):
+        yield finding.key, finding.line.text, predicates.judge(finding, truth)
     elif sentence := reader.read(finding.text, finding.node, truth.now):
         yield sentence.key, sentence.line.text, predicates.judge(sentence, truth)
     elif finding.must_be_known:
@@ -78,62 +88,155 @@ def _majority_sizes(truth: Truth) -> list[int]:
     return [size for half in old_then_new for size in (majority_of(half), len(half))]
 
 
+def _tally(text: str, id: int, about: str, truth: Truth, reader: TallyReader) -> Iterator[Finding]:
+    for sentence in reader.read_tally(text, id, truth.now, about):
+        yield sentence or Label(text, id)
+    if pair := boxes_and_numbers(text):
+        yield Comparison("boxes", *pair, id)
+
+
+def _is_conflicting(entry: Entry, truth: Truth) -> bool:
+    return truth.is_lost(entry) or truth.conflicts_with_leader(entry)
+
+
 # The screen
 
 
 def _frames(
-    program: Program, session: Session, truths: list[Truth]
+    program: Program, session: Session, truths: list[Truth], reader: TallyReader
 ) -> Iterator[tuple[Truth, Finding]]:
-    highlights = [truths[number] for number in session.highlights]
+    highlights = [] if session.is_closeup else list(session.highlights)
     random.Random(session.seed).shuffle(highlights)
-    for truth in highlights[:FRAMES_PER_SESSION]:
+    for number in highlights[:FRAMES_PER_SESSION] + session.pictures:
+        truth = truths[number]
         script = session.script(truth.now)
         frame = program.output("export", "-", "--frame", "-", "--size", "160x60", input=script)
-        for finding in (*_frame(frame, truth), *_frame_labels(frame)):
+        for finding in _frame(frame, truth, reader):
             yield truth, finding
 
 
-def _frame(frame: str, truth: Truth) -> Iterator[Comparison]:
-    title = TITLE.search(frame)
-    yield Comparison("term", title and int(title[1]), _current_term(truth))
-    yield Comparison("majority", title and counts(title[2]), _majority_sizes(truth))
-    if title:
-        is_leaderless = re.search(r"no (current )?leader", title[0]) is not None
-        yield Comparison("leaderless", is_leaderless, truth.leader is None)
-    rows = NODE_ROW.findall(frame)
-    yield Comparison("nodes", {int(id) for id, *_ in rows}, set(truth.nodes))
-    for id, role, term, commit in rows:
-        node = truth.nodes[int(id)]
-        if node.id in truth.now.running:
-            yield Comparison("state", (int(term), int(commit)), (node.term, node.commit), node.id)
-            yield Comparison("stale", "stale" in role, node.id in truth.deposed, node.id)
+def _frame(frame: str, truth: Truth, reader: TallyReader) -> Iterator[Finding]:
+    majority = MAJORITY.search(frame)
+    yield Comparison("majority", majority and counts(majority[1]), _majority_sizes(truth))
+    table = read_table(frame)
+    yield Comparison("sides", [{row.id for row in side.rows} for side in table.sides], truth.sides)
+    for side in table.sides:
+        yield from _band(side, table, truth, reader)
+        yield from reader.read_heading(side, truth.now)
+        for row in side.rows:
+            node = truth.nodes[row.id]
+            yield from _card(row, node, truth)
+            yield from _log(row, node, truth)
+            yield from _tallies(row, side, truth, reader)
+            yield from _labels(row, side)
 
 
-def node_blocks(frame: str) -> list[tuple[str, str]]:
-    """Each node's lines. An "ignored" in a ballot is removed, because it isn't about a snapshot."""
-    if heading := BALLOT_HEADING.search(frame):
-        column = len(heading[1])
-        frame = "\n".join(
-            line[:column] + re.sub(r"(?<!snapshot )ignored", "", line[column:])
-            for line in frame.splitlines()
-        )
-    return NODE_BLOCK.findall(frame)
+def _band(side: Side, table: NodeTable, truth: Truth, reader: TallyReader) -> Iterator[Finding]:
+    adjacent_bands = (side is not table.sides[0]) + (side is not table.sides[-1])
+    yield Comparison("bands", len(side.voters), adjacent_bands)
+    for text in side.voters:
+        yield reader.read_side(text, side, truth.now) or Label(text, side.rows[0].id)
 
 
-def _frame_labels(frame: str) -> Iterator[Label]:
-    for id, block in node_blocks(frame):
-        if data := DATA_LINE.search(block):
-            yield Label(f"data: {data[1]}", int(id))
-        for text in LABEL_BORDER.split(block):
-            yield Label(text.strip(), int(id), must_be_known=False)
+def _card(row: NodeRow, node: Node, truth: Truth) -> Iterator[Finding]:
+    id = node.id
+    if id in truth.now.frozen:
+        yield Comparison("role", row.role.split()[0], "frozen", id)
+    else:
+        roles = [role for role, words in ROLES.items() if re.fullmatch(words, row.role)]
+        yield Comparison("role", roles, [node.role], id)
+    if row.role.startswith("follows"):
+        yield Comparison("follows", row.role, f"follows n{node.leader}", id)
+    if id in truth.now.running:
+        shown = (row.term, row.vote, row.commit)
+        true = (node.term, f"n{node.vote}" if node.vote else None, node.commit)
+        yield Comparison("state", shown, true, id)
+        yield Comparison("applied", row.applied, node.applied, id)
+        yield Comparison("stale", "stale" in row.role, id in truth.deposed, id)
+    yield Label(row.data or "data: empty", id)
+
+
+def _log(row: NodeRow, node: Node, truth: Truth) -> Iterator[Comparison]:
+    if not node.is_up:
+        return
+    for text in row.compacted:
+        if bounds := re.search(r"(?<![\w ])(?:1?–)?(\d+)(?![\d–])", text):
+            yield Comparison("compacted", int(bounds[1]), node.truncated, node.id)
+    entries = {entry.index: entry for entry in node.log if entry.index > node.truncated}
+    yield Comparison("has-cells", bool(row.cells), bool(entries), node.id)
+    for cell in row.cells:
+        if cell.index is not None:
+            # The heading of a fold may reach beyond the end of this log.
+            index = min(cell.index, node.last.index) if cell.is_fold else cell.index
+            yield from _cell(cell, entries.get(index), node, truth)
+
+
+def _cell(cell: Cell, entry: Entry | None, node: Node, truth: Truth) -> Iterator[Comparison]:
+    if entry is None or cell.term is not None:
+        true = entry and (cell.index, entry.term)
+        yield Comparison("cell", (cell.index, cell.term), true, node.id)
+    if entry is None:
+        return
+    is_on_disk = truth.has_on_disk(node.id, entry)
+    if _is_conflicting(entry, truth):
+        state = State.CONFLICTING if is_on_disk else State.CONFLICTING_IN_MEMORY
+    elif not is_on_disk:
+        state = State.IN_MEMORY
+    elif entry.index > node.commit:
+        state = State.ON_DISK
+    else:
+        # A repair's mark, or a snapshot's frame, hides the edge that says "applied".
+        is_applied = entry.index <= node.applied and cell.state is State.APPLIED
+        state = State.APPLIED if is_applied else State.COMMITTED
+    yield Comparison("cell-state", (entry, str(cell.state)), (entry, str(state)), node.id)
+
+
+def _tallies(row: NodeRow, side: Side, truth: Truth, reader: TallyReader) -> Iterator[Finding]:
+    node = truth.nodes[row.id]
+    tallies = list(reader.tallies(row, truth.now))
+    for tally in tallies:
+        yield from _tally(tally.text, node.id, _subject(tally, node, side, truth), truth, reader)
+    notes = [reader.read_note(phrase.text, node.id, truth.now) for phrase in row.phrases]
+    yield from filter(None, notes)
+    if node.is_campaigning or (node.is_leader and node.last.index > 0):
+        is_settled = any(note and note.key == "tally.committedUpTo" for note in notes)
+        yield Comparison("has-tally", bool(tallies) or is_settled, True, node.id)
+
+
+def _subject(tally: Phrase, node: Node, side: Side, truth: Truth) -> str:
+    """The heading of the campaign that a tally belongs to. That of an entry names its subject."""
+    if re.search(r"(entry |#)\d+: ", tally.text):
+        return ""
+    if title := campaign_above(tally, side):
+        return campaign_heading(node.id, title.term, title.is_pre_vote)
+    is_pre_vote = node.role == "precandidate"
+    return campaign_heading(node.id, node.term + is_pre_vote, is_pre_vote)
+
+
+def texts_beside_log(row: NodeRow, side: Side) -> list[str]:
+    """In an election, a bare "ignored" is left out, because it isn't about a snapshot."""
+    texts = [phrase.text for phrase in row.phrases]
+    if side.campaigns:
+        texts = [re.sub(r"(?<!snapshot )ignored", "", text) for text in texts]
+    return row.snapshot + texts
+
+
+def _labels(row: NodeRow, side: Side) -> Iterator[Label]:
+    for text in texts_beside_log(row, side):
+        suffix = SNAPSHOT_SUFFIX.search(text)
+        yield Label(text[: suffix.start()] if suffix else text, row.id, must_be_known=False)
+        if suffix and suffix["chunks"]:
+            yield Label(suffix["chunks"], row.id)
 
 
 # The web page
 
 
 def _page(
-    program: Program, session: Session, truths: list[Truth]
+    program: Program, session: Session, truths: list[Truth], reader: TallyReader
 ) -> Iterator[tuple[Truth, Finding]]:
+    if session.is_closeup:
+        return
     # Only a caption has a scene of its exact moment.
     script = "".join(f'{moment.command}\nsay "Look."\n' for moment in session.moments)
     html = program.output("export", "-", "--html", "-", input=f"{HEADER}\n{script}")
@@ -144,6 +247,7 @@ def _page(
         stop, number = map(int, captions[truth.now.number])
         (rows, facts), scene = states[stop], scenes[number]
         findings: list[Finding] = [*_cluster_facts(facts, truth), *_scene(scene, truth)]
+        findings += _campaigns(scene, truth, reader)
         for id, node in truth.nodes.items():
             findings += _row(rows[id], node, truth)
             findings += _notes(scene["nodes"][id - 1], node, truth)
@@ -182,10 +286,14 @@ def _scene(scene: Record, truth: Truth) -> Iterator[Comparison]:
             ends = (wire["from"], wire["to"])
             true = (truth.now.is_cut(*ends), truth.now.is_cut(*reversed(ends)))
             yield Comparison("links", (True, wire["state"] == "cut"), true, wire["from"])
+
+
+def _campaigns(scene: Record, truth: Truth, reader: TallyReader) -> Iterator[Finding]:
     for campaign in scene.get("campaigns", []):
-        if match := re.search(r"(\d+) votes?, needs (\d+) more", campaign["tally"]):
-            (has, lacks), id = map(int, match.groups()), campaign["candidate"]
-            yield Comparison("ballot", [(has, has + lacks)], truth.vote_tally(id), id)
+        id, term = campaign["candidate"], counts(campaign["title"].partition(":")[0])[-1]
+        about = campaign_heading(id, term, is_pre_vote="PreVote" in campaign["title"])
+        yield Comparison("ballot", TALLY.fullmatch(campaign["tally"]) is not None, True, id)
+        yield from _tally(campaign["tally"], id, about, truth, reader)
 
 
 def _cluster_facts(facts: Record, truth: Truth) -> Iterator[Comparison]:
@@ -210,11 +318,7 @@ def _copies(runs: list[list[int]], leader: Node, truth: Truth) -> Iterator[Compa
 def _row(row: Record, node: Node, truth: Truth) -> Iterator[Comparison]:
     id = node.id
     yield Comparison("role", row["r"], _letter(node, truth), id)
-    conflicts = [
-        entry.index
-        for entry in node.log
-        if truth.is_lost(entry) or truth.conflicts_with_leader(entry)
-    ]
+    conflicts = [entry.index for entry in node.log if _is_conflicting(entry, truth)]
     # After a crash during an installation, the disk may still have the log that was replaced.
     if node.is_up or not node.is_loading:
         yield Comparison("conflict", row.get("k", 0), min(conflicts, default=0), id)

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from .player import Player
 from .program import Program
-from .session import Session
+from .session import ONE_LINE_ROWS, Session
 
 # At this width, the Disk view has running text in place of its boxes.
 FOLDED = "60x24"
@@ -88,7 +88,7 @@ def follow_the_labs_loop(player: Player) -> None:
     _watch(player, 1, 4)
     _do(player, "propose n1 put k2 2", "run 40ms", "compact n1 7", "restart n3")
     player.do("run until n3.commit == 8")
-    player.draw()
+    player.draw(ONE_LINE_ROWS)
     _watch(player, 3, 5)
 
 
@@ -98,6 +98,51 @@ def overwrite_a_key(player: Player) -> None:
     for key in ("k1", "k2"):
         _do(player, f"propose n1 put {key} 2", "run 40ms")
         player.draw(FOLDED, "disk", id=1)
+
+
+def count_in_a_partition(player: Player) -> None:
+    _do(player, "cluster nodes=5 seed=1 ordered=on", "campaign n1", "run until leader")
+    player.picture()
+    player.do("run 40ms")
+    player.partition({1, 2})
+    _do(player, "propose n1 put k1 1", "campaign n3", "run 40ms")
+    player.picture()
+    _do(player, "propose n3 put k2 2", "run until n3.commit == 3")
+    player.picture()
+    _do(player, "crash n3", "campaign n4", "run 20ms", "campaign n4", "run 20ms")
+    player.picture()
+
+
+def count_an_entry_of_an_older_term(player: Player) -> None:
+    _elect(player)
+    player.isolate(1)
+    _do(player, "propose n1 put k1 1", "run 5ms", "crash n1", "restart n1")
+    player.heal()
+    _do(player, "campaign n1", "run until leader")
+    player.picture()
+    player.do("run 60ms")
+    player.picture()
+
+
+def count_in_joint_consensus(player: Player) -> None:
+    _elect(player, "etcd")
+    _do(player, "add n4", "add n5", "change n1 v4 v5", "run until n1.commit == 2", "run 3ms")
+    player.picture()
+    player.partition({1, 2})
+    player.picture()
+
+
+def count_a_wiped_copy(player: Player) -> None:
+    _do(player, "cluster nodes=5 seed=1 ordered=on", "campaign n1", "run 40ms")
+    player.partition({1, 2})
+    _do(player, "propose n1 put k1 1", "run 20ms", "crash n2", "wipe n2", "restart n2")
+    player.picture()
+
+
+def pass_a_pre_vote(player: Player) -> None:
+    _do(player, "cluster nodes=3 seed=1 prevote=on", "timeout n1", "run until n1.term == 1")
+    player.glance(1)
+    player.picture()
 
 
 def crash_with_many_batches(player: Player) -> None:
@@ -304,6 +349,7 @@ SCENES = {
         "snapshot.loopWaits",
         "snapshot.label.loading",
         "loop.labAwaitsLoad",
+        "grid.truncatedRange",
     },
     lose_and_repeat_votes: {"event.voteLost", "event.voteRepeated"},
     lose_and_repeat_pre_votes: {"event.preVoteLost", "event.voteRepeated"},
@@ -325,6 +371,15 @@ SCENES = {
     compact_one_entry: {"store.entryDeleted"},
     align_the_timers: {"why.nobodyLeadsTimersTie"},
     overwrite_a_key: {"disk.inMemory", "grid.keys", "disk.differs"},
+    count_in_a_partition: {
+        *("tally.share", "tally.needs", "tally.won", "tally.ended", "tally.cannotWin"),
+        *("tally.committed", "tally.committedUpTo", "tally.unaware", "wire.holds"),
+        *("band.majority", "band.noMajority", "band.tooFewRunning", "card.forgottenCommit"),
+    },
+    count_an_entry_of_an_older_term: {"tally.olderTerm"},
+    count_in_joint_consensus: {"tally.joint", "tally.needsBoth", "band.oldOnly", "band.newOnly"},
+    count_a_wiped_copy: {"wire.counted"},
+    pass_a_pre_vote: {"tally.passed"},
     crash_with_many_batches: {"disk.inMemory", "disk.batches", "disk.moreBatches"},
     omit_the_commit_index: {"disk.noChange"},
     leave_a_stale_suffix: {"disk.orphans"},

@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from .cluster import Link, Moment, Node, Record
 
 HEADER = "raftarium 1"
+# At this size, three nodes have one line of text each, with labels such as "1–6 compacted".
+ONE_LINE_ROWS = "100x16"
 # A node may refuse these commands. Any other error is a mistake of the player.
 REFUSABLE = ("propose", "change", "read", "transfer", "client", "compact", "snapshot", "campaign")
 
@@ -24,6 +26,8 @@ class Session:
     highlights: dict[int, int] = field(default_factory=dict)
     # A walkthrough asks only about stages, at these moments. Its highlights are for frames.
     glances: dict[int, int] = field(default_factory=dict)
+    # The moments of a scene whose whole table is judged.
+    pictures: list[int] = field(default_factory=list)
     # The frames for `small_frames`: a moment, a size, the view to zoom in on, and its node or 0.
     frames: list[tuple[int, str, str | None, int]] = field(default_factory=list)
     # The templates that a scene is for. Other sessions have all of theirs judged.
@@ -97,6 +101,9 @@ class Recorder:
 
     def glance(self, id: int) -> None:
         self.session.glances[self.now.number] = id
+
+    def picture(self) -> None:
+        self.session.pictures.append(self.now.number)
 
     def draw(self, size: str = "80x24", view: str | None = None, id: int = 0) -> None:
         self.session.frames.append((self.now.number, size, view, id))

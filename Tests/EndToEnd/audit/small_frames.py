@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from . import predicates
 from .catalog import Catalog
 from .labels import LabelReader
-from .pictures import node_blocks
+from .node_table import read_table
+from .pictures import texts_beside_log
 from .program import Program
 from .report import Statement
 from .session import Session
@@ -34,9 +35,17 @@ def judge(
         question = "; ".join([*looks, f"export --frame --size {size}"])
         reader = LabelReader(catalog, VIEW_KEYS[view] if view else ROW_KEYS)
         # A view wraps its sentences.
-        blocks = [(selected, " ".join(frame.split()))] if view else node_blocks(frame)
+        blocks = [(selected, " ".join(frame.split()))] if view else _node_texts(frame)
         for id, block in blocks:
-            for sentence in reader.search(block, int(id), truth.now):
+            for sentence in reader.search(block, id, truth.now):
                 text = sentence.line.text
                 statement = Statement(sentence.key, session, truth.now, question, text)
                 yield statement, predicates.judge(sentence, truth)
+
+
+def _node_texts(frame: str) -> list[tuple[int, str]]:
+    return [
+        (row.id, "  ".join(row.compacted + texts_beside_log(row, side)))
+        for side in read_table(frame).sides
+        for row in side.rows
+    ]

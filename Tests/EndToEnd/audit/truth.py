@@ -87,6 +87,15 @@ class Truth:
             return Configuration.from_report(max(changes, key=lambda change: change["version"]))
         return self.history.initial_configuration
 
+    @cached_property
+    def sides(self) -> list[set[int]]:
+        """The groups of nodes that no message can travel between, by their first nodes."""
+        sides: list[set[int]] = []
+        for id in self.nodes:
+            near = [s for s in sides if any(not self.now.is_partitioned(id, other) for other in s)]
+            sides = [side for side in sides if side not in near] + [{id}.union(*near)]
+        return sorted(sides, key=min)
+
     def reaches_quorum(self, id: int) -> bool:
         return self.nodes[id].configuration.is_quorum(self.now.reachable(id))
 

@@ -31,6 +31,7 @@ from . import (  # noqa: F401
     setbacks,
     snapshots,
     storage,
+    tallies,
     timers,
     voting,
 )

@@ -1,4 +1,4 @@
-"""The ballot of a campaign: its tally, and what became of each vote."""
+"""The ballot of a campaign: what became of each vote."""
 
 import re
 
@@ -7,7 +7,10 @@ from ..sentence import CannotJudge, Sentence
 from ..truth import Truth
 from .registry import claim
 
-HEADING = re.compile(r"Campaign: .*?(?P<term>\d+), (?P<pre>would )?vote for n(?P<candidate>\d+)")
+# The line of a picture's label starts with its node.
+HEADING = re.compile(
+    r"(?:n\d+: )?Campaign: .*?(?P<term>\d+), (?P<pre>would )?vote for n(?P<candidate>\d+)"
+)
 
 
 def _later_rounds(s: Sentence, heading: re.Match[str]) -> int:
@@ -40,7 +43,6 @@ class Ballot:
         self.reply = f"{self.request}Resp"
         self.grants = truth.grants(self.start)
         self.configuration = truth.history.configuration_at(self.start)
-        self.tally = self.configuration.tally(self.grants)
 
     @property
     def voter(self) -> int:
@@ -69,51 +71,6 @@ class Ballot:
 
     def has_lost_a_message(self, reason: str) -> bool:
         return bool(self.lost_requests(reason=reason) or self.lost_replies(reason=reason))
-
-
-# The tally
-
-
-@claim("ballot.won", "ballot.passed", "ballot.hopeless")
-def has_votes(s: Sentence, truth: Truth) -> bool:
-    return len(Ballot(s, truth).grants) == s.count
-
-
-@claim("ballot.won", "ballot.passed", "ballot.jointWon")
-def has_a_quorum(s: Sentence, truth: Truth) -> bool:
-    ballot = Ballot(s, truth)
-    return ballot.configuration.is_quorum(ballot.grants)
-
-
-@claim("ballot.needs")
-def needs_more(s: Sentence, truth: Truth) -> bool:
-    return Ballot(s, truth).tally == [(s.count, s.count + s["more"])]
-
-
-@claim("ballot.ended")
-def ended_with(s: Sentence, truth: Truth) -> bool:
-    return Ballot(s, truth).tally == [(s["votes"], s["needed"])]
-
-
-@claim("ballot.ended", "ballot.jointEnded")
-def ended_without_a_quorum(s: Sentence, truth: Truth) -> bool:
-    ballot = Ballot(s, truth)
-    has_ended = any(
-        ballot.events(kind, node=ballot.candidate) for kind in ("roleChanged", "crashed")
-    )
-    return has_ended and not has_a_quorum(s, truth)
-
-
-@claim("ballot.joint")
-def has_votes_in_both_halves(s: Sentence, truth: Truth) -> bool:
-    return Ballot(s, truth).tally == [(s["new"], s["needed"]), (s["old"], s["oldNeeded"])]
-
-
-@claim("ballot.hopeless", "ballot.jointLost")
-def cannot_win(s: Sentence, truth: Truth) -> bool:
-    ballot = Ballot(s, truth)
-    hindsight = Truth(truth.history, truth.history.session.moments[-1])
-    return not ballot.configuration.is_quorum(hindsight.grants(ballot.start))
 
 
 # A voter's decision

@@ -72,7 +72,7 @@ def entries_are_only_on_disk(s: Sentence, truth: Truth) -> bool:
     return node.first_on_disk <= headline["index"] <= node.truncated
 
 
-@claim("nodePage.undeleted", "grid.onDisk")
+@claim("nodePage.undeleted")
 def has_undeleted_entries(s: Sentence, truth: Truth) -> bool:
     node = described_node(s, truth)
     return node.first_on_disk <= node.truncated

@@ -107,7 +107,7 @@ def no_transfer_is_in_progress(s: Sentence, truth: Truth) -> bool:
 # Generating
 
 
-@attempt_claim("snapshot.generating", "snapshot.label.generating")
+@attempt_claim("snapshot.generating")
 def is_being_generated(s: Sentence, attempt: Attempt) -> bool:
     return attempt.is_generating
 
@@ -117,12 +117,12 @@ def is_not_generated(s: Sentence, attempt: Attempt) -> bool:
     return not attempt.is_generated
 
 
-@claim("export.generating")
+@claim("export.generating", "card.generating")
 def node_is_generating(s: Sentence, truth: Truth) -> bool:
     return truth.is_generating(s.subject)
 
 
-@attempt_claim("snapshot.generated", "snapshot.label.generated", "chart.notStarted")
+@attempt_claim("snapshot.generated", "chart.notStarted")
 def is_generated_but_unsent(s: Sentence, attempt: Attempt) -> bool:
     return attempt.is_generated and not attempt.is_sent
 
@@ -239,11 +239,6 @@ def is_being_loaded(s: Sentence, attempt: Attempt) -> bool:
 @attempt_claim("snapshot.loopWaits")
 def loop_waits_for_the_data(s: Sentence, attempt: Attempt) -> bool:
     return is_being_loaded(s, attempt) and attempt.receiver.memory["phase"] == "install"
-
-
-@attempt_claim("snapshot.label.intoData")
-def goes_into_the_data(s: Sentence, attempt: Attempt) -> bool:
-    return attempt.is_loaded or is_being_loaded(s, attempt)
 
 
 @attempt_claim("snapshot.dataIsOld", "data.notLoaded")

@@ -1,0 +1,181 @@
+"""What a leader or candidate has counted, and the voters on each side of a partition."""
+
+import re
+from typing import NamedTuple
+
+from ..cluster import Configuration, Node, majority_of
+from ..sentence import Sentence, node_ids
+from ..truth import Truth
+from .ballots import Ballot
+from .registry import claim
+
+ENTRY = re.compile(r"(?:entry |#)(\d+): ")
+
+
+class Count(NamedTuple):
+    nodes: set[int]
+    configuration: Configuration
+
+    @property
+    def shares(self) -> list[tuple[int, int]]:
+        """The counted voters and all voters of each half, the new one first."""
+        return [(len(half & self.nodes), len(half)) for half in self.configuration.halves]
+
+    @property
+    def is_quorum(self) -> bool:
+        return self.configuration.is_quorum(self.nodes)
+
+
+def _count(s: Sentence, truth: Truth) -> Count:
+    """The acknowledgments of the entry that a line names, or else the votes of its campaign."""
+    if entry := ENTRY.search(s.line.text):
+        leader = truth.nodes[s.subject]
+        return Count(leader.acknowledgments(int(entry[1])), leader.configuration)
+    ballot = Ballot(s, truth)
+    return Count(ballot.grants, ballot.configuration)
+
+
+# Votes and acknowledgments
+
+
+@claim("tally.share")
+def has_this_share(s: Sentence, truth: Truth) -> bool:
+    return _count(s, truth).shares == [(s["counted"], s["voters"])]
+
+
+@claim("tally.joint")
+def has_these_shares(s: Sentence, truth: Truth) -> bool:
+    return _count(s, truth).shares == [(s["new"], s["newVoters"]), (s["old"], s["oldVoters"])]
+
+
+@claim("tally.needs")
+def needs_this_majority(s: Sentence, truth: Truth) -> bool:
+    return _count(s, truth).configuration.majorities == [s["needed"]]
+
+
+@claim("tally.needsBoth")
+def needs_these_majorities(s: Sentence, truth: Truth) -> bool:
+    return _count(s, truth).configuration.majorities == [s["new"], s["old"]]
+
+
+@claim("tally.needs", "tally.needsBoth", "tally.ended", "tally.cannotWin")
+def lacks_a_quorum(s: Sentence, truth: Truth) -> bool:
+    return not _count(s, truth).is_quorum
+
+
+@claim("tally.won", "tally.passed", "tally.committed")
+def has_a_quorum(s: Sentence, truth: Truth) -> bool:
+    return _count(s, truth).is_quorum
+
+
+# A campaign's result
+
+
+@claim("tally.won")
+def has_won_its_term(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    return not ballot.is_pre_vote and truth.winners.get(ballot.term) == ballot.candidate
+
+
+@claim("tally.passed")
+def is_a_pre_vote(s: Sentence, truth: Truth) -> bool:
+    return Ballot(s, truth).is_pre_vote
+
+
+@claim("tally.ended")
+def has_ended(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    return any(ballot.events(kind, node=ballot.candidate) for kind in ("roleChanged", "crashed"))
+
+
+@claim("tally.cannotWin")
+def cannot_win(s: Sentence, truth: Truth) -> bool:
+    ballot = Ballot(s, truth)
+    hindsight = Truth(truth.history, truth.history.session.moments[-1])
+    return not ballot.configuration.is_quorum(hindsight.grants(ballot.start))
+
+
+# A leader's entries
+
+
+@claim("tally.committed")
+def has_committed_the_entry(s: Sentence, truth: Truth) -> bool:
+    entry = ENTRY.search(s.line.text)
+    return entry is not None and int(entry[1]) <= truth.nodes[s.subject].commit
+
+
+@claim("tally.committedUpTo")
+def has_this_commit_index(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s.subject]
+    return leader.is_leader and leader.commit == s["index"]
+
+
+@claim("tally.unaware")
+def is_unaware_of_the_term(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s.subject]
+    return leader.is_leader and leader.term < s["term"] <= truth.highest_term
+
+
+@claim("tally.olderTerm")
+def cannot_commit_by_counting(s: Sentence, truth: Truth) -> bool:
+    leader = truth.nodes[s.subject]
+    entry = truth.entry_at(leader.id, s["index"])
+    if entry is None or ("term" in s and s["term"] != entry.term):
+        return False
+    return leader.is_leader and entry.term < leader.term and entry.index > leader.commit
+
+
+@claim("wire.holds")
+def has_the_leaders_entry(s: Sentence, truth: Truth) -> bool:
+    def is_counted_by(leader: Node) -> bool:
+        entry = truth.entry_at(leader.id, s["index"])
+        return s.subject in leader.acknowledgments(s["index"]) and truth.has(s.subject, entry)
+
+    return any(map(is_counted_by, truth.now.leaders))
+
+
+@claim("wire.counted")
+def is_counted_by_a_leader(s: Sentence, truth: Truth) -> bool:
+    return any(s.subject in leader.acknowledgments(s["index"]) for leader in truth.now.leaders)
+
+
+@claim("card.forgottenCommit")
+def is_committed_unknown_to_all(s: Sentence, truth: Truth) -> bool:
+    is_known = any(node.commit >= s["index"] for node in truth.nodes.values())
+    return s["index"] <= truth.last_committed.index and not is_known
+
+
+# The sides of a partition
+
+
+def _voters(s: Sentence, truth: Truth) -> set[int]:
+    """The voters among the nodes that the line names."""
+    return set(node_ids(s.line.text)) & truth.configuration.voters
+
+
+@claim("band.majority", "band.noMajority", "band.tooFewRunning")
+def has_this_many_voters(s: Sentence, truth: Truth) -> bool:
+    return s["voters"] == len(_voters(s, truth))
+
+
+@claim("band.majority")
+def side_has_a_running_quorum(s: Sentence, truth: Truth) -> bool:
+    return truth.configuration.is_quorum(_voters(s, truth) & truth.now.running)
+
+
+@claim("band.noMajority")
+def side_is_too_small(s: Sentence, truth: Truth) -> bool:
+    return not truth.configuration.is_quorum(_voters(s, truth))
+
+
+@claim("band.tooFewRunning")
+def too_few_are_running(s: Sentence, truth: Truth) -> bool:
+    running = _voters(s, truth) & truth.now.running
+    return s["running"] == len(running) and not truth.configuration.is_quorum(running)
+
+
+@claim("band.oldOnly", "band.newOnly")
+def is_a_majority_of_one_half(s: Sentence, truth: Truth) -> bool:
+    running = _voters(s, truth) & truth.now.running
+    reached = [len(half & running) >= majority_of(half) for half in truth.configuration.halves]
+    return reached == [s.key == "band.newOnly", s.key == "band.oldOnly"]
