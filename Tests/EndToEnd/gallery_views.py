@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from itertools import zip_longest
 from pathlib import Path
 
+from audit.node_table import Cell, NodeRow, read_table
 from support import Browser, Program, quoted, write
 
 PYTHON_RAFT = Path(__file__).with_name("python_raft.py")
@@ -75,13 +76,35 @@ def record_attached(program: Program, commands: Path, folder: Path) -> Path:
 def screen(program: Program, script: Path) -> list[str]:
     """The headline, the status line, the nodes, the timeline, and the end of History."""
     rows = program.output("export", script, "--frame", "-", "--size", "130x50").splitlines()
-    table_end = next(y for y, row in enumerate(rows) if row.startswith("─ Time"))
-    headline, table = rows[:2], rows[2:table_end]
-    # The legend is the only part of the table that starts in the second column.
-    table = [row for row in table if not re.match(r" \S", row)]
-    lanes = [row for row in rows[table_end:] if re.match(r"  n\d+ ", row)]
-    history = [row for row in rows[table_end:] if "▌" in row][-HISTORY_ROWS:]
-    return [FRAME_CHARACTERS.sub(" ", row) for row in headline + table + lanes + history]
+    table = read_table("\n".join(rows))
+    nodes = []
+    for side in table.sides:
+        nodes += [f"Side of a partition: {voters}" for voters in dict.fromkeys(side.voters)]
+        nodes.append("  ".join(campaign.text for campaign in side.campaigns))
+        nodes += map(node_line, side.rows)
+    above, below = rows[: table.lines.start], rows[table.lines.stop :]
+    lanes = [row for row in below if re.match(r"  n\d+ ", row)]
+    status = [row for row in below if row.startswith("─ History")]
+    history = [row for row in below if "▌" in row][-HISTORY_ROWS:]
+    return [FRAME_CHARACTERS.sub(" ", row) for row in above + nodes + lanes + status + history]
+
+
+def node_line(row: NodeRow) -> str:
+    """A node's card, its log and the words beside it, with the meaning of each shape spelled out."""
+    values = {"term": row.term, "voted": row.vote, "commit": row.commit, "applied": row.applied}
+    card = [f"{name} {value}" for name, value in values.items() if value is not None]
+    parts = [
+        [f"{row.name} {row.role}", *card, row.data or ""],
+        [*row.compacted, *map(cell_text, row.cells)],
+        # A bare name marks a port, or the start of a wire.
+        [*row.snapshot, *(text for text, _ in row.phrases if not re.fullmatch(r"n\d+", text))],
+    ]
+    return " | ".join(filter(None, ("  ".join(part).strip() for part in parts)))
+
+
+def cell_text(cell: Cell) -> str:
+    term = f"{'…' if cell.is_fold else ''}t{cell.term or '?'}"
+    return " ".join(filter(None, [str(cell.index or ""), term, cell.caption, f"({cell.state})"]))
 
 
 def snapshots_view(program: Program, script: Path) -> list[str]:

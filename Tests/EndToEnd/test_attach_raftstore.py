@@ -7,6 +7,7 @@ import re
 import statistics
 
 import pytest
+from audit.node_table import read_table
 from minikv_variants import edit
 from ministore_variants import (
     CORRECT,
@@ -355,15 +356,22 @@ def test_the_rows_follow_a_store_from_a_reply_to_a_loaded_snapshot(program, vari
     attach(program, variants, "--replay", commands, "--save", saved)
     events = program.output("export", saved, "--text", "-")
 
-    def frame(event):
+    def frame(event: str, size: str = "80x24") -> str:
         step = re.findall(rf"step (\d+),.*{event}", events)[-1]
-        return program.output("export", saved, "--to", f"@{step}", "--frame", "-", "--size=80x24")
+        return program.output("export", saved, "--to", f"@{step}", "--frame", "-", "--size", size)
 
     assert 'n1 replies "OK"' in frame("n1 answers request")
-    assert re.search(r"n1 LEADER .* on disk", frame("n1 compacts its log"))
-    assert re.search(r"n3 follower .*snapshot.*\n.*in flight", frame("sends its snapshot to n3"))
-    assert re.search(r"n3 follower .*installing", frame("n3 receives MsgSnapshot"))
-    assert re.search(r"n3 follower .*loaded.*\n.* n=7", frame("n3 has loaded"))
+    compacting = read_table(frame("n1 compacts its log"))["n1"]
+    assert compacting.role == "LEADER" and re.search("6–12 (still )?on disk", compacting.words)
+    awaiting = read_table(frame("sends its snapshot to n3"))["n3"]
+    assert awaiting.role == "follower"
+    assert awaiting.snapshot == ["snapshot 1–14 from n1", "in flight"]
+    installing = read_table(frame("n3 receives MsgSnapshot"))["n3"]
+    assert installing.role == "follower" and "installing" in installing.words
+    # A narrower table has no room for the data.
+    loaded = read_table(frame("n3 has loaded", size="120x36"))["n3"]
+    assert loaded.role == "follower" and "snapshot 1–14 loaded" in loaded.words
+    assert "n=7" in loaded.data
 
 
 def type_commands(pane, *commands):

@@ -1,7 +1,7 @@
 """A new user's first two sessions, in a real terminal."""
 
 import pytest
-from support import Pane, quoted
+from support import GREETING, Pane, quoted
 
 pytestmark = [pytest.mark.screen, pytest.mark.serial]
 
@@ -55,7 +55,7 @@ def test_only_a_terminal_gets_the_options_of_the_tour(program, folder):
     typed, piped = folder / "typed.raft", folder / "piped.raft"
     with Pane(80, 24, folder) as pane:
         pane.run(quoted(program, "--nodes", "3", "--rules", "tinykv", "--record", typed))
-        pane.until("Raftarium", seconds=30)
+        pane.until(GREETING.decode(), seconds=30)
         pane.press("s", "q")
         pane.until("exit=0")
     program.output("--linear", "--record", piped, input=b"step\n")
@@ -73,7 +73,7 @@ def test_only_a_terminal_gets_the_options_of_the_tour(program, folder):
         ("--linear --theme light", 2, "did you mean default-light?"),
         ("--linear --theme ./nord.toml", 2, "themes/nord.toml, and pass --theme nord"),
         ("--linear split-vote --nodes 3", 0, "ignores --nodes 3"),
-        ("themes", 0, "by its term"),
+        ("themes", 0, "its role's color"),
     ],
 )
 def test_a_guess_is_answered_with_what_works(program, arguments, code, advice):

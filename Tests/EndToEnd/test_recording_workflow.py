@@ -38,7 +38,7 @@ def recording(program, module_folder):
         command(pane, 'mark "a leader"', 'say "A leader stands. Now the cluster falls apart."')
         # Put the leader and one follower into the minority.
         pane.press("|", "1", "3", "Enter")
-        pane.until("partition")
+        pane.until("PARTITION")
         pane.press("p", "Enter", "Space")
         time.sleep(3)
         pane.press("Space")
