@@ -41,6 +41,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "cli.export": ["twoArticles", "staleDescriptions", "otherTitle", "rewordedCaption"],
         "cli.file": ["notSimulated"],
         "cli.look": ["bookmark"],
+        "cli.themes": ["roleColors"],
         "cli.verify": ["exerciseAlone"],
         "clients": ["more", "title"],
         "comparison": [

@@ -79,9 +79,8 @@ package struct NodeTableView {
         let side: NodeSet = sides[index].side
         var start: Int = cards.end - 1
         if let axis, axis.end > axis.start {
-            // A page's ballots can have the room that it keeps for later entries.
-            let hasRivals: Bool = sides[index].hubs.count > 1
-            start = hasRivals && scene.isFocused ? axis.right(of: scene.lastIndex) : axis.end
+            // Rivals and timers can have the room that a page keeps for later entries.
+            start = sides[index].hubs.count == 1 ? axis.end : axis.endInUse
         }
         var hasTimers = false
         for (id, band) in layout.nodes where side.contains(id) {
@@ -141,7 +140,7 @@ package struct NodeTableView {
         let form: LegendSymbol.Form =
             metrics.textLines > 1 && scene.glyphs == .unicode
             ? .framed : metrics.lines > 1 ? .flat : .underlined
-        return Legend(symbols: symbols, form: form, hasTints: hasTints, l10n: scene.l10n)
+        return Legend(symbols: symbols, form: form, l10n: scene.l10n)
     }
 
     // MARK: Pointing

@@ -19,15 +19,13 @@ struct TableHeading: Localizing {
         if let cursor = scene.cursor.entry?.index, let column = axis.column(of: cursor) {
             draw("\(cursor)", above: column, axis, .cursor, on: &canvas)
         }
-        for column in axis.columns where column.isCell {
-            let index: LogIndex = column.indices.lowerBound
-            guard let label = scene.configurationLabel(at: index) else { continue }
-            draw("\(index) \(label)", above: column, axis, Ink.text.bold, on: &canvas)
-        }
         // Where labels would touch, the entries that matter most have theirs, and every fifth.
         let essential: [LogIndex?] = [interest.nextToCommit, interest.conflicting.min(), axis.last]
         let first: [LogAxis.Column] = essential.compactMap { $0.flatMap(axis.column) }
-        for column in first + axis.columns.reversed() {
+        // A lesson keeps room for later entries, which have no heading yet.
+        let marked: [LogIndex] = scene.nodes.flatMap { $0.markers.map(\.index) }
+        let lastInUse: LogIndex = marked.reduce(axis.lastInUse, max)
+        for column in first + axis.columns.reversed() where column.indices.lowerBound <= lastInUse {
             let index: LogIndex = column.indices.lowerBound
             var label: String = column.indices.text(canvas.glyphs)
             if column.indices.count > 1 {
@@ -91,7 +89,7 @@ struct TableHeading: Localizing {
 
     // MARK: Above the wires
 
-    /// Writes the question of each campaign of a side, or its term's result once that is certain.
+    /// Writes the question of each campaign of a side, or its outcome once that is certain.
     /// - Parameter y: the heading's row, or that of the wall above the side.
     func drawTitles(of views: [HubView], _ y: Int, on canvas: inout Canvas) {
         guard let ballots = scene.ballots else { return }
@@ -102,11 +100,15 @@ struct TableHeading: Localizing {
             let terms: [String] = format.term(canvas.glyphs)
             let isFirstOfTerm: Bool = previous?.competes(with: campaign) != true
             previous = campaign
-            let results: [String] = isFirstOfTerm ? ballots.result(of: campaign) : []
-            let questions: [String] = format.question
+            let hasWinner: Bool = ballots.campaigns.contains {
+                $0.campaign.outcome == .won && $0.campaign.competes(with: campaign)
+            }
+            let result: [String] = isFirstOfTerm && !hasWinner ? ballots.result(of: campaign) : []
+            let outcomes: [String] = result + ballots.outcome(of: campaign)
+            let texts: [String] = outcomes.isEmpty ? format.question : outcomes
             let forms: [String] =
-                (results + questions).flatMap { text in terms.map { "\($0): \(text)" } }
-                + (view.hub.isActive ? questions : []) + terms
+                texts.flatMap { text in terms.map { "\($0): \(text)" } }
+                + (view.hub.isActive || !outcomes.isEmpty ? texts : []) + terms
             let isSelected: Bool = scene.cursor.ballot?.campaign == campaign.id
             let ink: Ink = isSelected ? .cursor : view.hub.isActive ? view.color.bold : .dim
             guard view.hub.hasWires else {

@@ -14,7 +14,13 @@ struct TablePainter: Localizing {
     /// The vital notes that have found no room beside their nodes.
     private var homeless: [Note] = []
 
+    private static let leastRail = 2
+
     private var scene: Scene { table.scene }
+    /// One for each side of a partition.
+    private var races: [TimerRace] {
+        table.sides.map { TimerRace(scene: scene, side: $0.side, columns: $0.race) }
+    }
     var l10n: Localizer { table.scene.l10n }
 
     init(_ table: NodeTableView) {
@@ -26,9 +32,10 @@ struct TablePainter: Localizing {
         drawNodes(on: &canvas)
         var wiring = Wiring(scene, table.sides, table.layout, logEnds: logEnds)
         let words: [NodeID: [Note]] = wiring.drawWires(on: &canvas)
-        for side in table.sides where !side.race.isEmpty {
-            for (id, band) in table.layout.nodes where side.side.contains(id) {
-                TimerRace(scene: scene, columns: side.race).draw(scene[id], in: band, on: &canvas)
+        for (position, race) in races.enumerated() {
+            let runners: NodeSet = race.runners
+            for (id, band) in table.layout.nodes where runners.contains(id) {
+                race.draw(scene[id], in: band, hasHeading: position == 0, on: &canvas)
             }
         }
         for (id, band) in table.layout.nodes {
@@ -47,7 +54,7 @@ struct TablePainter: Localizing {
     }
 
     private mutating func drawNodes(on canvas: inout Canvas) {
-        var cards = NodeCards(scene, table.cards)
+        var cards = NodeCards(scene, table.cards, racing: NodeSet(races.flatMap(\.runners)))
         var logs: LogRow? = table.axis.map { LogRow(scene, $0) }
         for (id, band) in table.layout.nodes {
             let node: SceneNode = scene[id]
@@ -82,7 +89,9 @@ struct TablePainter: Localizing {
             ? node.incomingSnapshot.map { [SnapshotFormatter($0, l10n).labels] } ?? [] : []
         var notes: [Note] = first + chooser.notes(leftByFrame: leftByFrames[node.id] ?? unframed)
         let columns: Range<Int> = span(logEnds[node.id.arrayIndex], table.right)
-        if let progress = chooser.progress {
+        let isHub: Bool = hubs.contains { $0.hub.node == node.id && $0.hub.isActive }
+        // On the node's own rail, the numbers would seem to be its own.
+        if let progress = chooser.progress, !isHub || scene.cursor.row == node.id {
             // It is what the leader knows, so it stands at the leader's end of the wire.
             let rows: [Int] = band.base.map { [$0] } ?? []
             let wire: Range<Int>? = hubs.first { $0.hub.node == node.progress?.leader }?.routes
@@ -111,7 +120,11 @@ struct TablePainter: Localizing {
             // The tally has the first line to itself.
             let good: [Int] = band.text.dropFirst(own.hasTally ? 1 : 0).map { $0 }
             let poor: [Int] = lines.filter { !good.contains($0) }.reversed()
-            return NoteSpace(good: good.map { ($0, desk) }, poor: poor.map { ($0, desk) }, canvas)
+            // Some of the rail stays, so that the port's name is not read as a note's last word.
+            let onRail: Range<Int> = own.hub.hasWires ? desk.dropLast(Self.leastRail) : desk
+            return NoteSpace(
+                good: good.map { ($0, $0 == band.rail ? onRail : desk) },
+                poor: poor.map { ($0, $0 == band.rail ? onRail : desk) }, canvas)
         }
         let hasWire: Bool = hubs.contains {
             $0.hub.hasWires && $0.routes.contains { $0.peer == node }
@@ -169,6 +182,7 @@ struct TablePainter: Localizing {
         if let axis = table.axis { heading.drawIndexes(of: axis, on: &canvas) }
         // Above the cards, words take the place of headings that a reader has had time to learn.
         let aboveCards: Range<Int> = span(0, table.cards.end)
+        let aboveWires: Range<Int> = span(table.axis?.endInUse ?? table.cards.end, row.upperBound)
         var omitted: [String] = heading.note(onOmitted: table.sides.flatMap(\.omitted))
         if !missing.isEmpty {
             let counts: [String] = forms("wire.more", count: missing.count)
@@ -185,27 +199,37 @@ struct TablePainter: Localizing {
             }
         }
         for note in homeless {
-            canvas.place(note.forms, in: row, rows: [y], near: Canvas.rightEnd, note.ink)
+            // Next to an index, it would be read together with that.
+            let isPlaced: Bool =
+                canvas.place(
+                    note.forms, in: aboveWires.dropFirst(), rows: [y], near: Canvas.rightEnd,
+                    note.ink) != nil
+            guard !isPlaced else { continue }
+            canvas.place(
+                note.forms, in: aboveCards.dropLast(), rows: [y], near: Canvas.leftEnd, note.ink)
         }
         for (side, top) in zip(table.sides, [y] + table.layout.walls) {
             heading.drawTitles(
                 of: hubs.filter { side.side.contains($0.hub.node) }, top, on: &canvas)
         }
+        canvas.place(scene.forgottenCommit, in: aboveWires, rows: [y], near: Canvas.leftEnd, .text)
         let hasOpenRivals: Bool = table.sides.flatMap(\.omitted).contains { $0.outcome == .running }
         if !hasOpenRivals { heading.drawCardHeadings(on: &canvas) }
         canvas.place(omitted, in: row, rows: [y], near: Canvas.leftEnd, .dim)
         if hasOpenRivals { heading.drawCardHeadings(on: &canvas) }
-        var isTimerNamed: Bool = heading.drawTimerHeading(on: &canvas)
-        if let race = table.sides.first?.race, TimerRace(scene: scene, columns: race).isShown {
-            isTimerNamed = canvas.putFirst(forms("card.race"), in: race, y, .dim) || isTimerNamed
+        var isTimerNamed = false
+        if let race = races.first, !race.runners.isEmpty {
+            isTimerNamed = canvas.putFirst(forms("card.race"), in: race.columns, y, .dim)
         }
+        if !isTimerNamed { isTimerNamed = heading.drawTimerHeading(on: &canvas) }
         canvas.marks.isTimerNamed = isTimerNamed
-        let start: Int = table.axis?.end ?? table.cards.end
-        let free: Range<Int>? = canvas.freeRuns(in: span(start, table.right), y).max {
+        let free: Range<Int>? = canvas.freeRuns(in: aboveWires.dropLast(), y).max {
             $0.count < $1.count
         }
         canvas.marks.legendRoom = free.map {
-            Rect(x: $0.lowerBound, y: y, width: $0.count, height: 1)
+            // It keeps its distance from a title, so that the two are not read as one.
+            let gap: Int = $0.upperBound < table.right ? min(2, $0.count) : 0
+            return Rect(x: $0.lowerBound, y: y, width: $0.count - gap, height: 1)
         }
     }
 }

@@ -40,6 +40,7 @@ package enum LegendSymbol: String, CaseIterable {
         guard l10n.wording != .paper else { return forms }
         return switch self {
         case .probe: [forms[0], l10n.say("probe.inCode")]
+        case .compacted where l10n.wording == .tinykv: [forms[0], l10n.say("card.truncated")]
         case .matchIndex: [forms[0], "Match"]
         case .nextIndex: [forms[0], "Next"]
         default: forms

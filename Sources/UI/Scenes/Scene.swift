@@ -104,6 +104,12 @@ package struct Scene: Localizing {
         let side: PartitionSide = cluster.world.side(of: nodes)
         let size: String = say("band.voters", count: side.voters.count)
         if side.hasQuorum { return forms("band.majority", ["voters": size]) }
+        if let old = cluster.quorum.outgoing, old.isReached(by: side.runningVoters) {
+            return forms("band.oldOnly", ["voters": size])
+        }
+        if cluster.quorum.incoming.isReached(by: side.runningVoters) {
+            return forms("band.newOnly", ["voters": size])
+        }
         guard cluster.quorum.isReached(by: side.voters) else {
             return forms("band.noMajority", ["voters": size])
         }
@@ -119,8 +125,9 @@ package struct Scene: Localizing {
     /// Nil if it is unknown, or the page hides it.
     package func tally(ofLeader id: NodeID) -> SceneTally? {
         guard viewpoint.shows(.quorum), self[id].emphasis != .nothing else { return nil }
-        let tally = SceneTally(
-            of: id, named: viewpoint.page?.focus.entries, in: cluster, l10n, glyphs)
+        let named: ClosedRange<LogIndex>? =
+            viewpoint.page?.focus.entries ?? cursor.entry.map { $0.index...$0.index }
+        let tally = SceneTally(of: id, named: named, in: cluster, l10n, glyphs)
         // What is committed is another field.
         return tally?.isSettled == true && !marksCommitted ? nil : tally
     }
@@ -131,6 +138,13 @@ package struct Scene: Localizing {
     package var lastIndex: LogIndex { cluster.logs.map(\.last).max() ?? 0 }
     /// The highest committed index.
     package var committed: LogIndex { cluster.committed }
+    /// The forms of a note that entries are committed although no node knows it, because their
+    /// leader has crashed since.
+    package var forgottenCommit: [String] {
+        let known: LogIndex = cluster.statuses.compactMap { $0.commit }.max() ?? .max
+        guard marksCommitted, !viewpoint.hasOpenQuestion, committed > known else { return [] }
+        return forms("card.forgottenCommit", ["index": committed])
+    }
     /// Whether it points out the committed and the applied entries.
     package var marksCommitted: Bool { viewpoint.shows(.commit) }
 

@@ -68,6 +68,21 @@ package struct SceneBallots: Localizing {
         return SceneMessage(flight, at: cluster.world.now)
     }
 
+    /// The forms of how a campaign has turned out; empty while it is open, or if that is unknown.
+    package func outcome(of campaign: Campaign) -> [String] {
+        let name: String = l10n.name(campaign.candidate)
+        switch campaign.outcome {
+        case .won where !campaign.isPreVote:
+            return forms("ballot.winner", count: 1, ["nodes": name])
+        case .ended where campaign.isComplete:
+            return forms(
+                campaign.isPreVote ? "ballot.didNotPass" : "ballot.didNotWin", ["node": name])
+        case .running where !campaign.isPreVote && cluster.world.cannotWin(campaign):
+            return forms("ballot.cannotWin", ["node": name])
+        default: return []
+        }
+    }
+
     /// The forms of the result of a campaign's term; empty until that is certain.
     package func result(of campaign: Campaign) -> [String] {
         guard !campaign.isPreVote, campaign.rounds == 1 else { return [] }

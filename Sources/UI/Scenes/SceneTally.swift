@@ -27,7 +27,7 @@ package struct SceneTally {
     }
 
     /// The acknowledgments of the entry that a leader is waiting for, or else of its last commit.
-    /// - Parameter named: the entries that a page is about.
+    /// - Parameter named: the entries that a page is about, or the selected one.
     /// - Returns: nil if too little is known about the leader.
     init?(
         of leader: NodeID, named: ClosedRange<LogIndex>?, in cluster: ClusterOverview,
@@ -66,7 +66,7 @@ package struct SceneTally {
         if !isCommitted { addOlderEntry(upTo: index, of: status, in: cluster, l10n) }
     }
 
-    /// The uncommitted entry that a page names, or else the first one from the leader's own term,
+    /// The uncommitted entry that is named, or else the first one from the leader's own term,
     /// which is the first that a count can commit (§5.4.2). Without one, it is the last entry.
     private static func awaitedIndex(of leader: NodeState, named: ClosedRange<LogIndex>?)
         -> LogIndex?

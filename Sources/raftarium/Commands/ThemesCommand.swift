@@ -18,7 +18,7 @@ struct ThemesCommand: ParsableCommand {
                 TextMetrics.pad(entry.name, columns: width) + ThemeFormatter(l10n).note(entry))
         }
         printOut("\n" + say("cli.themes.own", ["folder": folder.themes.path]))
-        printOut(say("cli.themes.roleColors"))
+        printOut(say("cli.themes.nodeColors"))
         for (_, reason) in library.broken { printError(reason) }
         for problem in library.problems { printError(problem) }
     }

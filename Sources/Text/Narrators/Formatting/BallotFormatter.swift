@@ -48,7 +48,9 @@ package struct BallotFormatter: Localizing {
                 + forms("tally.atLeast", ["share": shares[shares.count - 1]]).suffix(1)
         }
         let hasHalves: Bool = campaign.quorum.outgoing != nil
-        return hasHalves ? shares : [say("tally.votes", ["share": shares[0]])] + shares
+        let named: String = say(
+            campaign.isPreVote ? "tally.preVotes" : "tally.votes", ["share": shares[0]])
+        return hasHalves ? shares : [named] + shares
     }
 
     /// What those votes amount to.

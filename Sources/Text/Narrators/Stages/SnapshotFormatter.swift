@@ -48,11 +48,17 @@ package struct SnapshotFormatter: Localizing {
         }
     }
 
-    /// Where a snapshot that has replaced the log goes, to continue one of `labels`.
-    package var destinations: [String] {
-        let isLoading: Bool = attempt.loadsFirst && attempt.stage == .installing
-        return isLoading || namedStage == .loaded
-            ? forms("snapshot.label.intoData") : forms("snapshot.label.inPlaceOfLog")
+    /// Whether `labels` says that it is being loaded.
+    package var isLoading: Bool {
+        attempt.failure == nil && attempt.loadsFirst && namedStage == .installing
+    }
+
+    /// The forms of a note that it began again from the first chunk; empty if it didn't.
+    package var restartLabels: [String] {
+        guard let setback = attempt.setback else { return [] }
+        let reason: String = reason(setback.failure, sender: setback.sender)
+        return forms("snapshot.startedOver", ["reason": reason]).suffix(1)
+            + forms("snapshot.label.startedOver")
     }
 
     /// How many chunks have arrived; empty if it travels as one message.

@@ -7,13 +7,16 @@ import TerminalUI
 struct NodeCards {
     private let scene: Scene
     private let columns: CardColumns
+    /// The nodes whose timers have their digits in a race.
+    private let racing: NodeSet
     private let dataFormatter: DataFormatter?
     /// Most nodes have the same data, which is formatted once.
     private var dataTexts: [(data: NodeData, text: String)] = []
 
     private var l10n: Localizer { scene.l10n }
 
-    init(_ scene: Scene, _ columns: CardColumns) {
+    init(_ scene: Scene, _ columns: CardColumns, racing: NodeSet) {
+        self.racing = racing
         self.scene = scene
         self.columns = columns
         let hasData: Bool = columns.data != nil && scene.nodes.contains { $0.data != nil }
@@ -67,9 +70,12 @@ struct NodeCards {
             l10n.name(node.id), columns: columns.nameWidth, glyphs: canvas.glyphs)
         if scene.cursor.row == node.id {
             canvas.put(String(canvas.glyphs.now), x - 1, y, .cursor, .bold)
-            // On a light card, reverse video would hardly stand out.
-            let ink: Ink = pen.look.plate == nil ? Ink(.cursor, .bold) : .cursor
-            canvas.put(" \(name) ", x, y, ink)
+            if pen.look.plate == nil {
+                // On a light card, reverse video would look like a hole.
+                canvas.put(name, x + 1, y, pen.look.ground.bold.with(.underlined))
+            } else {
+                canvas.put(" \(name) ", x, y, .cursor)
+            }
         } else {
             canvas.put(name, x + 1, y, pen.look.onCard(.text).bold)
         }
@@ -162,7 +168,9 @@ struct NodeCards {
         }
         // At other times, the digits would only flicker.
         let isElecting: Bool = scene.ballots != nil && scene.leaders.isEmpty && !scene.isMoving
-        guard let slot = columns.timer, scene.isFocused || isElecting else { return }
+        guard let slot = columns.timer, scene.isFocused || isElecting,
+            !racing.contains(node.id)
+        else { return }
         let text: String = timer.text(l10n)
         let ink: Ink = pen.ink(timer.isFirst ? Ink.text.bold : .dim, in: slot, for: .timer)
         canvas.putApart(text, slot.columns.upperBound - canvas.width(text), pen.y(of: slot), ink)

@@ -6,7 +6,6 @@ import TerminalUI
 package struct Legend {
     let symbols: Set<LegendSymbol>
     let form: LegendSymbol.Form
-    let hasTints: Bool
     let l10n: Localizer
 
     /// More items than this are no longer read at a glance.
@@ -58,7 +57,7 @@ package struct Legend {
 
     /// A symbol's sample with each of its labels, the longest first.
     private func items(for symbol: LegendSymbol, _ glyphs: Glyphs) -> [StyledLine] {
-        let sample: [StyledLine.Span] = symbol.sample(as: form, l10n, glyphs, hasTints: hasTints)
+        let sample: [StyledLine.Span] = symbol.sample(as: form, l10n, glyphs)
         let meanings: [String] = symbol.meanings(l10n)
         let gap = StyledLine.Span(String(repeating: " ", count: Self.gap), .background)
         return meanings.suffix(max(1, meanings.count - 1)).map {
@@ -68,6 +67,6 @@ package struct Legend {
 
     /// A symbol's sample, as this table draws it.
     package func sample(of symbol: LegendSymbol, _ glyphs: Glyphs) -> [StyledLine.Span] {
-        symbol.sample(as: form, l10n, glyphs, hasTints: hasTints)
+        symbol.sample(as: form, l10n, glyphs)
     }
 }

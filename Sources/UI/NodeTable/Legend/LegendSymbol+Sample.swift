@@ -7,7 +7,7 @@ extension LegendSymbol {
     /// How the table draws entries at its size.
     enum Form {
         case framed
-        /// With brackets or a tint in place of a frame.
+        /// With brackets in place of a frame.
         case flat
         /// The same, with an underline in place of a base.
         case underlined
@@ -17,9 +17,7 @@ extension LegendSymbol {
     private typealias Span = StyledLine.Span
 
     /// How it looks. The samples of entries are gray, because a color would name a term.
-    func sample(as form: Form, _ l10n: Localizer, _ glyphs: Glyphs, hasTints: Bool)
-        -> [StyledLine.Span]
-    {
+    func sample(as form: Form, _ l10n: Localizer, _ glyphs: Glyphs) -> [StyledLine.Span] {
         func gray(_ text: String, _ modifiers: Modifiers = []) -> Span {
             Span(text, .logUncommitted, modifiers)
         }
@@ -30,8 +28,7 @@ extension LegendSymbol {
             case .conflicting: Span("!", .logConflict, .bold)
             case .memory: gray(form == .framed ? twice(glyphs.dashedLane) : "( )")
             case .stored where form == .framed: gray("\(glyphs.boxEmpty)")
-            case .stored:
-                hasTints && glyphs == .unicode ? Span("  ", .logSnapshot, .pale) : gray("[ ]")
+            case .stored: gray("[ ]")
             case .committed: glyphs == .unicode ? gray("\(glyphs.boxFull)") : gray("  ", .solid)
             case .applied where form == .underlined: gray("t1", .underlined)
             case .applied: gray(twice(glyphs.heavyLine))
@@ -72,7 +69,7 @@ extension LegendSymbol {
     /// How it looks without color.
     package func plainSample(_ l10n: Localizer, _ glyphs: Glyphs) -> String {
         let spans: [Span] = sample(
-            as: glyphs == .unicode ? .framed : .flat, l10n, glyphs, hasTints: false)
+            as: glyphs == .unicode ? .framed : .flat, l10n, glyphs)
         let text: String = spans.map(\.text).joined()
         // ASCII has no solid block, except in reverse video.
         return text.allSatisfy { $0 == " " } ? "t1" : text

@@ -10,15 +10,19 @@ struct AxisContents {
     private(set) var logs: [NodeLog]
     let interest: Scene.EntriesOfInterest
     let reservation: Reservation
+    /// The highest index of an entry, a snapshot, or an entry that has just been deleted.
+    let lastInUse: LogIndex
     /// The highest index shown.
     let last: LogIndex
     /// Whether a cell has a second line for its command.
     let isTall: Bool
     /// The number of digits in the highest term.
     let termDigits: Int
-    let l10n: Localizer
+    private let scene: Scene
     /// The last indices of the snapshots in flight.
     private(set) var snapshots: [LogIndex] = []
+
+    var l10n: Localizer { scene.l10n }
 
     /// A log that a snapshot has just replaced keeps its columns, so that the axis holds still from
     /// the first chunk to the last stage.
@@ -32,10 +36,13 @@ struct AxisContents {
             }
         }
         self.isTall = isTall
-        l10n = scene.l10n
+        self.scene = scene
         interest = scene.entriesOfInterest
         reservation = scene.reservation
-        last = (logs.map(\.last) + snapshots + [reservation.lastIndex]).max() ?? 0
+        let deleted: [LogIndex] = nodes.compactMap { $0.dropped?.indices.upperBound }
+        lastInUse = (logs.map(\.last) + snapshots + deleted).max() ?? 0
+        // If the table changes between pages anyway, the commands get the room of later entries.
+        last = max(lastInUse, reservation.isCompact ? 0 : reservation.lastIndex)
         termDigits = String(logs.map { $0.term(at: $0.last) }.max() ?? 0).count
     }
 
@@ -44,7 +51,8 @@ struct AxisContents {
     var pieces: [Column] {
         var held = Array(Set(logs.compactMap(\.knownRange)))
         let longest = logs.map(\.last).max() ?? 0
-        if reservation.lastIndex > longest { held.append(longest + 1...reservation.lastIndex) }
+        let reserved: LogIndex = min(last, reservation.lastIndex)
+        if reserved > longest { held.append(longest + 1...reserved) }
         func isHeld(_ index: LogIndex) -> Bool { held.contains { $0.contains(index) } }
         var ends = Set(logs.map(\.compacted) + snapshots + [0])
         for range in held {
@@ -81,6 +89,18 @@ struct AxisContents {
         return "t\(holders.map { $0.term(at: index) }.max() ?? 0) ".utf8.count
     }
 
+    /// Whether the page labels the entry at an index as a configuration.
+    func holdsConfiguration(at index: LogIndex) -> Bool {
+        scene.configurationLabel(at: index) != nil
+    }
+
+    /// Whether every entry at an index is a leader's no-op.
+    func isNoOp(at index: LogIndex) -> Bool {
+        logs.allSatisfy {
+            $0.knownRange?.contains(index) != true || $0.status.log?[index].isNoOp == true
+        }
+    }
+
     /// The width at which the cells of an index show their commands, whatever their state.
     func commandWidth(at index: LogIndex) -> Int {
         var measured: [Term] = []
@@ -91,7 +111,8 @@ struct AxisContents {
                 continue
             }
             measured.append(term)
-            let text = TextMetrics.width(isTall ? command : "t\(term) \(command)")
+            let words: String = scene.configurationLabel(at: index) ?? command
+            let text = TextMetrics.width(isTall ? words : "t\(term) \(words)")
             width = max(width, text + ColumnWidth.sides)
         }
         return min(width, ColumnWidth.longestCell)

@@ -24,6 +24,8 @@ struct AxisPlanner {
     /// A compacted range of up to this many entries, such as TinyKV's first five, gets its name
     /// only after the entries have got their commands.
     private static let fewCompacted = 5
+    /// A page that names more entries than this is not about their commands.
+    private static let mostNamed = 4
 
     init(contents: AxisContents, room: LogAxis.Room) {
         self.contents = contents
@@ -139,11 +141,22 @@ struct AxisPlanner {
     // MARK: What is left
 
     private func widened(_ columns: [Column]) -> [Column] {
-        var plan = ColumnBudget(columns, room: room.modest)
+        // On a lesson's page, the commands matter more than the length of the wires.
+        let isPage: Bool = contents.reservation.lastIndex > 0
+        var plan = ColumnBudget(columns, room: isPage ? room.usual : room.modest)
         for end in compactedEnds where end > Self.fewCompacted { name(1...end, &plan) }
         let interest = contents.interest
         for case let index? in [interest.selected, interest.conflicting.min()] {
             plan.widenCell(at: index, to: wideWidth(at: index))
+        }
+        for index in interest.named.map({ Array($0.suffix(Self.mostNamed).reversed()) }) ?? [] {
+            plan.widenCell(at: index, to: wideWidth(at: index))
+        }
+        // A narrow cell of one line has no key, so the writes come before the no-ops.
+        if !contents.isTall,
+            !plan.widenCells(to: { contents.isNoOp(at: $0) ? 0 : wideWidth(at: $0) })
+        {
+            return plan.columns
         }
         guard plan.widenCells(to: wideWidth) else { return plan.columns }
         for end in compactedEnds { name(1...end, &plan) }

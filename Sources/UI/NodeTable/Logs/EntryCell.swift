@@ -60,10 +60,11 @@ struct EntryCell {
     }
 
     private func drawFramed(in columns: Range<Int>, _ band: Band, on canvas: inout Canvas) {
-        let stroke: Frame.Stroke = isUnwritten ? .dashed : state == .conflicting ? .heavy : .thin
+        let isAlarming: Bool = state == .conflicting && !isGray
+        let stroke: Frame.Stroke = isUnwritten ? .dashed : isAlarming ? .heavy : .thin
         let frame = Frame(columns: columns, band: band, stroke: stroke, ink: color)
         frame.draw(on: &canvas)
-        guard state == .conflicting, !isGray else {
+        guard isAlarming else {
             return drawText(
                 in: frame.inside, band, color, isGray ? color : Ink.text.bold, on: &canvas)
         }
@@ -74,8 +75,8 @@ struct EntryCell {
 
     /// For a cell of one line, and in ASCII, where frames would be a clutter.
     private func drawBracketed(in columns: Range<Int>, _ band: Band, on canvas: inout Canvas) {
-        // A gray tint is what a crashed node's committed entries have.
-        let isTinted: Bool = canvas.hasTints && !isUnwritten && !isGray
+        // From the back of a hall, any other filled cell would look committed.
+        let isTinted: Bool = state == .conflicting && canvas.hasTints && !isUnwritten && !isGray
         let slab = Slab(
             columns: columns, band: band, ink: isTinted ? color.with(.pale) : color, hasSides: true)
         if isTinted { slab.drawBody(on: &canvas) }
@@ -89,20 +90,24 @@ struct EntryCell {
     /// A frame would leave no room for the term. Where a tint can't tell the state, a line does.
     private func drawNarrowHollow(in body: Range<Int>, _ band: Band, on canvas: inout Canvas) {
         let glyphs: Glyphs = canvas.glyphs
+        // A gray tint is what a crashed node's committed entries have.
         let isTinted: Bool = canvas.hasTints && !isUnwritten && !isGray
+        let isBare: Bool = canvas.hasTints && !isUnwritten && isGray
         let slab = Slab(columns: body, band: band, ink: isTinted ? color.with(.pale) : color)
         if isTinted {
             slab.drawBody(on: &canvas)
             if band.isTall, glyphs == .unicode { slab.drawBase(on: &canvas) }
-        } else if let base = band.base, glyphs == .unicode {
+        } else if !isBare, let base = band.base, glyphs == .unicode {
             canvas.fill(isUnwritten ? glyphs.dashedLine : glyphs.horizontal, body, base, color)
-        } else {
+        } else if !isBare {
             let line: Character = isUnwritten ? glyphs.dashedLane : glyphs.lane
             canvas.put(line, at: body.lowerBound - 1, band.text.lowerBound, color)
         }
         var cell: EntryCell = self
         if state == .conflicting, band.isTall {
             cell.caption = "!"
+        } else if state == .conflicting, let base = band.base {
+            canvas.put("!", at: body.upperBound - 1, base, isGray ? color : color.bold)
         } else if state == .conflicting {
             canvas.put("!", at: body.lowerBound - 1, band.wire, color.bold)
         }

@@ -18,7 +18,9 @@ struct LessonAxisPlanner {
     /// The columns of the first option that fits; nil if `AxisPlanner` has to choose them.
     var columns: [Column]? {
         guard contents.reservation.lastIndex > 0 else { return nil }
-        return first(of: fullOptions).map(widened) ?? first(of: narrowOptions)?.columns
+        if let full = first(of: fullOptions) { return widened(full) }
+        // If the table changes between pages anyway, some cells can have their commands.
+        return contents.reservation.isCompact ? nil : first(of: narrowOptions)?.columns
     }
 
     private func first(of options: [Option]) -> ColumnBudget? {
@@ -56,11 +58,17 @@ struct LessonAxisPlanner {
         return options.filter { $0.pitch > contents.termDigits }
     }
 
-    /// Makes room for long commands if the table changes between pages anyway.
+    /// Makes room for long commands, as far as the wires can spare it.
     private func widened(_ cells: ColumnBudget) -> [Column] {
-        guard contents.reservation.isCompact else { return cells.columns }
         var plan = ColumnBudget(cells.columns, room: room.usual)
-        plan.widenCells(to: contents.commandWidth)
+        if contents.reservation.isCompact {
+            plan.widenCells(to: contents.commandWidth)
+        } else {
+            // Other cells keep their width, so that they don't move between pages.
+            plan.widenCells {
+                contents.holdsConfiguration(at: $0) ? contents.commandWidth(at: $0) : 0
+            }
+        }
         return plan.columns
     }
 }

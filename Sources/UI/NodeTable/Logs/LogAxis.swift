@@ -39,10 +39,13 @@ package struct LogAxis {
     package let end: Int
     /// The highest index shown.
     package let last: LogIndex
+    /// The highest index that is not merely kept free for a lesson's later pages.
+    let lastInUse: LogIndex
 
     init(_ contents: AxisContents, from start: Int, room: Room) {
         self.start = start
         last = contents.last
+        lastInUse = contents.lastInUse
         columns =
             LessonAxisPlanner(contents: contents, room: room).columns
             ?? AxisPlanner(contents: contents, room: room).columns
@@ -54,6 +57,8 @@ package struct LogAxis {
         end = x
     }
 
+    /// The screen column after the last index in use.
+    var endInUse: Int { right(of: lastInUse) }
     var hasFolds: Bool { columns.contains { $0.kind == .fold } }
 
     package func column(of index: LogIndex) -> Column? {

@@ -44,7 +44,8 @@ struct LogRow {
                 canvas.marks.symbols.insert(.folded)
             }
             cell.draw(in: columns, band, on: &canvas)
-            states.insert(cell.state)
+            // On a page, the legend is for the entries that the page is about.
+            if !cell.isGray || !scene.isFocused { states.insert(cell.state) }
         }
         canvas.marks.symbols.formUnion(states.map(LegendSymbol.init) + [.term])
         if isApplied(held.lowerBound, at: node) { canvas.marks.symbols.insert(.applied) }
@@ -97,6 +98,13 @@ struct LogRow {
         -> String?
     {
         guard band.isTall || width >= ColumnWidth.leastFullCell else { return nil }
+        if let label = scene.configurationLabel(at: index),
+            let change = log.status.log?[index].change
+        {
+            let term: Int = band.isTall ? 0 : "t1 ".count
+            let fits: Bool = TextMetrics.width(label) + term + ColumnWidth.sides <= width
+            return fits || !change.isJoint ? label : l10n.say("card.joint")
+        }
         let position = Position(index: index, term: log.term(at: index))
         // A watched log may know a command that another one does not.
         if let known = commands[position], log.status.isSimulated { return known }
@@ -116,11 +124,15 @@ struct LogRow {
             axis.column(of: log.compacted)?.indices.upperBound ?? 0 > log.compacted
         if endsInsideFold, log.knownRange != nil { end -= Self.foldMarkWidth }
 
-        let isNewSnapshot: Bool = node.incomingSnapshot?.attempt.hasReplacedLog == true
+        let attempt: SnapshotAttempt? = node.incomingSnapshot?.attempt
+        let isNewSnapshot: Bool =
+            attempt?.hasReplacedLog == true && attempt?.position?.index == log.compacted
+        var isNamed = false
+        if case .entries(let kept) = node.emphasis { isNamed = kept.overlaps(1...log.compacted) }
+        let standsOut: Bool = (isNewSnapshot || isNamed) && !node.isGray
         let ink: Ink =
-            node.isGray
-            ? Ink.gray.with(.pale)
-            : isNewSnapshot ? Ink(.messageSnapshot, .solid) : Ink(.logSnapshot, .pale)
+            standsOut
+            ? Ink(.messageSnapshot, .deep) : Ink(node.isGray ? Ink.gray.style : .logSnapshot, .pale)
         let slab = Slab(columns: span(axis.start, end), band: band, ink: ink, hasSides: true)
         slab.drawBody(on: &canvas)
         if scene.marksCommitted, !node.isAppliedAhead {
@@ -128,7 +140,7 @@ struct LogRow {
         } else {
             slab.drawBase(on: &canvas)
         }
-        for y in band.text where !canvas.hasTints && !isNewSnapshot {
+        for y in band.text where !canvas.hasTints && !standsOut {
             canvas.put(canvas.glyphs.compacted, at: axis.start, y, ink)
             canvas.put(canvas.glyphs.compacted, at: end - 1, y, ink)
         }

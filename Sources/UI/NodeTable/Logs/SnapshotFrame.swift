@@ -85,18 +85,22 @@ struct SnapshotFrame {
             ? zip(counted, labels).flatMap { [$0, $1] } : counted + labels
     }
 
-    /// Where there are more chunks than columns, a column shows the worst state among its chunks.
+    /// Spreads chunks over some slots. One that stands for several shows the worst state among them.
+    static func slots(for chunks: [SnapshotProgress.Chunk], count: Int) -> [SnapshotProgress.Chunk]
+    {
+        (0..<(chunks.isEmpty ? 0 : count)).map { slot in
+            let first: Int = slot * chunks.count / count
+            let part = chunks[first..<max(first + 1, (slot + 1) * chunks.count / count)]
+            return [.lost, .inFlight, .unsent].first(where: part.contains) ?? .received
+        }
+    }
+
     private func drawBar(in columns: Range<Int>, _ y: Int, on canvas: inout Canvas) {
-        let chunks: [SnapshotProgress.Chunk] = progress.chunks
-        guard !chunks.isEmpty, !columns.isEmpty else { return }
         // A bar in a node's last row would touch the node below.
         let isThin: Bool = y == band.rail
-        for (offset, x) in columns.enumerated() {
-            let first: Int = offset * chunks.count / columns.count
-            let part = chunks[first..<max(first + 1, (offset + 1) * chunks.count / columns.count)]
-            let chunk: SnapshotProgress.Chunk =
-                [.lost, .inFlight, .unsent].first(where: part.contains) ?? .received
-            let ink: Ink = chunk == .lost ? Ink(.linkCut) : chunk == .unsent ? .line : ink
+        for (x, chunk) in zip(columns, Self.slots(for: progress.chunks, count: columns.count)) {
+            let ink: Ink =
+                chunk == .unsent ? .line : Ink(chunk == .lost ? .linkCut : .messageSnapshot)
             canvas.put(chunk.glyph(canvas.glyphs, isThin: isThin), at: x, y, ink)
             canvas.marks.symbols.insert(chunk.symbol)
         }

@@ -33,7 +33,12 @@ struct NodeNotes: Localizing {
             let forms: [String] = forms("grid.undeleted", ["range": range.text(scene.glyphs)])
             notes.append(Note(forms, Ink(.noticeWarning)))
         }
-        return (notes + selectedFields + heartbeat).filter { !$0.forms.isEmpty }
+        for var detail in selectedFields + heartbeat {
+            // On a wire, it would be read as a part of a message.
+            detail.mayHideLine = false
+            notes.append(detail)
+        }
+        return notes.filter { !$0.forms.isEmpty }
     }
 
     private var repair: [Note] {
@@ -55,15 +60,15 @@ struct NodeNotes: Localizing {
             return [Note(forms, node.isGray ? .gray : Ink(.noticeWarning))]
         }
         let ink = Ink(progress.isInterrupted ? .linkCut : .messageSnapshot, .bold)
-        let attempt: SnapshotAttempt = progress.attempt
+        let (attempt, format) = (progress.attempt, SnapshotFormatter(progress, l10n))
         guard attempt.hasReplacedLog else {
-            let hasRestarted: Bool = attempt.setback != nil && !progress.isInterrupted
-            return leftByFrame.map { Note($0, ink, isVital: true) }
-                + [Note(hasRestarted ? forms("snapshot.label.startedOver") : [], .soft)]
+            let restart: [String] = progress.isInterrupted ? [] : format.restartLabels
+            return leftByFrame.map { Note($0, ink, isVital: true) } + [Note(restart, .soft)]
         }
-        let isUnloaded: Bool = !attempt.hasReplacedData && attempt.formerData != nil
+        let isUnloaded: Bool =
+            !attempt.hasReplacedData && attempt.formerData != nil && !format.isLoading
         return [
-            Note(SnapshotFormatter(progress, l10n).labels, ink, isVital: true),
+            Note(format.labels, ink, isVital: true),
             Note(isUnloaded ? forms("data.notLoaded") : [], Ink(.noticeWarning)),
         ]
     }

@@ -23,6 +23,8 @@ struct NoteSpace {
     private struct Run {
         let y: Int
         var columns: Range<Int>
+        /// Whether it follows another note.
+        var isShared = false
     }
 
     private struct Line {
@@ -36,6 +38,8 @@ struct NoteSpace {
     /// How many of the runs are beside a line. The others would hide a wire or a rail.
     private var goodCount = 0
     private let glyphs: Glyphs
+
+    private var separator: String { glyphs == .unicode ? "· " : "- " }
 
     /// - Parameters:
     ///   - good: rows and columns that are meant for words, the best first.
@@ -92,17 +96,24 @@ struct NoteSpace {
         return notes.count { rest.take($0.forms.last ?? "", among: 0..<runs.count) != nil }
     }
 
-    /// Takes room for a text, with a blank before it and, if possible, after it.
+    /// Takes room for a text, with a blank before it and, if possible, after it. It follows another
+    /// note only if it can't have a run to itself, and then after a dot.
     private mutating func take(_ text: String, among candidates: Range<Int>) -> Line? {
-        let width: Int = TextMetrics.width(text, glyphs: glyphs) + 1
-        guard let index = candidates.first(where: { runs[$0].columns.count >= width }) else {
+        let width: Int = TextMetrics.width(text, glyphs: glyphs)
+        func lead(of run: Run) -> String { run.isShared ? separator : " " }
+        let roomy: [Int] = candidates.filter {
+            runs[$0].columns.count >= lead(of: runs[$0]).count + width
+        }
+        guard let index = roomy.first(where: { !runs[$0].isShared }) ?? roomy.first else {
             return nil
         }
         let run: Run = runs[index]
-        runs[index].columns = run.columns.dropFirst(width + 1)
+        let used: Int = lead(of: run).count + width
+        runs[index].columns = run.columns.dropFirst(used + 1)
+        runs[index].isShared = true
         return Line(
-            text: run.columns.count > width ? " \(text) " : " \(text)", x: run.columns.lowerBound,
-            y: run.y)
+            text: lead(of: run) + text + (run.columns.count > used ? " " : ""),
+            x: run.columns.lowerBound, y: run.y)
     }
 
     /// Breaks a text into two lines, one below the other.

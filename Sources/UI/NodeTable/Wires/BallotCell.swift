@@ -32,7 +32,7 @@ struct BallotCell {
         var token: Token = token
         let labels: [String] = format.label(of: voter)
         guard !token.packet.isOutbound else {
-            token.packet.names += labels.suffix(1)
+            token.packet.names += format.forms("wire.asks", ["node": campaign.candidate])
             return token
         }
         if ballot.answer == .yes {
@@ -57,7 +57,7 @@ struct BallotCell {
         return isUnsent ? labels.map { "\($0)\(glyphs.ellipsis)" } : labels
     }
 
-    private var isLost: Bool {
+    var isLost: Bool {
         switch (ballot.answer, ballot.stage) {
         case (.no, _): false
         case (_, .request(.lost)), (_, .reply(.lost)), (.interrupted, _): true

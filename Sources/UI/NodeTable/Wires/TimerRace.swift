@@ -6,23 +6,35 @@ import TerminalUI
 /// With no leader and no candidate, the election timers take the place of the wires.
 struct TimerRace {
     let scene: Scene
+    let side: NodeSet
     let columns: Range<Int>
 
     static let usualWidth = 22
     /// In less room, the bars would be no longer than those of the cards.
     private static let leastWidth = 16
+    private static let leastWidthWithWords = 28
     private static let digitsWidth = " 12 ticks".count
 
-    var isShown: Bool { columns.count >= Self.leastWidth }
+    /// The nodes that have a bar.
+    var runners: NodeSet {
+        guard columns.count >= Self.leastWidth else { return [] }
+        return NodeSet(
+            side.filter { scene[$0].timer.map { $0.isElection && !$0.isOffScale } ?? false })
+    }
 
-    func draw(_ node: SceneNode, in band: Band, on canvas: inout Canvas) {
-        guard isShown, let timer = node.timer, timer.isElection else { return }
+    /// - Parameter hasHeading: whether the row above says what the bars are.
+    func draw(_ node: SceneNode, in band: Band, hasHeading: Bool, on canvas: inout Canvas) {
+        guard let timer = node.timer else { return }
         let glyphs: Glyphs = canvas.glyphs
         let isFirst: Bool = timer.isFirst && scene.revealsNextElection
         // The first one has the color of the role that it is heading for.
         let ink: Ink = isFirst && !node.isGray ? Ink(.roleCandidate) : .line
         let fill: Ink = ink.with(ink == .line ? .deep : .bright).edge
-        let track: Range<Int> = columns.dropFirst().dropLast(Self.digitsWidth)
+        let digits: String = timer.text(scene.l10n)
+        let words: String = scene.say("page.timeoutIn", ["left": digits])
+        let hasWords: Bool = !hasHeading && columns.count >= Self.leastWidthWithWords
+        let wordsWidth: Int = hasWords ? canvas.width(words) - canvas.width(digits) : 0
+        let track: Range<Int> = columns.dropFirst().dropLast(Self.digitsWidth + wordsWidth)
         let bar: Range<Int> = track.prefix(timer.length(among: track.count))
         if band.isTall, glyphs == .unicode {
             canvas.fill(glyphs.lowerHalf, bar, band.wire - 1, fill)
@@ -32,7 +44,8 @@ struct TimerRace {
         canvas.fill(band.base == nil ? glyphs.heavyLine : glyphs.barFull, bar, band.wire, fill)
         canvas.claim(bar, band.wire)
         let end: Int = canvas.put(
-            " " + timer.text(scene.l10n), bar.upperBound, band.wire, isFirst ? ink.bold : .soft)
+            " " + (hasWords ? words : digits), bar.upperBound, band.wire, isFirst ? ink.bold : .soft
+        )
         guard isFirst else { return }
         let forms: [String] = scene.forms("card.first", ["node": node.id]).map {
             "  \(glyphs.arrowLeft) \($0)"

@@ -39,7 +39,10 @@ struct Wire {
             let isFromRole: Bool = [.roleLeader, .roleCandidate].contains(token.packet.style)
             if isFromRole { token.packet.style = view.fill.style }
             if token.packet.isOutbound, token.messages[0].flight.message.kind == .append {
-                token.packet.details = scene[route.peer].check?.question ?? []
+                let question: [String] = scene[route.peer].check?.question ?? []
+                let isInRemarks: Bool = scene[route.peer].remarks.joined().contains(
+                    where: question.contains)
+                token.packet.details = isInRemarks ? [] : question
             }
             return ballot?.describing(token) ?? token
         }
@@ -66,7 +69,7 @@ struct Wire {
         } else if !hub.startsAtLogs {
             track = track.dropFirst()
         }
-        let isBroken: Bool = !peer.status.isUp || cut?.isMutual == true
+        let isBroken: Bool = !peer.status.isUp || cut != nil
         let isLeaders: Bool = hubColor.style == .roleLeader
         let ink: Ink =
             isLeaders && !isBroken && canvas.hasTints ? Ink(.roleLeader, .deep).edge : .line
@@ -109,8 +112,10 @@ struct Wire {
             }
         }
         if let cut {
+            // While messages pass in the other direction, the label stays out of their way.
+            let isOnWire: Bool = cut.isMutual || placed.isEmpty && !scene.isMoving
             let rows: [Int] =
-                cut.isMutual ? [y] + route.band.rowsBesideWire : route.band.rowsBesideWire + [y]
+                isOnWire ? [y] + route.band.rowsBesideWire : route.band.rowsBesideWire + [y]
             canvas.place(
                 cut.labels, in: track, rows: rows, near: Canvas.leftEnd, Ink(.linkCut, .bold))
         }
@@ -122,8 +127,9 @@ struct Wire {
     }
 
     /// Beside a message that stands out, a routine one in the same direction has only its arrowhead.
+    /// A page's caption may be about either.
     private func isOvershadowed(_ token: Token) -> Bool {
-        !token.standsOut && !token.isSelected && token.packet.state != .lost
+        !scene.isFocused && !token.standsOut && !token.isSelected && token.packet.state != .lost
             && placed.contains {
                 $0.token.standsOut && $0.token.packet.isOutbound == token.packet.isOutbound
             }
@@ -136,11 +142,17 @@ struct Wire {
         var ink: Ink = hubColor
         let box: Character = canvas.glyphs.boxFull
         if let ballot {
-            guard !ballot.isInFlight else { return }
+            // Once the election is won, a missing vote gives way to the leader's messages.
+            let isOldNews: Bool =
+                hub.campaign?.campaign.outcome == .won && ballot.isLost && !waiting.isEmpty
+            guard !ballot.isInFlight, !isOldNews else { return }
             forms = ballot.labels(canvas.glyphs)
             ink = ballot.ink
         } else if let copies, copies.nodes.contains(route.peer) {
-            forms = scene.forms("wire.holds", ["index": copies.index]).map { "\(box) \($0)" }
+            // The leader may count a copy that is gone, or that the node's output doesn't show.
+            let isHeld: Bool = peer.log.last >= copies.index
+            forms = scene.forms(isHeld ? "wire.holds" : "wire.counted", ["index": copies.index]).map
+            { "\(box) \($0)" }
             forms.append("\(box)")
         }
         let room: Int = waiting.isEmpty ? track.count : max(3, track.count - Self.leastTrack)

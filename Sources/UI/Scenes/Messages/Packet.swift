@@ -85,7 +85,7 @@ package struct Packet {
         case .append where !message.entries.isEmpty: describeEntries(flights, l10n, glyphs)
         case .append where message.isBeat:
             if l10n.wording == .paper { names = l10n.forms("wire.heartbeat") }
-        case .append:
+        case .append where message.commit > 0:
             let commit: String = l10n.say("wire.commit", ["index": message.commit])
             names = names.flatMap { ["\($0) \(commit)", $0] }
         case .appendResponse where rank == .heartbeat:

@@ -25,6 +25,9 @@ package struct SceneTimer {
             && !cluster.world.isCandidateAboutToGiveUp
     }
 
+    /// Whether a script has set it beyond the longest timeout, to keep the node out of elections.
+    package var isOffScale: Bool { left > longest }
+
     /// What is left, in ticks under TinyKV's names.
     package func text(_ l10n: Localizer) -> String {
         guard l10n.wording != .tinykv else { return l10n.say("grid.ticksLeft", count: ticksLeft) }

@@ -111,10 +111,12 @@ struct TimelineView: ModelLocalizing {
                         + forms
                 }
                 canvas.fill(" ", x, end, rect.y, style, .deep)
-                let label = canvas.fitting(forms.map { " " + $0 } + forms.suffix(1), end - x)
+                let label = canvas.fitting(forms.map { " \($0) " } + forms.suffix(1), end - x)
                 canvas.put(label, x, rect.y, style, .deep)
             } else if slice.hasCandidate {
                 canvas.fill(canvas.glyphs.campaign, x, end, rect.y, .roleCandidate)
+                let words: String = canvas.fitting([" \(say("time.election")) "], end - x - 2)
+                canvas.put(words, x + 1, rect.y, .roleCandidate)
                 canvas.marks.symbols.insert(.candidate)
             } else {
                 canvas.fill(canvas.glyphs.horizontal, x, end, rect.y, .border)

@@ -33,12 +33,14 @@ struct TableFirstRows {
     }
 
     private func fits(lines: Int) -> Bool {
-        // One wall is always allowed for, so that a partition rarely changes the lines of a node.
         func rowsBelow(walls: Int) -> Int {
             request.rows - NodeTableMetrics.height(nodes: request.nodes, walls: walls, lines: lines)
         }
+        // One wall is allowed for, so that a partition rarely changes the lines of a node. A
+        // focused lesson has the same walls on every page.
+        let expectedWalls: Int = isFocusedLesson ? request.walls : max(1, request.walls)
         return rowsBelow(walls: request.walls) >= request.reserved
-            && rowsBelow(walls: max(1, request.walls)) >= rowsToLeave(lines: lines)
+            && rowsBelow(walls: expectedWalls) >= rowsToLeave(lines: lines)
     }
 
     private func rowsToLeave(lines: Int) -> Int {
