@@ -34,7 +34,8 @@ BAND = re.compile(r"╍.*PARTITION")
 SIDE = re.compile(r"[▲▼] ([\w,:-]+(?: [\w,:-]+)*)")
 CAMPAIGN = re.compile(
     r"(?P<pre>(?:\d+ )?PreVotes? (?:for )?)?(?:terms? |t)(?:\d+–)?(?P<term>\d+): "
-    r"[\w?,]+(?: [\w?,]+)*"
+    # The next title may follow after a single blank.
+    r"[\w?,]+(?: (?!(?:terms? |t)[\d–]+:|(?:\d+ )?PreVote)[\w?,]+)*"
 )
 
 RANGE = re.compile(r"(?<![\w+])(\d+)(?:–(\d+))?(?!\w)")
