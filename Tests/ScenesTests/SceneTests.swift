@@ -64,7 +64,8 @@ struct SceneTests {
     func question() throws {
         let script = "crash n3; " + written + "; compact n1 2; run 50ms"
         #expect(try sceneAfter(script).nodes.map(\.needsSnapshot) == [false, false, true])
-        #expect(try !sceneAfter(script) { $0.hasOpenQuestion = true }.hasSnapshots)
+        let asked = try sceneAfter(script) { $0.hasOpenQuestion = true }
+        #expect(asked.nodes.allSatisfy { !$0.needsSnapshot })
     }
 
     @Test("markers point at the counted copies, and at what the leader knows of a lagging log")
@@ -73,7 +74,7 @@ struct SceneTests {
         #expect(indices(of: .countedCopy, in: scene) == [2, nil, nil])
         #expect(indices(of: .matchIndex, in: scene) == [nil, nil, nil])
         let selected = try sceneAfter(stranded) { $0.cursor.node = n2 }
-        #expect(indices(of: .matchIndex, in: selected) == [nil, 1, 1])
+        #expect(indices(of: .matchIndex, in: selected) == [nil, 1, nil])
         let lesson = try sceneAfter(stranded + "; crash n2") { $0.isPresenting = true }
         #expect(indices(of: .matchIndex, in: lesson) == [nil, nil, 1])
         #expect(
@@ -91,8 +92,9 @@ struct SceneTests {
         let scene = try sceneAfter(led + "; propose n1 put x 1; run 3ms")
         let messages = try #require(scene.messages)
         let append = try #require(messages.inFlight.first { !$0.flight.message.entries.isEmpty })
-        let packet = messages.packet(of: [append], namesHub: false)
-        #expect(packet.head == "x=1" && packet.names.first?.contains("AppendEntries") == true)
+        let packet = messages.packet(of: [append])
+        #expect(
+            packet.contents.first == "x=1" && packet.names.first?.contains("AppendEntries") == true)
     }
 
     @Test("a page about changes has the entries that were deleted since the page before")

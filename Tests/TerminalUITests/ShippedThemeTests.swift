@@ -135,45 +135,72 @@ struct ShippedThemeTests {
     }
 
     @Test(
-        "the number in a pale or solid cell has a contrast of 4.5:1, and pale differs from solid",
+        "text on every fill and plate has the contrast that the theme promises",
         arguments: BuiltInThemes.all.map(\.name).filter { $0 != "mono" },
         [ColorDepth.trueColor, .colors256])
-    func cells(name: String, depth: ColorDepth) throws {
+    func fills(name: String, depth: ColorDepth) throws {
         let theme = try resolved(name).theme
-        for role in StyleRole.logTerms {
-            var cell = Cell(scalar: "1", width: 1, style: role, modifiers: .pale)
-            cell.overlay = .row
-            let pale = theme.style(of: cell, depth: depth)
-            let (text, tint) = (try #require(pale.foreground), try #require(pale.background))
+        let cards: [StyleRole] = [.roleLeader, .roleCandidate, .messageVote, .notice]
+        let others: [StyleRole] = [
+            .rolePreCandidate, .messageReplyOK, .messageReplyNo, .logConflict,
+        ]
+        var cells: [Cell] = (StyleRole.logTerms + cards + others + [.messageLost]).flatMap { role in
+            [Modifiers.pale, .deep, .bright].map {
+                Cell(scalar: "1", width: 1, style: role, modifiers: $0)
+            }
+        }
+        for plate in StyleRole.plates {
+            for role in StyleRole.logTerms + [.text, .textDim, .messageLost, .roleDown] {
+                cells.append(Cell(scalar: "1", width: 1, style: role))
+                cells[cells.count - 1].overlay = plate
+            }
+        }
+        for cell in cells {
+            let style = theme.style(of: cell, depth: depth)
+            let (text, ground) = (try #require(style.foreground), try #require(style.background))
             let least = theme.accessibility.isHighContrast ? 7 : 4.5
-            #expect(try #require(text.contrast(with: tint)) >= least, "\(name) \(role)")
-            // A solid cell is reversed, so its text has the color of the band.
-            let solid = try #require(theme.style(for: role, depth: depth).foreground)
-            let band = try #require(theme.style(for: .row, depth: depth).background)
-            #expect(try #require(solid.contrast(with: band)) >= 4.5, "\(name) \(role)")
-            #expect(try #require(solid.contrast(with: tint)) >= 2.5, "\(name) \(role)")
-            #expect(tint != band && tint != theme.paper.background, "\(name) \(role)")
+            #expect(try #require(text.contrast(with: ground)) >= least, "\(name) \(cell)")
+            #expect(ground != theme.paper.background, "\(name) \(cell)")
         }
     }
 
     @Test(
-        "neighboring terms differ at every depth, also when pale",
+        "in a dark theme, the leader's card is lighter than any entry, and so is an entry's base",
+        arguments: ["default-dark", "cvd-dark", "high-contrast"],
+        [ColorDepth.trueColor, .colors256])
+    func brightness(name: String, depth: ColorDepth) throws {
+        let theme = try resolved(name).theme
+        func light(_ role: StyleRole, _ fill: Modifiers) throws -> Double {
+            let cell = Cell(scalar: " ", width: 1, style: role, modifiers: fill)
+            return try #require(
+                theme.style(of: cell, depth: depth).background?.contrast(with: .rgb(0, 0, 0)))
+        }
+        for term in StyleRole.logTerms {
+            #expect(try light(.roleLeader, .bright) > 2 * light(term, .deep), "\(term)")
+            #expect(try light(term, .bright) > 1.4 * light(term, .deep), "\(term)")
+        }
+    }
+
+    @Test(
+        "neighboring terms differ at every depth, also as fills",
         arguments: BuiltInThemes.all.map(\.name).filter { $0 != "mono" })
     func neighbors(name: String) throws {
         let theme = try resolved(name).theme
         for term in 1...8 {
             let cells = [term, term + 1].map {
-                Cell(scalar: "1", width: 1, style: .term($0), modifiers: .pale)
+                Cell(scalar: "1", width: 1, style: .term($0), modifiers: .deep)
             }
             for depth in [ColorDepth.colors16, .colors256] {
                 let colors = cells.map { theme.style(for: $0.style, depth: depth).foreground }
                 #expect(colors[0] != colors[1], "\(name) term \(term) \(depth)")
             }
-            let tints = try cells.map { cell in
-                let tint = try #require(theme.style(of: cell, depth: .trueColor).background)
-                return try #require(SeenColor(tint, by: nil))
+            for depth in [ColorDepth.colors256, .trueColor] {
+                let fills = try cells.map { cell in
+                    let fill = try #require(theme.style(of: cell, depth: depth).background)
+                    return try #require(SeenColor(fill, by: nil))
+                }
+                #expect(fills[0].difference(from: fills[1]) >= 15, "\(name) term \(term) \(depth)")
             }
-            #expect(tints[0].difference(from: tints[1]) >= 6, "\(name) term \(term)")
         }
     }
 
@@ -194,6 +221,9 @@ struct ShippedThemeTests {
         let (theme, problems) = Theme.resolve(TOMLTable.valid(toml), inheriting: base)
         #expect(problems == [])
         #expect(theme.style(for: .term(1), depth: .trueColor).foreground == .rgb(0x12, 0x34, 0x56))
+        let entry = Cell(scalar: "1", width: 1, style: .term(1), modifiers: .deep)
+        let fill = try #require(theme.style(of: entry, depth: .trueColor).background?.components)
+        #expect(fill.red < fill.green && fill.green < fill.blue, "its fill has its own hue")
     }
 
     @Test("a theme paints its background only if the terminal's is of the opposite kind")

@@ -16,7 +16,7 @@ struct FrameAudit {
         var runner = SessionRunner(limits: nil)
         for command in commands { _ = runner.run(SessionLine(command)) }
         model = Model(runner: runner, otherwise: ClusterSetup())
-        model.handle(.resize(Size(width: 140, height: 50)))
+        model.handle(.resize(Size(width: 200, height: 60)))
         model.pin(.rows)
     }
 
@@ -65,10 +65,9 @@ struct FrameAudit {
             let role = change.to == .leader ? "LEADER" : change.to == .candidate ? "candidate" : ""
             (kind, node, text) = ("role", event.node, role.isEmpty ? "term \(change.term)" : role)
         case .fact(.election(.voteGranted(_, _, _, let candidate, false))):
-            (kind, node, text) = ("vote", event.node, " \(candidate) applied")
+            (kind, node, text) = ("vote", event.node, "voted \(candidate)")
         case .fact(.leader(.commitAdvanced(_, let to, _, _))):
-            let label = model.l10n.wording == .tinykv ? "committed" : "commit"
-            (kind, node, text) = ("commit", event.node, "\(label) \(to.index) ")
+            (kind, node, text) = ("commit", event.node, "LEADER \(to.index) ")
         case .fact(.follower(.conflictTruncated)):
             (kind, node, text) = ("deletion", event.node, " deleted ")
         case .order(.crashed): (kind, node, text) = ("crash", event.node, "crashed")
@@ -81,11 +80,12 @@ struct FrameAudit {
 
     /// The text of a node's lines, with single blanks between the words.
     private func band(of node: NodeID) -> String {
-        guard let layout = model.layout, let y = NodeTableView(model, layout)?.point(of: node)?.y
+        guard let layout = model.layout,
+            let rows = NodeTableView(model, layout)?.layout.band(of: node)?.rows
         else { return "" }
         var buffer = ScreenBuffer(size: model.size)
         RootView(model).render(in: buffer.bounds, on: &buffer)
-        let rect = Rect(x: 0, y: y, width: model.size.width, height: layout.metrics.lines)
+        let rect = Rect(x: 0, y: rows.lowerBound, width: model.size.width, height: rows.count)
         return buffer.text(in: rect).split(whereSeparator: \.isWhitespace).joined(separator: " ")
             + " "
     }

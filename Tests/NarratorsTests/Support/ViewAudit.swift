@@ -64,7 +64,7 @@ struct ViewAudit {
 
     private mutating func checkRole(of id: NodeID, _ table: ClusterOverview, _ model: Model) {
         let isStale = truth.isDeposed(id)
-        let label = RoleLabel(truth.node(id), in: table, model.l10n, .unicode)
+        let label = RoleLabel(truth.node(id), in: table, model.l10n)
         expect(label.text.contains("stale"), isStale, "\(id) is stale in the grid")
         let number = Int(id.rawValue)
         expect(

@@ -71,7 +71,7 @@ struct PaperLessonTests: LessonPaging {
                     let table = try #require(NodeTableView(model, layout))
                     return model.world.nodes.map { table.point(of: $0.id)?.y }
                         + [
-                            table.axis?.start, table.axis?.end, layout.legend.y,
+                            table.axis?.start, table.axis?.end,
                             layout.rect(of: .history)?.y,
                         ]
                 }

@@ -151,10 +151,10 @@ struct TimeTravelTests {
             press("s", on: &model)
             let changes = try #require(model.playback.changes)
             let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
-            let (screen, end) = (screen(of: model), try #require(table.axis).start)
+            let (screen, columns) = (screen(of: model), try #require(table.cards.commit).columns)
             for node in model.world.nodes {
                 let y = try #require(table.point(of: node.id)).y
-                let digit = try #require((0..<end).last { !screen[$0, y].isBlank })
+                let digit = try #require(columns.last { !screen[$0, y].isBlank })
                 let isChanged = changes.didChange(\.commit, of: NodeState(node))
                 #expect(screen[digit, y].modifiers.contains(.bold) == isChanged, "\(node.id)")
                 changed += isChanged ? 1 : 0

@@ -69,16 +69,4 @@ struct ControlTests {
         #expect(screen(of: model).text.contains("name=ada"))
         #expect(screen(of: model).text.contains("town=bath"))
     }
-
-    @Test("a label that another one covers in part is removed")
-    func overprinting() {
-        var buffer = ScreenBuffer(size: Size(width: 20, height: 1))
-        Canvas.draw(in: buffer.bounds, on: &buffer, hasTints: true) { canvas in
-            canvas.put("no link   kept", 0, 0, .linkCut)
-            canvas.keepWhole(0..<7, 0)
-            canvas.keepWhole(10..<14, 0)
-            canvas.put("OK", 1, 0, .text)
-        }
-        #expect(buffer.text(in: buffer.bounds) == " OK       kept")
-    }
 }

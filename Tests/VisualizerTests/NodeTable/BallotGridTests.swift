@@ -27,8 +27,10 @@ struct BallotGridTests {
     func splitVote() {
         var model = model(Self.split, width: 80, height: 24)
         let split = screen(of: model, glyphs: .ascii).text
-        #expect(split.contains(/n2 follower.*commit.*# yes +no: voted n1/))
-        #expect(split.contains("term 1: nobody can win") && split.contains("2 votes, cannot win"))
+        #expect(split.contains(/n2 follower.*\n.*# yes .*no: voted n1/), "\(split)")
+        #expect(
+            split.contains("term 1: nobody can win")
+                && split.contains(/2 of 4 votes.*\n.*cannot win/))
         model.perform("run until leader")
         let (moves, campaigns) = (model.history.moves, model.world.campaigns.all)
         #expect(screen(of: model).text.contains("term 1: no winner"))
@@ -59,24 +61,12 @@ struct BallotGridTests {
         #expect(model.world.states.allSatisfy { $0.term == 1 })
     }
 
-    @Test("a note on a log stays out of the grid")
-    func logNotes() {
-        let script =
-            "cluster nodes=3; campaign n1; run 50ms; isolate n1; propose n1 put x 1; campaign n2;"
-            + "run 80ms; crash n1; crash n2; heal"
-        var model = model(script + "; run 20ms; restart n1; run 5ms")
-        #expect(screen(of: model).text.contains("conflicts with"))
-        model.perform("campaign n1")
-        let text = screen(of: model).text
-        #expect(text.contains("own vote") && !text.contains("conflicts with"))
-    }
-
     @Test("identical campaigns share a column, also after a long jump")
     func repeated() {
         var model = model("campaign n1; run 60ms; isolate n5; run until n5.term == 40 within 20s")
         model.update(.goStart)
         model.update(.goTip)
-        #expect(screen(of: model).text.contains("terms 2–39"))
+        #expect(screen(of: model).text.contains(/t(erms )?2–39/))
     }
 
     @Test("joint consensus has two tallies, and a learner is not asked")
@@ -84,7 +74,8 @@ struct BallotGridTests {
         let text = text(
             "cluster nodes=5 learners=n4,n5; campaign n1; run 60ms;"
                 + "change n1 v4 r3 transition=explicit; run 100ms; campaign n4; run 4ms")
-        #expect(text.contains("old 0 of 2, new 1 of 2") && text.contains(/n5 learner.*not a voter/))
+        #expect(text.contains("old 0 of 3, new 1 of 3"), "\(text)")
+        #expect(text.contains(/n5 learner.*\n.*not a voter/))
     }
 
     @Test("enter opens a cell's request and reply, w explains the vote, and esc returns")
@@ -104,18 +95,18 @@ struct BallotGridTests {
     func folding() {
         let campaigns = (1...5).map { "campaign n\($0);" }.joined()
         var model = model("cluster nodes=63;" + campaigns + "run 3ms", width: 80, height: 24)
-        #expect(screen(of: model).text.contains("not shown: n4 n5 ran in term 1"))
+        #expect(screen(of: model).text.contains("2 more campaigns"))
         press("l", on: &model)
-        #expect(screen(of: model).text.contains("n5: 1/32"))
+        #expect(screen(of: model).text.contains(/n5 +candidate.*1 of 63/))
     }
 
     @Test("a selected candidate gets a column, even if its campaign did not fit")
     func selectedCandidate() {
         let campaigns = (1...5).map { "campaign n\($0);" }.joined()
         var model = model("cluster nodes=9;" + campaigns + "run 3ms", width: 80, height: 24)
-        #expect(!screen(of: model).text.contains("vote for n5?"))
+        #expect(!screen(of: model).text.contains("for n5?"))
         press("5", on: &model)
-        #expect(screen(of: model).text.contains("vote for n5?"))
+        #expect(screen(of: model).text.contains("for n5?"))
     }
 
     @Test("a log gets what its lines support")
@@ -131,41 +122,75 @@ struct BallotGridTests {
         let text = screen(of: Model(walkthrough: walkthrough, size: Size(width: 120, height: 40)))
             .text
         #expect(text.contains("no: voted S3") && text.contains("arrival unknown"))
-        #expect(text.contains(/S3 .*answer unknown/) && text.contains("at least 1 of 2"))
+        #expect(text.contains(/S3 .*\n.*answer unknown/) && text.contains("at least 1 of 3"))
     }
 
     @Test(
         "the drawn cells and tallies match the record", arguments: [(80, 24), (100, 30), (120, 40)])
     func drawing(width: Int, height: Int) throws {
+        var checked = 0
         for seed in sample(1, of: Array(1...6)) {
             var model = model(
                 "cluster nodes=\(3 + seed) seed=\(seed) loss=15% latency=2ms..20ms; run 400ms;"
                     + "campaign n1; campaign n2; campaign n3", width: width, height: height)
             for _ in 0..<8 {
                 model.perform("run 3ms")
-                let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
-                let buffer = screen(of: model)
-                for column in try #require(table.ballots).shown {
-                    func text(_ y: Int) -> String {
-                        buffer.text(in: Rect(x: column.x, y: y, width: column.width, height: 1))
-                    }
-                    let votes = column.campaign.votes.granted
-                    for (node, _) in table.layout.nodes {
-                        let (cell, stage) = (
-                            text(try #require(table.point(of: node)).y), column.campaign[node].stage
-                        )
-                        #expect(cell.contains("■") == votes.contains(node))
-                        #expect(cell.contains("◄") == (stage == .request(.inFlight)))
-                        #expect(cell.contains("►") == (stage == .reply(.inFlight)))
-                    }
-                    let tally = text(try #require(model.layout?.table).maxY - 1)
-                    let count = tally.first(where: \.isNumber)?.wholeNumberValue
-                    let isHopeless =
-                        tally.contains("cannot win") && model.world.cannotWin(column.campaign)
-                    #expect(count == votes.count || count == nil && isHopeless)
+                let (table, buffer) = (try model.table, screen(of: model))
+                for hub in table.hubs {
+                    guard let campaign = hub.campaign?.campaign else { continue }
+                    try check(campaign, in: hub.columns, table, buffer)
+                    checked += 1
                 }
             }
         }
+        #expect(checked > 4)
+    }
+
+    private func check(
+        _ campaign: Campaign, in columns: Range<Int>, _ table: NodeTableView, _ buffer: ScreenBuffer
+    ) throws {
+        let votes = campaign.votes.granted
+        for (node, _) in table.layout.nodes {
+            // The first column begins at the end of each log.
+            let start: Int =
+                table.hubs[0].columns == columns ? table.cards.end - 1 : columns.lowerBound
+            let cell: String = try table.text(of: node, in: start..<columns.upperBound, on: buffer)
+            guard node != campaign.candidate else {
+                let share = cell.firstMatch(of: /(\d)( of |\/)\d/)
+                #expect(share.flatMap { Int($0.1) } == votes.count, "\(buffer.text)")
+                continue
+            }
+            #expect(cell.contains("■") == votes.contains(node), "\(buffer.text)")
+            if campaign[node].stage == .request(.inFlight) { #expect(cell.contains("◄")) }
+            if campaign[node].stage == .reply(.inFlight) { #expect(cell.contains("►")) }
+        }
+    }
+
+    @Test("three rivals at 80x24 have a column each, and each refusal keeps its reason")
+    func threeRivals() throws {
+        var model = model(
+            "cluster nodes=5 latency=10ms; campaign n5; run 99ms; propose n5 put x 1; run 99ms;"
+                + "crash n5; campaign n1; campaign n2; campaign n3", width: 80, height: 24)
+        var refusals = 0
+        for _ in 0..<8 {
+            model.perform("run 3ms")
+            let (table, buffer) = (try model.table, screen(of: model))
+            #expect(table.hubs.count { $0.campaign?.isCurrent == true } == 3)
+            for hub in table.hubs {
+                for (node, _) in table.layout.nodes {
+                    guard case .no(.votedFor(let rival))? = hub.campaign?.campaign[node].answer
+                    else {
+                        continue
+                    }
+                    let cell: String = try table.text(of: node, in: hub.columns, on: buffer)
+                    #expect(
+                        cell.contains("voted \(rival)") || cell.contains("for \(rival)"),
+                        "\(buffer.text)")
+                    refusals += 1
+                }
+            }
+        }
+        #expect(refusals > 8)
     }
 
     @Test("in the ballot grid, D and + act on the message, and x on the node")

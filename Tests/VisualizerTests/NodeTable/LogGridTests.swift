@@ -19,21 +19,19 @@ private struct GridReader {
     let model: Model
     let table: NodeTableView
     let axis: LogAxis
-    let lines: Int
     let buffer: ScreenBuffer
     private let logs: [NodeStatus]
     private(set) var faults: [String] = []
 
     init?(_ model: Model) {
-        // A new cluster shows its keys in place of the logs.
-        guard !model.isOpening, let layout = model.layout, let table = NodeTableView(model, layout),
+        guard let layout = model.layout, let table = NodeTableView(model, layout),
             let axis = table.axis
         else { return nil }
-        (self.model, self.table, self.axis, lines) = (model, table, axis, layout.metrics.lines)
+        (self.model, self.table, self.axis) = (model, table, axis)
         buffer = screen(of: model, glyphs: model.glyphs)
         logs = model.world.nodes.map(NodeStatus.init)
-        for (node, _) in table.layout.nodes {
-            if let y = table.point(of: node)?.y { check(logs[node.arrayIndex], y) }
+        for (node, band) in table.layout.nodes where band.rail < layout.table?.maxY ?? 0 {
+            check(logs[node.arrayIndex], band)
         }
         checkLabels(layout.table?.y ?? 0)
         checkRoom(layout)
@@ -59,91 +57,90 @@ private struct GridReader {
         }
     }
 
-    private mutating func check(_ node: NodeStatus, _ y: Int) {
+    private mutating func check(_ node: NodeStatus, _ band: Band) {
         let truth = truth(of: node)
+        let shown = table.scene[node.id]
         // An entry is drawn as applied one step before the Raft module is told so.
         let pending = model.world.nodes[node.id.arrayIndex].pendingAdvance?.applied ?? 0
         let applied = max(node.applied, min(pending, node.commit))
         // A snapshot has its own tests.
-        guard table.scene[node.id].incomingSnapshot == nil else { return }
-        let compacted = node.log.base.index
-        for column in axis.columns where column.indices.upperBound > compacted {
-            let first = max(column.indices.lowerBound, compacted + 1)
+        guard shown.incomingSnapshot == nil else { return }
+        let compacted = shown.log.compacted
+        // The leader's marks and the cursor may cover what tells a narrow cell's state.
+        let marked: [LogIndex?] =
+            shown.markers.map(\.index) + [
+                shown.check?.probed.index, table.scene.cursor.entry?.index,
+            ]
+        for column in axis.columns where column.indices.lowerBound > compacted {
+            guard column.indices.lowerBound <= node.log.lastIndex else {
+                let text = buffer.text(
+                    in: Rect(x: column.x, y: band.text.lowerBound, width: column.width, height: 1))
+                expect(!text.contains(/^.?.?t\d+ ?.?$/), "\(node.id) has no \(column.indices)")
+                continue
+            }
             // A fold looks like its newest entry.
-            let (term, seen) = truth[
-                max(first, min(column.indices.upperBound, node.log.lastIndex)) - 1]
-            let x = first > column.indices.lowerBound ? column.end - 1 : column.x
-            let found = read(x..<column.end, y)
-            if column.isCell { checkApplied(first <= applied, column, node, y) }
-            if seen == .absent, table.scene[node.id].needsSnapshot { continue }
+            let index = min(column.indices.upperBound, node.log.lastIndex)
+            let (term, seen) = truth[index - 1]
+            let found = read(column.x..<column.end, band, isGray: shown.isGray)
+            let name = "\(node.id) \(column.indices)"
+            let labels =
+                column.isCell
+                ? ["t\(term)", "term \(term)"] : ["\(model.glyphs.ellipsis)", "\(term)"]
             expect(
-                found.seen == seen,
-                "\(node.id) \(column.indices) is \(seen), but looks \(found.seen)")
-            guard term > 0 else { continue }
-            expect(
-                found.styles == [.term(term)], "\(node.id) \(column.indices) has \(found.styles)")
-            expect(
-                found.text.contains(column.isCell ? "t\(term)" : "\(model.glyphs.ellipsis)"),
-                "\(node.id) \(column.indices) of term \(term) reads \(found.text)")
+                labels.contains { found.text.contains($0) },
+                "\(name) of term \(term) reads \(found.text)")
+            let style: StyleRole =
+                shown.isGray ? .messageLost : seen == .conflicting ? .logConflict : .term(term)
+            expect(found.styles.contains(style), "\(name) has \(found.styles)")
+            guard !marked.contains(where: { $0.map(column.indices.contains) == true }) else {
+                continue
+            }
+            expect(found.seen == seen, "\(name) is \(seen), but looks \(found.seen)")
+            guard seen == .committed else { continue }
+            expect(found.isApplied == (index <= applied), "\(name): applied is \(index <= applied)")
         }
         guard compacted > 0 else { return }
-        let shown = table.scene[node.id].log.compacted
-        let range = read(axis.start..<axis.rangeEnd(at: shown), y)
+        let range = read(axis.start..<axis.right(of: compacted), band, isGray: false)
         expect(
-            range.text.contains((1...shown).text(model.glyphs)),
+            range.text.contains((1...compacted).text(model.glyphs)),
             "\(node.id)'s compacted range reads \(range.text)")
     }
 
-    private mutating func checkApplied(
-        _ isApplied: Bool, _ column: LogAxis.Column, _ node: NodeStatus, _ y: Int
-    ) {
-        let cells = (column.x..<axis.rangeEnd(at: column.indices.upperBound)).map {
-            buffer[$0, y + (lines == 1 ? 0 : lines > 2 ? 2 : 1)]
-        }
-        // The data, a snapshot, or a mark of the leader or of an election may cover the line.
-        let isCovered: Bool = cells.allSatisfy { ![.logApplied, .background].contains($0.style) }
-        guard table.scene[node.id].incomingSnapshot == nil, lines == 1 || !isCovered else { return }
-        let isShown = cells.contains {
-            lines == 1
-                ? $0.modifiers.isSuperset(of: [.underlined, .solid]) : $0.style == .logApplied
-        }
-        expect(
-            isShown == isApplied
-                || lines == 1 && column.width == 1 && isApplied && cells[0].isBlank,
-            "\(node.id) \(column.indices): applied is \(isApplied)")
-    }
-
     /// Infers a block's state from its characters and modifiers alone.
-    private func read(_ columns: Range<Int>, _ y: Int) -> (
-        seen: Seen, text: String, styles: Set<StyleRole>
+    private func read(_ columns: Range<Int>, _ band: Band, isGray: Bool) -> (
+        seen: Seen, isApplied: Bool, text: String, styles: Set<StyleRole>
     ) {
-        let all = columns.map { buffer[$0, y] }
-        let cells = all.filter { StyleRole.logTerms.contains($0.style) }
-        let text = String(String.UnicodeScalarView(all.map(\.scalar)))
-        let isMarked = text.contains("!") || buffer[columns.upperBound, y].scalar == "!"
-        let hasEntry = cells.contains { Character($0.scalar) != model.glyphs.inFlight }
+        let cells: [Cell] = band.rows.flatMap { y in columns.map { buffer[$0, y] } }
+        let text = String(String.UnicodeScalarView(cells.map(\.scalar)))
+        let solid: Fill = isGray && model.hasTints ? .pale : .deep
         let seen: Seen =
-            if !hasEntry {
-                .absent
-            } else if isMarked {
+            if text.contains("!") {
                 .conflicting
-            } else if cells.contains(where: { $0.modifiers.contains(.solid) }) {
+            } else if cells.contains(where: { $0.modifiers.fill == solid }) {
                 .committed
-            } else if cells.contains(where: { $0.modifiers.contains(.pale) }) {
-                .stored
-            } else {
+            } else if text.contains(where: "╌╎(:".contains) {
                 .memory
+            } else {
+                .stored
             }
-        return (seen, text, Set(cells.map(\.style)))
+        let isApplied: Bool = columns.contains { x in
+            let cell: Cell = buffer[x, band.rail]
+            let isHighlight: Bool = cell.modifiers.fill == .bright || cell.style == .border
+            return band.base == nil
+                ? cell.modifiers.contains(.underlined)
+                : isHighlight || Character(cell.scalar) == model.glyphs.heavyLine
+        }
+        return (seen, isApplied, text, Set(cells.map(\.style)))
     }
 
     /// Each index in the heading is above its own column, and a click there finds that entry.
     private mutating func checkLabels(_ y: Int) {
         let row = buffer.text(in: Rect(x: 0, y: y, width: buffer.size.width, height: 1))
-        for match in row.matches(of: /(\d+)(?:[–-](\d+))?/)
-        where buffer[axis.start, y].style != .text {
+        for match in row.matches(of: /(\d+)(?:[–-](\d+))?/) {
             let x = row.distance(from: row.startIndex, to: match.range.lowerBound)
-            guard x >= axis.start, x < axis.end - 1, let first = Int(match.1) else { continue }
+            guard x >= axis.start, x < axis.end, buffer[x, y].style == .textDim,
+                let first = Int(match.1)
+            else { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
             expect(
                 axis.columns.contains {
@@ -154,7 +151,8 @@ private struct GridReader {
         guard let node = table.layout.nodes.first?.id, let row = table.point(of: node)?.y else {
             return
         }
-        for column in axis.columns where column.isCell {
+        for column in axis.columns
+        where column.isCell && column.indices.lowerBound <= logs[node.arrayIndex].log.lastIndex {
             let target = RootView(model).target(at: Point(x: column.x, y: row))
             expect(
                 target == .cluster(.entry(node, column.indices.lowerBound)),
@@ -170,17 +168,13 @@ private struct GridReader {
             zip(ends, axis.columns).allSatisfy { $0 + 1 == $1.indices.lowerBound }
                 && ends.last == axis.last,
             "the columns do not cover each index once")
-        if let column = table.ballots?.shown.first {
-            return expect(axis.last == 0 || axis.end <= column.x, "the ballots cover the logs")
-        }
-        expect(axis.end <= table.wires || axis.columns.count < 2, "the logs cover the wires")
-        guard axis.columns.contains(where: { $0.kind == .fold }) else { return }
-        let wide = axis.columns.count { $0.isCell && $0.width >= ColumnWidth.tallCell }
+        let wires: Int = table.hubs.map(\.columns.lowerBound).min() ?? table.right
+        expect(
+            axis.last == 0 || axis.end <= wires || axis.columns.count < 2,
+            "the logs cover the wires")
+        guard axis.hasFolds else { return }
+        let wide = axis.columns.count { $0.isCell && $0.width >= ColumnWidth.leastFullCell }
         expect(wide <= 1, "\(wide) cells have commands beside a fold")
-        guard lines > 1, table.ballots == nil else { return }
-        // One more cell may split a fold in two.
-        let unused = table.wires - axis.end
-        expect(unused < 2 * ColumnWidth.cell, "entries are folded beside \(unused) free columns")
     }
 }
 
@@ -242,7 +236,7 @@ struct LogGridTests {
     @Test(
         "random stories always show the next commit, the first conflict and the newest entry",
         .slow,
-        arguments: [(80, 24, 60), (120, 30, 85), (160, 45, 95)])
+        arguments: [(80, 24, 75), (120, 30, 85), (160, 45, 95)])
     func essentialEntries(width: Int, height: Int, leastPercent: Int) throws {
         var (entries, cells) = (0, 0)
         for seed in requestedSeeds("GRID_RUNS") ?? sample(2, of: 1...20) {
@@ -290,14 +284,15 @@ struct LogGridTests {
     @Test(
         "beside a fold, a single write has its command and a batch has none",
         arguments: ["n1", "n2"])
-    func latestWrite(node: String) {
+    func latestWrite(node: String) throws {
         var model = modelAfter(
             "cluster nodes=5 gc-limit=1000\ncampaign n1\nrun 60ms",
             size: Size(width: 80, height: 24))
         press("PP:run 200ms\n", on: &model)
-        #expect(screen(of: model).text.contains(/LEADER.* … ( ?t1){11} ═/))
+        #expect(
+            try model.band(of: 1).contains(/…t1.*( t1){11}/) && !model.band(of: 1).contains("put"))
         press(":propose \(node) put q 7\n:run 60ms\n", on: &model)
-        #expect(screen(of: model).text.contains(/LEADER.* … .*t1 q=7/))
+        #expect(try model.band(of: 1).contains(/…t1.*\n.*▐ ?q=7/))
     }
 
     @Test("the cursor's entry keeps a cell wherever it is in a long log")

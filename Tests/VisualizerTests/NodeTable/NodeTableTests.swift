@@ -34,31 +34,48 @@ struct NodeTableTests {
         run 100ms
         """
 
-    @Test("each node shows its term, vote, commit index and applied index")
+    @Test("a card has the term and both indexes, and selecting it adds the vote and the data")
     func numbers() throws {
-        let model = rows(NodeTableTests.partitioned)
-        let lines = lines(model)
-        for node in model.world.nodes {
-            let status = NodeStatus(node)
-            let place = try #require(lines.firstIndex { $0.hasPrefix("  \(node.id) ") })
-            let words = (lines[place] + " " + lines[place + 1]).split(separator: " ").joined(
-                separator: " ")
-            #expect(words.contains("t\(status.term) commit \(status.commit) "), "\(words)")
-            #expect(words.contains("voted \(status.vote) applied \(status.applied)"), "\(words)")
+        var model = rows(NodeTableTests.partitioned)
+        for status in model.world.nodes.map(NodeStatus.init) {
+            let number = Int(status.id.rawValue)
+            let values = "term \(status.term) c\(status.commit) a\(status.applied)"
+            #expect(try model.card(of: number).hasSuffix(values))
         }
-        #expect(lines.contains { $0.hasPrefix("  n2 stale LEADER") })
+        #expect(try model.card(of: 2).hasPrefix("n2 stale LEADER"))
+        #expect(try !model.band(of: 4).contains("voted"))
+        press("4", on: &model)
+        #expect(
+            try model.band(of: 4).contains("data: x=5") && model.band(of: 4).contains("voted n3"))
     }
 
-    @Test("from 120 columns, a follower shows its own leader's matchIndex and nextIndex for it")
+    @Test("matchIndex and nextIndex are shown for a follower that lacks entries or is selected")
     func progress() throws {
-        let model = rows(NodeTableTests.partitioned, 120, 40)
-        let lines = lines(model)
-        for (follower, leader) in [(1, 2), (4, 3), (5, 3)] {
-            let known = try #require(
-                model.world.nodes[leader - 1].peer.raft.progress(of: NodeID(follower)))
-            let place = try #require(lines.firstIndex { $0.hasPrefix("  n\(follower) ") })
-            let words = lines[place + 2].split(separator: " ").prefix(4)
-            #expect(words == ["matchIndex", "\(known.match)", "nextIndex", "\(known.next)"])
+        var model = rows(
+            NodeTableTests.partitioned + "\ncrash n5\npropose n3 put y 1\nrun 99ms", 120, 40)
+        #expect(try model.band(of: 5).contains("n3: matchIndex 4, nextIndex"))
+        #expect(try !model.band(of: 4).contains("matchIndex"))
+        press("4", on: &model)
+        let known = try #require(model.world.nodes[2].peer.raft.progress(of: NodeID(4)))
+        #expect(
+            try model.band(of: 4).contains("n3: matchIndex \(known.match), nextIndex \(known.next)")
+        )
+        for line in ["heal", "run 200ms"] { model.setUp(line) }
+        #expect(try model.band(of: 4).contains(/[^:] matchIndex/), "one leader needs no name")
+    }
+
+    @Test("the leader is the only bright card, and a crashed node is gray but for one word")
+    func colors() throws {
+        var model = rows("campaign n1\nrun 60ms\npropose n1 put x 1\nrun 99ms\ncrash n3")
+        model.preferences.hasTints = true
+        let (table, buffer) = (try model.table, screen(of: model))
+        let end: Int = try #require(table.axis).end
+        for (node, band) in table.layout.nodes {
+            let name: Cell = buffer[table.cards.card.lowerBound + 1, band.text.lowerBound]
+            #expect((name.modifiers.fill == .bright) == (node == NodeID(1)))
+            let styles = Set(band.rows.flatMap { y in (0..<end).map { buffer[$0, y].style } })
+            let isGray: Bool = styles.isSubset(of: [.background, .border, .messageLost, .roleDown])
+            #expect(isGray == (node == NodeID(3)), "\(styles)")
         }
     }
 
@@ -78,16 +95,14 @@ struct NodeTableTests {
     }
 
     @Test(
-        "a pending read is shown in its leader's row",
+        "a pending read is shown in its leader's row, or else in the heading",
         arguments: [(5, 80, 24), (15, 80, 24), (5, 200, 55)])
     func waitingRead(nodes: Int, width: Int, height: Int) throws {
         let pending = /a read is waiting|read pending/
         var model = rows(
             "cluster nodes=\(nodes)\ncampaign n1\nrun 100ms\nisolate n1\nread n1 a\nrun 20ms",
             width, height)
-        let layout = try #require(model.layout)
-        let top = try #require(NodeTableView(model, layout)?.point(of: NodeID(1))?.y)
-        #expect(lines(model)[top..<top + layout.metrics.lines].joined().contains(pending))
+        #expect(try (model.band(of: 1) + model.heading).contains(pending))
         for line in ["heal", "run 80ms"] { model.setUp(line) }
         #expect(!lines(model).dropFirst(3).joined().contains(pending))
     }
@@ -118,11 +133,12 @@ struct NodeTableTests {
     }
 
     @Test("no index loses a digit, however long the names and the logs", arguments: [40, 60, 80])
-    func digits(width: Int) {
-        for (names, digits) in [(2, 5), (5, 2), (7, 7)] {
-            let columns = NodeTableColumns(width: width, names: names, digits: digits, lines: 1)
-            #expect(columns.slots.contains { $0.field == .applied && $0.end <= width })
-        }
+    func digits(width: Int) throws {
+        let script =
+            "cluster nodes=3 names=alexandria,b,c\ncampaign n1\nworkload clients=9 puts=100%"
+        let model = rows(script + "\nrun until n1.commit > 1000 within 9s", width, 24)
+        let commit: LogIndex = try #require(model.world.state(of: NodeID(1)).commit)
+        #expect(try model.card(of: 1).contains("c\(commit) a"))
     }
 
     @Test("a wall marks a partition, with each side's nodes grouped together")
@@ -130,24 +146,22 @@ struct NodeTableTests {
         var model = rows(NodeTableTests.partitioned)
         func order() -> [String] {
             lines(model).compactMap { line in
-                line.contains("× partition ×")
+                line.contains("PARTITION")
                     ? "wall"
                     : line.firstMatch(of: #/\ (n\d)\ +(LEADER|stale|foll|cand)/#).map { "\($0.1)" }
             }
         }
         #expect(order() == ["n1", "n2", "wall", "n3", "n4", "n5"])
-        #expect(lines(model).contains { $0.contains("2 of 5 voters above, 3 below") })
+        #expect(
+            lines(model).contains { $0.contains("▲ 2 voters: no majority  ▼ 3 voters: a majority") }
+        )
         // There is no wall if even one link is open in one direction.
         model.perform("heal n4 -> n1")
         #expect(order() == ["n1", "n2", "n3", "n4", "n5"])
         model.perform("heal")
         model.perform("cut n3 -> n1")
         #expect(order() == ["n1", "n2", "n3", "n4", "n5"])
-        #expect(
-            lines(model).contains {
-                $0.contains("n1 ") && $0.contains("◄×")
-            }
-        )
+        #expect(try model.band(of: 1).contains(/nothing from n3|n3→n1 cut|◄×/))
     }
 
     @Test("a message's label moves from sender to receiver as time passes")
@@ -196,7 +210,7 @@ struct NodeTableTests {
             return RootView(model).target(at: Point(x: x, y: y))
         }
         #expect(try target("n2 follower") == .cluster(.node(NodeID(2))))
-        #expect(try target(width < 100 ? "t1 x" : "t1   ]") == .cluster(.entry(NodeID(1), 2)))
+        #expect(try target("x=1") == .cluster(.entry(NodeID(1), 2)))
         guard case .cluster(.message(let number))? = try target("◄") else {
             Issue.record("no message there")
             return
@@ -228,44 +242,49 @@ struct NodeTableTests {
     }
 
     @Test(
-        "the rows and columns stay in place while the logs grow, and the wires move in steps", .slow
-    )
+        "while the logs grow, the rows and the port stay in place, and the panel goes once", .slow)
     func stable() throws {
         for (width, height) in [(60, 16), (80, 24), (100, 30), (120, 40), (200, 60)] {
             var model = rows(
-                "cluster nodes=5 seed=11 gc-limit=1000\nrun until leader", width, height)
-            var (places, grids, wires): (Set<[ScreenLayout.Slot]>, Set<Int>, Set<Int>) = (
-                [], [], []
-            )
+                "cluster nodes=5 seed=11 gc-limit=1000\nrun until leader\nrun 50ms", width, height)
+            var places: Set<[ScreenLayout.Slot]> = []
+            var ports: Set<Int> = []
+            var starts: [Int] = []
             for _ in 0..<30 {
                 for key in 0..<3 { model.perform("propose leader put k\(key) 1") }
                 model.perform("run 30ms")
-                let layout = try #require(model.layout)
-                let table = try #require(NodeTableView(model, layout))
-                places.insert(layout.slots)
-                grids.insert(try #require(table.axis).start)
-                wires.insert(table.wires)
+                let table = try model.table
+                places.insert(try #require(model.layout).slots)
+                ports.formUnion(table.hubs.map(\.columns.upperBound))
+                starts.append(try #require(table.axis).start)
             }
-            #expect(places.count == 1 && grids.count == 1 && wires.count <= width / 20, "\(width)")
+            let moves: Int = zip(starts, starts.dropFirst()).count { $0 != $1 }
+            #expect(places.count == 1 && ports.count == 1 && moves <= 1, "\(width)")
         }
     }
 
-    @Test(
-        "role, term, vote, timer, commit and applied are shown at every size",
-        arguments: [3, 15, 63])
+    @Test("role, term, timer, commit and applied are shown at every size", arguments: [3, 15, 63])
     func everySize(nodes: Int) throws {
         for (width, height) in [(60, 16), (80, 24), (120, 40), (250, 70)] {
             let model = rows("cluster nodes=\(nodes)\ncampaign n2\nrun 90ms", width, height)
-            let layout = try #require(model.layout)
-            let table = try #require(NodeTableView(model, layout))
-            let top = try #require(table.point(of: NodeID(1))?.y)
-            let band = Rect(
-                x: 0, y: top, width: try #require(table.axis).start, height: layout.metrics.lines)
-            let words = screen(of: model).text(in: band).split(whereSeparator: \.isWhitespace)
-            #expect(words.contains("follower") && words.contains("n2"), "\(words)")
-            #expect(words.contains("t1") || words.contains("term"), "\(words)")
-            #expect(
-                words.contains { $0.hasPrefix("■") } && words.count { $0 == "1" } >= 2, "\(words)")
+            let card: String = try model.card(of: 1)
+            #expect(card.contains(/^n1 follower .*(t1|term 1)/), "\(card)")
+            #expect(card.contains(#/c1 a1| 1 1 /#), "\(card)")
+            let (table, buffer) = (try model.table, screen(of: model))
+            let band = try #require(table.layout.band(of: NodeID(1)))
+            let edge: Cell = buffer[table.cards.card.lowerBound, band.rail]
+            #expect(edge.style == .timerLow || edge.modifiers.contains(.underlined))
         }
+    }
+
+    @Test("the timers race only while nobody leads or campaigns, and a question hides the winner")
+    func race() throws {
+        var model = rows("cluster nodes=3 seed=7\nrun 100ms")
+        #expect(try model.band(of: 2).contains(/█+ 120 ms.*first/))
+        #expect(try model.band(of: 1).contains("█ 150 ms") && !model.band(of: 1).contains("first"))
+        model.playback.isForecastShown = false
+        #expect(try !model.band(of: 2).contains("first"))
+        model.setUp("run 121ms")
+        #expect(try !model.band(of: 1).contains("█"))
     }
 }

@@ -30,18 +30,18 @@ struct RepairPictureTests {
     func stops(glyphs: Glyphs) throws {
         var user = try repair(.paper)
         user.model.glyphs = glyphs
-        let screens = user.stops { screen(of: $0.model, glyphs: glyphs).text }
-        let expected = [
-            /t2\?/, /t2\?.*missing.* no/, /t2\?/, /t2\?.*t1, not t2.* no/, /t1\?/,
-            /t1\?.*deleted.* 2/,
+        let models: [Model] = user.stops { $0.model }
+        let expected: [[String]] = [
+            ["t2?", "prevLog"], ["t2?", "missing", " no"], ["t2?", "prevLog"],
+            ["t2?", "t1, not t2", " no"], ["t1?", "prevLog"], ["t1?", "deleted"],
         ]
-        try #require(screens.count > expected.count)
-        for (text, pattern) in zip(screens, expected) {
-            let band = text.split(separator: "\n").drop { !$0.contains("n1 follower") }.prefix(2)
-            #expect(band.joined().contains(pattern), "\(text)")
-            #expect(text.contains("? prevLogTerm") && !text.contains("own vote"), "\(text)")
+        try #require(models.count > expected.count)
+        for (model, words) in zip(models, expected) {
+            let band: String = try model.band(of: 1)
+            #expect(words.allSatisfy { band.contains($0) } && !band.contains("yes"), "\(band)")
         }
-        #expect(screens[0].contains("x=2!") && screens.last?.contains(/t\d\?/) == false)
+        #expect(try models[0].band(of: 1).contains("t1!"))
+        #expect(try models.last?.band(of: 1).contains(/t\d\?/) == false)
     }
 
     @Test(
@@ -53,9 +53,11 @@ struct RepairPictureTests {
         for model in user.stops(reading: { $0.model }) {
             let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
             guard let check = table.scene[n1].check else { continue }
-            let (column, y) = (table.axis?.column(of: check.probed.index), table.point(of: n1)?.y)
+            let (column, y) = (
+                table.axis?.column(of: check.probed.index), table.layout.band(of: n1)?.base
+            )
             let below = Rect(
-                x: column?.x ?? 0, y: (y ?? 0) + 1, width: column?.width ?? 0, height: 1)
+                x: column?.x ?? 0, y: y ?? 0, width: column?.width ?? 0, height: 1)
             #expect(column?.isCell == true)
             #expect(screen(of: model).text(in: below).contains("t\(check.probed.term)?"))
             #expect(model.world.has(check.probed, at: NodeID(3)))

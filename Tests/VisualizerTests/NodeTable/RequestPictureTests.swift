@@ -60,11 +60,12 @@ struct RequestPictureTests {
         #expect(try model(commands).band(of: node).contains(label))
     }
 
-    @Test("the key that differs is shown, also in rows of one line", arguments: [5, 9])
+    @Test("the key that differs is shown, also in rows of one line", arguments: [5, 15])
     func differingKey(nodes: Int) throws {
         let writes: String = ["a", "z", "b"].map { "propose n3 put \($0) 1; " }.joined()
-        let model: Model = model(
+        var model: Model = model(
             writes + "run 50ms; crash n5; propose n3 put z 2; run 200ms", options: "nodes=\(nodes)")
+        model.size = Size(width: 120, height: 24)
         #expect(try model.band(of: 5).contains(/data: .*z=1/))
         #expect(try model.band(of: 1).contains(/data: .*z=2/))
     }

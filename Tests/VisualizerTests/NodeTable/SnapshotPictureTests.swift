@@ -54,10 +54,11 @@ struct SnapshotPictureTests {
                 "n5 has installed n3's snapshot in place of its log",
                 "n5 has loaded n3's snapshot into its data",
             ])
-        #expect(try model.band(of: 5).contains(/x=2.*41 keys/))
-        press("S", on: &model)
+        press("5", on: &model)
+        #expect(try model.band(of: 5).contains(/x=2|41 keys/))
+        press("⎋S", on: &model)
         #expect(
-            try model.band(of: 5).contains(/installed.*\n.*1 key .*not loaded/),
+            try model.band(of: 5).contains(/installed(.|\n)*not loaded/),
             "\(screen(of: model).text)")
     }
 
@@ -67,7 +68,7 @@ struct SnapshotPictureTests {
         model.perform("run 60ms")
         press("s", on: &model)
         #expect(model.headline.more == "its log had 43 applied entries, and gc-limit is 32")
-        #expect(try model.band(of: 3).contains("t1(t1)"))
+        #expect(try model.band(of: 3).contains("╌╌"))
         press("ss", on: &model)
         #expect(try model.band(of: 3).contains("on disk"))
         press("s", on: &model)
@@ -117,13 +118,13 @@ struct SnapshotPictureTests {
             Self.midway + "crash n3; run until leader; run until transfers == 1; run 8ms")
         #expect(
             model.headline.more == "the transfer started over, because n3 crashed while sending")
-        #expect(try model.band(of: 5).contains("snapshot from"))
+        #expect(try model.band(of: 5).contains(/snapshot.* from n\d/))
         model.perform("run 200ms")
         #expect(try !model.band(of: 5).contains("snapshot"))
     }
 
     @Test(
-        "every rule set and number of chunks has a card and a tile",
+        "every rule set and number of chunks has a frame, and words at the sender",
         arguments: ["rules=paper", "rules=tinykv", "rules=etcd", "chunk=41B", "chunk=1MiB"])
     func everywhere(options: String) throws {
         var model: Model = Self.restarted("run until transfers == 1", options: options)
@@ -133,7 +134,7 @@ struct SnapshotPictureTests {
         #expect(
             card.contains("snapshot")
                 && (card.contains("0/\(count)") || card.contains("0 of \(count)")))
-        #expect(try model.band(of: 3).contains(/snapshot 1-\d+/))
+        #expect(try model.band(of: 3).contains(/snapshot.* for n5/))
         #expect(!screen(of: model, glyphs: .ascii).text.contains("\\u"))
     }
 
@@ -149,7 +150,7 @@ struct SnapshotPictureTests {
                 #expect([.inFlight, .received].contains(chunks[chunk.number]))
             }
             #expect(
-                SnapshotCard.slots(for: chunks, atMost: 3).contains(.lost) == chunks.contains(.lost)
+                SnapshotFrame.slots(for: chunks, count: 3).contains(.lost) == chunks.contains(.lost)
             )
         }
         #expect(seen.count == 4)
@@ -173,7 +174,7 @@ struct SnapshotPictureTests {
             "cluster nodes=3 pace=manual disk=0 ordered=off; campaign n1; deliver m1; "
             + "deliver m3; deliver m4; deliver m6; snapshot n1; snapshot n1 to n3"
         var model: Model = modelAfter(script.replacing("; ", with: "\n"))
-        let flight = try #require(model.world.network.flights.first { $0.carriesSnapshot })
+        let flight = try #require(model.world.network.flights.first { $0.message.kind == .snapshot })
         #expect(try model.band(of: 3).contains("in flight"))
         model.perform("\(command) m\(flight.number)")
         let band: String = try model.band(of: 3)
@@ -229,20 +230,5 @@ struct SnapshotPictureTests {
         let model: Model = try StoreScene.model(
             "", showing: .snapshots, cluster: "nodes=3 rules=tinykv")
         expectOnScreen("No snapshot is in progress", in: model)
-    }
-}
-
-extension Model {
-    var headline: Headline { shownHeadline(l10n) }
-
-    var table: NodeTableView {
-        get throws { try #require(layout.flatMap { NodeTableView(self, $0) }) }
-    }
-
-    /// The lines of the table that belong to a node.
-    func band(of node: Int) throws -> String {
-        let y: Int = try #require(try table.point(of: NodeID(node))?.y)
-        let rect = Rect(x: 0, y: y, width: size.width, height: layout?.metrics.lines ?? 1)
-        return screen(of: self, glyphs: glyphs).text(in: rect)
     }
 }

@@ -15,12 +15,6 @@ struct TableMarkTests {
         return model
     }
 
-    private func line(of node: Int, _ line: Int = 0, in model: Model) throws -> String {
-        let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
-        let y = try #require(table.point(of: NodeID(node))).y + line
-        return screen(of: model).text(in: Rect(x: 0, y: y, width: model.size.width, height: 1))
-    }
-
     @Test("the crash key is echoed without its option", arguments: [("x", "n1"), ("2x", "n2")])
     func crashEcho(keys: String, node: String) {
         var model = model("campaign n1\nrun 100ms")
@@ -39,25 +33,26 @@ struct TableMarkTests {
         #expect(lines(6).last == "n2")
     }
 
-    @Test("a leader that has stepped down has no double wire")
+    @Test("a leader that has stepped down has no rail")
     func formerLeader() throws {
-        let script = "campaign n1\nrun 100ms\ncampaign n2\nrun until n1.role == follower"
-        let model = model(script)
-        for line in 0...1 { #expect(try !self.line(of: 1, line, in: model).contains("═")) }
+        var model = model("campaign n1\nrun 100ms")
+        #expect(try model.band(of: 1).contains(/━{20}/))
+        model.setUp("campaign n2\nrun until n1.role == follower")
+        #expect(try !model.band(of: 1).contains(/━{20} +n1/))
     }
 
-    @Test("the cursor changes neither the fill nor the color of a cell or a name")
+    @Test("the cursor changes neither the fill nor the color of a cell")
     func cursor() throws {
         var model = model("campaign n1\nrun 100ms\nisolate n1\npropose n1 put x 1\nrun 10ms")
         let before = screen(of: model)
         model.look(at: .log(2))
-        let table = try #require(model.layout.flatMap { NodeTableView(model, $0) })
-        let (axis, name) = (try #require(table.axis), try #require(table.point(of: NodeID(1))))
+        let table = try model.table
+        let column = try #require(table.axis?.column(of: 2))
+        let band = try #require(table.layout.band(of: NodeID(1)))
         let after = screen(of: model)
-        for x in axis.left(of: 2)..<axis.right(of: 2) {
-            #expect(after[x, name.y] == before[x, name.y])
-        }
-        #expect(after[axis.left(of: 2) - 1, name.y].scalar == "►")
+        for x in column.x + 1..<column.end { #expect(after[x, band.wire] == before[x, band.wire]) }
+        #expect(after[column.x, band.wire].scalar == "►")
+        let name = try #require(table.point(of: NodeID(1)))
         #expect(after[name.x, name.y].style == .cursor)
     }
 
@@ -76,12 +71,12 @@ struct TableMarkTests {
             crash n2
             """)
         #expect(model.world.leader == nil)
-        #expect(try line(of: 1, in: model).contains("!"))
+        #expect(try model.band(of: 1).contains("!"))
         #expect(screen(of: model).text.contains("conflicts with committed entries"))
     }
 
-    @Test("entries stay under the committed bracket when the only node that knew it crashes")
-    func forgottenCommit() {
+    @Test("the heading says what is committed when the only node that knew it crashes")
+    func forgottenCommit() throws {
         let model = model(
             """
             cluster nodes=3 rules=paper seed=1 latency=5ms disk=1ms
@@ -93,27 +88,32 @@ struct TableMarkTests {
             crash n1
             """)
         #expect(model.world.states.allSatisfy { $0.commit == 0 })
-        #expect(screen(of: model).text.contains(/committed ─{8}┤/))
+        #expect(try model.heading.contains("entry 2 is committed"))
     }
 
     @Test("with three groups, a wall gives the size of each")
     func walls() {
         let text = screen(of: model("partition n1 | n2 n3 | n4 n5")).text
-        #expect(text.contains("groups of 1, 2 and 2 voters"))
+        #expect(text.contains("▲ 1 voter: no majority  ▼ 2 voters: no majority"))
+        #expect(text.contains("▲ 2 voters: no majority  ▼ 2 voters: no majority"))
     }
 
-    @Test("a node has one timer bar, setup is not history, and K hides the legend and the hints")
-    func calm() throws {
-        var model = model("link n1 n2 latency=3ms")
-        #expect(
-            try !line(of: 1, in: model).contains("■") && line(of: 1, 1, in: model).contains("■"))
-        model.clearNotice()
-        let shown = screen(of: model).text
-        #expect(shown.contains("nothing has happened yet"))
-        #expect(model.layout?.legend.isEmpty == false && shown.contains("space play"))
-        press("K1", on: &model)
-        let hidden = screen(of: model).text
-        #expect(model.layout?.legend.isEmpty == true && !hidden.contains("space play"))
+    @Test("K shows the full legend, then hides it with the key hints, and then brings both back")
+    func legend() throws {
+        var model = modelWithLeader()
+        let rows = try model.table.layout.nodes.map(\.band.rows)
+        func text() -> String {
+            model.clearNotice()
+            return screen(of: model).text
+        }
+        #expect(try model.heading.contains("■ committed") && !text().contains("port"))
+        press("K", on: &model)
+        #expect(text().contains("■ committed") && text().contains("port"))
+        #expect(try model.table.layout.nodes.map(\.band.rows) == rows)
+        press("K", on: &model)
+        #expect(!text().contains("■ committed") && !text().contains("space play"))
+        press("K", on: &model)
+        #expect(try model.heading.contains("■ committed") && text().contains("space play"))
     }
 
     @Test("what a focus does not name turns gray but keeps its fill, until the cursor moves")
@@ -123,7 +123,7 @@ struct TableMarkTests {
         let (axis, buffer) = (try #require(table.axis), screen(of: model))
         for (node, index) in [(2, 2), (2, 1), (3, 2)] {
             let cell = buffer[axis.middle(of: index), try #require(table.point(of: NodeID(node))).y]
-            #expect(cell.modifiers.contains(.solid))
+            #expect(cell.modifiers.fill == .deep)
             #expect((cell.style == .term(1)) == (node == 2 && index == 2))
         }
         press("x", on: &model)
@@ -138,12 +138,15 @@ struct TableMarkTests {
     }
 
     @Test("the newest entries have commands, and the data is labeled and sorted")
-    func commands() {
-        var model = cluster(writing: "badce")
+    func commands() throws {
+        var model = cluster(writing: "badcefg")
         model.perform("run 200ms")
-        let text = screen(of: model).text
-        #expect(text.contains("t1 t1 t1 a=1 t1 d=1 t1 c=1 t1 e=1"), "\(text)")
-        #expect(text.contains("data: a=1 b=1 c=1 d=1 e=1"))
+        #expect(
+            try model.band(of: 2).contains(#/ b +a .*e=1.*f=1.*g=1/#), "\(screen(of: model).text)")
+        model = cluster(writing: "ba")
+        model.perform("run 200ms")
+        model.size = Size(width: 120, height: 36)
+        #expect(try model.card(of: 2).contains("data: a=1 b=1"))
     }
 
     @Test("the data line names the same keys after the leader has crashed")
@@ -161,40 +164,32 @@ struct TableMarkTests {
         #expect(try dataLine() == before)
     }
 
-    @Test("while a batch is replicated, no cell moves and the legend has the marks")
+    @Test("while a batch is replicated, no cell moves")
     func batch() throws {
         var model = cluster(writing: "abcdefgh")
         var plans: Set<[LogAxis.Column]> = []
-        var explained: Set<String> = []
         for _ in 0..<20 {
             model.perform("run 2ms")
-            model.playback.isPlaying = true
-            let layout = try #require(model.layout)
-            plans.insert(try #require(NodeTableView(model, layout)?.axis).columns)
-            let (buffer, table) = (screen(of: model), try #require(layout.table))
-            for mark in ["▒", "✓", "□"] where buffer.text(in: table).contains(mark) {
-                #expect(buffer.text(in: layout.legend).contains(mark), "\(buffer.text)")
-                explained.insert(mark)
-            }
+            plans.insert(try #require(try model.table.axis).columns)
         }
-        #expect(plans.count == 1 && explained.count == 3)
+        #expect(plans.count == 1)
     }
 
-    @Test("the legend gives an empty MsgAppend its own name")
+    @Test("an empty MsgAppend has its own name")
     func messageName() throws {
         var model = cluster(writing: "a", options: "rules=tinykv heartbeat=90 election=100")
         model.perform("run until n1.commit == 7")
         model.perform("run 3ms")
         model.size = Size(width: 60, height: 24)
-        let legend = screen(of: model).text(in: try #require(model.layout).legend)
-        #expect(legend.contains("◄• MsgAppend") && !legend.contains("MsgHeartbeat"))
+        let text = screen(of: model).text
+        #expect(text.contains("◄ MsgAppend") && !text.contains("MsgHeartbeat"), "\(text)")
     }
 
     @Test("a one-way cut shows its direction")
-    func oneWayCut() {
+    func oneWayCut() throws {
         var model = cluster(writing: "abcde")
         for line in ["cut n1 -> n2", "cut n3 -> n1", "run 50ms"] { model.setUp(line) }
-        let text = screen(of: model).text
-        #expect(text.contains("n1→n2 cut") && text.contains("n3→n1 cut"), "\(text)")
+        #expect(try model.band(of: 2).contains("nothing from n1"))
+        #expect(try model.band(of: 3).contains("nothing to n1"))
     }
 }

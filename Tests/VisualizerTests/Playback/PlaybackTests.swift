@@ -135,17 +135,21 @@ struct PlaybackTests {
         #expect(viewer.model.playback.tempo.doublings == 0)
     }
 
-    @Test("the legend stands still, and pausing keeps the moment and brings the second line back")
+    @Test("the legend changes only with the headline, and pausing brings the second line back")
     func legendAndPause() throws {
-        var viewer = try Viewer(Self.fresh)
-        var legends: Set<String> = []
-        for _ in 0..<8 {
-            viewer.watch(for: 1)
-            // A ballot's tally may cover the upper row.
-            let legend = try #require(viewer.model.layout).legend
-            legends.insert(screen(of: viewer.model).text(in: legend.row(legend.height - 1)))
+        var viewer = try Viewer(Self.led + "propose leader put x 1")
+        var panes = PaneCache()
+        var frames: [(headline: Substring, legend: [String])] = []
+        for _ in 0..<50 {
+            viewer.watch(for: 3 * Viewer.frame)
+            var buffer = ScreenBuffer(size: viewer.model.size)
+            RootView(viewer.model).render(in: buffer.bounds, on: &buffer, keeping: &panes)
+            let heading: String = buffer.text(in: try #require(viewer.model.layout?.table).row(0))
+            let legend = ["not known committed", "in memory", "in flight", "■ committed", "━ applied"]
+            frames.append((buffer.text.prefix(70), legend.filter { heading.contains($0) }))
         }
-        #expect(legends.count == 1)
+        let changes = zip(frames, frames.dropFirst()).filter { $0.legend != $1.legend }
+        #expect(!changes.isEmpty && changes.allSatisfy { $0.headline != $1.headline })
         let place = viewer.model.history.exactPlace
         press(" ", on: &viewer.model)
         #expect(viewer.model.history.exactPlace == place)

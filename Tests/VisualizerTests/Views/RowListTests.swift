@@ -7,7 +7,7 @@ import Testing
 @Suite("The rows in free play")
 struct RowListTests {
     @Test(
-        "a taller screen loses no pane, node, line, lane or row of the legend",
+        "a taller screen loses no pane, node, line or lane",
         arguments: [1, 3, 5, 7, 9, 20], [PaneName.nodes, .history, .messages, .why])
     func growing(nodes: Int, focus: PaneName) throws {
         for (width, groups) in [(60, 1), (80, 1), (80, 2), (120, 1), (120, 3), (200, 1)] {
@@ -28,7 +28,19 @@ struct RowListTests {
     private func parts(of layout: ScreenLayout) -> [Int] {
         let timeline = layout.rect(of: .time)?.height ?? 0
         let panes = PaneName.allCases.map { layout.rect(of: $0) == nil ? 0 : 1 }
-        return [layout.metrics.shown, layout.metrics.lines, layout.legend.height, timeline] + panes
+        return [layout.metrics.shown, layout.metrics.lines, timeline] + panes
+    }
+
+    @Test(
+        "cards cost no node that rows of one line would have room for",
+        arguments: [5, 9, 63], [(80, 24), (120, 36), (200, 50)])
+    func nodeCount(nodes: Int, size: (width: Int, height: Int)) throws {
+        let needs = ScreenLayout.Needs(nodes: nodes, captionRows: 0, focus: .nodes, isZoomed: false)
+        let screen = Rect(Size(width: size.width, height: size.height))
+        let layout = try #require(ScreenLayout(screen, wish: .rows, needs: needs))
+        // The headline, the status line, the heading, the count of the others, and the keys.
+        #expect(layout.metrics.shown == min(nodes, size.height - 6))
+        if nodes < 10 { #expect(layout.rect(of: .history)?.height ?? 0 >= Rows.pane) }
     }
 
     @Test("History stays in place from the opening on", arguments: [(80, 24), (120, 40)])

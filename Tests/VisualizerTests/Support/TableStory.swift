@@ -1,0 +1,53 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+/// A seeded story in which a user writes, crashes, partitions and campaigns at random, and lets a
+/// little time pass between those actions.
+struct TableStory {
+    private var random: Random
+    private let nodes: Int
+    private(set) var model: Model
+    /// The lines so far, to reproduce a failure with.
+    private(set) var script: [String]
+    private var turn = 0
+
+    init(seed: Int, nodes: Int, options: String = "", size: Size) {
+        random = Random(seed: UInt64(seed))
+        self.nodes = nodes
+        script = [
+            "cluster nodes=\(nodes) seed=\(seed) gc-limit=10 bandwidth=200KiB chunk=1KiB \(options)",
+            "run 400ms",
+        ]
+        model = modelAfter(script.joined(separator: "\n"), size: size, layout: .rows)
+        model.preferences.hasTints = true
+    }
+
+    /// Every third turn is an action.
+    mutating func advance() {
+        defer { turn += 1 }
+        let longest: Int = turn % 3 == 2 && random.next(below: 2) == 0 ? 250 : 12
+        for line in turn % 3 == 0 ? action() : ["run \(random.next(in: 1...longest))ms"] {
+            script.append(line)
+            model.perform(line)
+        }
+        model.clearNotice()
+    }
+
+    private mutating func action() -> [String] {
+        let one = "n\(random.next(in: 1...nodes))"
+        let other = "n\(random.next(in: 1...nodes))"
+        let down: [String] = model.world.nodes.filter { !$0.isUp }.map { "restart \($0.id)" }
+        let burst: [String] = "abcdefghij".map { "propose leader put \($0) @1KiB" }
+        let write: [String] = ["propose leader put x \(random.next(below: 10))"]
+        let actions: [[String]] = [
+            write, write, burst, burst, ["propose \(one) put y 1"], ["crash \(one)"],
+            ["crash leader"], down, down, down, ["isolate leader"], ["partition \(one) \(other)"],
+            ["cut \(one) -> \(other)"], ["heal"], ["heal"], ["heal"], ["campaign \(one)"],
+            ["campaign \(one)", "campaign \(other)", "campaign n1"], ["read leader x"],
+        ]
+        return actions[random.next(below: actions.count)]
+    }
+}
