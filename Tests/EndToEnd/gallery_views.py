@@ -24,9 +24,9 @@ KEY_HINT = re.compile(r" Select it and press \S+\.$")
 NOT_A_STATEMENT = re.compile(r"Done: (exiting|recorded)|Selected: |Keys: ")
 HISTORY_ROWS = 3
 
-# JavaScript: the text of each matching element, with the meaning of an entry's color spelled out.
+# JavaScript: the text of each matching element, with the meaning of an entry's shape spelled out.
 READ_ROWS = """(selector) => {
-  const marks = { solid: '', pale: ' (not known as committed)', outlined: ' (in memory)' };
+  const marks = { solid: '', hollow: ' (not known as committed)', dashed: ' (in memory)' };
   const textOf = (node) => {
     if (node.nodeType === Node.TEXT_NODE) return node.data;
     if (node.matches('td.role small')) return '';

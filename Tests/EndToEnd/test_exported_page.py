@@ -23,6 +23,18 @@ TRANSCRIPT_NODE = re.compile(
     re.M,
 )
 
+WRITE = "cluster nodes=3\ncampaign n1\nrun 100ms\npropose n1 put x 1\n"
+# n1 is a stale leader with the follower n2, and n3 leads n4. n5 and n6 are rivals, and n7 is down.
+ALL_ROLES = """cluster nodes=7
+campaign n1
+run 100ms
+partition n1 n2 | n3 n4 n5 n6 n7
+campaign n3
+run 100ms
+crash n7
+campaign n5
+campaign n6"""
+
 # The URL fragment that opens the player without naming a position.
 PLAYER = "#mark="
 # JavaScript expressions.
@@ -30,23 +42,36 @@ POSITION = "Number(document.getElementById('slider').value)"
 LAST_POSITION = "Number(document.getElementById('slider').max)"
 FRAGMENT = "decodeURIComponent(window.location.hash)"
 CAPTION = "document.getElementById('caption').textContent"
-# The lowest WCAG contrast ratio of a log cell, over all term colors, solid and pale.
+# The lowest WCAG contrast ratio of the text of a log cell or a role, over all colors and fills.
 LOWEST_CONTRAST = """(() => {
   const pen = document.createElement('canvas').getContext('2d');
+  const paper = getComputedStyle(document.documentElement).getPropertyValue('--paper');
   const luminance = (color) => {
-    pen.fillStyle = color;
-    pen.fillRect(0, 0, 1, 1);
+    for (const layer of [paper, color]) {
+      pen.fillStyle = layer;
+      pen.fillRect(0, 0, 1, 1);
+    }
     const [r, g, b] = [...pen.getImageData(0, 0, 1, 1).data].map((value) => value / 255)
       .map((v) => (v <= 0.04045 ? v / 12.92 : ((v + 0.055) / 1.055) ** 2.4));
     return 0.2126 * r + 0.7152 * g + 0.0722 * b + 0.05;
   };
-  return Math.min(...[1, 2, 3, 4, 5, 6, 7, 8].flatMap((term) => ['solid', 'pale'].map((fill) => {
-    const cell = document.body.appendChild(element('i', { class: `${fill} term-${term}` }));
+  const colors = [
+    ...[0, 1, 2, 3, 4, 5, 6, 7, 8].map(termColor), 'conflict', 'yes',
+    'leader', 'candidate', 'secondCandidate', 'thirdCandidate', 'preCandidate',
+  ];
+  return Math.min(...colors.flatMap((color) => ['bright', 'solid', 'hollow'].map((fill) => {
+    const cell = document.body.appendChild(element('i', { class: `${fill} color-${color}` }));
     const style = getComputedStyle(cell);
     const ratio = luminance(style.color) / luminance(style.backgroundColor);
     return Math.max(ratio, 1 / ratio);
   })));
 })()"""
+# How the shapes of each matching part of the diagram are painted.
+PAINTS = """(selector) => [...document.querySelectorAll(`#drawing ${selector}`)].map((part) =>
+  [...part.querySelectorAll('.face, .base')].map((shape) => {
+    const { fill, stroke, strokeDasharray } = getComputedStyle(shape);
+    return { fill, stroke, isDashed: strokeDasharray !== 'none' };
+  }))"""
 
 
 class Page(Browser):
@@ -56,6 +81,9 @@ class Page(Browser):
 
     def visit(self, fragment=""):
         self.open(self.url + fragment)
+
+    def paints(self, selector):
+        return self.run(f"({PAINTS})({json.dumps(selector)})")
 
     def until_fragment(self, expected):
         """The URL lags a moment behind rapid input."""
@@ -226,12 +254,52 @@ def test_log_grid_shows_the_stale_leaders_conflict(page):
           [...row.querySelectorAll('.entry')].map((cell) =>
             `${cell.classList[1]} ${cell.classList[2]}${cell.querySelector('.clash') ? '!' : ''}`))"""
     )
-    assert logs[2] == ["solid term-1", "solid term-1", "pale term-1!"]
+    assert logs[2] == ["solid color-term1", "solid color-term1", "hollow color-conflict!"]
     assert [node for node, log in enumerate(logs, 1) if "!" in "".join(log)] == [3, 4]
     leaders = page.run(
-        "[...document.querySelectorAll('#nodes .word.solid')].map((word) => word.classList[2])"
+        "[...document.querySelectorAll('#nodes .word.color-leader')].map((w) => w.classList[1])"
     )
-    assert sorted(leaders) == ["term-1", "term-2"]
+    assert sorted(leaders) == ["bright", "solid"]
+
+
+def open_last_scene(page, program, folder, commands, *options):
+    file = folder / "scene.html"
+    text = f'raftarium 1\n{commands}\nsay "Look."\n'
+    program.output("export", "-", "--html", file, *options, input=text)
+    page.open(f"file://{file}#at=1")
+    page.until("document.querySelector('#drawing .disc')")
+
+
+@pytest.mark.parametrize("theme", ["default-dark", "default-light", "mono"])
+def test_the_four_states_of_an_entry_look_different(page, program, module_folder, theme):
+    def paint(node, until):
+        open_last_scene(page, program, module_folder, f"{WRITE}run until {until}", "--theme", theme)
+        return page.paints(f'[data-node="{node}"] .entry[data-index="2"]')[0]
+
+    [memory] = paint(1, "n1.last == 2")
+    [stored] = paint(2, "n1.commit == 2")
+    [committed] = paint(1, "n1.commit == 2")
+    [applied, base] = paint(1, "n1.applied == 2")
+    assert memory == stored | {"isDashed": True}
+    assert not stored["isDashed"]
+    assert stored["stroke"] != "none"
+    assert committed["fill"] != stored["fill"]
+    assert applied == committed
+    assert base["fill"] != stored["fill"]
+
+
+@pytest.mark.parametrize("scheme", ["dark", "light"])
+def test_nodes_have_the_colors_of_their_roles(page, program, module_folder, scheme):
+    page.emulate({"prefers-color-scheme": scheme})
+    open_last_scene(page, program, module_folder, ALL_ROLES)
+    roles = page.run("article.transition.scene.nodes.map((node) => node.roleLabel.toLowerCase())")
+    assert [roles.count(role) for role in ("leader", "stale leader", "candidate")] == [1, 1, 2]
+    fills = [page.paints(f'[data-node="{node}"] .disc')[0][0]["fill"] for node in range(1, 8)]
+    # Only the two followers look alike, although their terms differ.
+    assert len(set(fills)) == 6
+    assert fills[1] == fills[3]
+    assert page.paints('[data-node="7"] .entry.color-dim') == page.paints('[data-node="7"] .entry')
+    assert page.paints('[data-node="7"] .entry') != []
 
 
 def test_messages_have_full_names(page):
@@ -452,7 +520,7 @@ def test_translated_letters_change_no_color(page, program, module_folder):
     words = write(module_folder / "de.toml", '[role.letter]\nleader = "A"\ncandidate = "K"\n')
     file = module_folder / "translated.html"
     program.output("export", "-", "--html", file, "--language", words, input=SCRIPT)
-    for fragment, leader in (("#at=2", ".disc.leader"), ("#mark=healed", "#nodes .word.solid")):
+    for fragment, leader in (("#at=2", ".disc.leader"), ("#mark=healed", "#nodes .word.bright")):
         page.open(f"file://{file}{fragment}")
         page.until(f"document.querySelector('{leader}')")
 

@@ -1,6 +1,7 @@
 import Foundation
 import Localization
 import RaftSim
+import TerminalUI
 import TestSupport
 import Testing
 
@@ -95,13 +96,14 @@ struct ArticleTests {
         let moments = article.components(separatedBy: "<div class=\"moment\"").dropFirst()
         #expect(moments.map { $0.contains("<table>") } == [true, false, true])
         let last = try #require(moments.last)
-        #expect(last.contains("n3</th>\n   <td class=\"solid term-1\">leader"))
+        #expect(last.contains("n3</th>\n   <td class=\"bright color-leader\">leader"))
         #expect(last.contains("network partition"))
         let written = "cluster nodes=3 seed=30\nrun 1s\npropose n3 put x 1\nrun 1s\nsay \"a\""
-        #expect(try self.article(written)?.contains("\"solid term-1\">2: t1 x=1</i>") == true)
+        let applied = "\"solid applied color-term1\">2: t1 x=1</i>"
+        #expect(try self.article(written)?.contains(applied) == true)
     }
 
-    @Test("a cell has its term's color, is pale until committed, and is marked if it conflicts")
+    @Test("a cell has its term's color, is hollow until committed, and is red if it conflicts")
     func cells() throws {
         let article = try #require(
             try article(
@@ -115,11 +117,23 @@ struct ArticleTests {
                 say "a"
                 """))
         let cells = article.matches(of: /<[ib] class="([a-z0-9 -]+)"/).map { String($0.output.1) }
-        let stale = ["solid term-1", "pale term-1", "clash", "pale term-1", "clash"]
+        let stale = [
+            "solid applied color-term1", "hollow color-conflict", "clash", "hollow color-conflict",
+            "clash",
+        ]
         #expect(cells.contains(stale) && cells.count { $0 == "clash" } == 2)
-        #expect(cells.count { $0 == "solid term-2" } == 2)
-        #expect(
-            [0, 1, 8, 9].map(HTMLPage.termClass) == ["term-0", "term-1", "term-8", "term-1"])
+        #expect(cells.count { $0 == "solid applied color-term2" } == 2)
+    }
+
+    @Test("terms take eight colors in turn, and term 0 is gray")
+    func termColors() {
+        let colors: [PageColor] = [0, 1, 8, 9].map { PageColor(.term($0)) }
+        #expect(colors == [.dim, .term1, .term8, .term1])
+    }
+
+    @Test("each color of a page is found by its style role", arguments: PageColor.allCases)
+    func colorOfRole(color: PageColor) {
+        #expect(PageColor(color.role) == color)
     }
 
     @Test("a script without narration has no article, and neither has an observed run")

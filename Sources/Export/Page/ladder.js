@@ -78,7 +78,7 @@ class Ladder {
     this.lanes.replaceChildren(...Array.from({ length: data.nodes }, (_, place) => {
       const letter = (roles[this.stop] || '')[place];
       const name = letter === ' ' ? '' : nameOf(place + 1);
-      const label = element('span', { class: roleClass(letter, terms[this.stop][place]) }, name);
+      const label = element('span', { class: roleClass(letter) }, name);
       label.style.left = `${this.lane(place + 1)}px`;
       return label;
     }));
@@ -97,7 +97,7 @@ class Ladder {
     const isNow = row.stop === this.stop;
     const names = ['row', row.kind];
     if (row.kind === 'event' && row.level === 0) names.push('story');
-    if (row.code === 'L' || row.code === 'C') names.push('turn', this.colorAt(row));
+    if (row.code in ROLE_LOOKS) names.push('turn', colorClass(ROLE_LOOKS[row.code].color));
     if (TROUBLE.includes(row.sign) || row.arrow?.arrives === false) names.push('trouble');
     if (row.stop > this.stop) names.push('later');
     const prefix = { mark: '◆ ', leap: '↪ ', skip: '… ', command: ':' }[row.kind] || '';
@@ -141,13 +141,13 @@ class Ladder {
     return svg;
   }
 
-  // Adjacent segments with the same role and term are drawn as one line.
+  // Adjacent segments with the same role are drawn as one line.
   drawLanes(all, first, end) {
     for (let node = 1; node <= data.nodes; node += 1) {
       const styleAt = (place) => {
         const stop = place < 0 ? 0 : this.shown[place].stop;
         const letter = roles[stop][node - 1];
-        return letter === ' ' ? null : roleClass(letter, terms[stop][node - 1]);
+        return letter === ' ' ? null : roleClass(letter);
       };
       let start = first * this.height;
       let role = styleAt(first - 1);
@@ -248,7 +248,8 @@ class Ladder {
       if (!row.arrow) all.append(shape('circle', { cx: x, cy: y, r: 3.5, fill: 'var(--dim)' }));
       return;
     }
-    const tone = TROUBLE.includes(row.sign) ? 'no' : `${BLOCKS[row.code] ?? ''} ${this.colorAt(row)}`;
+    const usual = row.code in ROLE_LOOKS ? roleClass(row.code) : this.colorAt(row);
+    const tone = TROUBLE.includes(row.sign) ? 'no' : usual;
     const group = shape('g', { class: `sign ${tone}` });
     group.append(shape('circle', { cx: x, cy: y, r: 9.5 }));
     group.append(shape('text', { x, y: y + 4.2 }, row.sign));

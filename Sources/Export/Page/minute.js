@@ -15,8 +15,8 @@ function isApplied(live, command) {
 const MINUTE = [
   { text: say('minutePatience'), button: say('minuteStart'), isOver: () => true, goesOn: true },
   { text: say('minuteElection'), isOver: hasLeader },
-  { name: 'leader', button: say('minuteWrite'), lines: () => ['propose leader put x 1'] },
-  { name: 'copying', isOver: (live) => isApplied(live, 'x=1') },
+  { name: 'elected', button: say('minuteWrite'), lines: () => ['propose leader put x 1'] },
+  { name: 'replicating', isOver: (live) => isApplied(live, 'x=1') },
   { name: 'committed', button: say('minuteCrash'), lines: () => ['crash leader'] },
   { name: 'secondElection', isOver: hasLeader },
   {

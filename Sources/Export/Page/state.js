@@ -89,14 +89,18 @@ function copy(state) { return { ...state, nodes: state.nodes.map((node) => ({ ..
 // Every 32nd state is a checkpoint; the others are replayed from the previous checkpoint.
 const KEPT_EVERY = 32;
 const kept = [];
-// The role letter and the term of each node at each stop, for the colors of the lanes.
+// The letter of a node's role, which is S for a stale leader.
+const letterOf = ({ id, letter }, { facts }) => (
+  letter === 'L' && facts.stale.includes(id) ? 'S' : letter);
+
+// The role letter and the term of each node at each stop, for the colors of the ladder.
 const roles = [];
 const terms = [];
 {
   const state = emptyState();
   data.stops.forEach(([, , , change, facts], stop) => {
     apply(state, change, facts);
-    roles.push(state.nodes.map((node) => node.letter || ' ').join(''));
+    roles.push(state.nodes.map((node) => letterOf(node, state) || ' ').join(''));
     terms.push(state.nodes.map((node) => node.term));
     if (stop % KEPT_EVERY === 0) kept.push(copy(state));
   });
@@ -120,12 +124,12 @@ const leadership = ({ current, term }) => current.map(
 function lastIndex(node) { return Math.max(node.base[0], node.log.length - 1); }
 
 // The CSS class that gives an element a term's color.
-const termClass = (term) => termColor(term).replace('term', 'term-');
+const termClass = (term) => colorClass(termColor(term));
 
 // How an entry of a node's log is drawn.
-function fillOf(node, index) {
-  if (index > node.stable) return 'outlined';
-  return index <= node.commit ? 'solid' : 'pale';
+function shapeOf(node, index) {
+  if (index > node.stable) return ENTRY_SHAPES.memory;
+  return index <= node.commit ? ENTRY_SHAPES.committed : ENTRY_SHAPES.stored;
 }
 
 const hasConflictMark = (node, index) => node.conflict > 0 && index >= node.conflict;

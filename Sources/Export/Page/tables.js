@@ -9,9 +9,21 @@ function element(name, attributes = {}, ...children) {
   return made;
 }
 
-// A leader's block is solid and a candidate's is pale, in the color of its term.
-const BLOCKS = { L: 'solid', C: 'pale', P: 'pale', X: 'down' };
-const roleClass = (letter, term) => `${BLOCKS[letter] ?? ''} ${termClass(term)}`;
+// The fill and the color of each role letter. Any other role is gray.
+const ROLE_LOOKS = {
+  L: { fill: 'bright', color: 'leader' },
+  S: { fill: 'solid', color: 'leader' },
+  C: { fill: 'bright', color: 'candidate' },
+  P: { fill: 'solid', color: 'preCandidate' },
+  X: { fill: 'down' },
+};
+
+function roleClass(letter) {
+  const { fill, color = 'dim' } = ROLE_LOOKS[letter] ?? {};
+  return classes(fill, colorClass(color));
+}
+
+const isDown = (node) => node.letter === 'X';
 
 function timerCell(node, time) {
   const cell = element('td', { class: 'left' });
@@ -32,30 +44,31 @@ function timerCell(node, time) {
 // Text columns that come last, or below the role on narrow screens.
 const REMARKS = ['links', 'note'];
 
-function fieldCell(node, key, time) {
+function fieldCell(node, key, state, time) {
   if (key === 'timer') return timerCell(node, time);
   if (key === 'term') {
-    return element('td', { class: `of-term ${termClass(node.term)}` }, told(node.term));
+    const color = isDown(node) ? 'dim' : termColor(node.term);
+    return element('td', { class: `of-term ${colorClass(color)}` }, told(node.term));
   }
   if (key !== 'role') return element('td', { class: `of-${key}` }, told(node[key]));
   const remarks = REMARKS.map((remark) => told(node[remark])).filter((text) => text).join(', ');
   return element('td', { class: 'role' },
-    element('span', { class: `word ${roleClass(node.letter, node.term)}` }, told(node.role)),
+    element('span', { class: `word ${roleClass(letterOf(node, state))}` }, told(node.role)),
     element('span', { class: 'ballots' }, node.ballots ? told(node.ballots) : ''),
     element('span', { class: 'storage' }, node.storage ? told(node.storage) : ''),
     element('small', {}, remarks));
 }
 
-const nameCell = (node) => element('th', { scope: 'row' },
-  element('span', { class: roleClass(node.letter, node.term) }, nameOf(node.id)));
+const nameCell = (node, state) => element('th', { scope: 'row' },
+  element('span', { class: roleClass(letterOf(node, state)) }, nameOf(node.id)));
 
 function showNodes(state, time) {
   const table = document.querySelector('#nodes table');
   table.tHead.replaceChildren(element('tr', {}, element('th', { scope: 'col' }, say('node')),
     ...data.columns.map(([key, title]) => element('th', { scope: 'col', class: `of-${key}` }, title))));
   table.tBodies[0].replaceChildren(...present(state).map((node) => element('tr', {},
-    nameCell(node),
-    ...data.columns.map(([key]) => fieldCell(node, key, time)))));
+    nameCell(node, state),
+    ...data.columns.map(([key]) => fieldCell(node, key, state, time)))));
 }
 
 // The number of log columns to show, counting back from the newest.
@@ -72,7 +85,8 @@ function logCell(node, index, leader) {
     return element('td', { class: 'missing' }, isMissing ? '·' : '');
   }
   const [term, short, full] = data.entries[node.log[index]];
-  const names = ['entry', fillOf(node, index), termClass(term)];
+  const color = hasConflictMark(node, index) ? 'conflict' : termColor(term);
+  const names = ['entry', shapeOf(node, index), colorClass(isDown(node) ? 'dim' : color)];
   if (index <= node.applied) names.push('applied');
   return element('td', { class: names.join(' '), title: `${index} t${term} ${full}` },
     hasConflictMark(node, index) ? element('b', { class: 'clash' }, '!') : '', `t${term} ${short}`);
@@ -94,7 +108,7 @@ function showLog(state) {
   const head = element('thead', {}, element('tr', {}, element('th', {}, ''),
     ...indexes.map((index) => element('th', { scope: 'col' }, `${index}`))));
   const body = element('tbody', {}, ...present(state).map((node) => element('tr', {},
-    nameCell(node), ...indexes.map((index) => logCell(node, index, leader)))));
+    nameCell(node, state), ...indexes.map((index) => logCell(node, index, leader)))));
   const foot = element('tfoot');
   if (state.facts.copies) {
     foot.append(element('tr', {}, element('th', { scope: 'row' }, say('copies')),

@@ -56,7 +56,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "fact": ["appendRejected", "conflictTruncated", "voteCountedAgainst"],
         "firstMinute.key": ["committed", "leader", "patience"],
-        "firstMinute.page": ["election", "patience"],
+        "firstMinute.page": ["election", "patience", "copying", "leader"],
         "grid": [
             "empty", "committed", "committedAt", "partition",
             "foldedEntries", "entries", "inspectMessage", "inspectNode", "leadOneTerm", "lost",
@@ -131,6 +131,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "touchToConnect", "sent", "touchToMend", "toConnect", "toRestart", "compactedThrough",
             "entry", "leader", "votedFor", "votedForItself", "compactedShort", "above", "below",
             "majority", "sendsSnapshot", "isDown", "isApart", "indexes", "running", "state",
+            "key",
         ],
         "request": ["byYou", "held"],
         "request.detail": ["persisted", "proposed", "queued", "waits"],

@@ -1,6 +1,5 @@
 import EmbeddedFiles
 import Localization
-import RaftSim
 import TerminalUI
 
 /// Exports a script as one HTML page: the author's article beside a picture of the cluster, and a
@@ -29,7 +28,7 @@ package enum HTMLPage {
             ("authorLanguage", SVGWriter.escaped(authorLanguage(of: script) ?? language)),
             ("engineAllowed", live.map(scriptSources) ?? ""), ("navigation", navigation),
             ("title", SVGWriter.escaped(script.title ?? name)),
-            ("colors", colors(dark: dark, light: light, chosen: chosen)),
+            ("colors", PageStyle.colors(dark: dark, light: light, chosen: chosen)),
             ("articleStyle", file("diagram.css") + file("article.css")),
             ("articleMedia", article == nil ? hidden : shown),
             ("playerStyle", file("player.css")),
@@ -99,45 +98,5 @@ package enum HTMLPage {
     static func inScript(_ json: String) -> String {
         json.utf8.split(separator: UInt8(ascii: "<"), omittingEmptySubsequences: false)
             .map(Substring.init).joined(separator: "\\u003c")
-    }
-
-    // MARK: Colors
-
-    private static let roles: [(name: String, role: StyleRole)] = [
-        ("text", .text), ("dim", .textDim), ("line", .border), ("accent", .borderFocus),
-        ("ok", .invariantOK), ("warn", .noticeWarning), ("err", .noticeError), ("term0", .textDim),
-    ]
-
-    /// The CSS class that gives an element a term's color, like `termClass` in `state.js`.
-    static func termClass(_ term: Term) -> String {
-        "term-\(term > 0 ? (term - 1) % StyleRole.logTerms.count + 1 : 0)"
-    }
-
-    /// The page's colors are those of the screen's themes.
-    static func colors(dark: Theme, light: Theme, chosen: Theme?) -> String {
-        if let chosen, chosen.kind == .light { return ":root {\(variables(chosen)) }" }
-        return ":root {\(variables(light)) }\n"
-            + (chosen == nil ? "@media screen and (prefers-color-scheme: dark)" : "@media screen")
-            + " {\n:root:not(.light) {\(variables(chosen ?? dark)) }\n}"
-    }
-
-    private static func variables(_ theme: Theme) -> String {
-        func background(_ role: StyleRole) -> String {
-            theme.style(for: role, depth: .trueColor).background?.hex ?? theme.hexBackground
-        }
-        var text = " --paper: \(theme.hexBackground); --chosen: \(background(.selection));"
-        text += " --raised: \(background(.menu));"
-        // `ink` is the text on a solid term color, and `tint` is that color's share in a pale cell.
-        // Color-blind-safe colors have less contrast to spare.
-        let tint = !theme.accessibility.colorVisions.isEmpty ? 6 : theme.kind == .dark ? 24 : 16
-        text += " --ink: \(theme.hexBackground); --tint: \(tint)%; color-scheme: \(theme.kind);"
-        text +=
-            theme.kind == .dark
-            ? " --if-dark: block; --if-light: none;" : " --if-dark: none; --if-light: block;"
-        for term in 1...StyleRole.logTerms.count {
-            text += " --term\(term): \(theme.hexColor(.term(term)));"
-        }
-        for (name, role) in roles { text += " --\(name): \(theme.hexColor(role));" }
-        return text
     }
 }

@@ -1,6 +1,7 @@
 import Narrators
 import RaftSim
 import Scenes
+import TerminalUI
 import Visualizer
 
 /// Two branches side by side on a page.
@@ -76,9 +77,11 @@ struct PageComparison {
                 put(sides.runs[side].name, 5 + 4 * away, 0..<100, "name")
                 for (columns, term, leads, labels) in timeline.reigns(of: sides.runs[side]) {
                     let label = labels.first { 2 * $0.count <= columns.count } ?? ""
-                    put(
-                        label, 5 + away, columns,
-                        "\(leads ? "solid" : "pale") \(HTMLPage.termClass(term))")
+                    let style: String =
+                        leads
+                        ? "solid \(PageColor(.term(term)).cssClass)"
+                        : "bright \(PageColor.candidate.cssClass)"
+                    put(label, 5 + away, columns, style)
                 }
                 for mark in OutcomeFormatter(sides, l10n).marks(of: side) {
                     let (x, row) = (

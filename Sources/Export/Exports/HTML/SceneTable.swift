@@ -1,6 +1,7 @@
 import Narrators
 import RaftSim
 import Scenes
+import TerminalUI
 
 /// A scene as an HTML table, for print and for readers without JavaScript.
 struct SceneTable: Localizing {
@@ -64,16 +65,15 @@ struct SceneTable: Localizing {
     }
 
     private func addCells(of node: SceneNode, to html: inout SVGWriter) {
-        let fill: String? = node.status.role == .leader ? "solid" : node.isCandidate ? "pale" : nil
-        let color: String = HTMLPage.termClass(node.status.term ?? 0)
+        let color = PageColor(scene.roleFill(of: node)?.style ?? .text)
         let fields: [String] = [labeler.term(of: node)] + labeler.fields(of: node).map(\.text)
         html.element("th", ["scope": "row"], words: l10n.name(node.id))
         html.element(
-            "td", ["class": fill.map { "\($0) \(color)" }],
+            "td", ["class": scene.fillClass(of: node).map { "\($0) \(color.cssClass)" }],
             words: node.isCandidate ? node.role.text : node.role.spoken)
         html.element("td", words: fields.joined(separator: ", "))
         html.element("td") { html in
-            addEntries(of: node.log, to: &html)
+            addEntries(of: node, to: &html)
             let notes: [String] = labeler.notes(on: node).map(\.text) + messages(to: node.id)
             if !notes.isEmpty { html.element("div", words: notes.joined(separator: "; ")) }
         }
@@ -90,7 +90,8 @@ struct SceneTable: Localizing {
         }.uniqued()
     }
 
-    private func addEntries(of log: NodeLog, to html: inout SVGWriter) {
+    private func addEntries(of node: SceneNode, to html: inout SVGWriter) {
+        let log: NodeLog = node.log
         if let label = log.compactedLabels(l10n).first { html.element("i", words: label) }
         var previous: LogIndex = log.compacted
         for index in columns.indices(in: log.knownRange) {
@@ -98,20 +99,26 @@ struct SceneTable: Localizing {
                 html.element("i", words: say("page.moreEntries", count: index - previous - 1))
             }
             previous = index
-            let fill: String =
-                switch log.storage(at: index) {
-                case .committed: "solid"
-                case .memory: "outlined"
-                case .stored, .conflicting: "pale"
-                }
             let term: Term = log.term(at: index)
             let command: String = log.command(at: index, l10n) ?? ""
             html.element(
-                "i", ["class": "\(fill) \(HTMLPage.termClass(term))"],
+                "i", ["class": classes(ofEntryAt: index, of: node)],
                 words: say("page.cell", ["index": index, "term": term, "command": command]))
             if log.state(at: index) == .conflicting {
                 html.element("b", ["class": "clash"], words: "!")
             }
         }
+    }
+
+    private func classes(ofEntryAt index: LogIndex, of node: SceneNode) -> String {
+        let shape: String =
+            switch node.log.storage(at: index) {
+            case .committed: index <= scene.lastApplied(at: node) ? "solid applied" : "solid"
+            case .memory: "dashed"
+            case .stored, .conflicting: "hollow"
+            }
+        let conflicts: Bool = node.log.state(at: index) == .conflicting
+        let style: StyleRole = conflicts ? .logConflict : .term(node.log.term(at: index))
+        return "\(shape) \(PageColor(node.status.isUp ? style : .textDim).cssClass)"
     }
 }

@@ -108,7 +108,7 @@ package struct Site {
         let parts: [(name: String, content: String)] = [
             ("language", SVGWriter.escaped(catalog.code.replacing("_", with: "-"))),
             ("title", SVGWriter.escaped(catalog.say("site.title"))),
-            ("colors", HTMLPage.colors(dark: dark, light: light, chosen: theme)),
+            ("colors", PageStyle.colors(dark: dark, light: light, chosen: theme)),
             ("introduction", introduction), ("contents", html.text),
             ("diagramStyle", HTMLPage.file("diagram.css")), ("script", HTMLPage.diagramScript),
             ("data", HTMLPage.inScript(picture)),

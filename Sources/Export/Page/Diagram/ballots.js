@@ -45,8 +45,9 @@ class BallotColumn {
       const { isCounted, color, wire } = campaign.ballots[id - 1];
       const height = this.heightAt(id);
       const y = row.y + (row.height - height) / 2;
-      return tag('g', { class: isCounted ? 'ballot counted' : 'ballot', ...colored(color) },
-        tag('rect', { x, y, width, height, rx: PADDING }),
+      const names = isCounted ? `ballot solid ${colorClass('yes')}` : 'ballot';
+      return tag('g', { class: names, ...colored(color) },
+        tag('rect', { x, y, width, height, rx: PADDING, class: 'face' }),
         this.cells[id - 1].draw(x + PADDING, y + PADDING / 2),
         wire ? drawWire(wire, { hub, row: endAt(row), trunk }, time) : '');
     });

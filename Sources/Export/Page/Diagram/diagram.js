@@ -25,7 +25,9 @@ function drawDisc(node, { x, y }, radius, time) {
       'stroke-dasharray': `${100 * left} 100`, transform: `rotate(-90 ${x} ${y})`,
     }));
   }
-  return tag('g', { class: `disc ${node.role}`, ...colored(colorOfRole(node)) }, ...parts);
+  const fill = node.recedes ? undefined : node.fill;
+  const color = (fill && node.color) ?? 'dim';
+  return tag('g', { class: classes('disc', node.role, fill, colorClass(color)) }, ...parts);
 }
 
 /**
@@ -37,8 +39,9 @@ function drawRow(layout, row, time) {
   const { node, y, height } = row;
   const tops = layout.topsOf(row);
   const center = { x: layout.discWidth / 2, y: y + height / 2 };
-  const names = ['node', node.recedes && 'recedes', node.isViolator && 'violator'];
-  return tag('g', { class: names.filter(Boolean).join(' '), 'data-node': node.id },
+  const names = classes('node', node.recedes && 'recedes', node.isViolator && 'violator',
+    node.role === 'down' && 'crashed', node.role === 'leader' && node.fill === 'bright' && 'leads');
+  return tag('g', { class: names, 'data-node': node.id },
     tag('rect', { x: 1, y, width: layout.width - 2, height, rx: 2 * PADDING, class: 'band' }),
     drawDisc(node, center, center.x - PADDING, time),
     row.summary.draw(layout.discWidth, tops.summary),

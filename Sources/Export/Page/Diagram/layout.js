@@ -27,12 +27,6 @@ const WIDEST_NAME = 28;
 /** @param {SceneNode} node */
 const hasNameInDisc = ({ name }) => widthOf(name, LARGE, true) <= WIDEST_NAME;
 
-/** @param {SceneNode} node */
-function colorOfRole({ role, term }) {
-  if (role === 'down') return 'err';
-  return role === 'follower' ? 'text' : termColor(term);
-}
-
 class Layout {
   /**
    * @param {Scene} scene
@@ -111,7 +105,7 @@ class Layout {
     const { scene, isWide } = this;
     /** @type {Label[]} */
     const title = [
-      { text: node.roleLabel, kind: 'role', color: colorOfRole(node) },
+      { text: node.roleLabel, kind: 'role', color: node.color },
       { text: node.termLabel, kind: 'term', color: termColor(node.term) },
     ];
     if (!hasNameInDisc(node)) title.unshift({ text: node.name, kind: 'strong' });

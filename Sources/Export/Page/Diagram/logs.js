@@ -3,15 +3,17 @@
 const CELL_GAP = 3;
 // A cell has its term and its command side by side, stacked, or only its term.
 const CELL_HEIGHTS = { inline: 24, stacked: 32, bare: 22 };
-// Room for `(t1)` and for a probe, so that a column keeps its width when an entry's state changes.
+// Room for a probe, so that a column keeps its width during a repair.
 const NARROWEST_CELL = 30;
 const WIDEST_COMMAND = 110;
 const CONFLICT_WIDTH = 9;
-const APPLIED_HEIGHT = 4;
+// The base below an applied entry, and the gap above it that shows it in a theme without colors.
+const APPLIED_HEIGHT = 5;
+const APPLIED_GAP = 1;
 
 /** @type {Record<string, string>} */
 const MARKER_SIGNS = { nextIndex: '↑', matchIndex: '◆', countedCopy: '✓' };
-const ENTRY_FILLS = { committed: 'solid', stored: 'pale', memory: 'outlined' };
+const ENTRY_SHAPES = { committed: 'solid', stored: 'hollow', memory: 'dashed' };
 
 /** @param {Marker} marker */
 const signOf = ({ symbol, term }) => (symbol === 'probe' ? `t${term}?` : MARKER_SIGNS[symbol] ?? '•');
@@ -21,6 +23,15 @@ const headingOf = ({ first, last }) => (first === last ? `${first}` : `${first}�
 
 /** @param {LogColumn} column */
 const remarkOn = (column) => [column.configuration, column.acknowledgments].join(' ').trim();
+
+/**
+ * The base that marks a cell as applied.
+ * @param {Box} cell
+ */
+const drawBase = ({ x, y, width, height }) => tag('rect', {
+  x, y: y + height + APPLIED_GAP, width, height: APPLIED_HEIGHT - APPLIED_GAP,
+  rx: 1.5, class: 'base',
+});
 
 class LogGrid {
   /**
@@ -97,12 +108,10 @@ class LogGrid {
   }
 
   /** @param {Entry} entry */
-  linesOf({ term, command, state }) {
-    let lines = [`t${term}`];
+  linesOf({ term, command }) {
+    const lines = [`t${term}`];
     if (command && this.cells !== 'bare') lines.push(fitting([command], WIDEST_COMMAND, true));
-    if (this.cells === 'inline') lines = [lines.join(' ')];
-    if (state === 'memory') lines[0] = `(${lines[0]})`;
-    return lines;
+    return this.cells === 'inline' ? [lines.join(' ')] : lines;
   }
 
   /** @param {number} index */
@@ -169,21 +178,23 @@ class LogGrid {
    * @param {SceneNode} node
    * @param {number} top
    */
-  drawLog({ id, log, recedes }, top) {
+  drawLog({ id, log, role, recedes }, top) {
     if (!this.columns.length) return '';
-    const { first, last } = log.emphasis ?? { first: 0, last: Infinity };
-    const parts = log.entries.map(
-      (entry) => this.drawEntry(entry, top, entry.index < first || entry.index > last));
+    const { emphasis } = log;
+    const isGray = recedes || role === 'down';
+    // The entries that a page is about keep their colors, even in a crashed node.
+    /** @param {Entry} entry */
+    const hasColor = ({ index }) => (
+      emphasis ? emphasis.first <= index && index <= emphasis.last : !isGray);
+    const parts = log.entries.map((entry) => this.drawEntry(
+      entry, top, { isGray: !hasColor(entry), isApplied: entry.index <= log.applied }));
     parts.unshift(this.drawAbsent(log, top));
-    let y = top + this.cellHeight;
-    if (log.applied) {
-      y += APPLIED_HEIGHT;
-      parts.push(tag('path', { d: `M0 ${y - 1}H${this.rightOf(log.applied)}`, class: 'applied' }));
-    }
+    let y = top + this.cellHeight + (log.applied ? APPLIED_HEIGHT : 0);
     parts.push(...this.columns.map((column) => this.drawMarkers(log, column, y + LINE / 2)));
     if (log.markers.length) y += LINE;
-    parts.push(...log.deleted.map((entry) => this.drawEntry(entry, y + CELL_GAP, false)));
-    return tag('g', { class: recedes ? 'log recedes' : 'log', 'data-node': id }, ...parts);
+    parts.push(...log.deleted.map((entry) => this.drawEntry(entry, y + CELL_GAP, { isGray })));
+    const names = classes('log', recedes && 'recedes', role === 'down' && 'crashed');
+    return tag('g', { class: names, 'data-node': id }, ...parts);
   }
 
   /**
@@ -199,11 +210,16 @@ class LogGrid {
       const width = this.rightOf(log.compacted);
       parts.push(tag('rect', { ...shape, width, class: 'compacted' }),
         drawText(log.compactedLabels[0], width / 2, middle, SMALL, { class: 'mid' }));
+      if (log.compacted <= log.applied) parts.push(drawBase({ ...shape, x: 0, width }));
     }
     for (const { first, last, x, width } of this.columns) {
       const isFolded = first < last && first > log.compacted && first <= log.last;
       if (isFolded) parts.push(drawText('…', x + width / 2, middle, SMALL, { class: 'mid' }));
-      if (log.arriving.includes(first)) parts.push(tag('rect', { ...shape, x, width, class: 'arriving' }));
+      if (isFolded && last <= log.applied) parts.push(drawBase({ ...shape, x, width }));
+      if (!log.arriving.includes(first)) continue;
+      // The dashes of a line as thick as a cell shade its place.
+      const shading = { d: `M${x} ${middle}h${width}`, 'stroke-width': this.cellHeight };
+      parts.push(tag('path', { ...shading, class: 'arriving' }));
     }
     return parts.join('');
   }
@@ -211,9 +227,9 @@ class LogGrid {
   /**
    * @param {Entry} entry
    * @param {number} y
-   * @param {boolean} recedes
+   * @param {{isGray: boolean, isApplied?: boolean}} look
    */
-  drawEntry(entry, y, recedes) {
+  drawEntry(entry, y, { isGray, isApplied }) {
     const { first, last, x, width } = this.columnAt(entry.index);
     if (first < last) return '';
     const height = this.cellHeight;
@@ -224,13 +240,13 @@ class LogGrid {
     const conflict = tag('g', { class: 'conflict' },
       tag('rect', { x: x + room, y, width: CONFLICT_WIDTH, height }),
       drawText('!', x + room + CONFLICT_WIDTH / 2, y + height / 2, SMALL, { class: 'mid bold' }));
-    const fill = entry.state ? ENTRY_FILLS[entry.state] : 'deleted';
-    const attributes = {
-      class: `entry ${fill}${recedes ? ' recedes' : ''}`, 'data-index': entry.index,
-      ...colored(termColor(entry.term)),
-    };
-    return tag('g', attributes, tag('rect', { x, y, width, height, rx: PADDING }), ...texts,
-      entry.conflicts ? conflict : '');
+    const shape = entry.state ? ENTRY_SHAPES[entry.state] : 'deleted';
+    const color = entry.conflicts ? 'conflict' : termColor(entry.term);
+    const cell = { x, y, width, height };
+    const names = classes('entry', shape, colorClass(isGray ? 'dim' : color));
+    return tag('g', { class: names, 'data-index': entry.index },
+      tag('rect', { ...cell, rx: PADDING, class: 'face' }), ...texts,
+      entry.conflicts ? conflict : '', isApplied ? drawBase(cell) : '');
   }
 
   /**
@@ -255,6 +271,16 @@ class LogGrid {
 }
 
 /**
+ * The legend's sample of an entry.
+ * @param {'committed' | 'stored' | 'memory' | 'applied'} state
+ * @param {number} term
+ */
+function sampleEntry(state, term) {
+  const shape = state === 'applied' ? 'solid applied' : ENTRY_SHAPES[state];
+  return tag('i', { class: `cell ${shape} ${colorClass(termColor(term))}` }, '');
+}
+
+/**
  * The legend of what the logs of a scene contain, as HTML.
  * @param {Scene} scene
  * @param {Legend} legend
@@ -265,21 +291,14 @@ function drawLegend({ nodes, columns }, legend) {
   /** @type {(symbol: string, text: string, style?: string) => void} */
   const add = (symbol, text, style) => { samples.set(symbol, tag('i', { class: style }, text)); };
   for (const { log, timer } of nodes) {
-    for (const { state, conflicts } of log.entries) {
-      if (state) add(state, state === 'memory' ? '( )' : '', `cell ${state}`);
+    for (const { index, term, state, conflicts } of log.entries) {
+      if (state) samples.set(state, sampleEntry(state, term));
+      if (index <= log.applied) samples.set('applied', sampleEntry('applied', term));
       if (conflicts) add('conflicting', '!', 'clash');
     }
     for (const marker of log.markers) add(marker.symbol, signOf(marker));
     if (log.arriving.length) add('inFlight', '', 'cell arriving');
-    if (log.applied) add('applied', '━');
     if (timer) add('timer', '◯');
-  }
-  // The fill tells the state, whatever its color, so a gray sample gets a colored one beside it.
-  const entries = nodes.flatMap(({ log }) => log.entries);
-  for (const state of ['committed', 'stored'].filter((name) => samples.has(name))) {
-    const newest = Math.max(...entries.filter((entry) => entry.state === state).map(({ term }) => term));
-    const sample = tag('i', { class: `cell ${state}`, ...colored(termColor(newest)) }, '');
-    samples.set(state, sample + samples.get(state));
   }
   if (columns.some((column) => column.acknowledgments)) add('acknowledged', '■□');
   return labeledSamples(samples, legend);
@@ -290,12 +309,11 @@ function drawLegend({ nodes, columns }, legend) {
  * @param {Legend} legend
  */
 function drawFixedLegend(legend) {
-  /** @type {(state: string) => string} */
-  const cell = (state) => tag('i', { class: `cell ${state}`, ...colored(termColor(1)) }, '');
-  return labeledSamples(new Map([
-    ['committed', cell('committed')], ['stored', cell('stored')],
-    ['applied', tag('i', {}, '━')], ['timer', tag('i', {}, '◯')],
-  ]), legend);
+  const samples = new Map([['timer', tag('i', {}, '◯')]]);
+  for (const state of /** @type {const} */ (['memory', 'stored', 'committed', 'applied'])) {
+    samples.set(state, sampleEntry(state, 1));
+  }
+  return labeledSamples(samples, legend);
 }
 
 /**

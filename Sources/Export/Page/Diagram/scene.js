@@ -1,7 +1,7 @@
 'use strict';
 // Decodes the scenes that DiagramWriter.swift writes. A scene has all that the diagram shows, and
 // nothing that its page hides. Times are in microseconds. A list of labels has the forms of one
-// text, the longest first. A color is the name of a CSS variable.
+// text, the longest first. A color is a case of `PageColor`, and the name of a CSS variable.
 
 /**
  * @typedef {object} Scene
@@ -27,6 +27,8 @@
  * @property {number} id
  * @property {string} name
  * @property {'leader' | 'candidate' | 'follower' | 'down'} role
+ * @property {string} [color] That of its role. Rival candidates have different ones.
+ * @property {'bright' | 'solid'} [fill] Only a leader or a candidate has one.
  * @property {string} roleLabel
  * @property {string} spokenRole
  * @property {number} term
@@ -53,7 +55,7 @@
  * @property {number} last
  * @property {number} compacted The last compacted index.
  * @property {string[]} compactedLabels
- * @property {number} applied The last index that its data reflects; 0 if the page hides it.
+ * @property {number} applied The last applied index; 0 if the page hides it.
  * @property {{first: number, last: number}} [emphasis] The only entries that stand out.
  * @property {Entry[]} entries Those that have a column of their own.
  * @property {Entry[]} deleted Those that it had on the previous page.

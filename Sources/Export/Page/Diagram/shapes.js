@@ -14,10 +14,19 @@ const PADDING = 4;
 const TERM_COLORS = 8;
 
 /** @param {number} term Terms take their colors in turn, and term 0 is gray. */
-const termColor = (term) => `term${term > 0 ? ((term - 1) % TERM_COLORS) + 1 : 0}`;
+const termColor = (term) => (term > 0 ? `term${((term - 1) % TERM_COLORS) + 1}` : 'dim');
+
+/**
+ * The class that sets `--own` to a color, and `--solid` and `--bright` to its fills.
+ * @param {string} color
+ */
+const colorClass = (color) => `color-${color}`;
 
 /** @param {string} text */
 const escaped = (text) => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/** @param {(string | false | undefined)[]} names */
+const classes = (...names) => names.filter(Boolean).join(' ');
 
 /** @param {number[]} numbers */
 const sum = (numbers) => numbers.reduce((total, number) => total + number, 0);

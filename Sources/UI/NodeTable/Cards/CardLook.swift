@@ -50,17 +50,5 @@ extension SceneNode {
 
 extension Scene {
     /// The fill of a leader's or candidate's card and port; nil for any other node.
-    func roleInk(of node: SceneNode) -> Ink? {
-        switch node.role.style {
-        case .roleLeader: return Ink(.roleLeader, node.role.isStale ? .deep : .bright)
-        // A pre-candidate has not entered the new term yet.
-        case .rolePreCandidate: return Ink(.rolePreCandidate, .deep)
-        case .roleCandidate:
-            let own: SceneCampaign? = ballots?.campaigns.last {
-                $0.campaign.candidate == node.id && $0.campaign.outcome == .running
-            }
-            return Ink(own.flatMap { ballots?.style(of: $0.campaign) } ?? .roleCandidate, .bright)
-        default: return nil
-        }
-    }
+    func roleInk(of node: SceneNode) -> Ink? { roleFill(of: node).map { Ink($0.style, $0.fill) } }
 }

@@ -90,3 +90,20 @@ package struct RoleLabel {
         return ([l10n.say("rows.follows", ["leader": leader]), follower], .text)
     }
 }
+
+extension Scene {
+    /// The color and the fill of a leader or candidate; nil for any other node.
+    package func roleFill(of node: SceneNode) -> (style: StyleRole, fill: Modifiers)? {
+        switch node.role.style {
+        case .roleLeader: return (.roleLeader, node.role.isStale ? .deep : .bright)
+        // A pre-candidate has not entered the new term yet.
+        case .rolePreCandidate: return (.rolePreCandidate, .deep)
+        case .roleCandidate:
+            let own: SceneCampaign? = ballots?.campaigns.last {
+                $0.campaign.candidate == node.id && $0.campaign.outcome == .running
+            }
+            return (own.flatMap { ballots?.style(of: $0.campaign) } ?? .roleCandidate, .bright)
+        default: return nil
+        }
+    }
+}

@@ -34,7 +34,7 @@ struct DiagramBallots {
             let title: [String] =
                 [format.term(.unicode)[0]] + ballots.result(of: campaign).prefix(1)
             json.node("candidate", campaign.candidate)
-            json.color(.term(campaign.term))
+            json.color(ballots.style(of: campaign))
             json.label("title", title.joined(separator: ": "))
             json.label("question", format.question[0])
             json.label("tally", format.tally)
@@ -55,21 +55,25 @@ struct DiagramBallots {
         json.label("text", format.label(of: voter)[0])
         json.label("detail", details.first)
         json.flag("isCounted", isCounted)
-        json.color(isCounted ? .term(campaign.term) : campaign[voter].style(in: campaign.term))
+        let style: StyleRole =
+            isCounted ? .messageReplyOK : campaign[voter].style(asked: ballots.style(of: campaign))
+        json.color(style)
         guard let message = ballots.awaitedMessage(of: voter, in: campaign) else { return }
         json.object("wire") { json in
             DiagramWires.write(message, to: &json)
-            json.color(.term(campaign.term))
+            json.color(style)
         }
     }
 }
 
 extension Ballot {
-    fileprivate func style(in term: Term) -> StyleRole {
+    /// - Parameter asked: the style while the request is in flight.
+    fileprivate func style(asked: StyleRole) -> StyleRole {
         switch (answer, stage) {
         case (_, .request(.lost)), (_, .reply(.lost)), (.interrupted, _), (.no, _), (.ignored, _):
             .messageReplyNo
-        case (.yes, _), (_, .request(.inFlight)): .term(term)
+        case (.yes, _): .messageReplyOK
+        case (_, .request(.inFlight)): asked
         default: .textDim
         }
     }

@@ -9,15 +9,17 @@ struct DiagramLogWriter {
     private var commands: [LogIndex: (entry: Entry, text: String?)] = [:]
 
     mutating func write(
-        _ node: SceneNode, _ columns: DiagramColumns, _ l10n: Localizer, to json: inout JSONText
+        _ node: SceneNode, _ columns: DiagramColumns, in scene: Scene, to json: inout JSONText
     ) {
         let log = node.log
+        let l10n = scene.l10n
         json.field("last", log.last)
         if log.compacted > 0 {
             json.field("compacted", log.compacted)
             json.labels("compactedLabels", log.compactedLabels(l10n))
         }
-        if let applied = node.dataIndex { json.field("applied", applied) }
+        let applied: LogIndex = scene.lastApplied(at: node)
+        if applied > 0 { json.field("applied", applied) }
         if case .entries(let range) = node.emphasis {
             json.object("emphasis") { json in
                 json.field("first", range.lowerBound)
@@ -89,5 +91,4 @@ extension NodeLog {
         if index > lastWritten { return .memory }
         return index <= status.commit ?? 0 ? .committed : .stored
     }
-
 }

@@ -65,8 +65,14 @@ struct DiagramWires {
     }
 
     private func write(_ packet: Packet, to json: inout JSONText) {
-        let contents: String = packet.contents.first.map { ": \($0)" } ?? ""
-        json.labels("labels", packet.names.map { $0 + contents })
+        let names: [String] = packet.countedNames
+        var labels: [String] = names
+        if let contents = packet.contents.first { labels = names.map { "\($0): \(contents)" } }
+        // A page with a focus makes room for the last label. Any other page has to shorten it.
+        if !scene.isFocused, let name = names.last {
+            labels += packet.contents.dropFirst().map { "\(name): \($0)" }
+        }
+        json.labels("labels", labels)
         json.color(packet.style)
         json.flag("isRoutine", packet.rank != .other)
     }

@@ -42,11 +42,15 @@ struct DiagramWriter {
 
         let labeler = SceneLabeler(scene)
         let newNodes: [String] = scene.nodes.map { node in
-            JSONText.object { Self.write(node, labeler, in: world, to: &$0) }
+            JSONText.object { json in
+                Self.write(node, labeler, in: world, to: &json)
+                json.color(scene.roleFill(of: node)?.style ?? node.role.style)
+                json.label("fill", scene.fillClass(of: node))
+            }
         }
         let columns = DiagramColumns(scene, contested: world.violation?.contestedIndex)
         let newLogs: [String] = scene.nodes.map { node in
-            JSONText.object { logWriter.write(node, columns, scene.l10n, to: &$0) }
+            JSONText.object { logWriter.write(node, columns, in: scene, to: &$0) }
         }
         Self.write(newNodes, as: "nodes", after: nodes, to: &json)
         Self.write(newLogs, as: "logs", after: logs, to: &json)
@@ -137,6 +141,16 @@ struct DiagramHeadline {
 
 extension Scene {
     var wallLabel: String { say("rows.wall") + (votersOnSides.map { ": \($0)" } ?? "") }
+
+    /// The CSS class that fills a leader or candidate; nil for any other node.
+    func fillClass(of node: SceneNode) -> String? {
+        roleFill(of: node).map { $0.fill == .bright ? "bright" : "solid" }
+    }
+
+    /// The last entry that has a bright base in a node's log; 0 if the scene doesn't mark any.
+    func lastApplied(at node: SceneNode) -> LogIndex {
+        node.dataIndex ?? (marksCommitted ? node.log.applied ?? 0 : 0)
+    }
 }
 
 extension SceneNode {
@@ -171,17 +185,8 @@ extension JSONText {
 
     /// Writes the name of the page's CSS variable for a style.
     mutating func color(_ style: StyleRole) {
-        switch style {
-        case .text: break
-        case .textDim, .timerLow: field("color", "dim")
-        case .noticeWarning, .messageDelayed: field("color", "warn")
-        case .noticeError, .logConflict, .linkCut, .messageReplyNo, .messageLost:
-            field("color", "err")
-        default:
-            let terms: ClosedRange<Int> = 1...StyleRole.logTerms.count
-            guard let term = terms.first(where: { StyleRole.term($0) == style }) else { return }
-            field("color", "term\(term)")
-        }
+        let color = PageColor(style)
+        if color != .text { field("color", color.rawValue) }
     }
 }
 
