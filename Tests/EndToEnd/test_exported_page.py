@@ -463,7 +463,7 @@ def test_article_shows_tallies_and_refusals(page, program, module_folder):
     file = module_folder / "split.html"
     program.output("export", "split-vote", "--html", file)
     page.open(f"file://{file}#at=6")
-    page.until("$('drawing').textContent.includes('2 votes, cannot win')")
+    page.until("$('drawing').textContent.includes('2 of 4 votes, cannot win')")
     assert "no: voted n1" in page.text("#drawing")
     assert "n1? no: voted n4" in page.text("#states")
 
