@@ -59,13 +59,15 @@ struct AttachedBallotTests {
     func lateReply() throws {
         let screen = try AttachedScreen(
             [.repliesLate], after: "timeout n1; deliver n1 -> n2; tick n2")
-        #expect(screen.text.contains(/n2 follower.*yes ►/) && !screen.text.contains("not sent yet"))
+        #expect(
+            screen.text.contains(/n2 follower.*\n.*yes to n1 ►/)
+                && !screen.text.contains("not sent yet"))
     }
 
     @Test("a lost request is not final, because the code may resend it")
     func lostRequests() throws {
         let screen = try AttachedScreen(after: "timeout n1; drop n1 -> n2; drop n1 -> n3")
-        #expect(screen.text.contains("× request lost") && screen.text.contains("needs 1 more"))
+        #expect(screen.text.contains("× request lost") && screen.text.contains("needs 2"))
     }
 
     @Test("a dropped request is not said to be dropped on purpose")

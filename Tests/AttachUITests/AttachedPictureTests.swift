@@ -20,7 +20,7 @@ struct AttachedPictureTests {
         let screen = try AttachedScreen(after: Self.denial)
         #expect(screen.text.contains("n2 refuses to vote for n3"))
         #expect(screen.text.contains("n2 has already voted for n1"))
-        #expect(screen.text.contains(/no: voted n1 ►/) && screen.text.contains(/yes ►/))
+        #expect(screen.text.contains(/no: voted n1 ►/) && screen.text.contains(/yes to n1 ►/))
         screen.press("w")
         #expect(screen.text.contains("term 1, lastLogIndex 0, lastLogTerm 0"))
         #expect(screen.text.contains("n2 replies with term 1, voteGranted false"))
@@ -48,7 +48,7 @@ struct AttachedPictureTests {
         let screen = try AttachedScreen(
             after: "timeout n1; deliver n1 -> n2; timeout n1; deliver n2 -> n1")
         #expect(screen.model.world.votes(for: NodeID(1))?.granted == [NodeID(1)])
-        #expect(screen.text.contains("1 of 2"))
+        #expect(screen.text.contains("1 of 3 votes and needs 2"))
     }
 
     @Test("entries are on their wires, and a leader has matchIndex and nextIndex")

@@ -76,7 +76,7 @@ struct ArticleTests {
         let script = try ExportSourceTests.script(
             "cluster nodes=2 rules=paper\ncampaign n1\ncampaign n2\nrun 30ms\nsay \"split\"")
         let page = PageData.make(script, span: script.whole, name: "")
-        for words in ["1 vote, cannot win", "no: voted n1"] {
+        for words in ["1 of 2 votes, cannot win", "no: voted n1"] {
             #expect(page.json.contains(words) && page.article?.contains(words) == true)
         }
     }

@@ -72,7 +72,7 @@ struct FileFormatTests {
         parser.delegate = reader
         #expect(parser.parse(), "\(String(describing: parser.parserError))")
         #expect(reader.texts == ["<t>", "<a href=\"x\">&amp; \\e", "城", "two", "words"])
-        #expect(reader.elements["path"] == 2)
+        #expect(reader.elements["path"] == 3)
     }
 
     /// Counts elements and collects their text.

@@ -17,7 +17,7 @@ struct PredictionTests {
             "story.committedByFromThen", "headline.neverCommitted",
         ],
         "one vote per term, if isSafetyGuaranteed": [
-            "ballot.cannotWin", "ballot.hopeless", "ballot.jointLost", "ballot.nobodyCanWin",
+            "ballot.cannotWin", "tally.cannotWin", "ballot.nobodyCanWin",
             "event.termLost", "event.termLostAlike", "playback.splitVote",
             "why.askForVotesAt", "why.votesAreSplit", "why.someCanWin", "why.nobodyCanWin",
             "why.candidateCannotWin",

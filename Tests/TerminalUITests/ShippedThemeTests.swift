@@ -140,7 +140,7 @@ struct ShippedThemeTests {
         [ColorDepth.trueColor, .colors256])
     func fills(name: String, depth: ColorDepth) throws {
         let theme = try resolved(name).theme
-        let cards: [StyleRole] = [.roleLeader, .roleCandidate, .messageVote, .notice]
+        let cards: [StyleRole] = [.roleLeader, .roleCandidate]
         let others: [StyleRole] = [
             .rolePreCandidate, .messageReplyOK, .messageReplyNo, .logConflict,
         ]
@@ -148,6 +148,10 @@ struct ShippedThemeTests {
             [Modifiers.pale, .deep, .bright].map {
                 Cell(scalar: "1", width: 1, style: role, modifiers: $0)
             }
+        }
+        // The colors of further rivals are used only at full strength.
+        for role in [StyleRole.messageVote, .notice] {
+            cells.append(Cell(scalar: "1", width: 1, style: role, modifiers: .bright))
         }
         for plate in StyleRole.plates {
             for role in StyleRole.logTerms + [.text, .textDim, .messageLost, .roleDown] {

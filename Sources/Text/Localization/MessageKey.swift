@@ -59,6 +59,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "firstMinute.key": ["committed", "leader", "patience"],
         "firstMinute.page": ["election", "patience", "copying", "leader"],
         "grid": [
+            "lastTerm", "onDisk",
             "empty", "committed", "committedAt", "partition",
             "foldedEntries", "entries", "inspectMessage", "inspectNode", "leadOneTerm", "lost",
             "lostSeveral",
@@ -161,6 +162,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "leaders", "noLeader", "nodesUpQuorum", "nothingButTimersAnd", "step", "step2",
             "stepTime", "tabGoesToThe",
         ],
+        "snapshot.label": ["generated", "generating", "intoData"],
         "snapshots": [
             "acked", "acknowledged", "after", "again", "arrived", "begins", "dropsCommitTo",
             "dropsNoneCommitTo", "fly", "inFlight", "isBeingMade", "isBeingMadeTry",
@@ -177,7 +179,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         ],
         "story": ["entryIsInThe", "entryIsTruncated", "theLeaderHasIn"],
         "theme": ["missing"],
-        "time": ["terms"],
+        "time": ["termLedBy", "terms"],
         "tour": ["stuck", "letTimePass", "pressEnter", "tourStepOfTour", "waits"],
         "transfer": ["short"],
         "whatIf": ["noMessage"],

@@ -112,11 +112,11 @@ struct TableHeading: Localizing {
             let isSelected: Bool = scene.cursor.ballot?.campaign == campaign.id
             let ink: Ink = isSelected ? .cursor : view.hub.isActive ? view.color.bold : .dim
             guard view.hub.hasWires else {
-                canvas.putFirst(forms, in: view.hub.columns, y, ink)
+                canvas.putFirst(forms, in: view.hub.columns.dropLast(), y, ink)
                 continue
             }
             let columns: Range<Int> = span(
-                view.hub.columns.lowerBound, view.hub.columns.upperBound + 1)
+                view.hub.columns.lowerBound + 1, view.hub.columns.upperBound + 1)
             canvas.place(forms, in: columns, rows: [y], near: Canvas.rightEnd, ink)
         }
     }

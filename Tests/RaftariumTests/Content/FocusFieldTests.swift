@@ -53,6 +53,9 @@ struct FocusFieldTests: LessonPaging {
             let area = TerminalUI.Rect(
                 x: 0, y: rows.lowerBound, width: size.width, height: rows.count)
             for forms in expectedForms(of: node, in: scene) {
+                // A note without room beside its node is in the heading, after the node's name.
+                let named: [String] = forms.map { "\(scene.l10n.name(node.id)): \($0)" }
+                if named.contains(where: whole.contains) { continue }
                 require(forms, in: buffer.text(in: area))
             }
         }

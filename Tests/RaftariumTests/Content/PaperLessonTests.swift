@@ -63,19 +63,26 @@ struct PaperLessonTests: LessonPaging {
         }
         for (width, height) in [(80, 24), (100, 30)] {
             for arrangement in [Arrangement.hall, .rows] {
+                var cellPlaces: [Int: Set<Int>] = [:]
                 let positions = try pages.map { page -> [Int?] in
                     var model = page
                     model.size = TerminalUI.Size(width: width, height: height)
                     model.pin(arrangement)
                     let layout = try #require(model.layout)
                     let table = try #require(NodeTableView(model, layout))
+                    for column in table.axis?.columns ?? []
+                    where column.kind == .cell && column.indices.lowerBound <= table.scene.lastIndex
+                    {
+                        cellPlaces[column.indices.lowerBound, default: []].insert(column.x)
+                    }
                     return model.world.nodes.map { table.point(of: $0.id)?.y }
                         + [
-                            table.axis?.start, table.axis?.end,
+                            table.axis?.start,
                             layout.rect(of: .history)?.y,
                         ]
                 }
                 #expect(Set(positions).count == 1, "\(width) \(arrangement)")
+                #expect(cellPlaces.values.allSatisfy { $0.count == 1 }, "\(width) \(arrangement)")
             }
         }
     }
@@ -84,13 +91,13 @@ struct PaperLessonTests: LessonPaging {
         "a page shows what its caption says",
         arguments: [
             ("one-command", 2, "x=5 waiting"), ("figure-8", 10, "x=2 never confirmed"),
-            ("figure-7", 7, "nextIndex 10, prevLogIndex 9"), ("figure-7", 8, "prevLogIndex 5"),
-            ("a-partition", 10, "t1 x=2  ◄ deleted"), ("one-command", 6, "commitIndex  2"),
-            ("figure-7", 9, "2  2  2  3  3  3  3  3 ◄ deleted"),
-            ("two-at-once", 3, "  C-old,new\n"),
+            ("figure-7", 7, "t6? ↑ nextIndex 10"), ("figure-7", 8, "prevLogIndex 5"),
+            ("a-partition", 10, "deleted its old entry 2"), ("one-command", 6, "entry 2: "),
+            ("figure-7", 9, "×t2×t2×t2×t3×t3×t3×t3×t3"),
+            ("two-at-once", 3, "C-old,new"),
             ("two-at-once", 4, "n3 n4 n5: a majority of C-old"),
             ("install-snapshot", 3, "snapshot: x=0 y=9"), ("install-snapshot", 8, "state: x=5 y=7"),
-            ("split-vote", 10, "terms"),
+            ("split-vote", 10, "n4 leads term 2"),
         ])
     func evidence(name: String, page: Int, words: String) throws {
         #expect(text(try pages(name)[page - 1]).contains(words))

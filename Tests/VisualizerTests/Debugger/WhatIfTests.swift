@@ -62,7 +62,9 @@ struct WhatIfTests {
     func withoutIsolation() throws {
         var model = recorded(Self.lostElection)
         model.clearNotice()
-        #expect(screen(of: model).text.contains("= what if"))
+        var wide: Model = model
+        wide.handle(.resize(Size(width: 100, height: 24)))
+        #expect(screen(of: wide).text.contains("= what if"))
         press("=⇞j-", on: &model)
         let text = screen(of: model).text
         #expect(text.contains("Without the isolation of n3,") && text.contains("n3 wins term 2"))
@@ -281,6 +283,7 @@ struct WhatIfTests {
     func reason(fault: String, repair: String, blamed: String) throws {
         var model = modelAfter(
             Self.lostElection.replacing("isolate n3", with: fault).replacing("heal", with: repair))
+        model.handle(.resize(Size(width: 120, height: 50)))
         press(":why vote n2\n", on: &model)
         #expect(screen(of: model).text.contains("n3 lacked entry 2 of term 1."))
         press("wwww", on: &model)

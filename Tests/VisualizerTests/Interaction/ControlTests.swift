@@ -47,17 +47,15 @@ struct ControlTests {
         #expect(screen(of: direct).text == screen(of: own).text)
     }
 
-    @Test("the selected node has a bar beside its whole band, all of which takes a click")
-    func selectedNode() {
+    @Test("the selected node has a pointer, and its whole band takes a click")
+    func selectedNode() throws {
         var model = modelAfter(elected, size: Size(width: 200, height: 50))
         model.pin(.rows)
         press("4", on: &model)
         let buffer = screen(of: model)
-        let bar = (0..<50).filter {
-            buffer[0, $0].style == .cursor && buffer[0, $0].modifiers.contains(.solid)
-        }
-        #expect(bar.count == 4)
-        for y in bar {
+        let name = try #require(model.table.point(of: NodeID(4)))
+        #expect(buffer[name.x - 2, name.y].scalar == "►")
+        for y in try #require(model.table.layout.band(of: NodeID(4))).rows {
             #expect(RootView(model).target(at: Point(x: 3, y: y)) == .cluster(.node(NodeID(4))))
         }
     }

@@ -58,7 +58,7 @@ struct MouseAndPromptTests {
     @Test("a click in the log moves the cursor there and shows the entry's lifecycle")
     func entry() throws {
         var model = model()
-        try click("x=1   ", on: &model)
+        try click("x=1 ▌", on: &model)
         #expect(model.selection.focus == .log && model.selection.logCursor == 2)
         #expect(screen(model).text.contains("put x 1"))
         #expect(RootView(model).cursor(in: Rect(model.size)) != nil)
@@ -154,7 +154,7 @@ struct MouseAndPromptTests {
         }
         model.pause()
         #expect(model.world.nodes[3...].allSatisfy { $0.peer.raft.log.entries.lastIndex == 2 })
-        #expect(screen(model).text.split(separator: "\n")[4].hasSuffix("┤   ■□"))
+        #expect(try model.band(of: 1).contains("■□□ entry 2: 1 of 3"))
     }
 
     @Test("the wheel scrolls the pane under the pointer without moving the focus")

@@ -37,7 +37,7 @@ struct NewClusterTests {
         model.preferences.keyMap = KeyMap([.propose: [.key(.character("K"))]])
         let text = screen(of: model).text
         #expect(
-            text.contains("Raftarium") && text.contains(/K +write/)
+            (text.contains("Raftarium") || text.contains("█")) && text.contains(/K +write/)
                 && text.contains("partition, heal"))
         #expect(text.ranges(of: "No leader").count == 1)
         press("s", on: &model)

@@ -34,7 +34,7 @@ struct LectureTests {
         if lecture.model.world.leader == nil { lecture.type("s") }
         lecture.point("who is next?", most: 6) { lecture in
             lecture.type("x")
-            lecture.expect("no leader")
+            lecture.expect("× crashed")
             lecture.expect("election timer")
             lecture.type("c")
             lecture.expect("starts an election for term 2")
@@ -61,12 +61,12 @@ struct LectureTests {
         var lecture = Self.begun(rules, hall: true)
         lecture.point("isolate, propose, rejoin, campaign", most: 8) { lecture in
             lecture.type("5i")
-            lecture.expect("4 of 5 voters above")
+            lecture.expect("4 voters: a majority")
             // The ten commands go to the leader, although n5 is still selected.
             lecture.type("P")
             lecture.wait { $0.world.nodes.count { $0.peer.raft.log.committed >= 10 } == 4 }
             lecture.type("i")
-            lecture.expect("4 of 5 voters above", false)
+            lecture.expect("4 voters: a majority", false)
             lecture.type("ec")
             // The leader may be the first to be asked.
             if lecture.shows("n3 steps down") { lecture.type("c") }
@@ -84,7 +84,7 @@ struct LectureTests {
         let leader = try #require(lecture.model.world.leader).rawValue
         lecture.point("partition, propose on both sides, heal", most: 14) { lecture in
             lecture.type("|\(leader)\(leader % 5 + 1)\n")
-            lecture.expect("× partition ×")
+            lecture.expect("PARTITION")
             lecture.type("\(leader)p\n⎋")
             lecture.wait(for: "x=1 is not committed yet")
             lecture.wait(for: "n\(leader) stale LEADER")
@@ -125,7 +125,7 @@ struct LectureTests {
         lecture.point("crash between writing and sending", most: 7) { lecture in
             lecture.type(" p\n")
             // The leader has the entry only in memory.
-            lecture.expect("( t1 )")
+            lecture.expect("╎ x=1 ╎")
             lecture.type("x")
             lecture.expect("crashes, and the write x=1 is lost")
             lecture.expect("before the disk write")

@@ -166,9 +166,7 @@ struct PresentationTests {
             var model = try modelPresenting(size: size)
             var rows: Set<Int> = []
             for _ in 0..<12 {
-                let text = screen(of: model).text.split(
-                    separator: "\n", omittingEmptySubsequences: false)
-                rows.insert(text.firstIndex { $0.contains("election timer") } ?? -1)
+                rows.insert(try #require(model.layout?.rect(of: .nodes)).y)
                 model.handle(.pageDown)
             }
             #expect(rows.count == 1)

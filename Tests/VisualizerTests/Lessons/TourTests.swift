@@ -11,11 +11,11 @@ import Testing
 struct TourTests {
     /// What each page asks for, and a word of what the next one shows.
     private static let pages: [(keys: String, picture: String)] = [
-        (" ", "t1 noop"), ("p\n...", "x=1"), ("|1\n", "partition"), ("p\n ", "! conflict"),
+        (" ", "noop"), ("p\n...", "x=1"), ("|1\n", "PARTITION"), ("p\n ", "t1! x=2"),
         ("H ", "x=1"),
         ("x ", "crashed"), ("w", "3 of 5 voters"), ("P ", "compacted"),
-        ("X ", "chunk in flight"),
-        (" ", "11 keys"), ("S", "raftarium export last"),
+        ("X ", "snapshot 1–"),
+        (" ", "compacted"), ("S", "raftarium export last"),
     ]
 
     private func model(_ size: Size = Size(width: 80, height: 24)) throws -> Model {
@@ -38,12 +38,12 @@ struct TourTests {
     func whole() throws {
         var model: Model = try model()
         for (index, page) in Self.pages.enumerated() {
-            #expect(screen(of: model).text.ranges(of: /applied +\d/).count >= 5)
+            #expect(screen(of: model).text.ranges(of: /c\d+ a\d/).count >= 5)
             press(page.keys, on: &model)
             play(&model)
             try #require(
                 model.lessonState.tour?.stepIndex == index + 1, "\(screen(of: model).text)")
-            #expect(screen(of: model).text.contains(page.picture))
+            #expect(screen(of: model).text.contains(page.picture), "\(page.picture)")
         }
         press("⎋", on: &model)
         #expect(model.lessonState.tour == nil && model.history.isAtTip)

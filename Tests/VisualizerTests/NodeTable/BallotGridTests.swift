@@ -33,7 +33,7 @@ struct BallotGridTests {
                 && split.contains(/2 of 4 votes.*\n.*cannot win/))
         model.perform("run until leader")
         let (moves, campaigns) = (model.history.moves, model.world.campaigns.all)
-        #expect(screen(of: model).text.contains("term 1: no winner"))
+        #expect(screen(of: model).text.contains(/(term |t)1: no winner/))
         model.perform("run 20s")
         #expect(!screen(of: model).text.contains("vote for"))
         model.jump(toMove: moves)

@@ -211,7 +211,7 @@ struct NodeTableTests {
         }
         #expect(try target("n2 follower") == .cluster(.node(NodeID(2))))
         #expect(try target("x=1") == .cluster(.entry(NodeID(1), 2)))
-        guard case .cluster(.message(let number))? = try target("◄") else {
+        guard case .cluster(.message(let number))? = try target("◄ x=1") else {
             Issue.record("no message there")
             return
         }

@@ -81,7 +81,7 @@ struct SnapshotPictureTests {
         "an interrupted transfer stays in the row with its reason, also after a jump in time",
         arguments: [
             ("isolate n5; run 5ms", "stalled: link cut"), ("crash n3; run 30ms", "n3 crashed"),
-            ("crash n5; run 5ms", "lost in crash"), ("freeze n5; run 5ms", "n5 frozen"),
+            ("crash n5; run 5ms", "chunks lost"), ("freeze n5; run 5ms", "n5 frozen"),
             ("crash n5; run 2s", "n3 gave up"), ("disk n5 full; run 5ms", "disk full"),
             ("campaign n5; run 25ms", "ignored"),
             ("run until n5.last == 44; crash n5 keep=0", "not installed"),
@@ -174,7 +174,8 @@ struct SnapshotPictureTests {
             "cluster nodes=3 pace=manual disk=0 ordered=off; campaign n1; deliver m1; "
             + "deliver m3; deliver m4; deliver m6; snapshot n1; snapshot n1 to n3"
         var model: Model = modelAfter(script.replacing("; ", with: "\n"))
-        let flight = try #require(model.world.network.flights.first { $0.message.kind == .snapshot })
+        let flights = model.world.network.flights
+        let flight = try #require(flights.first { $0.message.kind == .snapshot })
         #expect(try model.band(of: 3).contains("in flight"))
         model.perform("\(command) m\(flight.number)")
         let band: String = try model.band(of: 3)

@@ -53,7 +53,7 @@ struct TableMarkTests {
         for x in column.x + 1..<column.end { #expect(after[x, band.wire] == before[x, band.wire]) }
         #expect(after[column.x, band.wire].scalar == "►")
         let name = try #require(table.point(of: NodeID(1)))
-        #expect(after[name.x, name.y].style == .cursor)
+        #expect(after[name.x, name.y].modifiers.contains(.underlined))
     }
 
     @Test("without a leader, entries that differ from committed ones are marked")
@@ -154,6 +154,7 @@ struct TableMarkTests {
         // n1 misses the writes, so its log can't say which keys are the newest.
         let writes = "abcdefghijklmnopqrstuvwxyz".map { "propose n2 put \($0) 1\n" }.joined()
         var model = model("campaign n2\nrun 50ms\ncrash n1\n\(writes)run 300ms")
+        model.handle(.resize(Size(width: 200, height: 50)))
         func dataLine() throws -> Substring {
             try #require(model.band(of: 3).firstMatch(of: /data:( \w=1)+/)).0
         }

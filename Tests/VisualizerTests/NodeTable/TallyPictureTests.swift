@@ -45,7 +45,7 @@ struct TallyPictureTests {
 
     @Test("with a bug in the cluster, it says only what the rule demands")
     func withBug() throws {
-        let band: String = try model(Self.figure8 + "; bug n5 double-vote").band(of: 1)
+        let band: String = try model(Self.figure8 + "; break double-vote n5").band(of: 1)
         #expect(band.contains("must not commit") && !band.contains("can't"), "\(band)")
     }
 

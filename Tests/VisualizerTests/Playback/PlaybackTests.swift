@@ -145,7 +145,9 @@ struct PlaybackTests {
             var buffer = ScreenBuffer(size: viewer.model.size)
             RootView(viewer.model).render(in: buffer.bounds, on: &buffer, keeping: &panes)
             let heading: String = buffer.text(in: try #require(viewer.model.layout?.table).row(0))
-            let legend = ["not known committed", "in memory", "in flight", "■ committed", "━ applied"]
+            let legend = [
+"not known committed", "in memory", "in flight", "■ committed", "━ applied",
+]
             frames.append((buffer.text.prefix(70), legend.filter { heading.contains($0) }))
         }
         let changes = zip(frames, frames.dropFirst()).filter { $0.legend != $1.legend }
@@ -185,7 +187,7 @@ struct PlaybackTests {
             ("auto", "<<<<<", "1/16 speed", "already the slowest"),
             ("auto", ">>>>>>>>", "real time", "already the fastest"),
             ("auto", ">>>>>>>><", "64x speed", "64 times the usual speed"),
-            ("1/25", ">", "12.5x slower", "1 s = 80 ms"),
+            ("1/25", ">", "12.5 times slower", "1 s = 80 ms"),
             ("4x", "<", "2 times faster", "1 s = 2000 ms"),
             ("4x", "<>>", "4 times faster", "already the fastest"),
         ])

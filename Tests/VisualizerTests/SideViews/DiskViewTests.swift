@@ -54,9 +54,11 @@ struct DiskViewTests {
     func manyBatches() throws {
         let puts = (1...20).map { "propose n1 put k\($0) 1\n" }.joined()
         let script = puts + StoreScene.applying + "\ncrash n3 keep=10 torn"
+        var model: Model = try StoreScene.model(script, showing: .disk)
+        model.handle(.resize(Size(width: 80, height: 30)))
         expectOnScreen(
             "survived put k10=1", "torn, lost put k11=1", "20 other batches: 9 survived, 11 lost",
-            in: try StoreScene.model(script, showing: .disk))
+            in: model)
     }
 
     @Test("truncated entries are listed until they are deleted")

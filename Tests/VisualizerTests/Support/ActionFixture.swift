@@ -309,7 +309,7 @@ struct ActionFixture: Sendable {
                 isAttached: true, holds: { $1.input.notice?.text == "\(action)" },
                 disabled: Disabled(reason: "no code is attached"))
         case .hints:
-            ActionFixture(holds: { $0.preferences.showsHints && !$1.preferences.showsHints })
+            ActionFixture(holds: { !$0.preferences.hasFullLegend && $1.preferences.hasFullLegend })
         case .mouse:
             ActionFixture(holds: {
                 $0.preferences.usesMouse == true && $1.preferences.usesMouse == false

@@ -116,7 +116,7 @@ struct LayoutTests {
         ).rendered()
         let roles = ["follower", "candidate", "LEADER", "crashed"]
         let more = nodes == 9 ? ["pre-vote", "frozen", "learner"] : []
-        for text in roles + more + ["compacted", "chunks", "conflict", "× partition"] {
+        for text in roles + more + ["compacted", "chunks", "conflict", "PARTITION"] {
             #expect(screen.contains(text), "\(text)")
         }
     }

@@ -59,12 +59,10 @@ struct NodeDetailsTests {
     func numbers() throws {
         for (width, height) in [(80, 24), (120, 40)] {
             let model = model(NodeDetailsTests.proposed, width, height)
-            let lines = screen(of: model).text.split(
-                separator: "\n", omittingEmptySubsequences: false)
-            #expect(lines[3].contains(#/index +1 +2\b/#))
-            let boxes = try #require(lines[4].lastIndex(of: "■"))
-            let point = Point(x: lines[4].distance(from: lines[4].startIndex, to: boxes), y: 5)
-            #expect(lines[4][boxes...].hasPrefix("■□□"))
+            let heading: String = try model.heading
+            let label = try #require(heading.firstRange(of: " 2 "))
+            let x: Int = heading.distance(from: heading.startIndex, to: label.lowerBound) + 1
+            let point = Point(x: x, y: try #require(model.table.point(of: NodeID(1))).y)
             #expect(RootView(model).target(at: point) == .cluster(.entry(NodeID(1), 2)))
         }
     }

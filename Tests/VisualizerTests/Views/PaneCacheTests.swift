@@ -78,7 +78,7 @@ struct PaneCacheTests {
         if TestTier.isExtended { #expect(kept > 50) }
     }
 
-    @Test("selecting another node redraws its card, but not the table or the timeline")
+    @Test("selecting another node redraws the table, but not the timeline")
     func fewPlaces() {
         var model = ActionFixture.model(ActionFixture.proposed, nodes: 5)
         model.playback.isPlaying = false
@@ -91,7 +91,7 @@ struct PaneCacheTests {
             return frame(model, &panes).new
         }
         _ = new(after: "2")
-        #expect(new(after: "4").isSubset(of: [.history, .why]))
+        #expect(new(after: "4").isSubset(of: [.nodes, .history, .why]))
         #expect(new(after: "s").contains(.nodes))
     }
 
@@ -107,7 +107,7 @@ struct PaneCacheTests {
             return frame(model, &panes).new
         }
         #expect(new(after: "2").count == 6)
-        #expect(new(after: "j") == [.history, .why])
+        #expect(new(after: "j") == [.nodes, .history, .why])
         #expect(new(after: ":") == [])
         #expect(new(after: "crash n1") == [])
         #expect(new(after: "\n").count == 6)

@@ -192,7 +192,7 @@ struct ScreenSpaceTests {
         var model = Model(size: Size(width: 120, height: 40))
         press(" W", on: &model)
         let text = rows(model)
-        for number in 1...5 { #expect(text.contains { $0.hasPrefix("  n\(number) follower") }) }
+        for number in 1...5 { #expect(text.contains { $0.hasPrefix("   n\(number) follower") }) }
         #expect(text.contains { $0.contains("Why there is no leader") })
     }
 

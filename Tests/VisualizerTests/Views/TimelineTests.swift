@@ -42,15 +42,15 @@ struct TimelineTests {
     @Test("each lane shows the node's elections, terms, isolation and crash in order")
     func order() throws {
         let lanes = try lanes(model())
-        #expect(lanes[1].contains(/n1 +◊+ leads term 1 +× isolated ×+.*t2─+$/), "\(lanes[1])")
-        #expect(lanes[2].contains(/n2 .*t1─+◊+ leads term 2/), "\(lanes[2])")
+        #expect(lanes[1].contains(/n1 +▒+ leads term 1 +× isolated +t2─+$/), "\(lanes[1])")
+        #expect(lanes[2].contains(/n2 .*t1─+▒+ leads term 2/), "\(lanes[2])")
         #expect(lanes[3].contains(/n3 .*t1─+t2─+× crashed ·+$/), "\(lanes[3])")
     }
 
     @Test("a narrow screen has the terms and their leaders in one row")
     func terms() throws {
         let row = try #require(lanes(model(80, 24)).first)
-        #expect(row.contains(/terms .*term 1: n1 .*term 2: n2/), "\(row)")
+        #expect(row.contains(/Time .*n1 leads term 1 .*n2 leads term 2/), "\(row)")
     }
 
     @Test("the terms row says that there is no leader only while that is so")

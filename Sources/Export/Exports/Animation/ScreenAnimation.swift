@@ -279,8 +279,8 @@ package struct ScreenAnimation: Sequence, IteratorProtocol {
     /// The target length of an animation, in microseconds, when no speed was given.
     static let targetLength = 180_000_000
 
-    /// Plays the animation once without frames, and speeds up the simulation if it would last longer
-    /// than `targetLength`.
+    /// Plays the animation once without frames, and speeds up the simulation if it would last
+    /// longer than `targetLength`.
     static func rehearsed(
         _ settings: Settings, for script: ExportSource, _ span: ExportSource.Span
     ) -> Settings {

@@ -43,8 +43,6 @@ struct CardColumns {
 
     /// From this width on, a table has a wider margin, and room for the full panel.
     static let wideTable = 100
-    /// A lesson with no more entries than this can spare the room for the longest role.
-    private static let shortLog = 5
     private static let longestRole = "stale LEADER".count
     private static let usualRole = "candidate".count
     private static let longestTerm = "term 12".count
@@ -59,7 +57,9 @@ struct CardColumns {
         guard extent != .namesOnly else { return }
         let needs = Needs(scene, extent, nameWidth: nameWidth, tableWidth: tableWidth)
         if metrics.textLines == 1 {
-            let hasShortLogs: Bool = (1...Self.shortLog).contains(scene.reservation.lastIndex)
+            // A lesson with few entries can spare the room for the longest role.
+            let hasShortLogs: Bool = (1...LessonAxisPlanner.shortLog).contains(
+                scene.reservation.lastIndex)
             placeInOneLine(
                 needs, isWide: tableWidth >= Self.wideTable || hasShortLogs,
                 hasBase: metrics.lines > 1)

@@ -89,9 +89,12 @@ struct AxisContents {
         return "t\(holders.map { $0.term(at: index) }.max() ?? 0) ".utf8.count
     }
 
-    /// Whether the page labels the entry at an index as a configuration.
-    func holdsConfiguration(at index: LogIndex) -> Bool {
-        scene.configurationLabel(at: index) != nil
+    /// The width at which a cell can name a joint configuration; 0 for any other entry.
+    func jointWidth(at index: LogIndex) -> Int {
+        let isJoint: Bool = logs.contains {
+            $0.knownRange?.contains(index) == true && $0.status.log?[index].change?.isJoint == true
+        }
+        return isJoint ? TextMetrics.width(l10n.say("focus.joint")) + ColumnWidth.sides : 0
     }
 
     /// Whether every entry at an index is a leader's no-op.

@@ -14,6 +14,8 @@ struct LessonAxisPlanner {
     /// Room for `compacted`, and for that word beside its range.
     private static let gap = 12
     private static let wideGap = 20
+    /// A lesson with no more entries than this is about each of them.
+    static let shortLog = 5
 
     /// The columns of the first option that fits; nil if `AxisPlanner` has to choose them.
     var columns: [Column]? {
@@ -42,7 +44,9 @@ struct LessonAxisPlanner {
         let besideShortWires: [Option] = pitches.suffix(2).flatMap {
             [($0, Self.gap, room.usual), ($0, ColumnWidth.narrowGap, room.usual)]
         }
-        return besideLongWires + besideShortWires
+        let isShort: Bool = contents.last <= Self.shortLog
+        let lastResort: [Option] = isShort ? [(tight, ColumnWidth.narrowGap, room.utmost)] : []
+        return besideLongWires + besideShortWires + lastResort
     }
 
     /// Cells with little more than a term, which are better than a fold.
@@ -65,9 +69,7 @@ struct LessonAxisPlanner {
             plan.widenCells(to: contents.commandWidth)
         } else {
             // Other cells keep their width, so that they don't move between pages.
-            plan.widenCells {
-                contents.holdsConfiguration(at: $0) ? contents.commandWidth(at: $0) : 0
-            }
+            plan.widenCells(to: contents.jointWidth)
         }
         return plan.columns
     }

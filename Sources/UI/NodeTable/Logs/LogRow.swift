@@ -39,6 +39,7 @@ struct LogRow {
             var cell: EntryCell = cell(at: indices.upperBound, of: node, in: band)
             if column.isCell {
                 cell.caption = caption(at: indices.upperBound, log, width: columns.count, band)
+                nameConfiguration(&cell, at: indices.upperBound, log, width: columns.count, band)
             } else {
                 fold(&cell, indices, of: log, canvas.glyphs)
                 canvas.marks.symbols.insert(.folded)
@@ -78,6 +79,22 @@ struct LogRow {
         return cell
     }
 
+    /// On a page about configurations, their names take the place of their commands.
+    private func nameConfiguration(
+        _ cell: inout EntryCell, at index: LogIndex, _ log: NodeLog, width: Int, _ band: Band
+    ) {
+        guard let label = scene.configurationLabel(at: index),
+            let change = log.status.log?[index].change
+        else { return }
+        let names: [String] = [label] + (change.isJoint ? [l10n.say("card.joint")] : [])
+        if band.isTall {
+            cell.caption = names.first { TextMetrics.width($0) + ColumnWidth.sides <= width }
+        } else {
+            cell.labels = ["\(cell.labels[0]) \(label)"] + names + cell.labels
+            cell.caption = nil
+        }
+    }
+
     /// A fold is drawn like its newest entry.
     private func fold(
         _ cell: inout EntryCell, _ indices: ClosedRange<LogIndex>, of log: NodeLog, _ glyphs: Glyphs
@@ -98,13 +115,6 @@ struct LogRow {
         -> String?
     {
         guard band.isTall || width >= ColumnWidth.leastFullCell else { return nil }
-        if let label = scene.configurationLabel(at: index),
-            let change = log.status.log?[index].change
-        {
-            let term: Int = band.isTall ? 0 : "t1 ".count
-            let fits: Bool = TextMetrics.width(label) + term + ColumnWidth.sides <= width
-            return fits || !change.isJoint ? label : l10n.say("card.joint")
-        }
         let position = Position(index: index, term: log.term(at: index))
         // A watched log may know a command that another one does not.
         if let known = commands[position], log.status.isSimulated { return known }

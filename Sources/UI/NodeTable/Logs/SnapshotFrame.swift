@@ -85,7 +85,7 @@ struct SnapshotFrame {
             ? zip(counted, labels).flatMap { [$0, $1] } : counted + labels
     }
 
-    /// Spreads chunks over some slots. One that stands for several shows the worst state among them.
+    /// Spreads chunks over some slots. One that stands for several shows their worst state.
     static func slots(for chunks: [SnapshotProgress.Chunk], count: Int) -> [SnapshotProgress.Chunk]
     {
         (0..<(chunks.isEmpty ? 0 : count)).map { slot in

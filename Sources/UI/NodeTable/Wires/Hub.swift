@@ -43,7 +43,7 @@ struct HubPlanner {
     /// What a wire keeps beside past campaigns.
     private static let roomy = 26
     /// A campaign without wires needs no more.
-    private static let widestWords = 20
+    private static let widestWords = 21
 
     /// - Parameter shown: the nodes that have a row.
     init(_ scene: Scene, side: NodeSet, shown: NodeSet) {

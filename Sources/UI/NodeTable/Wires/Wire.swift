@@ -22,6 +22,8 @@ struct Wire {
 
     /// What rests on a wire leaves this much of it to a message.
     private static let leastTrack = 18
+    /// The width of the legs in a cluster of five.
+    private static let usualLegs = 3
 
     private var y: Int { route.band.wire }
     private var peer: SceneNode { scene[route.peer] }
@@ -63,7 +65,7 @@ struct Wire {
     mutating func drawLine(on canvas: inout Canvas) {
         guard hub.hasWires else { return }
         let glyphs: Glyphs = canvas.glyphs
-        if !hub.startsAtLogs, track.count >= Self.leastTrack {
+        if !hub.startsAtLogs, hub.columns.count > Self.leastTrack + Self.usualLegs {
             let name: String = canvas.fitting([" \(scene.l10n.name(route.peer)) "], track.count / 3)
             track = span(canvas.put(name, track.lowerBound, y, .line), track.upperBound)
         } else if !hub.startsAtLogs {
@@ -126,8 +128,8 @@ struct Wire {
         }
     }
 
-    /// Beside a message that stands out, a routine one in the same direction has only its arrowhead.
-    /// A page's caption may be about either.
+    /// Beside a message that stands out, a routine one in the same direction has only its
+    /// arrowhead. A page's caption may be about either.
     private func isOvershadowed(_ token: Token) -> Bool {
         !scene.isFocused && !token.standsOut && !token.isSelected && token.packet.state != .lost
             && placed.contains {

@@ -38,7 +38,7 @@ struct RowList {
         // A pane that the user has asked for moves ahead of the timeline.
         return [
             .nodeLines(2),
-            .pane(Rows.askedPaneBelowTallNodes),
+            .pane(Rows.askedPane),
             .nodeLines(3),
             .pane(askedRows),
             .timeline(Rows.timeline),

@@ -55,6 +55,6 @@ enum Rows {
     static let askedDiagram = 13
     /// The lanes are a luxury, so they must leave a pane that was asked for even more.
     static let askedPaneBelowLanes = 14
-    /// What a node's third line must leave of a pane that was asked for.
+    /// What a node's third line must leave of a pane that a lesson has asked for.
     static let askedPaneBelowTallNodes = 7
 }

@@ -46,10 +46,9 @@ struct TableFirstRows {
     private func rowsToLeave(lines: Int) -> Int {
         let isAsked: Bool = request.askedRows != nil
         let hasUpperEdge: Bool = lines >= NodeTableMetrics.edgedLines
-        if lines < NodeTableMetrics.tallLines || fillsScreen && (isTableAlone || !hasUpperEdge) {
-            return 0
-        }
+        if lines < NodeTableMetrics.tallLines || isTableAlone { return 0 }
         guard hasUpperEdge else {
+            if fillsScreen { return isAsked ? Rows.askedPane : 0 }
             return isAsked ? Rows.askedPaneBelowTallNodes : isFocusedLesson ? 0 : Rows.smallestPane
         }
         let timeline: Int = request.hasLanes ? request.timelineWithLanes : Rows.timeline
