@@ -26,6 +26,8 @@ struct HardCodedTextTests {
         ("raftarium/IO/SignedText.swift", "<!--", "a comment that later exports read"),
         ("Visualizer/Authoring/PageOutline.swift", "", "frozen text that is only hashed"),
         ("Exports/HTML/HTMLPage.swift", "", "style sheets"),
+        ("Exports/HTML/PageStyle.swift", "", "style sheets"),
+        ("Exports/HTML/SceneTable.swift", "solid applied", "names of CSS classes"),
         ("Exports/SVG/ScreenSVG.swift", "ui-monospace", "names of fonts"),
         ("Exports/Text/Transcript.swift", "", "fields of a node as the language spells them"),
         ("RaftCore/Compatibility.swift", "Use ", "a compiler warning"),

@@ -60,7 +60,9 @@ struct FocusFieldTests: LessonPaging {
             }
         }
         require(scene.footnote, in: whole)
-        for leader in scene.leaders {
+        // A new leader shows its votes, and its entries only if there is room for both.
+        for leader in scene.leaders
+        where !table.hubs.contains(where: { $0.node == leader && $0.campaign != nil }) {
             require(scene.tally(ofLeader: leader)?.count ?? [], in: whole)
         }
         for shown in scene.ballots?.campaigns ?? []

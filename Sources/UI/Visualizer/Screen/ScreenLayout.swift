@@ -170,7 +170,8 @@ package struct ScreenLayout: Sendable {
         }
         return TableFirstRows(
             request: request, fillsScreen: fillsScreen,
-            isTableAlone: isTableAlone(arrangement, needs), isFocusedLesson: needs.lesson != nil
+            isTableAlone: isTableAlone(arrangement, needs), isFocusedLesson: needs.lesson != nil,
+            hasTimelinePage: needs.lesson?.fields.contains(.timeline) == true
         ).shares
     }
 

@@ -60,7 +60,7 @@ extension WhyAnswerTests {
             lines(
                 "cluster nodes=5 seed=1; freeze n3; isolate n5; campaign n1; run 60ms; "
                     + "cut n1 -> n3; campaign n5; run 10ms"),
-            ask: "nodes", says: ["won with 3 votes"], neverSays: ["in flight from n1 to n3"]),
+            ask: "nodes", says: ["3 of 5 votes, won"], neverSays: ["in flight from n1 to n3"]),
         AskedQuestion(
             "with PreVote, a timer that runs out starts no new term yet",
             lines(

@@ -12,6 +12,8 @@ struct TableFirstRows {
     let isTableAlone: Bool
     /// Whether the lesson's pages have a `focus`. Its captions then take the place of History.
     let isFocusedLesson: Bool
+    /// Whether any page of the lesson shows the timeline. All keep its row, so that no node moves.
+    let hasTimelinePage: Bool
 
     /// The timeline's lanes must leave History its title and two rows.
     private static let historyBelowLanes = 3
@@ -46,7 +48,8 @@ struct TableFirstRows {
     private func rowsToLeave(lines: Int) -> Int {
         let isAsked: Bool = request.askedRows != nil
         let hasUpperEdge: Bool = lines >= NodeTableMetrics.edgedLines
-        if lines < NodeTableMetrics.tallLines || isTableAlone { return 0 }
+        guard lines >= NodeTableMetrics.tallLines else { return 0 }
+        guard !isTableAlone else { return hasTimelinePage ? Rows.timeline : 0 }
         guard hasUpperEdge else {
             if fillsScreen { return isAsked ? Rows.askedPane : 0 }
             return isAsked ? Rows.askedPaneBelowTallNodes : isFocusedLesson ? 0 : Rows.smallestPane
