@@ -208,6 +208,10 @@ def _subject(tally: Phrase, node: Node, side: Side, truth: Truth) -> str:
     if re.search(r"(entry |#)\d+: ", tally.text):
         return ""
     if title := campaign_above(tally, side):
+        # A title that has had no room for its term is not read, so this one may be the next.
+        candidates = re.findall(r"\bn(\d+)", title.text)
+        if candidates and str(node.id) not in candidates:
+            return ""
         return campaign_heading(node.id, title.term, title.is_pre_vote)
     is_pre_vote = node.role == "precandidate"
     return campaign_heading(node.id, node.term + is_pre_vote, is_pre_vote)

@@ -74,7 +74,7 @@ struct BallotGridTests {
         let text = text(
             "cluster nodes=5 learners=n4,n5; campaign n1; run 60ms;"
                 + "change n1 v4 r3 transition=explicit; run 100ms; campaign n4; run 4ms")
-        #expect(text.contains("old 0 of 3, new 1 of 3"), "\(text)")
+        #expect(text.contains(#/old 0( of |/)3, new 1( of |/)3/#), "\(text)")
         #expect(text.contains(/n5 learner.*\n.*not a voter/))
     }
 

@@ -1,4 +1,3 @@
-@testable import NodeTable
 import Debugger
 import RaftSim
 import TerminalUI
@@ -6,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import Narrators
+@testable import NodeTable
 @testable import Visualizer
 
 @Suite("Playback glides from one main event to the next")
@@ -146,8 +146,8 @@ struct PlaybackTests {
             RootView(viewer.model).render(in: buffer.bounds, on: &buffer, keeping: &panes)
             let heading: String = buffer.text(in: try #require(viewer.model.layout?.table).row(0))
             let legend = [
-"not known committed", "in memory", "in flight", "■ committed", "━ applied",
-]
+                "not known committed", "in memory", "in flight", "■ committed", "━ applied",
+            ]
             frames.append((buffer.text.prefix(70), legend.filter { heading.contains($0) }))
         }
         let changes = zip(frames, frames.dropFirst()).filter { $0.legend != $1.legend }
