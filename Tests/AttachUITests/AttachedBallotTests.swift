@@ -44,15 +44,15 @@ struct AttachedBallotTests {
         let screen = try AttachedScreen(
             [.votesTwice],
             after: "isolate n3; timeout n1; settle; heal; timeout n3; deliver n3 -> n2")
-        #expect(screen.text.contains(/n2 follower.*■ yes.*yes ►/))
+        #expect(screen.text.contains(/n2 follower.*\n.*■ yes.*yes to n3 ►/))
     }
 
     @Test("a leader with too few votes shows its tally, and a refusal has no invented reason")
     func tooFew() throws {
         let screen = try AttachedScreen(
             [.neverVotes, .winsOnAnyReply], after: "timeout n1; deliver n1 -> n2; deliver n2 -> n1")
-        #expect(screen.text.contains("won with only 1 of 2"))
-        #expect(screen.text.contains(/n2 follower.* no\s\s/))
+        #expect(screen.text.contains("1 of 3 votes, won with too few"))
+        #expect(screen.text.contains(/n2 follower.*\n.* no ╯/))
     }
 
     @Test("a reply that leaves in a later step with an old term is still shown in flight")
