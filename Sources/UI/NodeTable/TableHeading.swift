@@ -90,7 +90,7 @@ struct TableHeading: Localizing {
     // MARK: Above the wires
 
     /// Writes the question of each campaign of a side, or its outcome once that is certain.
-    /// - Parameter y: the heading's row, or that of the wall above the side.
+    /// - Parameter y: the heading's row, or the row of the wall above the side.
     func drawTitles(of views: [HubView], _ y: Int, on canvas: inout Canvas) {
         guard let ballots = scene.ballots else { return }
         var previous: Campaign?

@@ -92,7 +92,7 @@ struct TablePainter: Localizing {
         let isHub: Bool = hubs.contains { $0.hub.node == node.id && $0.hub.isActive }
         // On the node's own rail, the numbers would seem to be its own.
         if let progress = chooser.progress, !isHub || scene.cursor.row == node.id {
-            // It is what the leader knows, so it stands at the leader's end of the wire.
+            // It is what the leader knows, so it appears at the leader's end of the wire.
             let rows: [Int] = band.base.map { [$0] } ?? []
             let wire: Range<Int>? = hubs.first { $0.hub.node == node.progress?.leader }?.routes
                 .first { $0.peer == node.id }?.columns

@@ -10,7 +10,7 @@ package struct SceneTally {
     package private(set) var count: [String]
     /// What the count amounts to, such as `needs 3`.
     package private(set) var verdict: [String] = []
-    /// What stands in the way besides the count.
+    /// What prevents a commit, apart from the count.
     package private(set) var caveats: [[String]] = []
     /// Whether nothing is left to wait for.
     package private(set) var isSettled = false

@@ -3,7 +3,7 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// A snapshot on its way to a node: a frame around the log that it replaces, with a bar that shows
+/// A snapshot in flight to a node: a frame around the log that it replaces, with a bar that shows
 /// each chunk. A node with one line of text has only the bar, or only words.
 struct SnapshotFrame {
     private let progress: SnapshotProgress

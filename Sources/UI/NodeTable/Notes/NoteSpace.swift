@@ -96,7 +96,7 @@ struct NoteSpace {
         return notes.count { rest.take($0.forms.last ?? "", among: 0..<runs.count) != nil }
     }
 
-    /// Takes room for a text, with a blank before it and, if possible, after it. It follows another
+    /// Takes room for a note, with a blank before it and, if possible, after it. It follows another
     /// note only if it can't have a run to itself, and then after a dot.
     private mutating func take(_ text: String, among candidates: Range<Int>) -> Line? {
         let width: Int = TextMetrics.width(text, glyphs: glyphs)
@@ -116,7 +116,7 @@ struct NoteSpace {
             x: run.columns.lowerBound, y: run.y)
     }
 
-    /// Breaks a text into two lines, one below the other.
+    /// Breaks a note into two lines, one below the other.
     private func wrapping(_ text: String) -> (lines: [Line], rest: NoteSpace)? {
         for upper in runs.indices where runs[upper].columns.count > 1 {
             let parts: [String] = TextMetrics.wrap(

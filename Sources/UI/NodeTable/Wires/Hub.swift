@@ -25,7 +25,7 @@ package struct Hub {
 ///
 /// Columns get narrower first. Then past campaigns are left out, the oldest first, and then the
 /// current ones with the worst chances. The campaign under the cursor always has a column, and
-/// without a cursor, that of the stop's subject.
+/// without a cursor, the campaign that the stop is about does.
 struct HubPlanner {
     let side: NodeSet
     /// From left to right.

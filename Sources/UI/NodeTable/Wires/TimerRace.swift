@@ -10,7 +10,7 @@ struct TimerRace {
     let columns: Range<Int>
 
     static let usualWidth = 22
-    /// In less room, the bars would be no longer than those of the cards.
+    /// In less room, the bars would be no longer than the cards' timers.
     private static let leastWidth = 16
     private static let leastWidthWithWords = 28
     private static let digitsWidth = " 12 ticks".count

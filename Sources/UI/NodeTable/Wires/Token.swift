@@ -51,7 +51,7 @@ struct Token {
     }
 
     /// The forms of its label.
-    /// - Parameter hasCaption: whether its name can stand beside the wire.
+    /// - Parameter hasCaption: whether its name can appear beside the wire.
     func labels(hasCaption: Bool) -> [String] {
         guard !packet.contents.isEmpty else { return names + packet.names.suffix(1) }
         guard !hasCaption || packet.needsName else { return packet.contents }

@@ -131,7 +131,8 @@ struct Wire {
     /// Beside a message that stands out, a routine one in the same direction has only its
     /// arrowhead. A page's caption may be about either.
     private func isOvershadowed(_ token: Token) -> Bool {
-        !scene.isFocused && !token.standsOut && !token.isSelected && token.packet.state != .lost
+        let isRoutine: Bool = !token.standsOut && !token.isSelected && token.packet.state != .lost
+        return isRoutine && !scene.isFocused
             && placed.contains {
                 $0.token.standsOut && $0.token.packet.isOutbound == token.packet.isOutbound
             }

@@ -174,7 +174,7 @@ extension Color {
         return square * root
     }
 
-    /// The corners of the cell of the 6x6x6 color cube that it lies in.
+    /// The corners of the cell of the 6x6x6 color cube that contains it.
     fileprivate var cubeNeighbors: [Color] {
         func levels(around value: Int) -> [Int] {
             let upper: Int = Self.cubeLevels.firstIndex { $0 >= value } ?? 0
