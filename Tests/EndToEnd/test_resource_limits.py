@@ -80,8 +80,9 @@ def test_a_caption_edit_that_does_not_fit_keeps_the_old_caption(program, folder)
 
 def test_ui_reports_a_recording_that_cannot_grow_and_keeps_running(program, folder):
     with PtyProcess([BASH, *with_file_limit(program, 1), "--seed", "3"], folder) as process:
-        process.until(GREETING)
-        assert [text for text in FIRST_FRAME if text not in process.output] == []
+        # A frame is larger than the terminal's buffer, so it arrives in several parts.
+        for text in [GREETING, *FIRST_FRAME]:
+            process.until(text)
         for line in [":crash n1\r", ":restart n1\r"] * 40:
             process.send(line)
             process.read(quiet=0.05)
