@@ -63,9 +63,11 @@ package struct NodeTableView {
             let hasCommands: Bool = trial.columns.allSatisfy {
                 $0.width > ColumnWidth.leastFullCell
             }
+            let isWide: Bool = rect.width >= CardColumns.tableWithLastingPanel
             let hasRoom: Bool =
                 scene.isFocused
-                ? hasCommands && right - trial.end >= usual.preferredWires : !trial.hasFolds
+                ? hasCommands && right - trial.end >= usual.preferredWires
+                : !trial.hasFolds && (hasCommands || isWide)
             if hasRoom { cards = full }
             if hasRoom, rivals < 2 {
                 self.axis = trial
@@ -88,7 +90,7 @@ package struct NodeTableView {
             start = max(start, frame?.columns.upperBound ?? 0)
             hasTimers = hasTimers || scene[id].timer?.isElection == true
         }
-        let areFollowers: Bool = side.allSatisfy { scene[$0].status.role ?? .follower == .follower }
+        let areFollowers: Bool = !side.contains { scene[$0].leadsOrCampaigns }
         sides[index].place(in: span(start, right), hasTimers: hasTimers && areFollowers)
     }
 
@@ -107,9 +109,7 @@ package struct NodeTableView {
         let receivers: [NodeID] = all.filter {
             scene[$0].incomingSnapshot != nil || scene[$0].needsSnapshot
         }
-        let campaigners: [NodeID] = all.filter {
-            scene[$0].status.role ?? .follower != .follower
-        }
+        let campaigners: [NodeID] = all.filter { scene[$0].leadsOrCampaigns }
         let special: [NodeID] =
             scene.leaders + campaigners + minorities + Array(receivers.prefix(count / 3))
             + Array(crashed)

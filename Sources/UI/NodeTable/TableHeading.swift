@@ -3,8 +3,7 @@ import RaftSim
 import Scenes
 import TerminalUI
 
-/// The row above the nodes. Each part takes its room in order of importance, and the legend gets
-/// what is left at the right end.
+/// Draws the headings of the cards, the logs and the campaigns, wherever there is still room.
 struct TableHeading: Localizing {
     let scene: Scene
     let cards: CardColumns
@@ -29,6 +28,12 @@ struct TableHeading: Localizing {
             let index: LogIndex = column.indices.lowerBound
             var label: String = column.indices.text(canvas.glyphs)
             if column.indices.count > 1 {
+                // Above a compacted range that ends inside it, its own range would contradict that.
+                let isShared: Bool = scene.nodes.contains {
+                    column.kind == .fold
+                        && (index..<column.indices.upperBound).contains($0.log.compacted)
+                }
+                if isShared { label = "\(canvas.glyphs.ellipsis)\(column.indices.upperBound)" }
                 if canvas.width(label) > column.width { label = String(canvas.glyphs.ellipsis) }
             } else if label.count >= column.width, index % 5 != 0, !first.contains(column) {
                 continue
@@ -60,6 +65,8 @@ struct TableHeading: Localizing {
         guard scene.fields.contains(.commit) else { return }
         let names: (commit: String, applied: String) = l10n.indexHeadings
         if let commit = cards.commit, let applied = cards.applied {
+            let both = span(commit.columns.lowerBound - 1, applied.columns.upperBound)
+            guard canvas.isFree(both, y) else { return }
             canvas.putApart(names.commit, commit.columns.lowerBound, y, .dim)
             canvas.putApart(names.applied, applied.columns.lowerBound, y, .dim)
         } else if let slot = cards.compactIndexes {
@@ -106,9 +113,10 @@ struct TableHeading: Localizing {
             let result: [String] = isFirstOfTerm && !hasWinner ? ballots.result(of: campaign) : []
             let outcomes: [String] = result + ballots.outcome(of: campaign)
             let texts: [String] = outcomes.isEmpty ? format.question : outcomes
-            let forms: [String] =
-                texts.flatMap { text in terms.map { "\($0): \(text)" } }
-                + (view.hub.isActive || !outcomes.isEmpty ? texts : []) + terms
+            // The port names the candidate, so a question says less than its term does.
+            let alone: [String] =
+                !outcomes.isEmpty ? outcomes + terms : terms + (view.hub.isActive ? texts : [])
+            let forms: [String] = texts.flatMap { text in terms.map { "\($0): \(text)" } } + alone
             let isSelected: Bool = scene.cursor.ballot?.campaign == campaign.id
             let ink: Ink = isSelected ? .cursor : view.hub.isActive ? view.color.bold : .dim
             guard view.hub.hasWires else {

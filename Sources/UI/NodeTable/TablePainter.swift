@@ -44,7 +44,8 @@ struct TablePainter: Localizing {
         var missing: [Int] = table.hasWires ? wiring.drawRest(on: &canvas) : []
         drawWalls(on: &canvas)
         drawHiddenNodes(counting: &missing, on: &canvas)
-        drawHeading(wiring.views, counting: missing, on: &canvas)
+        HeadingRow(table, y: canvas.area.y, race: races.first)
+            .draw(wiring.views, counting: missing, notes: homeless, on: &canvas)
         if let point = table.ballotCursor {
             canvas.put(canvas.glyphs.now, at: point.x, point.y, .cursor)
         }
@@ -171,65 +172,6 @@ struct TablePainter: Localizing {
             let sums = forms(
                 "ballot.hidden", ["yes": answers.count { $0 == .yes }, "no": refusals])
             canvas.place(sums, in: hub.columns, rows: [y], near: Canvas.rightEnd, .dim)
-        }
-    }
-
-    /// - Parameter missing: the messages that nothing else shows.
-    private func drawHeading(_ hubs: [HubView], counting missing: [Int], on canvas: inout Canvas) {
-        let y: Int = canvas.area.y
-        let heading = TableHeading(scene: scene, cards: table.cards, y: y)
-        let row: Range<Int> = span(0, table.right + 1)
-        if let axis = table.axis { heading.drawIndexes(of: axis, on: &canvas) }
-        // Above the cards, words take the place of headings that a reader has had time to learn.
-        let aboveCards: Range<Int> = span(0, table.cards.end)
-        let aboveWires: Range<Int> = span(table.axis?.endInUse ?? table.cards.end, row.upperBound)
-        var omitted: [String] = heading.note(onOmitted: table.sides.flatMap(\.omitted))
-        if !missing.isEmpty {
-            let counts: [String] = forms("wire.more", count: missing.count)
-            let both: [String] = omitted.suffix(1).flatMap { campaigns in
-                counts.dropLast().map {
-                    say("wire.moreOfBoth", ["campaigns": campaigns, "messages": $0])
-                }
-            }
-            let text: String? = canvas.place(
-                both + counts, in: aboveCards, rows: [y], near: Canvas.leftEnd, .dim)
-            if let text {
-                canvas.marks.countedMessages += missing
-                if both.contains(text) { omitted = [] }
-            }
-        }
-        for note in homeless {
-            // Next to an index, it would be read together with that.
-            let isPlaced: Bool =
-                canvas.place(
-                    note.forms, in: aboveWires.dropFirst(), rows: [y], near: Canvas.rightEnd,
-                    note.ink) != nil
-            guard !isPlaced else { continue }
-            canvas.place(
-                note.forms, in: aboveCards.dropLast(), rows: [y], near: Canvas.leftEnd, note.ink)
-        }
-        for (side, top) in zip(table.sides, [y] + table.layout.walls) {
-            heading.drawTitles(
-                of: hubs.filter { side.side.contains($0.hub.node) }, top, on: &canvas)
-        }
-        canvas.place(scene.forgottenCommit, in: aboveWires, rows: [y], near: Canvas.leftEnd, .text)
-        let hasOpenRivals: Bool = table.sides.flatMap(\.omitted).contains { $0.outcome == .running }
-        if !hasOpenRivals { heading.drawCardHeadings(on: &canvas) }
-        canvas.place(omitted, in: row, rows: [y], near: Canvas.leftEnd, .dim)
-        if hasOpenRivals { heading.drawCardHeadings(on: &canvas) }
-        var isTimerNamed = false
-        if let race = races.first, !race.runners.isEmpty {
-            isTimerNamed = canvas.putFirst(forms("card.race"), in: race.columns, y, .dim)
-        }
-        if !isTimerNamed { isTimerNamed = heading.drawTimerHeading(on: &canvas) }
-        canvas.marks.isTimerNamed = isTimerNamed
-        let free: Range<Int>? = canvas.freeRuns(in: aboveWires.dropLast(), y).max {
-            $0.count < $1.count
-        }
-        canvas.marks.legendRoom = free.map {
-            // It keeps its distance from a title, so that the two are not read as one.
-            let gap: Int = $0.upperBound < table.right ? min(2, $0.count) : 0
-            return Rect(x: $0.lowerBound, y: y, width: $0.count - gap, height: 1)
         }
     }
 }

@@ -58,6 +58,16 @@ package struct SceneBallots: Localizing {
         flight.message.kind.isAboutVotes ? cluster.world.campaigns.campaign(of: flight)?.id : nil
     }
 
+    /// The forms of the election that a vote belongs to; empty if that is `campaign`, or unknown.
+    package func otherElection(of flight: Flight, than campaign: Campaign)
+        -> [String]
+    {
+        guard flight.message.kind.isAboutVotes,
+            let own = cluster.world.campaigns.campaign(of: flight), own.id != campaign.id
+        else { return [] }
+        return forms(own.isPreVote ? "ballot.preVote" : "ballot.term", ["term": own.term])
+    }
+
     /// The request or the reply that a ballot is waiting for, if it is in flight.
     package func awaitedMessage(of voter: NodeID, in campaign: Campaign) -> SceneMessage? {
         let ballot = campaign[voter]

@@ -92,13 +92,18 @@ package struct SceneTally {
         upTo counted: LogIndex, of leader: NodeState, in cluster: ClusterOverview, _ l10n: Localizer
     ) {
         let index: LogIndex = leader.term(at: counted) == leader.term ? counted - 1 : counted
-        guard index > max(leader.commit ?? 0, cluster.committed), let term = leader.term(at: index),
-            term != leader.term
+        guard index > leader.commit ?? 0, let term = leader.term(at: index), term != leader.term
         else { return }
-        // Of a leader with a bug, or of foreign code, we know only what the rule says.
-        let forms: [String] = l10n.forms(
-            cluster.world.nodesFollowRules ? "tally.olderTerm" : "tally.olderTermByRule",
-            ["index": index, "term": term])
+        let forms: [String]
+        if index <= cluster.committed {
+            // An earlier leader has committed it, which this one can't know.
+            forms = l10n.forms("tally.olderTermUnproven", ["index": index, "term": term])
+        } else {
+            // Of a leader with a bug, or of foreign code, we know only what the rule says.
+            forms = l10n.forms(
+                cluster.world.nodesFollowRules ? "tally.olderTerm" : "tally.olderTermByRule",
+                ["index": index, "term": term])
+        }
         caveats.insert(forms, at: 0)
     }
 }

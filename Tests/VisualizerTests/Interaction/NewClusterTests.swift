@@ -36,12 +36,11 @@ struct NewClusterTests {
         model.handle(.resize(Size(width: width, height: 24)))
         model.preferences.keyMap = KeyMap([.propose: [.key(.character("K"))]])
         let text = screen(of: model).text
-        #expect(
-            (text.contains("Raftarium") || text.contains("█")) && text.contains(/K +write/)
-                && text.contains("partition, heal"))
+        #expect(text.contains(/K +write/) && text.contains("partition, heal"))
+        if width < 80 { #expect(text.contains("Raftarium")) }
         #expect(text.ranges(of: "No leader").count == 1)
         press("s", on: &model)
-        #expect(!screen(of: model).text.contains("Raftarium"))
+        #expect(!screen(of: model).text.contains("partition, heal"))
     }
 
     @Test(

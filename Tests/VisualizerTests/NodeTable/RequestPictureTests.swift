@@ -60,6 +60,14 @@ struct RequestPictureTests {
         #expect(try model(commands).band(of: node).contains(label))
     }
 
+    @Test("beside an entry that is not committed, an OK names the write that it is for")
+    func earlierReply() throws {
+        let model: Model = model(
+            "propose n3 put x 1; run 20ms; partition n2 n3; propose n2 put x 2; run 20ms")
+        let band: String = try model.band(of: 3)
+        #expect(band.contains("needs 3") && band.contains("x=1: OK"), "\(band)")
+    }
+
     @Test("the key that differs is shown, also in rows of one line", arguments: [5, 15])
     func differingKey(nodes: Int) throws {
         let writes: String = ["a", "z", "b"].map { "propose n3 put \($0) 1; " }.joined()

@@ -43,6 +43,15 @@ struct TallyPictureTests {
         #expect(try !model.band(of: 1).contains("copies alone") && model.world.committedIndex == 2)
     }
 
+    @Test("copies don't tell a restarted leader what it had committed", arguments: [80, 120])
+    func forgottenCommit(width: Int) throws {
+        let model = model(
+            "cluster nodes=3 rules=paper; campaign n1; run 60ms; propose n1 put x 1; run 200ms; "
+                + "crash n1; restart n1; campaign n1; run 100ms", width: width)
+        #expect(model.world.committedIndex == 1 && model.world.state(of: NodeID(1)).commit == 0)
+        #expect(try model.band(of: 1).contains(/entry 1: 3 of 3(.|\n)*copies alone don't prove/))
+    }
+
     @Test("with a bug in the cluster, it says only what the rule demands")
     func withBug() throws {
         let band: String = try model(Self.figure8 + "; break double-vote n5").band(of: 1)

@@ -29,6 +29,24 @@ package struct DataFormatter: Localizing {
         return counted + shortest.map { say("data.first", ["pair": $0.text]) } + [size]
     }
 
+    /// The same, for a reader who has to know which keys there are.
+    package func formsNamingKeys(_ map: KeyValueMap) -> [String] {
+        let usual: [String] = forms(map)
+        return usual.prefix(1) + withoutLongValues(map) + usual.dropFirst()
+    }
+
+    /// All of a few keys, as in `x=2 z=…`; empty if there are many, or no value is long.
+    private func withoutLongValues(_ map: KeyValueMap) -> [String] {
+        guard (2...Self.maxPairs).contains(map.count) else { return [] }
+        let pairs = map.firstKeys(Self.maxPairs).map { (key: $0, text: pair($0, map[$0] ?? [])) }
+        func isLong(_ text: String) -> Bool { text.count > Self.maxShortPairLength }
+        guard pairs.contains(where: { isLong($0.text) }) else { return [] }
+        let texts: [String] = pairs.map { key, text in
+            isLong(text) ? say("data.first", ["pair": "\(l10n.text(key))="]) : text
+        }
+        return [texts.joined(separator: " ")]
+    }
+
     /// All pairs, as far as a page has room for them.
     package func list(_ map: KeyValueMap) -> String {
         let known: [[UInt8]] = keys.filter { map[$0] != nil } + map.firstKeys(Self.maxListedPairs)

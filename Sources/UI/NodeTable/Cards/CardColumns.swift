@@ -43,6 +43,8 @@ struct CardColumns {
 
     /// From this width on, a table has a wider margin, and room for the full panel.
     static let wideTable = 100
+    /// In a narrower table, the full panel would leave long logs less room than 80 columns do.
+    static let tableWithLastingPanel = 110
     private static let longestRole = "stale LEADER".count
     private static let usualRole = "candidate".count
     private static let longestTerm = "term 12".count
@@ -91,7 +93,11 @@ struct CardColumns {
                 reservation.hasTimers || isFreePlay && tableWidth >= CardColumns.wideTable
             timer = !hasTimer ? 0 : l10n.wording == .tinykv ? "12 ticks".count : "250 ms".count
             let leastDigits: Int = tableWidth < 60 ? 1 : 2
-            digits = reservation.hasIndices ? max(leastDigits, String(scene.lastIndex).count) : 0
+            // Attached code can report indexes beyond its log.
+            let highest: LogIndex = scene.nodes.reduce(scene.lastIndex) {
+                max($0, $1.status.commit ?? 0, $1.status.applied ?? 0)
+            }
+            digits = reservation.hasIndices ? max(leastDigits, String(highest).count) : 0
             let headings: (commit: String, applied: String) = l10n.indexHeadings
             commitHeading = max(digits + 1, TextMetrics.width(headings.commit))
             appliedHeading = max(digits + 1, TextMetrics.width(headings.applied))

@@ -95,21 +95,32 @@ struct NodeCards {
             let number: String = node.values[.term]?.text(l10n) ?? "?"
             let ink: Ink = pen.ink(Ink(.term(node.status.term ?? 0)), in: slot, for: .term)
             let forms: [String] = [l10n.say("status.term", ["term": number]), "t\(number)", number]
-            let text: String = canvas.fitting(forms, slot.columns.count)
+            let text: String = TextMetrics.fitting(
+                forms, columns: slot.columns.count, glyphs: canvas.glyphs)
             let x: Int =
                 pen.band.isTall
                 ? slot.columns.lowerBound : slot.columns.upperBound - canvas.width(text)
             canvas.put(text, x, pen.y(of: slot), ink)
         }
-        guard let slot = columns.vote, let vote = node.values[.vote] else { return }
-        let hasVoted: Bool = vote != .node(.none)
+        guard let slot = columns.vote, let text = node.voteText(l10n) else { return }
+        let hasVoted: Bool = node.values[.vote] != .node(.none)
         guard hasVoted || scene.isFocused else { return }
-        let text: String =
-            hasVoted ? l10n.say("grid.voted", ["node": vote.text(l10n)]) : l10n.say("grid.noVote")
+        let ink: Ink = candidateInk(forVoteOf: node) ?? (scene.isFocused && hasVoted ? .text : .dim)
         canvas.put(
             TextMetrics.truncated(text, columns: slot.columns.count, glyphs: canvas.glyphs),
-            slot.columns.lowerBound, pen.y(of: slot),
-            pen.ink(scene.isFocused && hasVoted ? .text : .dim, in: slot, for: .vote))
+            slot.columns.lowerBound, pen.y(of: slot), pen.ink(ink, in: slot, for: .vote))
+    }
+
+    /// While an election runs, a vote has the color of its candidate.
+    private func candidateInk(forVoteOf voter: SceneNode) -> Ink? {
+        guard let position = scene.nodes.firstIndex(where: { $0.id == voter.status.vote }) else {
+            return nil
+        }
+        let chosen: SceneNode = scene.nodes[position]
+        guard chosen.status.role == .candidate, chosen.status.term == voter.status.term else {
+            return nil
+        }
+        return scene.roleInk(of: chosen).map { Ink($0.style) }
     }
 
     private func drawIndexes(of node: SceneNode, _ pen: Pen, on canvas: inout Canvas) {

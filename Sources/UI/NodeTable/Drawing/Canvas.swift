@@ -207,6 +207,17 @@ package struct Canvas {
         }
         return nil
     }
+
+    /// Writes the longest form that has room at the start of some columns, after a blank.
+    @discardableResult
+    mutating func putFirst(_ forms: [String], in columns: Range<Int>, _ y: Int, _ ink: Ink) -> Bool
+    {
+        guard let run = freeRuns(in: columns, y).first else { return false }
+        let text: String = fitting(forms, run.count - 1)
+        guard !text.isEmpty else { return false }
+        put(width(text) + 2 <= run.count ? " \(text) " : " \(text)", run.lowerBound, y, ink)
+        return true
+    }
 }
 
 extension Modifiers {

@@ -12,6 +12,17 @@ package struct Legend {
     private static let mostBriefItems = 3
     private static let gap = 2
 
+    init(symbols: Set<LegendSymbol>, form: LegendSymbol.Form, l10n: Localizer) {
+        self.symbols = symbols
+        self.form = form
+        self.l10n = l10n
+    }
+
+    /// For a screen without the table, whose cells decide the form of the samples.
+    package init(symbols: Set<LegendSymbol>, _ l10n: Localizer) {
+        self.init(symbols: symbols, form: .flat, l10n: l10n)
+    }
+
     /// Draws the most important items that fit, at the right end of a row.
     /// - Parameter isTimerNamed: whether a heading explains the timers already.
     package func renderBrief(in row: Rect, isTimerNamed: Bool, on buffer: inout ScreenBuffer) {

@@ -106,16 +106,15 @@ struct AxisContents {
 
     /// The width at which the cells of an index show their commands, whatever their state.
     func commandWidth(at index: LogIndex) -> Int {
-        var measured: [Term] = []
+        var measured: [Entry] = []
         var width = 0
         for log in logs where log.knownRange?.contains(index) == true {
-            let term = log.term(at: index)
-            guard !measured.contains(term), let command = log.command(at: index, l10n) else {
-                continue
-            }
-            measured.append(term)
+            guard let entry = log.status.log?[index], !measured.contains(entry),
+                let command = log.command(at: index, l10n)
+            else { continue }
+            measured.append(entry)
             let words: String = scene.configurationLabel(at: index) ?? command
-            let text = TextMetrics.width(isTall ? words : "t\(term) \(words)")
+            let text = TextMetrics.width(isTall ? words : "t\(entry.term) \(words)")
             width = max(width, text + ColumnWidth.sides)
         }
         return min(width, ColumnWidth.longestCell)

@@ -10,13 +10,17 @@ enum ColumnWidth {
     static let leastFullCell = 5
     /// A longer command is cut short, so that it doesn't crowd out its neighbors.
     static let longestCell = 14
+    /// `noop`, `put x`, and `on disk` with some air, each between the sides.
+    private static let (tightCell, usualCell, airyCell) = (6, 7, 11)
+    /// The widths that `wideCell` chooses from, the greatest first.
+    static let wideCells: [Int] = [airyCell, usualCell, tightCell]
     /// `1–42` between the sides.
     static let narrowGap = 6
 
     /// The usual width of a cell with a command. A large window gives the commands some air.
     static func wideCell(inTableOf width: Int, textLines: Int) -> Int {
-        if textLines > 2, width >= 160 { return 11 }
-        return width < 100 || textLines == 1 ? 6 : 7
+        if textLines > 2, width >= 160 { return airyCell }
+        return width < 100 || textLines == 1 ? tightCell : usualCell
     }
 
     /// Room for a range such as `1–42`.

@@ -31,8 +31,7 @@ struct EntryCell {
         // A narrow cell has a blank before it, and a full one half a blank on each side.
         let body: Range<Int> = isNarrow ? columns.dropFirst() : columns
         if state == .committed {
-            drawSolid(
-                Slab(columns: body, band: band, ink: fill(canvas), hasSides: !isNarrow), &canvas)
+            drawSolid(Slab(columns: body, band: band, ink: fill, hasSides: !isNarrow), &canvas)
         } else if isNarrow {
             drawNarrowHollow(in: body, band, on: &canvas)
         } else if band.isTall, canvas.glyphs == .unicode {
@@ -42,10 +41,8 @@ struct EntryCell {
         }
     }
 
-    private func fill(_ canvas: borrowing Canvas) -> Ink {
-        // A deep gray would be the lightest part of a crashed node.
-        color.with(isGray && canvas.hasTints ? .pale : .deep)
-    }
+    /// A deep gray would be the lightest part of a crashed node.
+    private var fill: Ink { color.with(isGray ? .pale : .deep) }
 
     private func drawSolid(_ slab: Slab, _ canvas: inout Canvas) {
         slab.drawBody(on: &canvas)
@@ -75,16 +72,14 @@ struct EntryCell {
 
     /// For a cell of one line, and in ASCII, where frames would be a clutter.
     private func drawBracketed(in columns: Range<Int>, _ band: Band, on canvas: inout Canvas) {
-        // From the back of a hall, any other filled cell would look committed.
-        let isTinted: Bool = state == .conflicting && canvas.hasTints && !isUnwritten && !isGray
-        let slab = Slab(
-            columns: columns, band: band, ink: isTinted ? color.with(.pale) : color, hasSides: true)
-        if isTinted { slab.drawBody(on: &canvas) }
-        for y in band.text where !isTinted || canvas.glyphs != .unicode {
-            canvas.put(isUnwritten ? "(" : "[", at: columns.lowerBound, y, color)
-            canvas.put(isUnwritten ? ")" : "]", at: columns.upperBound - 1, y, color)
+        // Even a conflict has no fill, because from the back of a hall it would look committed.
+        let ink: Ink = state == .conflicting && !isGray ? color.bold : color
+        let inside: Range<Int> = span(columns.lowerBound + 1, columns.upperBound - 1)
+        for y in band.text {
+            canvas.put(isUnwritten ? "(" : "[", at: columns.lowerBound, y, ink)
+            canvas.put(isUnwritten ? ")" : "]", at: columns.upperBound - 1, y, ink)
         }
-        drawText(in: slab.inside, band, slab.ink, slab.ink, on: &canvas)
+        drawText(in: inside, band, ink, ink, on: &canvas)
     }
 
     /// A frame would leave no room for the term. Where a tint can't tell the state, a line does.
@@ -124,7 +119,9 @@ struct EntryCell {
         var label: String = canvas.fitting(forms, columns.count)
         let top: Int = band.text.lowerBound
         guard band.isTall else {
-            if let caption, case let whole = "\(label) \(caption)",
+            // The mark of a conflict can stand for the blank.
+            let isTight: Bool = hasMark && canvas.width(label + (caption ?? "")) == columns.count
+            if let caption, case let whole = label + (isTight ? "" : " ") + caption,
                 columns.count >= min(Self.leastShortened, canvas.width(whole))
             {
                 label = TextMetrics.truncated(whole, columns: columns.count, glyphs: canvas.glyphs)

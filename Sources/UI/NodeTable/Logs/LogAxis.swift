@@ -30,7 +30,7 @@ package struct LogAxis {
         /// What leaves them the least that they need.
         let utmost: Int
         /// The usual width of a cell with a command.
-        let wideCell: Int
+        var wideCell: Int
     }
 
     package private(set) var columns: [Column]
@@ -48,13 +48,24 @@ package struct LogAxis {
         lastInUse = contents.lastInUse
         columns =
             LessonAxisPlanner(contents: contents, room: room).columns
-            ?? AxisPlanner(contents: contents, room: room).columns
+            ?? Self.freeColumns(contents, room)
         var x = start
         for position in columns.indices {
             columns[position].x = x
             x += columns[position].width
         }
         end = x
+    }
+
+    /// Cells give up their air before any of them gives up its command.
+    private static func freeColumns(_ contents: AxisContents, _ room: Room) -> [Column] {
+        let airy: [Column] = AxisPlanner(contents: contents, room: room).columns
+        guard let width = ColumnWidth.wideCells.first(where: { $0 < room.wideCell }),
+            airy.contains(where: { $0.isCell && $0.width < room.wideCell })
+        else { return airy }
+        var tighter: Room = room
+        tighter.wideCell = width
+        return AxisPlanner(contents: contents, room: tighter).columns
     }
 
     /// The screen column after the last index in use.

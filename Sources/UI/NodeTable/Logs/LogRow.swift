@@ -8,8 +8,8 @@ import TerminalUI
 struct LogRow {
     private let scene: Scene
     private let axis: LogAxis
-    /// The formatted commands, which all logs of a frame share.
-    private var commands: [Position: String] = [:]
+    /// The command that was last formatted at each index. The next log usually has the same entry.
+    private var commands: [LogIndex: (entry: Entry, caption: String?)] = [:]
 
     /// What a fold keeps for its mark if the compacted range takes the rest of it.
     static let foldMarkWidth = 2
@@ -110,18 +110,20 @@ struct LogRow {
         cell.remark = nil
     }
 
-    /// A cell's command. A narrow cell of two lines has only the key.
+    /// A cell's command. If a narrow cell of two lines has no room for that, it has the key.
     private mutating func caption(at index: LogIndex, _ log: NodeLog, width: Int, _ band: Band)
         -> String?
     {
         guard band.isTall || width >= ColumnWidth.leastFullCell else { return nil }
-        let position = Position(index: index, term: log.term(at: index))
-        // A watched log may know a command that another one does not.
-        if let known = commands[position], log.status.isSimulated { return known }
-        let caption: String? =
-            width <= ColumnWidth.narrowCell
-            ? log.key(at: index, l10n) : log.command(at: index, l10n)
-        commands[position] = caption
+        guard let entry = log.status.log?[index] else { return nil }
+        // With a bug, two entries of the same index and term can differ.
+        if let known = commands[index], known.entry == entry { return known.caption }
+        var caption: String? = log.command(at: index, l10n)
+        let isNarrow: Bool = width < ColumnWidth.leastFullCell
+        if isNarrow, TextMetrics.width(caption ?? "") >= width {
+            caption = log.key(at: index, l10n)
+        }
+        commands[index] = (entry, caption)
         return caption
     }
 

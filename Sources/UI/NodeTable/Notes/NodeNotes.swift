@@ -15,15 +15,18 @@ struct NodeNotes: Localizing {
     /// - Parameter leftByFrame: the words that a snapshot's frame has had no room for.
     func notes(leftByFrame: [[String]]) -> [Note] {
         var notes: [Note] = repair + snapshots(leftByFrame: leftByFrame)
-        if node.status.lastIndex == nil { notes.append(Note([l10n.unknown], .dim)) }
+        if node.status.lastIndex == nil { notes.append(Note(forms("card.unknownLog"), .dim)) }
         if let note = node.note, note.isUrgent {
             notes.append(Note(note.forms, Ink(note.style), isVital: true))
         }
         if let request = node.request { notes.append(note(on: request)) }
         if let note = node.note, !note.isUrgent {
-            var words = Note(note.forms, node.isGray ? .gray : Ink(note.style))
-            // The cells show a conflict too.
-            words.mayHideLine = note.style != .logConflict
+            // The cells show a conflict too, so the bare word would add nothing.
+            let isShown: Bool = note.style == .logConflict
+            var words = Note(
+                isShown ? Array(note.forms.prefix(1)) : note.forms,
+                node.isGray ? .gray : Ink(note.style))
+            words.mayHideLine = !isShown
             notes.append(words)
         }
         // A page's captions refer to these.
@@ -33,7 +36,7 @@ struct NodeNotes: Localizing {
             let forms: [String] = forms("grid.undeleted", ["range": range.text(scene.glyphs)])
             notes.append(Note(forms, Ink(.noticeWarning)))
         }
-        for var detail in selectedFields + heartbeat {
+        for var detail in selectedFields + heartbeat + lastSeen {
             // On a wire, it would be read as a part of a message.
             detail.mayHideLine = false
             notes.append(detail)
@@ -45,6 +48,8 @@ struct NodeNotes: Localizing {
         if let dropped = node.dropped {
             let forms: [String] =
                 forms("rows.deletedEntries", ["entries": l10n.entries(dropped.indices)])
+                + forms("rows.deletedEntries", ["entries": dropped.indices.text(scene.glyphs)])
+                .suffix(1)
                 + forms("focus.dropped")
             return [Note(forms, Ink(.noticeError, .bold), isVital: true)]
         }
@@ -56,7 +61,10 @@ struct NodeNotes: Localizing {
 
     private func snapshots(leftByFrame: [[String]]) -> [Note] {
         guard let progress = node.incomingSnapshot else {
-            let forms: [String] = node.needsSnapshot ? forms("snapshot.label.needed") : []
+            guard node.needsSnapshot else { return [] }
+            // Attached code may still have the entries in memory, and send them.
+            let forms: [String] = forms(
+                node.status.isSimulated ? "snapshot.label.needed" : "card.farBehind")
             return [Note(forms, node.isGray ? .gray : Ink(.noticeWarning))]
         }
         let ink = Ink(progress.isInterrupted ? .linkCut : .messageSnapshot, .bold)
@@ -98,7 +106,23 @@ struct NodeNotes: Localizing {
             case .unknown, .refusal(.staleCommand): Ink(.noticeWarning, .bold)
             default: Ink(request.isSuccess ? .messageReplyOK : .messageReplyNo, .bold)
             }
-        return Note(UserRequestFormatter(request, l10n).labels, ink, isVital: true)
+        let format = UserRequestFormatter(request, l10n)
+        guard request.isSuccess, !request.hasValue else {
+            return Note(format.labels, ink, isVital: true)
+        }
+        // Beside an entry that is not committed, a bare OK would seem to confirm that.
+        let hasOpenEntry: Bool = node.log.last > node.status.commit ?? 0
+        let named: [String] = [format.labels[0], format.reply].map {
+            say("card.replyTo", ["command": format.command, "reply": $0])
+        }
+        return Note(hasOpenEntry ? named : named.prefix(1) + format.labels, ink, isVital: true)
+    }
+
+    /// A simulated node that has crashed shows its disk. What attached code has saved is unknown.
+    private var lastSeen: [Note] {
+        let isRemembered: Bool =
+            !node.status.isUp && !node.status.isSimulated && node.log.knownRange != nil
+        return isRemembered ? [Note(forms("card.lastSeen"), .gray)] : []
     }
 
     /// What the card of the selected node has no room for.
@@ -108,12 +132,7 @@ struct NodeNotes: Localizing {
         if cards.data == nil, let data = node.data {
             notes.append(Note(scene.dataFormatter.labeledForms(data.map), .soft))
         }
-        if cards.vote == nil, let vote = node.values[.vote] {
-            let hasVoted: Bool = vote != .node(.none)
-            let text: String =
-                hasVoted ? say("grid.voted", ["node": vote.text(l10n)]) : say("grid.noVote")
-            notes.append(Note([text], .soft))
-        }
+        if cards.vote == nil, let vote = node.voteText(l10n) { notes.append(Note([vote], .soft)) }
         if let timer = node.timer, timer.isElection, !scene.isMoving {
             notes.append(Note(forms("page.timeoutIn", ["left": timer.text(l10n)]), .soft))
         }

@@ -10,6 +10,9 @@ struct BallotCell {
     private let campaign: Campaign
     private let isCurrent: Bool
     private let format: BallotFormatter
+    private let ballots: SceneBallots
+    /// Whether the two logs still end where they did when the node compared them.
+    private let areLogsUnchanged: Bool
     /// The request or the reply that the candidate is waiting for, if it is in flight.
     private let awaited: Int?
 
@@ -23,12 +26,19 @@ struct BallotCell {
         campaign = shown.campaign
         isCurrent = shown.isCurrent
         format = ballots.formatter(of: campaign)
+        self.ballots = ballots
+        let (own, theirs) = (scene[voter].status.last, scene[campaign.candidate].status.last)
+        areLogsUnchanged =
+            campaign[voter].differingLogs.map { $0 == own ?? .zero && $1 == theirs ?? .zero }
+            ?? true
         awaited = ballots.awaitedMessage(of: voter, in: campaign)?.flight.number
     }
 
     /// Gives the awaited message the ballot's words, which know more than the message does.
     func describing(_ token: Token) -> Token {
-        guard token.messages.contains(where: { $0.flight.number == awaited }) else { return token }
+        guard token.messages.contains(where: { $0.flight.number == awaited }) else {
+            return namingElection(of: token)
+        }
         var token: Token = token
         let labels: [String] = format.label(of: voter)
         guard !token.packet.isOutbound else {
@@ -44,6 +54,19 @@ struct BallotCell {
             token.needsWholeLabel = true
         }
         if token.packet.state == .flying { token.packet.style = ink.style }
+        return token
+    }
+
+    /// A late answer from an earlier election would otherwise be read as a vote in this one.
+    private func namingElection(of token: Token) -> Token {
+        guard !token.packet.isOutbound, let answer = token.packet.contents.last else {
+            return token
+        }
+        let terms: [String] = ballots.otherElection(of: token.messages[0].flight, than: campaign)
+        guard !terms.isEmpty else { return token }
+        var token: Token = token
+        token.packet.contents = terms.suffix(1).map { "\($0): \(answer)" }
+        token.packet.style = .textDim
         return token
     }
 
@@ -90,7 +113,8 @@ struct BallotCell {
         let isPlain: Bool =
             isCounted || isInFlight || ballot.stage == .reply(.delivered)
             || ballot.stage == .request(.lost(.receiverDown))
-        return format.comparison(at: voter) + (isPlain ? [] : format.progress(of: voter))
+        let comparison: [String] = areLogsUnchanged ? format.comparison(at: voter) : []
+        return comparison + (isPlain ? [] : format.progress(of: voter))
     }
 
     /// Draws it in a column without wires.

@@ -54,13 +54,21 @@ struct HubPlanner {
         }
         var rivals: [Hub] = campaigns.map { Self.hub(of: $0, in: scene) }
         let others: [Hub] = side.intersection(shown).filter { id in
-            scene[id].status.role ?? .follower != .follower
+            scene[id].leadsOrCampaigns
                 && !rivals.contains { $0.node == id && $0.isActive }
         }.map { Hub(node: $0, campaign: nil, isActive: true, hasWires: scene.messages != nil) }
         // Beside a leader that is at work, failed campaigns are of no interest.
-        let hasLeader: Bool = others.contains { scene.leaders.contains($0.node) && $0.hasWires }
+        let hasLeader: Bool =
+            others.contains { scene.leaders.contains($0.node) && $0.hasWires }
+            || rivals.contains { $0.isActive && Self.hasCaveat($0.node, in: scene) }
+        // Below a wall, the titles share their row with its words, so past campaigns have none.
+        let isBelowWall: Bool = side != scene.sides.first
         rivals.removeAll { hub in
-            let isOldNews: Bool = hasLeader && hub.isPast && hub.campaign?.campaign.id != selected
+            let id: Int? = hub.campaign?.campaign.id
+            let isPast: Bool = hub.isPast && id != selected
+            let hasReturned: Bool =
+                Self.hasReturned(hub, in: scene) && id != scene.cursor.ballot?.campaign
+            let isOldNews: Bool = hasLeader && (isPast || hasReturned) || isBelowWall && isPast
             return isOldNews || !shown.contains(hub.node)
         }
         omitted = campaigns.map(\.campaign).filter { !shown.contains($0.candidate) }
@@ -92,6 +100,17 @@ struct HubPlanner {
         return Hub(
             node: campaign.candidate, campaign: shown, isActive: isActive,
             hasWires: isActive || hasMessages && shown.isCurrent)
+    }
+
+    /// Whether it leads, and needs room to say what prevents a commit.
+    private static func hasCaveat(_ node: NodeID, in scene: Scene) -> Bool {
+        scene.leaders.contains(node) && scene.tally(ofLeader: node)?.caveats.isEmpty == false
+    }
+
+    /// Whether it is a pre-vote whose node has given up, and follows a leader again.
+    private static func hasReturned(_ hub: Hub, in scene: Scene) -> Bool {
+        let follows: Bool = scene[hub.node].status.leader.map { $0 != .none } ?? false
+        return hub.campaign?.campaign.isPreVote == true && !hub.hasWires && follows
     }
 
     /// How many hubs the logs have to leave room for.
@@ -134,7 +153,7 @@ struct HubPlanner {
         var spare: Int = width
         var kept: Set<Int> = []
         for index in byImportance {
-            let isOptional: Bool = priority(hubs[index]).0 == 0
+            let isOptional: Bool = standing(of: hubs[index]) == .past
             // A leader alone makes do with any width that has room for its port.
             let least: Int = kept.isEmpty ? Self.narrowest / 2 : Self.narrowest
             guard spare >= (isOptional ? Self.narrowest + forCurrent + reserved : least) else {
@@ -149,11 +168,21 @@ struct HubPlanner {
         hubs = hubs.indices.filter(kept.contains).map { hubs[$0] }
     }
 
-    private func priority(_ hub: Hub) -> (Int, Int, Int, Int) {
-        guard let shown = hub.campaign else { return (3, 0, 0, -hub.node.arrayIndex) }
-        let campaign: Campaign = shown.campaign
-        let hasChance: Bool = shown.isOpen || campaign.outcome == .won
-        let level: Int = campaign.id == selected ? 4 : hub.isPast ? 0 : hasChance ? 2 : 1
-        return (level, campaign.rank, campaign.supporters.count, -campaign.id)
+    /// A hub's claim to a column.
+    private enum Standing: Comparable { case past, hopeless, open, leader, selected }
+
+    private func standing(of hub: Hub) -> Standing {
+        guard let shown = hub.campaign else { return .leader }
+        if shown.campaign.id == selected { return .selected }
+        if hub.isPast { return .past }
+        return shown.isOpen || shown.campaign.outcome == .won ? .open : .hopeless
+    }
+
+    /// Of equal standing, the later term comes first, then the most votes, then the earlier start.
+    private func priority(_ hub: Hub) -> (Standing, Int, Int, Int) {
+        guard let campaign = hub.campaign?.campaign else {
+            return (standing(of: hub), 0, 0, -hub.node.arrayIndex)
+        }
+        return (standing(of: hub), campaign.rank, campaign.supporters.count, -campaign.id)
     }
 }

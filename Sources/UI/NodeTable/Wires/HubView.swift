@@ -64,7 +64,9 @@ struct HubView {
             for (position, peer) in peers.enumerated() {
                 let x: Int = hub.columns.upperBound - spread + step * position
                 guard side.contains(peer.id) else {
-                    if hub.hasWires { sever(at: x, toward: peer.band, walls: layout.walls) }
+                    let shared: Band? =
+                        step == 0 ? peers.last { side.contains($0.id) }?.band : nil
+                    sever(at: x, toward: peer.band, beyond: shared, walls: layout.walls)
                     continue
                 }
                 let start: Int =
@@ -89,12 +91,15 @@ struct HubView {
         y > band.rail ? span(band.rail + 1, y) : span(y + 1, band.rail)
     }
 
-    private mutating func sever(at x: Int, toward peer: Band, walls: [Int]) {
+    /// - Parameter shared: the farthest node whose wire has the same leg, which is whole up to it.
+    private mutating func sever(at x: Int, toward peer: Band, beyond shared: Band?, walls: [Int]) {
+        guard hub.hasWires else { return }
         let isDown: Bool = peer.wire > band.rail
         let wall: Int? =
             isDown ? walls.first { $0 > band.rail } : walls.last { $0 < band.rail }
         guard let wall, !severed.contains(where: { $0.x == x && $0.wall == wall }) else { return }
-        severed.append((x, legRows(to: wall), wall))
+        let start: Int = shared?.wire ?? band.rail
+        severed.append((x, isDown ? span(start + 1, wall) : span(wall + 1, start), wall))
     }
 
     /// Draws the rail, which passes behind everything else.
@@ -194,17 +199,4 @@ struct Route {
     /// Whether other wires have the same leg.
     let isLegShared: Bool
     let isOutermost: Bool
-}
-
-extension Canvas {
-    /// Writes the longest form that has room at the start of some columns, after a blank.
-    @discardableResult
-    mutating func putFirst(_ forms: [String], in columns: Range<Int>, _ y: Int, _ ink: Ink) -> Bool
-    {
-        guard let run = freeRuns(in: columns, y).first else { return false }
-        let text: String = fitting(forms, run.count - 1)
-        guard !text.isEmpty else { return false }
-        put(width(text) + 2 <= run.count ? " \(text) " : " \(text)", run.lowerBound, y, ink)
-        return true
-    }
 }

@@ -21,7 +21,8 @@ struct PartitionWall {
             "\(name)  \(glyphs.arrowUp) \($0)  \(glyphs.arrowDown) \($1)"
         }
         let columns: Range<Int> = canvas.area.x..<canvas.area.maxX
-        canvas.fillBehind(glyphs.band, columns, y, ink)
+        let isFilled: Bool = canvas.hasTints && ink.modifiers.fill == .pale
+        canvas.fillBehind(isFilled ? " " : glyphs.band, columns, y, ink)
         canvas.place(forms + [name], in: columns, rows: [y], near: 3, ink.bold)
     }
 }

@@ -13,6 +13,8 @@ struct Wire {
     private let hubColor: Ink
     private let scene: Scene
     private let ballot: BallotCell?
+    /// Once the election is won, a missing vote gives way to the leader's messages.
+    private var isBallotOldNews = false
     /// Where messages travel.
     private var track: Range<Int>
     /// The tokens that have no place yet, the most important first.
@@ -24,6 +26,8 @@ struct Wire {
     private static let leastTrack = 18
     /// The width of the legs in a cluster of five.
     private static let usualLegs = 3
+    /// The blanks on each side of a passing reply.
+    private static let replyGap = 2
 
     private var y: Int { route.band.wire }
     private var peer: SceneNode { scene[route.peer] }
@@ -54,6 +58,8 @@ struct Wire {
         if let lost, let packet = scene.messages?.packet(of: lost), hub.hasWires {
             waiting.append(Token(messages: [], packet: packet, isSelected: false))
         }
+        isBallotOldNews =
+            hub.campaign?.campaign.outcome == .won && ballot?.isLost == true && !waiting.isEmpty
     }
 
     private var cut: SceneMessages.Cut? {
@@ -122,7 +128,8 @@ struct Wire {
                 cut.labels, in: track, rows: rows, near: Canvas.leftEnd, Ink(.linkCut, .bold))
         }
         // The reason for a refusal comes before any note.
-        if let ballot, let reason = ballot.reason(unlessIn: placed.map(\.words) + [restingLabel]) {
+        let told: [String] = placed.map(\.words) + [restingLabel]
+        if !isBallotOldNews, let reason = ballot?.reason(unlessIn: told) {
             canvas.place(
                 reason, in: track, rows: route.band.rowsBesideWire, near: Canvas.rightEnd, .soft)
         }
@@ -145,10 +152,7 @@ struct Wire {
         var ink: Ink = hubColor
         let box: Character = canvas.glyphs.boxFull
         if let ballot {
-            // Once the election is won, a missing vote gives way to the leader's messages.
-            let isOldNews: Bool =
-                hub.campaign?.campaign.outcome == .won && ballot.isLost && !waiting.isEmpty
-            guard !ballot.isInFlight, !isOldNews else { return }
+            guard !ballot.isInFlight, !isBallotOldNews else { return }
             forms = ballot.labels(canvas.glyphs)
             ink = ballot.ink
         } else if let copies, copies.nodes.contains(route.peer) {
@@ -206,36 +210,52 @@ struct Wire {
     /// - Returns: the numbers of the messages that are neither drawn nor counted.
     mutating func drawRest(on canvas: inout Canvas) -> [Int] {
         // A reply that matters comes before the captions, and a routine one after them.
-        var unplaced: [Token] = []
-        for token in waiting where !token.standsOut || !squeeze(token, on: &canvas) {
-            unplaced.append(token)
-        }
+        squeezeWaiting(where: \.standsOut, on: &canvas)
         for index in placed.indices where placed[index].y == y {
             let (token, columns, _, label) = placed[index]
             placed[index].words +=
                 drawCaption(of: token, at: columns, label: label, on: &canvas) ?? ""
         }
-        unplaced = unplaced.filter { isOvershadowed($0) || !squeeze($0, on: &canvas) }
+        squeezeWaiting(where: { _ in true }, on: &canvas)
 
         var missing: [Int] = []
         for (token, _, _, words) in placed {
-            let hidden: [Int] = token.messages.dropFirst().filter {
-                !token.drawArrowhead(of: $0, in: track, y, on: &canvas)
-            }.map(\.flight.number)
+            let hidden: [Int] = drawArrowheads(of: token.messages.dropFirst(), token, on: &canvas)
             let isCounted: Bool = token.names.contains(where: words.containsSubstring)
             if isCounted { canvas.marks.countedMessages += hidden } else { missing += hidden }
         }
-        for token in unplaced {
-            missing += token.messages.filter {
-                !token.drawArrowhead(of: $0, in: track, y, on: &canvas)
-            }.map(\.flight.number)
+        for token in waiting {
+            missing += drawArrowheads(of: token.messages[...], token, on: &canvas)
         }
         let rows: [Int] = route.band.rowsBesideWire
-        if canvas.count(missing, in: track, rows: [y] + rows, scene.l10n) { missing = [] }
-        if let ballot, hub.hasWires {
+        if canvas.drawCount(of: missing, in: track, rows: [y] + rows, scene.l10n) { missing = [] }
+        if let ballot, hub.hasWires, !isBallotOldNews {
             canvas.place(ballot.details, in: track, rows: rows, near: Canvas.rightEnd, .dim)
         }
         return missing
+    }
+
+    /// - Returns: the numbers of the messages that have found no room.
+    private func drawArrowheads(
+        of messages: ArraySlice<SceneMessage>, _ token: Token, on canvas: inout Canvas
+    ) -> [Int] {
+        var missing: [Int] = []
+        for message in messages {
+            let isDrawn: Bool = token.drawArrowhead(of: message, in: track, y, on: &canvas)
+            if !isDrawn { missing.append(message.flight.number) }
+        }
+        return missing
+    }
+
+    /// Gives some of the waiting tokens a place beside the wire, or else on it.
+    private mutating func squeezeWaiting(where isDue: (Token) -> Bool, on canvas: inout Canvas) {
+        let tokens: [Token] = waiting
+        waiting = []
+        for token in tokens {
+            let isPlaced: Bool =
+                isDue(token) && !isOvershadowed(token) && squeeze(token, on: &canvas)
+            if !isPlaced { waiting.append(token) }
+        }
     }
 
     private mutating func squeeze(_ token: Token, on canvas: inout Canvas) -> Bool {
@@ -250,6 +270,9 @@ struct Wire {
                     token.labels(hasCaption: true), in: track, row, isFilled: false, on: &canvas)
             else { continue }
             placed.append((token, columns, row, label))
+            // Next to the reply, the request's caption would be read as the reply's name.
+            let (start, end) = (columns.lowerBound, columns.upperBound)
+            canvas.claim((start - Self.replyGap..<end + Self.replyGap).clamped(to: track), row)
             if token.standsOut { drawArrival(of: token, on: &canvas) }
             return true
         }
@@ -274,7 +297,9 @@ struct Wire {
 extension Canvas {
     /// Writes how many messages have found no room.
     /// - Returns: false if that has found none either.
-    mutating func count(_ numbers: [Int], in columns: Range<Int>, rows: [Int], _ l10n: Localizer)
+    mutating func drawCount(
+        of numbers: [Int], in columns: Range<Int>, rows: [Int], _ l10n: Localizer
+    )
         -> Bool
     {
         guard !numbers.isEmpty else { return true }

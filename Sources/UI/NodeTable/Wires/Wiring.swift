@@ -97,6 +97,6 @@ struct Wiring {
             }
             missing += token.messages.dropFirst(isDrawn ? 1 : 0).map(\.flight.number)
         }
-        return canvas.count(missing, in: columns, rows: rows, scene.l10n) ? [] : missing
+        return canvas.drawCount(of: missing, in: columns, rows: rows, scene.l10n) ? [] : missing
     }
 }

@@ -126,6 +126,8 @@ package struct Packet {
         }
         guard let first = numbers.min(), let last = numbers.max() else { return }
         needsName = true
+        // TinyKV's MsgSnapshot holds only the metadata, and the data follows it in a stream.
+        if l10n.wording == .tinykv { names = ["SnapshotChunk"] }
         let isRun: Bool = Set(numbers).count == last - first + 1
         contents =
             isRun

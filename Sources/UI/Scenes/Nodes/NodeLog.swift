@@ -16,7 +16,7 @@ package enum EntryState: Hashable {
 /// One node's log as the grid shows it. It is built for every frame, so it uses binary search and
 /// never scans the log.
 package struct NodeLog {
-    package let status: NodeState
+    @Shared package private(set) var status: NodeState
     /// The indices of the entries whose terms are known; nil if there are none. A watched node may
     /// report only its last entry.
     package let knownRange: ClosedRange<LogIndex>?
@@ -37,7 +37,7 @@ package struct NodeLog {
         _ status: NodeState, pending: (applied: LogIndex, compacted: LogIndex)?,
         _ standing: LogStanding?
     ) {
-        self.status = status
+        _status = Shared(wrappedValue: status)
         self.standing = standing
         let last = status.lastIndex ?? 0
         var (base, applied) = (status.log?.base.index ?? 0, status.applied)
@@ -83,10 +83,4 @@ package struct NodeLog {
     package func key(at index: LogIndex, _ l10n: Localizer) -> String? {
         status.log.flatMap { CommandFormatter(l10n).key(of: $0[index]) }
     }
-
-    /// The indices after which the state of the entries changes.
-    package var stateEnds: [LogIndex] {
-        [status.commit ?? 0, applied ?? 0, lastWritten, (conflict ?? 1) - 1]
-    }
-
 }

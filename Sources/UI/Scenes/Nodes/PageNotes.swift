@@ -30,7 +30,7 @@ struct PageNotes: Localizing {
         }
         if page.shows(.values), node.isUp, let data = peer(node)?.machine.data, data.count > 0 {
             notes.append(
-                DataFormatter(l10n, naming: []).forms(data).map {
+                DataFormatter(l10n, naming: []).formsNamingKeys(data).map {
                     say("focus.state", ["pairs": $0])
                 })
         }

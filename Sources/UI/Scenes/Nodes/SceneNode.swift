@@ -73,4 +73,14 @@ package struct SceneNode {
 
     package var status: NodeState { log.status }
     package var id: NodeID { log.status.id }
+    /// False if it is down, or its role is unknown.
+    package var leadsOrCampaigns: Bool { status.role.map { $0 != .follower } ?? false }
+
+    /// `voted n2` or `no vote`; nil if the page hides it.
+    package func voteText(_ l10n: Localizer) -> String? {
+        values[.vote].map {
+            $0 == .node(.none)
+                ? l10n.say("grid.noVote") : l10n.say("grid.voted", ["node": $0.text(l10n)])
+        }
+    }
 }

@@ -38,7 +38,6 @@ package enum Glyphs: Hashable, Sendable {
     package var matchIndex: Character { pick("▲", "^") }
     package var nextIndex: Character { pick("↑", ">") }
     package var leftHalf: Character { pick("▌", "|") }
-    package var rightHalf: Character { pick("▐", "|") }
     package var upperHalf: Character { pick("▀", "-") }
     package var lowerHalf: Character { pick("▄", " ") }
     package var dot: Character { pick("•", "*") }

@@ -22,7 +22,7 @@ struct DerivedColors: Equatable, Sendable {
     private static let rolesOnPlates: [StyleRole] =
         StyleRole.logTerms + [
             .text, .textDim, .logUncommitted, .roleDown, .roleLearner, .rolePaused, .messageLost,
-            .noticeWarning,
+            .noticeWarning, .roleCandidate, .messageVote, .notice,
         ]
 
     /// - Parameters:

@@ -143,10 +143,3 @@ struct PanesView: ModelLocalizing {
         return parts.joined(separator: "  ")
     }
 }
-
-extension Model {
-    /// The symbols that the table and the timeline show now.
-    package var drawnSymbols: Set<LegendSymbol> {
-        layout.map { PanesView(model: self, layout: $0).symbols } ?? []
-    }
-}

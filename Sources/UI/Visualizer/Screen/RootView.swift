@@ -31,8 +31,7 @@ package struct RootView: View {
         if model.isOpening { OpeningView(model: model).render(layout, on: &buffer) }
         HeadlineView(model: model.pictured, leavesRoomForTime: layout.hasTimeInHeadline)
             .render(in: layout.captions, on: &buffer)
-        let isMoving: Bool = model.playback.runningCommentary != nil
-        let movingHeadline: String? = isMoving ? buffer.text(in: layout.captions.row(0)) : nil
+        let movingHeadline: String? = movingHeadline(in: layout, on: buffer)
         if layout.hasTimeInHeadline {
             PauseBadge(model: model.pictured).renderTime(in: layout.badge, on: &buffer)
         }
@@ -50,6 +49,16 @@ package struct RootView: View {
         for mode in model.input.modes.visible { mode.render(model, in: rect, on: &buffer) }
         BottomLine(model: model).render(in: rect.row(rect.height - 1), on: &buffer)
         return view.table
+    }
+
+    /// The headline while the cluster plays, even if the screen is too short to show it.
+    private func movingHeadline(in layout: ScreenLayout, on buffer: borrowing ScreenBuffer)
+        -> String?
+    {
+        guard model.playback.runningCommentary != nil else { return nil }
+        return layout.captions.isEmpty
+            ? model.pictured.shownHeadline(model.l10n).text
+            : buffer.text(in: layout.captions.row(0))
     }
 
     private func renderTooSmall(in rect: Rect, on buffer: inout ScreenBuffer) {

@@ -285,7 +285,10 @@ package struct ScreenLayout: Sendable {
         var timeline: Int = shares.timeline
         if needs.hasFullLegend {
             let isRoomy: Bool = rect.height >= Rows.legend + Rows.pane
-            legend = rect.prefix(rows: isRoomy ? Rows.legend : Rows.tightLegend)
+            // Without a row of its own, the status line needs History's title.
+            let kept: Int = status.isEmpty ? Rows.smallestPane : 0
+            legend = rect.dropLast(rows: kept).prefix(
+                rows: isRoomy ? Rows.legend : Rows.tightLegend)
             let spare: Int = rect.height - legend.height - Rows.pane
             if timeline > spare { timeline = spare > 0 ? Rows.timeline : 0 }
         }

@@ -37,7 +37,8 @@ struct StatusLine: ModelLocalizing {
         _ = render(rest, in: layout.status.dropLast(columns: badge), on: &buffer)
     }
 
-    /// The part of a title row between the title and the note.
+    /// The part of a title row between the title and the note. The panes are cached before the
+    /// status line is drawn, so the row never holds that of an earlier frame.
     private func longestRule(in row: Rect, of buffer: borrowing ScreenBuffer) -> Rect {
         let glyphs: Glyphs = buffer.glyphs
         let rules: [Unicode.Scalar] = "\(glyphs.horizontal)\(glyphs.horizontalFocus)"

@@ -116,7 +116,7 @@ def is_unaware_of_the_term(s: Sentence, truth: Truth) -> bool:
     return leader.is_leader and leader.term < s["term"] <= truth.highest_term
 
 
-@claim("tally.olderTerm")
+@claim("tally.olderTerm", "tally.olderTermUnproven")
 def cannot_commit_by_counting(s: Sentence, truth: Truth) -> bool:
     leader = truth.nodes[s.subject]
     entry = truth.entry_at(leader.id, s["index"])
@@ -155,7 +155,7 @@ def _voters(s: Sentence, truth: Truth) -> set[int]:
 
 @claim("band.majority", "band.noMajority", "band.tooFewRunning")
 def has_this_many_voters(s: Sentence, truth: Truth) -> bool:
-    return s["voters"] == len(_voters(s, truth))
+    return "voters" not in s or s["voters"] == len(_voters(s, truth))
 
 
 @claim("band.majority")
@@ -171,7 +171,8 @@ def side_is_too_small(s: Sentence, truth: Truth) -> bool:
 @claim("band.tooFewRunning")
 def too_few_are_running(s: Sentence, truth: Truth) -> bool:
     running = _voters(s, truth) & truth.now.running
-    return s["running"] == len(running) and not truth.configuration.is_quorum(running)
+    is_counted_right = "running" not in s or s["running"] == len(running)
+    return is_counted_right and not truth.configuration.is_quorum(running)
 
 
 @claim("band.oldOnly", "band.newOnly")

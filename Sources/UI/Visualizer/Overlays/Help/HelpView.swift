@@ -1,4 +1,5 @@
 import Narrators
+import NodeTable
 import RaftSim
 import Scenes
 import TerminalUI
@@ -93,13 +94,13 @@ struct HelpView: ScrollingPage, ModelLocalizing {
         guard filter.isEmpty, let layout = model.layout else { return [] }
         let panes = PanesView(model: model, layout: layout)
         let (shown, glyphs) = (panes.symbols, model.glyphs)
-        let legend = panes.table?.legend(of: shown)
+        let legend = panes.table?.legend(of: shown) ?? Legend(symbols: shown, l10n)
         let indent = 8
         let lines = LegendSymbol.allCases.filter(shown.contains).flatMap { symbol in
             let meaning = symbol.meanings(l10n)[0]
             return TextMetrics.wrap(meaning, columns: columns - indent, glyphs: glyphs).enumerated()
                 .map { index, text in
-                    let sample = index == 0 ? legend?.sample(of: symbol, glyphs) ?? [] : []
+                    let sample = index == 0 ? legend.sample(of: symbol, glyphs) : []
                     let rest =
                         indent - 1 - TextMetrics.width(sample.map(\.text).joined(), glyphs: glyphs)
                     let gap = StyledLine.Span(String(repeating: " ", count: max(1, rest)))

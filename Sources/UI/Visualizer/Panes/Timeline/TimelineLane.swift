@@ -151,9 +151,15 @@ struct TimelineLane {
             labels = forms.map { " \($0) " } + forms.suffix(2)
         case .candidate, .preCandidate:
             (filler, color) = (glyphs.campaign, .roleCandidate)
-            labels = end - x > 5 ? ["\(glyphs.campaign) t\(slice.term) "] : []
+            let role: String = l10n.say(
+                slice.role == .candidate ? "rows.candidate" : "rows.asksFirst")
+            let texts: [String] = ["\(role) t\(slice.term)", "t\(slice.term)"]
+            labels = end - x > 5 ? texts.map { "\(glyphs.campaign) \($0) " } : []
             canvas.marks.symbols.insert(.candidate)
-        case .follower: labels = slice.term > 0 ? ["t\(slice.term)"] : []
+        case .follower:
+            // Without some line after it, a term of two digits would run into the next one.
+            let label = "t\(slice.term)"
+            labels = slice.term > 0 && (slice.term < 10 || end - x > label.count) ? [label] : []
         }
         let isCut = slice.role != nil && slice.reach != .majority
         if isCut, slice.role == .follower { color = .linkCut }

@@ -99,8 +99,14 @@ struct TimelineView: ModelLocalizing {
     private func drawTerms(_ lanes: [TimelineLane], on canvas: inout Canvas) {
         canvas.put(say("screen.time"), rect.x + 2, rect.y, .title)
         let now = scale.x(of: scale.now)
+        var isAfterLeader = false
         for (columns, slice) in termSlices(of: lanes).runs {
-            let (x, end) = (scale.start + columns.lowerBound, scale.start + columns.upperBound)
+            // Without shades of color, only a gap parts two blocks.
+            let hasGap: Bool =
+                !canvas.hasTints && isAfterLeader && slice.leader != nil && columns.count > 1
+            isAfterLeader = slice.leader != nil
+            let x: Int = scale.start + columns.lowerBound + (hasGap ? 1 : 0)
+            let end: Int = scale.start + columns.upperBound
             if let leader = slice.leader {
                 let style = StyleRole.term(slice.term)
                 var forms = l10n.forms("time.leadsTerm", ["term": slice.term, "node": leader])

@@ -1,0 +1,128 @@
+import RaftSim
+import TerminalUI
+import Testing
+
+@testable import Visualizer
+
+@Suite("The table says nothing that belongs to another node, time or election")
+struct TableTruthTests {
+    private func model(_ script: String, width: Int = 80, height: Int = 24) -> Model {
+        modelAfter(
+            script.replacing("; ", with: "\n"), size: Size(width: width, height: height),
+            layout: .rows)
+    }
+
+    @Test("entries of one index and term keep their own commands")
+    func brokenLogMatching() throws {
+        var model = model(
+            "cluster nodes=4; break half-quorum; partition n1 n2; campaign n1; campaign n3",
+            width: 120, height: 30)
+        for command in ["run 60ms", "continue", "run 60ms", "continue", "run 60ms"] {
+            model.acceptCommand(command)
+        }
+        for command in ["propose n1 put x 1", "propose n3 put y 2"] { model.acceptCommand(command) }
+        let terms = [1, 3].map { model.world.state(of: NodeID($0)).term(at: 2) }
+        #expect(terms == [1, 1])
+        #expect(try model.band(of: 1).contains("x=1"))
+        #expect(try !model.band(of: 3).contains("x=1"))
+    }
+
+    @Test(
+        "a late answer names its own election",
+        arguments: [
+            ("cluster nodes=5 seed=7 prevote=on; run until sent MsgVote", "PreVote t1: yes"),
+            (
+                "cluster nodes=3 latency=5ms election=100; link n3 -> n1 latency=60ms; "
+                    + "link n2 -> n1 latency=60ms; campaign n1; run 20ms; campaign n1; run 3ms",
+                "t1: yes"
+            ),
+        ])
+    func lateAnswer(script: String, label: String) throws {
+        let band: String = try model(script, width: 120, height: 36).band(of: 3)
+        #expect(band.contains(label), "\(band)")
+    }
+
+    @Test("a ballot compares two logs only while they are as the voter saw them")
+    func comparison() throws {
+        var model = model(
+            "cluster nodes=3 rules=paper election=1000; campaign n1; run 50ms; cut n1 -> n3; "
+                + "propose n1 put x 1; run 30ms; crash n1; campaign n3; run 30ms",
+            width: 120, height: 36)
+        #expect(try model.band(of: 2).contains("no"))
+        model.setUp("campaign n2\nrun until leader == n2")
+        #expect(try model.band(of: 3).contains("< n2's"))
+        model.setUp("run until n3.last == 1")
+        #expect(try !model.band(of: 3).contains("< n2's"))
+    }
+
+    @Test("the loss of a vote request doesn't label the winner's messages")
+    func lostRequest() throws {
+        var model = model("cluster nodes=3 election=1000; campaign n1; run until sent MsgVote")
+        let request = model.world.network.flightsInOrder.first { $0.message.to == NodeID(3) }
+        model.setUp("drop m\(try #require(request).number)")
+        #expect(try model.band(of: 3).contains("dropped"))
+        model.setUp("run until sent MsgAppend")
+        #expect(try !model.band(of: 3).contains("dropped"))
+    }
+
+    @Test("a leg that reachable nodes share is whole as far as they are")
+    func sharedLeg() throws {
+        var model = model("cluster nodes=5; campaign n1; run 60ms; partition n4 n5; run 30ms")
+        model.glyphs = .ascii
+        let lines = try model.band(of: 2).split(separator: "\n")
+        #expect(lines.compactMap { $0.last { $0 != " " } } == ["|", "+", "|"])
+    }
+
+    @Test("below a partition, every campaign that has a column has a title")
+    func belowWall() throws {
+        let model = model(
+            "cluster nodes=5 seed=7; campaign n1; run 100ms; partition n4 n5; run 500ms")
+        #expect(try model.table.hubs.count { $0.campaign != nil } == 1)
+    }
+
+    @Test("the full legend leaves the status line on the screen", arguments: 19...25)
+    func fullLegend(height: Int) {
+        var model = model("cluster nodes=7; campaign n1; run 60ms", height: height)
+        press("K", on: &model)
+        #expect(screen(of: model).text.contains("majority: 4 of 7"))
+    }
+
+    @Test("a wider window never shows much fewer commands", arguments: [80, 100, 109, 200])
+    func commands(width: Int) throws {
+        let writes: String = "abcdefgh".map { "propose n1 put \($0) 1; " }.joined()
+        let model = model(
+            "cluster nodes=5; campaign n1; run 60ms; \(writes)run 200ms", width: width,
+            height: width == 200 ? 50 : 30)
+        let band: String = try model.band(of: 2)
+        #expect(band.ranges(of: /[a-h]=1 *▌/).count >= (width == 80 ? 2 : 4), "\(band)")
+    }
+
+    @Test("a narrow cell has its key and no cut word, also with a term of two digits")
+    func twoDigits() throws {
+        let terms = String(repeating: "campaign n1; run 30ms; campaign n2; run 30ms; ", count: 6)
+        let writes: String = "abcd".map { "propose n2 put \($0) 100; " }.joined()
+        let band: String = try model("cluster nodes=3 gc-limit=99; \(terms)\(writes)run 99ms")
+            .band(of: 1)
+        #expect(
+            band.contains("t12") && band.contains(/\ba +b\b/) && !band.contains("no…"), "\(band)")
+    }
+
+    @Test("a conflict keeps its command in a row of one line")
+    func conflictInOneLine() throws {
+        let model = model(
+            "cluster nodes=3 rules=paper election=1000; campaign n1; run 50ms; isolate n1; "
+                + "propose n1 put x 1; campaign n2; run 50ms; propose n2 put x 2; run 50ms",
+            height: 13)
+        #expect(try model.band(of: 1).contains(/t1! ?x=1/))
+    }
+
+    @Test("three rivals have their columns beside a leader")
+    func rivalsOfLeader() throws {
+        let model = model(
+            "cluster nodes=5; campaign n4; run 99ms; campaign n1; campaign n3; campaign n5; run 1ms",
+            width: 120, height: 40)
+        let rivals: [NodeID] = try model.table.hubs.compactMap(\.campaign?.campaign.candidate)
+        #expect(rivals == [1, 3, 5].map { NodeID($0) })
+        #expect(try model.card(of: 4).contains("LEADER"))
+    }
+}
