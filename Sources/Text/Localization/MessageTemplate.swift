@@ -4,7 +4,7 @@
 /// `{node} has {count} entries` has two placeholders; `{{` stands for a brace.
 package struct MessageTemplate: Hashable, Sendable {
     /// A part of the text in UTF-8, which is valid only while the text is being parsed.
-    private typealias Bytes = Slice<UnsafeBufferPointer<UInt8>>
+    private typealias Bytes = UnsafeBufferPointer<UInt8>
 
     private enum Piece {
         case text(Bytes)
@@ -17,37 +17,49 @@ package struct MessageTemplate: Hashable, Sendable {
     var badBrace: String? { parse { _ in } }
 
     /// Visits the pieces up to the first bad brace, if there is one.
+    ///
+    /// Each frame fills dozens of templates. In a debug build, the generic algorithms of slices
+    /// would take a tenth of its time, so this has plain loops.
     @discardableResult
     private func parse(_ visit: (Piece) -> Void) -> String? {
         var text = text
-        return text.withUTF8 { bytes in
-            var rest = bytes[...]
-            while let brace = rest.firstIndex(of: UInt8(ascii: "{")) {
-                let isDoubled = rest[(brace + 1)...].first == UInt8(ascii: "{")
-                visit(.text(rest[..<(isDoubled ? brace + 1 : brace)]))
-                rest = rest[(isDoubled ? brace + 2 : brace + 1)...]
+        return text.withUTF8 { buffer in
+            guard let bytes = buffer.baseAddress else { return nil }
+            let count: Int = buffer.count
+            func part(_ start: Int, _ end: Int) -> Bytes {
+                Bytes(start: bytes + start, count: end - start)
+            }
+            var start = 0
+            while true {
+                var brace: Int = start
+                while brace < count, bytes[brace] != Self.opening { brace += 1 }
+                let isDoubled: Bool = brace + 1 < count && bytes[brace + 1] == Self.opening
+                visit(.text(part(start, isDoubled ? brace + 1 : brace)))
+                if brace == count { return nil }
+                start = brace + (isDoubled ? 2 : 1)
                 if isDoubled { continue }
-                let name = rest.prefix(while: MessageTemplate.isNameByte)
-                guard !name.isEmpty, rest[name.endIndex...].first == UInt8(ascii: "}") else {
-                    let tail = String(decoding: rest, as: UTF8.self)
+
+                var end: Int = start
+                while end < count, Self.isNameByte(bytes[end]) { end += 1 }
+                guard end > start, end < count, bytes[end] == Self.closing else {
+                    let tail = String(decoding: part(start, count), as: UTF8.self)
                     return String(tail.prefix { $0 != "}" && $0 != " " })
                 }
-                visit(.placeholder(name))
-                rest = rest[(name.endIndex + 1)...]
+                visit(.placeholder(part(start, end)))
+                start = end + 1
             }
-            visit(.text(rest))
-            return nil
         }
     }
 
+    private static let opening = UInt8(ascii: "{")
+    private static let closing = UInt8(ascii: "}")
+
     /// Placeholder names come from the program, so they use only ASCII letters and digits.
     private static func isNameByte(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"):
-            true
-        default: false
-        }
+        let isLowercase: Bool = byte >= 0x61 && byte <= 0x7A
+        let isUppercase: Bool = byte >= 0x41 && byte <= 0x5A
+        let isDigit: Bool = byte >= 0x30 && byte <= 0x39
+        return isLowercase || isUppercase || isDigit
     }
 
     /// The names of its placeholders, in order, without duplicates.
@@ -82,19 +94,17 @@ package struct MessageTemplate: Hashable, Sendable {
         with values: some Sequence<MessageArguments.Element>, count: Int?,
         displayName: MessageCatalog.DisplayName? = nil
     ) -> String {
-        guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
-        var filled: [UInt8] = []
-        filled.reserveCapacity(text.utf8.count + 32)
+        var filled = ""
         parse { piece in
             switch piece {
-            case .text(let plain): filled += UnsafeBufferPointer(rebasing: plain)
+            case .text(let plain) where plain.count == text.utf8.count: filled = text
+            case .text(let plain): filled += String(decoding: plain, as: UTF8.self)
             case .placeholder(let bytes):
-                let name = String(decoding: UnsafeBufferPointer(rebasing: bytes), as: UTF8.self)
-                var value = value(name, values, count, displayName) ?? "{\(name)}"
-                value.withUTF8 { filled += $0 }
+                let name = String(decoding: bytes, as: UTF8.self)
+                filled += value(name, values, count, displayName) ?? "{\(name)}"
             }
         }
-        return String(decoding: filled, as: UTF8.self)
+        return filled
     }
 
     private func value(

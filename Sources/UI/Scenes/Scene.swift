@@ -8,8 +8,9 @@ import TerminalUI
 /// the longest form of a text that it has room for, and folds long logs.
 ///
 /// Logs are referenced rather than copied, and what grows with their length is worked out on
-/// request, so a scene is cheap enough to make for every frame.
-package struct Scene: Localizing {
+/// request, so a scene is cheap enough to make for every frame. It never changes, and is a class only
+/// because every part of the table holds it.
+package final class Scene: Localizing {
     package let l10n: Localizer
     package let glyphs: Glyphs
     /// In the order of their IDs.
@@ -28,7 +29,9 @@ package struct Scene: Localizing {
     private let viewpoint: Viewpoint
 
     /// The scene at a history's cursor.
-    package init(_ history: History, _ viewpoint: Viewpoint, _ l10n: Localizer, _ glyphs: Glyphs) {
+    package convenience init(
+        _ history: History, _ viewpoint: Viewpoint, _ l10n: Localizer, _ glyphs: Glyphs
+    ) {
         self.init(history.world, lost: LostMessage.recent(in: history), viewpoint, l10n, glyphs)
     }
 
@@ -51,7 +54,7 @@ package struct Scene: Localizing {
         nodes = cluster.logs.map(builder.node)
     }
 
-    package subscript(id: NodeID) -> SceneNode { nodes[id.arrayIndex] }
+    package subscript(id: NodeID) -> SceneNode { _read { yield nodes[id.arrayIndex] } }
 
     /// All that travels on the wires. A page that shows ballots without messages has their votes.
     package var traffic: SceneMessages? {

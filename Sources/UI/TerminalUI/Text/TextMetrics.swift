@@ -14,7 +14,14 @@ package enum TextMetrics {
 
     /// Whether each byte is a column, as in most texts of the screen.
     private static func isPlain(_ text: String) -> Bool {
-        text.utf8.allSatisfy { (0x20...0x7E).contains($0) }
+        var text: String = text
+        return text.withUTF8 { buffer in
+            // A plain loop, because a debug build doesn't specialize `allSatisfy`.
+            guard var byte = buffer.baseAddress else { return true }
+            let end: UnsafePointer<UInt8> = byte + buffer.count
+            while byte != end, byte.pointee >= 0x20, byte.pointee <= 0x7E { byte += 1 }
+            return byte == end
+        }
     }
 
     /// The text with control, invisible and unassigned characters escaped, as `ScreenBuffer`

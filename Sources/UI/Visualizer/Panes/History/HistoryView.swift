@@ -255,8 +255,9 @@ enum HistoryLine: Hashable {
 
     static func selected(in model: Model) -> HistoryLine? {
         if let entry = model.selection.entry { return .entry(entry) }
+        guard let selected = model.selectedRow else { return nil }
         let rows = model.visibleRows
-        return model.selectedRow.flatMap(rows.offset).map { .row(rows[$0]) }
+        return rows.offset(of: selected).map { .row(rows[$0]) }
     }
 
     /// The line above or below the selected one; nil below the newest event.
