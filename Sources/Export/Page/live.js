@@ -60,12 +60,12 @@ class Live {
     this.scene = decodeScene(this.view.scene);
   }
 
-  // The headline's two parts. While the clock runs, it is one short sentence.
+  // The headline's two parts. While the clock runs, it is one short sentence and any obstacle.
   get headline() {
-    const { commentary, headline, more, goals } = this.view;
+    const { commentary, commentaryMore, headline, more, goals } = this.view;
     // The last action of an exercise's setup is no news.
     if (goals.length && !this.journal.length) return [this.scene.headline, this.scene.detail];
-    return this.isRunning && commentary ? [commentary, ''] : [headline, more];
+    return this.isRunning && commentary ? [commentary, commentaryMore] : [headline, more];
   }
 
   // MARK: Time

@@ -27,10 +27,12 @@ struct LiveView {
         json.object("scene") { writer.write(scene, of: world, to: &$0) }
 
         writeHeadline(of: history, at: viewpoint.subject, to: &json)
-        if let told = cluster.commentary.flatMap({
-            CommentaryFormatter(l10n).headline($0, in: history)
-        }) {
+        if let commentary = cluster.commentary {
+            let told: Headline = CommentaryFormatter(l10n).headline(commentary, in: history) {
+                HeadlineFormatter(l10n).headline(of: world, history.events, at: viewpoint.subject)
+            }
             json.field("commentary", TextMetrics.escaped(told.text))
+            json.field("commentaryMore", TextMetrics.escaped(told.more))
         }
         json.array("forbidden", of: cluster.runner.forbidden) { $0.value($1) }
         json.array("goals", of: cluster.goals) { json, goal in

@@ -135,6 +135,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
             "majority", "sendsSnapshot", "isDown", "isApart", "indexes", "running", "state",
             "key",
         ],
+        "playback": ["confirms"],
         "request": ["byYou", "held"],
         "request.detail": ["persisted", "proposed", "queued", "waits"],
         "request.stage": [
@@ -184,6 +185,7 @@ package struct MessageKey: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         "transfer": ["short"],
         "whatIf": ["noMessage"],
         "why": [
+            "votesAreSplit", "becauseTermWasLost", "theVotesWereSplit", "nobodyCanWin",
             "bothMajoritiesMustHold", "butSomethingComes", "butSomethingLeaves",
             "entryOfHoldItKnows", "isToldOfTerm", "leaderCanReach", "log", "log2", "logNewer",
             "pressToProposeA", "readNeedsQuorum", "rivalMayReplace",

@@ -22,6 +22,8 @@ from .truth import Truth
 
 COLUMNS, ROWS = 80, 24
 CLOCK = re.compile(r"^─ History .* (\d+\.\d+)s$", re.M)
+# The only second line while a cluster plays.
+OBSTACLE = re.compile(r"(only|too few|no voter) .*running.*|[^;]* cannot hear back from a majority")
 # The templates of History's rows, and playback's own.
 FAMILIES = ("playback.", "event.", "fact.", "store.", "transfer.", "client.", "members.")
 # What a placeholder can stand for, unless it is a number or a node.
@@ -31,6 +33,7 @@ VALUES = {
     "entries": r"entr\w+ \d+(?: through \d+)?",
     "last": r"\d+(?: from term \d+)?",
     "voters": r"n\d.*",
+    "command": r"k\d+=\d+",
 }
 
 
@@ -65,7 +68,7 @@ def judge(
 
 
 def _frames(program: Program, script: str) -> Iterator[tuple[int, str]]:
-    """Each frame's clock in milliseconds, and its headline if that has only one line."""
+    """Each frame's clock in milliseconds, and its headline if that is playback's own."""
     options = f"--cast - --size {COLUMNS}x{ROWS} --fps 1 --speed auto".split()
     _header, *records = program.output("export", "-", *options, input=script).splitlines()
     screen = pyte.Screen(COLUMNS, ROWS)
@@ -77,5 +80,6 @@ def _frames(program: Program, script: str) -> Iterator[tuple[int, str]]:
         rows = [screen.buffer[y] for y in range(ROWS)]
         lines = ["".join(row[x].data for x in range(COLUMNS)).strip() for row in rows]
         first, second = lines[:2]
+        is_paused = bool(second) and not OBSTACLE.fullmatch(second)
         if clock := CLOCK.search("\n".join(lines)):
-            yield round(float(clock[1]) * 1000), "" if second else first
+            yield round(float(clock[1]) * 1000), "" if is_paused else first

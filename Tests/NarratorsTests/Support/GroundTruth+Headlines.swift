@@ -48,7 +48,15 @@ extension GroundTruth {
         case .contest(let rivals):
             return rivals.allSatisfy(confirms)
                 && NodeSet(rivals.map(\.node))
-                    == nodes { role($0) == .candidate && raft($0).term == rivals[0].term }
+                    == nodes {
+                        role($0) == role(rivals[0].node) && raft($0).term == raft(rivals[0].node).term
+                    }
+        case .requests(let requests):
+            let proposals: Int = events.count {
+                guard case .order(.proposed) = $0.kind else { return false }
+                return $0.node == requests[0].node && $0.time == world.now
+            }
+            return requests.count == proposals
         case .commit(let leader, let range, let holders):
             return range.allSatisfy { index in
                 committed[index].map { record in

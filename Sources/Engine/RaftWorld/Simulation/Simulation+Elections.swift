@@ -62,6 +62,12 @@ extension Simulation {
                     )
                 })
             tally.isFinal = isSafetyGuaranteed
+            let voters: NodeSet = election.votes.reduce([]) {
+                $0.union($1.from).union(votersOf($1.candidate, in: election.term))
+            }
+            let cast = tally.results.map { $0.votes }.reduce(0, +)
+            let majority: Quorum = quorum(of: election.votes[0].candidate)
+            tally.isSplit = majority.isReached(by: voters) && cast >= majority.needed
             record(.termLost(election.term, tally), at: .none, into: &trace)
         }
         for offset in openElections.indices.reversed() {
@@ -246,6 +252,9 @@ public struct VoteTally: Hashable, Sendable {
     private let candidateCount: Int32
     /// Whether the tally proves that nobody can win the term. A faulty node may vote again.
     package internal(set) var isFinal = true
+    /// Whether the candidates' votes would have been a majority for one of them. If not, the term
+    /// is lost for another reason, such as refusals or lost messages.
+    package internal(set) var isSplit = true
 
     /// Sorts the candidates by votes, most first; ties go to the lowest node number.
     public init(_ results: [(candidate: NodeID, votes: Int)]) {

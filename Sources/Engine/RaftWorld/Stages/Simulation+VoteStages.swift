@@ -10,10 +10,16 @@ struct ToldVotes: Hashable, Sendable {
     var followsVictory = false
 }
 
-/// An election is told by the votes that decide it. The winner's first message is noted with the
-/// repairs.
+/// An election is told by the votes that decide it, and a round of pre-votes only by its start and
+/// its result. The winner's first message is noted with the repairs.
 extension Simulation {
     mutating func noteElection(_ fact: ElectionFact, at node: NodeID) -> StoryMark {
+        var mark: StoryMark = noteVote(fact, at: node)
+        if fact.isPreVoteAnswer { mark.isMinor = true }
+        return mark
+    }
+
+    private mutating func noteVote(_ fact: ElectionFact, at node: NodeID) -> StoryMark {
         switch fact {
         case .voteGranted(_, _, let term, let candidate, let isPreVote):
             let index: Int? = campaigns.index(of: candidate, term, isPreVote: isPreVote)
@@ -73,10 +79,8 @@ extension Simulation {
         guard campaign.told.counted.isEmpty, !campaign.quorum.isReached(by: grants) else {
             return .unmarked
         }
-        // Several nodes can have a majority of the pre-votes, so none of them stands out.
-        let isFavorite: Bool = !campaign.isPreVote && hasMajority(campaign)
         let isContested: Bool = campaigns.contest(of: index).count > 1
-        return StoryMark(milestone: .voteCounted, isMinor: isContested && !isFavorite)
+        return StoryMark(milestone: .voteCounted, isMinor: isContested && !hasMajority(campaign))
     }
 
     /// "Already voted" is told once in an undecided term, and any other reason once per campaign.
@@ -127,6 +131,18 @@ extension Simulation {
         case .reply(.delivered): true
         case .reply(.lost): false
         default: !network[voter, campaign.candidate].isCut
+        }
+    }
+}
+
+extension ElectionFact {
+    /// A request that is ignored gets no answer, so that is all the result that its round has.
+    fileprivate var isPreVoteAnswer: Bool {
+        switch self {
+        case .voteGranted(_, _, _, _, let isPreVote), .voteCounted(_, _, _, _, _, let isPreVote),
+            .voteRefused(_, _, _, _, _, _, let isPreVote):
+            isPreVote
+        default: false
         }
     }
 }

@@ -60,8 +60,8 @@ extension Simulation {
                 return StoryMark(isRepeat: true, isMinor: election.isMinor)
             }
         case .network(.lost(let message, let kind, let from, let to, _)) where kind.isAboutVotes:
-            return isMissedVote(message: message, from: from, to: to)
-                ? .stage(.voteLost) : .unmarked
+            guard isMissedVote(message: message, from: from, to: to) else { return .unmarked }
+            return StoryMark(milestone: .voteLost, isMinor: kind == .preVoteResponse)
         case .network(.lost(_, .proposal, let from, _, _)):
             return stages.requests.noteLostForward(from: from)
         case .observed(.committed):

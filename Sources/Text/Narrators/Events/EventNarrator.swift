@@ -156,7 +156,9 @@ package struct EventNarrator: Localizing {
     /// Describes a split vote: the term that nobody won, and the vote counts.
     private func splitVote(_ tally: VoteTally, in term: Term) -> String {
         let votes = tally.results.map(\.votes)
-        guard tally.isFinal else { return say("event.termSplit", ["term": term]) }
+        guard tally.isFinal else {
+            return say(tally.isSplit ? "event.termSplit" : "event.termStalled", ["term": term])
+        }
         return tally.count > 1 && Set(votes).count == 1
             ? say("event.termLostAlike", count: votes[0], ["term": term])
             : say("event.termLost", count: votes.first ?? 0, ["term": term])

@@ -188,7 +188,8 @@ package struct FactNarrator: Localizing {
         guard theirs != ours else {
             let logs =
                 ours == .zero
-                ? say("fact.log.bothEmpty") : say("fact.log.bothEnd", ["last": ours.index])
+                ? say("fact.log.bothEmpty")
+                : say("fact.log.bothEnd", ["logTerm": ours.term, "last": ours.index])
             return say(
                 isPreVote ? "fact.preVoteGrantedAlike" : "fact.voteGrantedAlike",
                 ["node": node, "candidate": candidate, "term": term, "logs": logs])

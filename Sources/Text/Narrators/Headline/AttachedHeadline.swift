@@ -11,13 +11,15 @@ struct AttachedHeadline: Localizing {
         let format = HeadlineFormatter(l10n)
         // Earlier news may no longer be true.
         let step = events.reversed().prefix { $0.step == events.last?.step }.reversed()
-        if let subject, let claim = claim(onlyAt: subject, events) { return format.headline(claim) }
+        if let subject, let claim = claim(onlyAt: subject, events) {
+            return format.headline(claim, in: world)
+        }
         let news = (subject.map { [$0] } ?? Array(step)).compactMap { event in
             HeadlineTopic(event).map { HeadlineEvent(topic: $0, event: event) }
         }
         let ranked = news.sorted { $0.topic.rawValue < $1.topic.rawValue }
         if let claim = ranked.lazy.compactMap(claim).first {
-            var headline = format.headline(claim)
+            var headline = format.headline(claim, in: world)
             // Nothing is known about the nodes' disks.
             if case .commit(_, let entries, let holders) = claim {
                 headline.more = say(
@@ -29,8 +31,8 @@ struct AttachedHeadline: Localizing {
             stateClaim(isTimeout: step.contains { $0.kind.isElectionTimeout }).map(
                 headline(ofState:))
             ?? Headline(text: ObservedNarrator(l10n).leadership(world))
-        if state.more.isEmpty, let leader = world.currentLeader, !world.reachesMajority(leader) {
-            state.more = say("live.noMajority", ["node": leader])
+        if state.more.isEmpty, let obstacle = Obstacle(in: world) {
+            state.more = obstacle.sentence(l10n)
         }
         guard let change = step.last(where: { $0.kind.isPlainNews }) else { return state }
         return Headline(
@@ -47,7 +49,7 @@ struct AttachedHeadline: Localizing {
 
     /// If the rules allow the next step, says that only the code has yet to take it.
     private func headline(ofState claim: HeadlineClaim) -> Headline {
-        var headline = HeadlineFormatter(l10n).headline(claim)
+        var headline = HeadlineFormatter(l10n).headline(claim, in: world)
         if case .campaign(let campaign) = claim, world.isUnpromoted(campaign.node) {
             headline.more = say("live.notPromotedShort")
         }

@@ -7,6 +7,8 @@ package enum HeadlineClaim: Sendable {
     case event(HeadlineEvent)
     /// At a stop whose event has no headline of its own: that it has happened, in History's words.
     case happened(Event)
+    /// The requests that the user has just sent to one node; at least one.
+    case requests([UserRequest])
     /// A node has won a term that a later leader has already left behind.
     case staleVictory(Event, Term)
     case crash(NodeID, CrashLoss)
@@ -24,7 +26,7 @@ package enum HeadlineClaim: Sendable {
     case campaign(CampaignProgress)
     case vote(VoteClaim)
     case stepDown(StepDownAnswer)
-    /// Several candidates in one term.
+    /// Several candidates or several pre-candidates for one term.
     case contest([CampaignProgress])
     /// The leader is the first to commit these entries.
     case commit(NodeID, ClosedRange<LogIndex>, holders: NodeSet)
@@ -120,6 +122,8 @@ package enum HeadlineClaim: Sendable {
             world.isDeposed(subject.node)
         {
             self = .staleVictory(subject, change.term)
+        } else if case let requests = world.requests(sentWith: subject), !requests.isEmpty {
+            self = .requests(requests)
         } else {
             self = .happened(subject)
         }
@@ -219,11 +223,12 @@ package enum HeadlineClaim: Sendable {
             return .lostDisk(news, hasForgotten ? remedy(for: node.id, world) : .unknown)
         case .leads:
             return .victory(news, voters: world.votes(for: node.id)?.granted ?? raft.grants)
-        case .asksFirst: return CampaignProgress(of: node.id, in: world).map { .campaign($0) }
-        case .campaigns:
-            let rivals = CampaignProgress.all(.candidate, in: world).filter { $0.term == raft.term }
-            return rivals.count > 1
-                ? .contest(rivals) : CampaignProgress(of: node.id, in: world).map { .campaign($0) }
+        case .asksFirst, .campaigns:
+            guard let own = CampaignProgress(of: node.id, in: world) else { return nil }
+            let rivals = CampaignProgress.all(raft.role, in: world).filter { $0.term == own.term }
+            guard rivals.count > 1 else { return .campaign(own) }
+            let isLost: Bool = !own.isPreVote && world.nobodyCanWin(own.term)
+            return isLost ? .election(rivals, canWin: []) : .contest(rivals)
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
         case .handsOver where !world.reachable(from: node.id).contains(raft.transferee):
             return .stalledTransfer(from: node.id, to: raft.transferee)

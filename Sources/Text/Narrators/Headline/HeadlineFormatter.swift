@@ -43,7 +43,18 @@ package struct HeadlineFormatter: Localizing {
         if !tellsNext, case .nextTimeout(let nodes) = claim, !nodes.isEmpty {
             return Headline(text: say("headline.whoIsNext"), more: say("headline.whoIsNextMore"))
         }
-        return headline(claim)
+        return headline(claim, in: world)
+    }
+
+    /// What stands in the way takes the place of a routine detail.
+    func headline(_ claim: HeadlineClaim, in world: Simulation) -> Headline {
+        var headline: Headline = headline(claim)
+        if let subject = claim.routineSubject, let obstacle = Obstacle(in: world),
+            obstacle.blocks(subject)
+        {
+            headline.more = obstacle.sentence(l10n)
+        }
+        return headline
     }
 
     // Inlining this crashes the optimizer of Swift 6.3.
@@ -65,8 +76,11 @@ package struct HeadlineFormatter: Localizing {
         return Headline(text: EventNarrator(l10n).sentence(last), more: state)
     }
 
+    /// There is no default, so that a claim without a sentence doesn't compile.
     package func headline(_ claim: HeadlineClaim) -> Headline {
         switch claim {
+        case .requests(let requests):
+            return Headline(text: UserRequestFormatter.sending(requests, l10n).capitalizedFirst)
         case .event(let news): return headline(news)
         case .crash(let node, let loss):
             return headline(
@@ -116,16 +130,6 @@ package struct HeadlineFormatter: Localizing {
             var headline = headline(.handsOver, [("node", leader), ("next", next)])
             if isCaughtUp { headline.more = say("headline.isCaughtUp", ["next": next]) }
             return headline
-        default:
-            return headline(ofStop: claim) ?? headline(ofRead: claim) ?? headline(ofState: claim)
-        }
-    }
-
-    /// The room for a headline beside the badge, on a screen of 80 columns.
-    private static let usualColumns = 68
-
-    private func headline(ofStop claim: HeadlineClaim) -> Headline? {
-        switch claim {
         case .happened(let event):
             let text: String = l10n.fitting(Self.usualColumns, .unicode, tried: l10n.brevity) {
                 EventNarrator($0).plainSentence(ofStop: event)
@@ -144,20 +148,8 @@ package struct HeadlineFormatter: Localizing {
         case .write(let write):
             return Headline(
                 text: text(of: write.request, write.stage, at: write.entry.index, on: write.node),
-                more: write.backlog.map { headline($0).more } ?? "")
-        default: return nil
-        }
-    }
-
-    private func headline(ofCut from: NodeID, _ to: NodeID, _ isOneWay: Bool) -> Headline {
-        if isOneWay { return headline(.linkCut, [("from", from), ("to", to)]) }
-        return Headline(
-            text: say("headline.bothWaysCut", ["one": min(from, to), "other": max(from, to)]),
-            more: say("headline.bothWaysCutMore"))
-    }
-
-    private func headline(ofRead claim: HeadlineClaim) -> Headline? {
-        switch claim {
+                more: write.backlog.map { headline($0, namesLeader: $0.leader != write.node).more }
+                    ?? "")
         case .readWaits(let leader, let nodes, let quorum):
             let tally = QuorumFormatter(l10n).tally(.acknowledgments, from: nodes, of: quorum)
             let silent = l10n.names(quorum.voters.subtracting(nodes), most: 4)
@@ -172,60 +164,62 @@ package struct HeadlineFormatter: Localizing {
             return headline(.readAnswered, [("node", node), ("value", result)])
         case .readWaitsForApply(let node, let index):
             return headline(.readConfirmed, [("reader", node), ("index", index)])
-        default: return nil
-        }
-    }
-
-    private func headline(ofState claim: HeadlineClaim) -> Headline {
-        switch claim {
         case .stalledTransfer(let leader, let next):
-            Headline(
+            return Headline(
                 text: headline(.handsOver, [("node", leader), ("next", next)]).text,
                 more: say("headline.transferStalls", ["node": leader, "next": next]))
         case .leader(let leader, let lag, let reachesAll):
-            Headline(
+            return Headline(
                 text: say("headline.oneLeads", ["leader": leader, "lag": clause(lag)]),
-                more: !lag.reachesMajority
-                    ? say("live.noMajority", ["node": leader])
-                    : reachesAll ? say("headline.oneLeadsMore") : "")
+                more: reachesAll && lag.reachesMajority ? say("headline.oneLeadsMore") : "")
         case .twoLeaders(let leader, let stale, let term):
-            Headline(
+            return Headline(
                 text: say("headline.twoLead", ["leader": leader, "old": stale]),
                 more: say("headline.twoLeadMore", ["old": stale, "oldTerm": term]))
         case .deposedLeader(let leader, let term, let successor):
-            Headline(
+            return Headline(
                 text: say("headline.onlyStale", ["node": leader, "term": term]),
                 more: say(
                     "headline.onlyStaleMore", ["node": successor.node, "term": successor.term]))
         case .leaderBehind(let leader, let term, let later):
-            Headline(
+            return Headline(
                 text: say("headline.isBehind", ["leader": leader, "term": term]),
                 more: say(
                     "headline.isBehindMore", count: later.count, ["nodes": l10n.names(later)]))
         case .frozenLeader(let leader):
-            Headline(
+            return Headline(
                 text: say("headline.leaderStands", ["leader": leader]),
                 more: say("headline.leaderStandsMore"))
         case .nonvotingLeader(let leader):
-            Headline(
+            return Headline(
                 text: say("headline.leadsWithoutVote", ["leader": leader]),
                 more: say("headline.leadsWithoutVoteMore"))
-        case .joint(let wait): Headline(text: say("headline.staysJoint"), more: reason(wait))
+        case .joint(let wait): return Headline(text: say("headline.staysJoint"), more: reason(wait))
         case .election(let campaigns, let winners):
-            Headline(text: candidates(campaigns, canWin: winners))
+            return Headline(text: candidates(campaigns, canWin: winners))
         case .nextTimeout(let nodes) where nodes.count == 1:
-            Headline(
+            return Headline(
                 text: say("why.nobodyLeadsTimerIs", ["next": nodes[0]]),
                 more: say("headline.nobodyLeadsMore"))
         case .nextTimeout(let nodes) where nodes.count > 1:
-            Headline(
+            return Headline(
                 text: say("why.nobodyLeadsTimersTie", ["nodes": l10n.names(nodes, most: 3)]),
                 more: say("headline.nobodyLeadsTieMore"))
         case .leaderless:
-            Headline(text: say("live.nobodyLeads"), more: say("headline.nobodyLeadsMore"))
-        case .nextTimeout: Headline(text: say("why.nobodyLeadsAndNo"))
-        default: Headline(text: say("why.nobodyCanEverWin"))
+            return Headline(text: say("live.nobodyLeads"), more: say("headline.nobodyLeadsMore"))
+        case .nextTimeout: return Headline(text: say("why.nobodyLeadsAndNo"))
+        case .nobodyElectable: return Headline(text: say("why.nobodyCanEverWin"))
         }
+    }
+
+    /// The room for a headline beside the badge, on a screen of 80 columns.
+    private static let usualColumns = 68
+
+    private func headline(ofCut from: NodeID, _ to: NodeID, _ isOneWay: Bool) -> Headline {
+        if isOneWay { return headline(.linkCut, [("from", from), ("to", to)]) }
+        return Headline(
+            text: say("headline.bothWaysCut", ["one": min(from, to), "other": max(from, to)]),
+            more: say("headline.bothWaysCutMore"))
     }
 
     /// If two values share a name, the first wins, so `values` can override an event's operands.
@@ -336,6 +330,13 @@ package struct HeadlineFormatter: Localizing {
     }
 
     private func headline(among rivals: [CampaignProgress]) -> Headline {
+        let (nodes, term) = (l10n.names(rivals.map(\.node)), rivals[0].term)
+        guard !rivals[0].isPreVote else {
+            return Headline(
+                text: say(
+                    "headline.preCompete", ["nodes": nodes, "term": term, "count": rivals.count]),
+                more: say("headline.preCompeteMore"))
+        }
         let shares: [String] = rivals.prefix(5).map {
             let share = QuorumFormatter(l10n).share(.votes, from: $0.grants, of: $0.quorum)
             return say("headline.rivalShare", ["node": $0.node, "share": share])
@@ -346,7 +347,6 @@ package struct HeadlineFormatter: Localizing {
         let needSameMajority: Bool =
             quorum.outgoing == nil && rivals.allSatisfy { $0.quorum == quorum }
         let isOpen: Bool = !rivals.contains { quorum.isReached(by: $0.grants) }
-        let (nodes, term) = (l10n.names(rivals.map(\.node)), rivals[0].term)
         return Headline(
             text: say("headline.compete", ["nodes": nodes, "term": term, "count": rivals.count]),
             more: needSameMajority && isOpen
@@ -372,7 +372,8 @@ package struct HeadlineFormatter: Localizing {
         return headline
     }
 
-    private func headline(_ backlog: UncommittedEntries) -> Headline {
+    /// - Parameter namesLeader: whether the first line is about another node.
+    private func headline(_ backlog: UncommittedEntries, namesLeader: Bool = false) -> Headline {
         let (leader, term) = (backlog.leader, backlog.term)
         guard let (range, first, wait) = backlog.open else {
             let known = backlog.committed ?? 0...0
@@ -408,9 +409,12 @@ package struct HeadlineFormatter: Localizing {
                     "headline.superseded", ["node": leader, "place": l10n.entry(rival.entry)]))
         case .ownTerm: more = say("headline.olderTerm", ["term": term])
         case .acknowledgments(let nodes, let quorum, let next):
+            let tally = QuorumFormatter(l10n).tally(.acknowledgments, from: nodes, of: quorum)
             more = say(
-                range.count == 1 ? "headline.entryTally" : "headline.firstEntryTally",
-                ["tally": QuorumFormatter(l10n).tally(.acknowledgments, from: nodes, of: quorum)])
+                range.count > 1
+                    ? "headline.firstEntryTally"
+                    : namesLeader ? "headline.leaderTally" : "headline.entryTally",
+                ["tally": tally, "node": leader])
             // A joint tally fills the line by itself.
             if quorum.outgoing == nil { more += clause(next, of: leader) }
         }
@@ -537,7 +541,7 @@ package struct HeadlineFormatter: Localizing {
         }
         guard let winners else { return say("why.areCandidates", ["names": names]) }
         return winners.isEmpty
-            ? say("why.votesAreSplit", ["names": names])
+            ? say("why.noneCanWin", ["names": names])
             : say("why.askForVotesAt", ["names": names, "winners": l10n.names(winners, most: 9)])
     }
 

@@ -2,7 +2,7 @@ import RaftSim
 import TerminalUI
 
 /// The one short sentence of a moving picture. It reports an event and never a state, so the
-/// picture can't contradict it.
+/// picture can't contradict it. The second line has only what stands in the way.
 package struct CommentaryFormatter: Localizing {
     package let l10n: Localizer
 
@@ -17,23 +17,28 @@ package struct CommentaryFormatter: Localizing {
         self.l10n = plain
     }
 
-    /// - Returns: nil if the usual two lines apply.
-    package func headline(_ commentary: Commentary, in history: History) -> Headline? {
-        guard !history.world.verdict.isStopped else { return nil }
+    /// - Parameter usual: the headline of a paused cluster.
+    package func headline(_ commentary: Commentary, in history: History, usual: () -> Headline)
+        -> Headline
+    {
+        guard !history.world.verdict.isStopped else { return usual() }
+        let text: String
         switch commentary {
-        case .state: return nil
         case .silence: return Headline(text: "")
+        // For a log, the second line is all that says who leads.
+        case .state where history.world.source == .log: return usual()
+        case .state: text = usual().text
         case .noLeader:
-            return Headline(
-                text: say(history.world.isObserved ? "seen.nobodyLeads" : "live.nobodyLeads"))
+            text = say(history.world.isObserved ? "seen.nobodyLeads" : "live.nobodyLeads")
         case .event(let main):
-            let text: String = l10n.fitting(Self.columns, .unicode, tried: l10n.brevity) {
-                let formatter = CommentaryFormatter($0)
-                return formatter.ownSentence(main, in: history.world)
-                    ?? formatter.row(of: main, in: history)
-            }
-            return Headline(text: text.capitalizedFirst)
+            text =
+                l10n.fitting(Self.columns, .unicode, tried: l10n.brevity) {
+                    let formatter = CommentaryFormatter($0)
+                    return formatter.ownSentence(main, in: history.world)
+                        ?? formatter.row(of: main, in: history)
+                }.capitalizedFirst
         }
+        return Headline(text: text, more: Obstacle(in: history.world)?.sentence(l10n) ?? "")
     }
 
     /// Nil if History's sentence will do.
@@ -54,7 +59,7 @@ package struct CommentaryFormatter: Localizing {
                 ["node": node, "leader": leader, "kind": l10n.name(MessageKind.append)])
         // The rivals may have started too closely together to be told.
         case .termLost(let term, let tally) where tally.isFinal:
-            return say("playback.splitVote", ["term": term])
+            return say(tally.isSplit ? "playback.splitVote" : "playback.termLost", ["term": term])
         case .fact(.follower(.conflictTruncated(_, let first, let last, _))):
             return say(
                 "playback.deletes", count: last - first.index + 1, ["node": node, "index": last])
@@ -67,9 +72,15 @@ package struct CommentaryFormatter: Localizing {
             }
         case .client(.answered(_, .forwarded(let leader))):
             return say("playback.forwards", ["node": node, "leader": leader])
-        case .client(.answered(_, .result))
-        where world.userRequest(of: main.event)?.hasValue == false:
-            return say("playback.confirms", ["node": node])
+        case .client(.answered(_, .result)):
+            guard let request = world.userRequest(of: main.event), !request.hasValue else {
+                return nil
+            }
+            let command: String = UserRequestFormatter(request, l10n).command
+            return say("playback.confirmsWrite", ["node": node, "command": command])
+        case .order(.proposed):
+            let requests: [UserRequest] = world.requests(sentWith: main.event)
+            return requests.count == 1 ? UserRequestFormatter.sending(requests, l10n) : nil
         default: return nil
         }
     }

@@ -105,10 +105,12 @@ extension ElectionFact {
             case .leader: .victory
             case .candidate: .campaign
             case .preCandidate: .preVote
+            // The refusals of a pre-vote are no stops, so its defeat stands for them.
+            case .follower where change.from == .preCandidate && change.reason == .voteLost:
+                .refusal
             case .follower: change.isStepDown ? .stepDown : nil
             }
-        // The real vote follows at once, and would be skipped as a repetition.
-        case .voteGranted(_, _, _, _, let isPreVote): isPreVote ? nil : .vote
+        case .voteGranted: .vote
         case .voteRefused(_, _, _, _, _, let reason, _):
             reason == .logBehind || reason == .staleTerm ? .refusal : nil
         case .voteIgnored, .campaignRefused: .refusal

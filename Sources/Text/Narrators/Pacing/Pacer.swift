@@ -5,7 +5,7 @@ package enum Commentary: Sendable {
     case event(MainEvent)
     /// No main event has happened yet, and nobody leads.
     case noLeader
-    /// Nothing is under way, so the two lines about the cluster's state hold still.
+    /// Nothing is under way, so the line about the cluster's state holds still.
     case state
     /// A caption stands alone.
     case silence

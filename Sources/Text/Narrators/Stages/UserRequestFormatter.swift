@@ -44,6 +44,16 @@ package struct UserRequestFormatter: Localizing {
         }
     }
 
+    /// That some requests are sent together: which one, or how many.
+    static func sending(_ requests: [UserRequest], _ l10n: Localizer) -> String {
+        let node: NodeID = requests[0].node
+        guard requests.count == 1 else {
+            return l10n.say("event.commandsProposed", ["count": requests.count, "node": node])
+        }
+        let command: String = UserRequestFormatter(requests[0], l10n).command
+        return l10n.say("headline.sends", ["command": command, "node": node])
+    }
+
     /// What a read has returned, as a row of History.
     var result: String {
         say("ending.returns", ["node": request.node, "command": command, "reply": reply])
@@ -86,5 +96,15 @@ package struct UserRequestFormatter: Localizing {
             say("ending.namesLeader", ["leader": hint])
         default: ""
         }
+    }
+}
+
+extension Simulation {
+    /// The user's requests of a proposal's node and instant; empty for any other event.
+    func requests(sentWith event: Event) -> [UserRequest] {
+        guard case .order(.proposed) = event.kind else { return [] }
+        return requests.records.filter {
+            $0.client == nil && $0.node == event.node && $0.sentAt == event.time
+        }.map { UserRequest($0) }
     }
 }

@@ -115,7 +115,7 @@ package struct ElectionExplainer: Localizing {
             guard let winners else { return say("why.areCandidates", ["names": names]) }
             return winners.isEmpty
                 ? say(
-                    "why.nobodyCanWin",
+                    "why.noneCanGetVotes",
                     ["names": names, "votes": QuorumFormatter(l10n).votesNeeded(rivals[0].quorum)])
                 : say("why.someCanWin", ["names": names, "winners": l10n.names(winners, most: 9)])
         case .preCandidates(let campaigns):

@@ -54,7 +54,8 @@ package struct WhyLink {
         let script = explained.script
         author =
             switch (around.events[row.events.lowerBound].kind, action?.lowerBound) {
-            case (.termLost, _): l10n.say("why.theVotesWereSplit")
+            case (.termLost(_, let tally), _):
+                l10n.say(tally.isSplit ? "why.lost.split" : "why.lost.tooFew")
             case (.client, nil): l10n.say("why.aClientDidThis")
             case (.network(.duplicated), nil): l10n.say("why.theNetworkDidThis")
             case (_, let move?) where script?.contains(move: move, in: history) == true:

@@ -49,10 +49,9 @@ extension Model {
 
     /// The headline on the screen, which is one short sentence while the cluster moves.
     func shownHeadline(_ l10n: Localizer) -> Headline {
-        let told: Headline? = playback.runningCommentary.flatMap {
-            CommentaryFormatter(l10n).headline($0, in: history)
-        }
-        return told ?? headline(l10n, tellsNext: playback.revealsNextElection)
+        func usual() -> Headline { headline(l10n, tellsNext: playback.revealsNextElection) }
+        guard let commentary = playback.runningCommentary else { return usual() }
+        return CommentaryFormatter(l10n).headline(commentary, in: history, usual: usual)
     }
 
     var headlineSubject: HeadlineSubject {

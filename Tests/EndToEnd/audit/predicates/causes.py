@@ -100,8 +100,8 @@ def timer_was_not_reset(s: Sentence, truth: Truth) -> bool:
     return any(not _between(s, "timerReset", truth, node=event["node"]) for event in timeouts)
 
 
-@claim("why.becauseTermWasLost")
-def votes_were_split(s: Sentence, truth: Truth) -> bool:
+@claim("why.afterLostTerm")
+def term_had_rivals(s: Sentence, truth: Truth) -> bool:
     campaigns = truth.history.events("roleChanged", to="candidate", term=s["term"])
     return len({campaign["node"] for campaign in campaigns}) > 1
 

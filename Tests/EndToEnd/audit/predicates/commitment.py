@@ -105,7 +105,7 @@ def compaction_is_pending(s: Sentence, truth: Truth) -> bool:
     return bool(_pending(s.parent, truth))
 
 
-@claim("headline.entryTally", "headline.firstEntryTally")
+@claim("headline.entryTally", "headline.firstEntryTally", "headline.leaderTally")
 def has_acknowledgments(s: Sentence, truth: Truth) -> bool:
     pending = _pending(s.context(*PENDING), truth)
     return any(s.shares("tally") == _acknowledgments(leader, entry) for leader, entry in pending)

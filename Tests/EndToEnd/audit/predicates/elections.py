@@ -57,7 +57,13 @@ def are_candidates(s: Sentence, truth: Truth) -> bool:
     return all(node.role == "candidate" and node.term == s["term"] for node in nodes)
 
 
-@claim("why.nobodyCanWin", "why.someCanWin")
+@claim("headline.preCompete")
+def are_pre_candidates(s: Sentence, truth: Truth) -> bool:
+    nodes = [truth.nodes[id] for id in s.ids("nodes")]
+    return all(node.role == "precandidate" and node.term + 1 == s["term"] for node in nodes)
+
+
+@claim("why.noneCanGetVotes", "why.someCanWin")
 def are_candidates_in_one_term(s: Sentence, truth: Truth) -> bool:
     nodes = [truth.nodes[id] for id in s.ids("names")]
     return all(node.role == "candidate" and node.term == nodes[0].term for node in nodes)
@@ -215,7 +221,7 @@ def term_has_no_winner_yet(s: Sentence, truth: Truth) -> bool:
     "event.termLost",
     "event.termLostAlike",
     "headline.news.termLost",
-    "why.becauseTermWasLost",
+    "why.afterLostTerm",
 )
 def term_has_no_winner(s: Sentence, truth: Truth) -> bool:
     if is_hypothetical(s):
@@ -230,7 +236,7 @@ def cannot_win(s: Sentence, truth: Truth) -> bool:
     return _never_wins(s["node"], s["term"], truth)
 
 
-@claim("why.nobodyCanWin", "why.someCanWin")
+@claim("why.noneCanGetVotes", "why.someCanWin")
 def the_others_cannot_win(s: Sentence, truth: Truth) -> bool:
     hopeful = s.ids("winners") if "winners" in s else set()
     return all(_never_wins(id, truth.nodes[id].term, truth) for id in s.ids("names") - hopeful)

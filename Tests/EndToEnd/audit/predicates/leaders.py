@@ -1,6 +1,7 @@
 """Who leads, and who only thinks so."""
 
-from ..sentence import Sentence
+from ..cluster import majority_of
+from ..sentence import Sentence, counts
 from ..truth import Truth
 from .nodes import described_node
 from .registry import claim
@@ -132,6 +133,25 @@ def link_is_cut(s: Sentence, truth: Truth) -> bool:
 @claim("why.leaderIsCutOff", "live.noMajority")
 def cannot_reach_a_majority(s: Sentence, truth: Truth) -> bool:
     return s["node"] in truth.now.frozen or not truth.reaches_quorum(s["node"])
+
+
+@claim("obstacle.cutOff")
+def side_cannot_reach_a_majority(s: Sentence, truth: Truth) -> bool:
+    ids = s.ids("nodes")
+    is_blocked = any(truth.nodes[id].role != "follower" for id in ids)
+    return is_blocked and not any(map(truth.reaches_quorum, ids))
+
+
+@claim("obstacle.tooFewRunning", "obstacle.tooFewForBoth", "obstacle.noneRunning")
+def too_few_voters_are_running(s: Sentence, truth: Truth) -> bool:
+    voters = truth.configuration.voters
+    running = voters & truth.now.running
+    numbers = [len(running), len(voters), majority_of(voters)]
+    if s.key == "obstacle.tooFewRunning" and counts(s.text) != numbers:
+        return False
+    if s.key == "obstacle.noneRunning" and running:
+        return False
+    return not truth.configuration.is_quorum(running)
 
 
 @claim("why.nobodyHasSteppedDown")

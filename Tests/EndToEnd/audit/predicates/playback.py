@@ -10,10 +10,11 @@ narrates("playback.preVote", "roleChanged", "", to="precandidate")
 narrates("playback.commits", "commitAdvanced", "node index=to")
 narrates("playback.rejects", "appendRejected", "node leader")
 narrates("playback.applied", "applied", "")
-narrates("playback.confirms", "answered", answer="result")
+narrates("playback.confirmsWrite", "answered", answer="result")
 narrates("playback.notLeader", "answered", answer="notLeader")
 narrates("playback.forwards", "proposalForwarded", "node leader=to")
 narrates("playback.splitVote", "termLost", "term")
+narrates("playback.termLost", "termLost", "term")
 narrates("playback.deletes", "conflictTruncated", "node index=through")
 
 # The screen's clock has whole milliseconds.
@@ -23,7 +24,7 @@ ROUNDING_MS = 1
 def has_just_happened(s: Sentence, truth: Truth, since_ms: int, until_ms: int) -> bool:
     """Whether a sentence's event is between two frames, and true of all nodes that it names."""
     events = [event for event in narrated(s, truth) if event["time_ms"] <= until_ms + ROUNDING_MS]
-    if s.key == "playback.splitVote" and s["term"] in truth.history.winners:
+    if s.key in ("playback.splitVote", "playback.termLost") and s["term"] in truth.history.winners:
         return False
     if s.key == "playback.applied":
         events = [event for event in events if event["to"] >= s["index"]]

@@ -52,9 +52,11 @@ struct WhyViewModel: Sendable {
             sentence =
                 WhyViewModel.crash(events[row.headline], in: world, l10n) ?? viewModel.sentence
         }
-        (style, cause, hasReason) = (viewModel.style, link.cause, link.explanation != nil)
-        let split: String? = race?.lostTerm.map { l10n.say("why.becauseTermWasLost", ["term": $0]) }
-        let reasons = [split, link.explanation].compactMap(\.self)
+        (style, cause) = (viewModel.style, link.cause)
+        let lost = LostTermExplainer(subject, in: world, player.history, l10n)
+        let retried: String? = race?.lostTerm.map { l10n.say("why.afterLostTerm", ["term": $0]) }
+        let reasons = [lost?.votes, retried, link.explanation].compactMap(\.self)
+        hasReason = link.explanation != nil || lost != nil
         let trigger =
             cause.kind == .outside ? link.author : WhyExplainer(l10n).cause(cause, of: subject)
         causeSentence = reasons.isEmpty ? trigger : reasons.joined(separator: " ")
@@ -67,8 +69,8 @@ struct WhyViewModel: Sendable {
         }
         // Leave out a decision that only repeats the row's own sentence.
         let headline = sentence
-        let order: [WhyStep] =
-            race.flatMap(ElectionExplainer(l10n).order).map { [WhyStep("", $0)] } ?? []
+        let timers: String? = lost?.rivalry ?? race.flatMap(ElectionExplainer(l10n).order)
+        let order: [WhyStep] = timers.map { [WhyStep("", $0)] } ?? []
         let departures: [WhyStep] = Self.departures(in: row, events, world, l10n)
         steps =
             order + decisions.filter { !$0.operands.isEmpty || $0.outcome != headline } + departures

@@ -1,0 +1,89 @@
+import RaftSim
+
+/// What keeps the cluster, or a part of it, from electing a leader or committing an entry. It
+/// depends only on faults and roles, so it stays the same from one term to the next.
+package enum Obstacle: Equatable, Sendable {
+    case tooFewRunning(NodeSet, Quorum)
+    /// A leader or candidate, and the voters that are cut off together with it.
+    case cutOff(NodeSet)
+
+    /// - Returns: nil if there is none. A log doesn't tell which nodes and links work.
+    package init?(in world: Simulation) {
+        guard world.source != .log else { return nil }
+        let running: NodeSet = world.runningNodes
+        // During a membership change, some nodes may need fewer voters than others.
+        if !world.hasRunningMajority, !running.contains(where: world.reachesMajority) {
+            let quorum: Quorum = world.clusterQuorum
+            self = .tooFewRunning(running.intersection(quorum.voters), quorum)
+            return
+        }
+        var side: NodeSet = []
+        for id in running where world.state(of: id).role ?? .follower != .follower {
+            guard !side.contains(id), !world.reachesMajority(id) else { continue }
+            let voters: NodeSet = world.reachable(from: id).intersection(
+                world.quorum(of: id).voters)
+            side = side.union([id]).union(NodeSet(voters.filter { !world.reachesMajority($0) }))
+        }
+        guard !side.isEmpty else { return nil }
+        self = .cutOff(side)
+    }
+
+    /// Whether it is in the way of all of some nodes. No nodes stand for the whole cluster.
+    func blocks(_ nodes: NodeSet) -> Bool {
+        switch self {
+        case .tooFewRunning: true
+        case .cutOff(let side): !nodes.isEmpty && nodes.subtracting(side).isEmpty
+        }
+    }
+
+    package func sentence(_ l10n: Localizer) -> String {
+        switch self {
+        case .cutOff(let side): return l10n.say("obstacle.cutOff", ["nodes": l10n.names(side)])
+        case .tooFewRunning(let running, let quorum):
+            guard !running.isEmpty else { return l10n.say("obstacle.noneRunning") }
+            guard quorum.outgoing == nil else { return l10n.say("obstacle.tooFewForBoth") }
+            return l10n.say(
+                "obstacle.tooFewRunning", count: running.count,
+                ["voters": quorum.voters.count, "needed": quorum.needed])
+        }
+    }
+}
+
+extension HeadlineClaim {
+    /// The nodes that its second line is about, if that has only a routine detail or is blank.
+    /// It is empty for a detail about the whole cluster, and nil for a reason.
+    var routineSubject: NodeSet? {
+        switch self {
+        case .campaign(let campaign): campaign.isRoutine ? [campaign.node] : nil
+        case .vote(let vote):
+            !vote.isCounted || vote.campaign.isRoutine ? [vote.campaign.node] : nil
+        case .contest(let rivals), .election(let rivals, _): NodeSet(rivals.map { $0.node })
+        case .backlog(let backlog): backlog.isRoutine ? [backlog.leader] : nil
+        case .write(let write): write.backlog.flatMap { $0.isRoutine ? [$0.leader] : nil }
+        case .happened(let event): event.node == .none ? [] : [event.node]
+        case .requests(let requests): [requests[0].node]
+        case .leader(let leader, _, _): [leader]
+        case .crash(_, let loss): loss.count == 0 ? [] : nil
+        case .event(let news): [.restarted, .termLost].contains(news.topic) ? [] : nil
+        case .nextTimeout, .leaderless: []
+        default: nil
+        }
+    }
+}
+
+extension CampaignProgress {
+    /// Whether it merely waits, as far as `rest` says.
+    fileprivate var isRoutine: Bool {
+        switch rest {
+        case .ownVote, .silence, .inFlight: true
+        case .isolated, .noMajority, .lost, .refused: false
+        }
+    }
+}
+
+extension UncommittedEntries {
+    /// Whether its first entry merely waits for the leader's disk.
+    fileprivate var isRoutine: Bool {
+        if case .acknowledgments(_, _, .ownWrite)? = open?.wait { committed == nil } else { false }
+    }
+}

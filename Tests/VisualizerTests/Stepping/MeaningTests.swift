@@ -1,0 +1,117 @@
+import Debugger
+import RaftSim
+import TerminalUI
+import TestSupport
+import Testing
+
+@testable import Narrators
+@testable import Visualizer
+
+@Suite("The headline says what an event means")
+struct MeaningTests {
+    private static let threeDown = "cluster nodes=5 seed=7\nrun 1s\ncrash n1\ncrash n2\ncrash n3"
+    private static let tooFew = "only 2 of 5 voters are running, but a majority is 3"
+    private static let minority =
+        "cluster nodes=5 seed=7\ncampaign n1\nrun 100ms\npartition n4 n5\nrun 400ms"
+
+    /// The different headlines of some seconds of playing.
+    private func headlines(playing script: String, for seconds: Int) throws -> [Headline] {
+        var viewer = try Viewer(script)
+        var seen: [Headline] = []
+        for _ in 0..<seconds * 5 {
+            viewer.watch(for: 0.2)
+            if seen.last != viewer.model.headline { seen.append(viewer.model.headline) }
+        }
+        return seen
+    }
+
+    @Test(
+        "while it plays, the second line holds the obstacle through every term",
+        arguments: [(threeDown, tooFew), (minority, "n4 and n5 cannot hear back from a majority")])
+    func obstacle(script: String, line: String) throws {
+        let seen: [Headline] = try headlines(playing: script, for: 20)
+        #expect(seen.count > 3 && Set(seen.map(\.more)) == [line], "\(seen)")
+    }
+
+    @Test("without an obstacle, it is blank")
+    func blank() throws {
+        let seen: [Headline] = try headlines(playing: "cluster nodes=3 seed=7", for: 20)
+        #expect(seen.count > 3 && Set(seen.map(\.more)) == [""], "\(seen)")
+    }
+
+    @Test("when paused, it replaces a routine detail, but not the other side's news")
+    func paused() throws {
+        var user = try Stepper(Self.threeDown)
+        #expect(user.model.headline.more == Self.tooFew)
+        let lines: [String] = user.stops(limit: 6) { $0.model.headline.more }
+        #expect(lines.allSatisfy { $0.contains("majority") }, "\(lines)")
+
+        user = try Stepper(Self.minority + "\npropose n1 put x 1")
+        #expect(user.model.headline.more.contains("acknowledgments"))
+    }
+
+    @Test("a round of pre-votes has a start and a result")
+    func preVote() throws {
+        var user = try Stepper("cluster nodes=5 seed=7 prevote=on")
+        let stops: [String] = user.stops(limit: 2, reading: \.headline)
+        #expect(stops == ["n2 starts a pre-vote for term 1", "n2 starts an election for term 1"])
+    }
+
+    @Test("a contested election of seven nodes with PreVote is short", arguments: 1...8)
+    func contest(seed: Int) throws {
+        var user = try Stepper(
+            "cluster nodes=7 seed=\(seed) prevote=on ordered=on\nrun 1s\ncrash leader\ntimers align"
+        )
+        let stops: [String] = user.stops(reading: \.headline)
+        #expect(stops.first?.hasPrefix("6 nodes are asking for pre-votes") == true)
+        let victory: Int = try #require(stops.firstIndex { $0.contains("leads term") })
+        #expect(victory < 18, "\(stops)")
+    }
+
+    @Test("a term is called split only if the votes would have been enough for one candidate")
+    func lostButNotSplit() throws {
+        let refused: [Headline] = try headlines(
+            playing:
+                "cluster nodes=5 seed=30 ordered=on\nrun 1s\ncrash n1\npropose leader put x 1\n"
+                + "run 100ms\ncrash leader\nisolate n2\ncampaign n2\nrestart n1\ncampaign n1",
+            for: 15)
+        #expect(refused.contains { $0.text == "Nobody can win term 2" }, "\(refused)")
+        let split: [Headline] = try headlines(
+            playing: "cluster nodes=3 seed=7 ordered=on\ntimers align", for: 10)
+        #expect(split.contains { $0.text.contains("split") }, "\(split)")
+    }
+
+    @Test("Why counts the votes of a lost term, and says how the rivals started")
+    func whyLost() throws {
+        var user = try Stepper(
+            "cluster nodes=7 seed=24 ordered=on\nrun 1s\ncampaign n1\ncampaign n2\ncampaign n3")
+        while user.headline != "Nobody wins term 2" { try #require(user.step()) }
+        let why = WhyViewModel(try #require(user.model.explainedRowNumber), in: user.model)
+        #expect(
+            why.causeSentence
+                == "n1 has 3 votes, n2 has 2 votes and n3 has 2 votes; a winner needs 4 of the 7 voters."
+        )
+        #expect(
+            why.steps.first?.text.hasSuffix("n1, n2 and n3 were told to campaign at 1.000s.")
+                == true)
+    }
+
+    @Test("an OK names its write")
+    func reply() throws {
+        let seen: [Headline] = try headlines(
+            playing: "cluster nodes=5 seed=7\nrun 1s\npropose leader put x 1", for: 15)
+        #expect(seen.contains { $0.text.contains("OK") && $0.text.hasSuffix("x=1") }, "\(seen)")
+    }
+
+    @Test(
+        "a proposal is named, and a batch is counted",
+        arguments: [
+            ("propose n2 get x", "A client sends get x to n2"),
+            ("propose n2 put x 1\npropose n2 put y 1", "A client sends 2 commands to n2"),
+        ])
+    func proposal(commands: String, headline: String) throws {
+        let user = try Stepper(
+            "cluster nodes=3 seed=7\ncampaign n1\nrun 1s\nfreeze n2\n" + commands)
+        #expect(user.headline == headline)
+    }
+}
