@@ -18,7 +18,7 @@ struct PredictionTests {
         ],
         "one vote per term, if isSafetyGuaranteed": [
             "ballot.cannotWin", "tally.cannotWin", "ballot.nobodyCanWin",
-            "event.termLost", "event.termLostAlike", "playback.splitVote",
+            "event.termLost", "event.termLostAlike", "playback.splitVote", "playback.termLost",
             "why.askForVotesAt", "why.noneCanWin", "why.someCanWin", "why.noneCanGetVotes",
             "why.candidateCannotWin",
         ],

@@ -20,8 +20,9 @@ struct StyleTests {
     func functionSizes() throws {
         var wrong: [String] = []
         for file in try SourceTree.shared.sources {
-            // One switch has a line for each action. Split up, it would no longer be exhaustive.
-            let limit = file.path.hasSuffix("/Model+Actions.swift") ? 80 : 60
+            // These have a case for each action or claim. Split up, they wouldn't be exhaustive.
+            let switches = ["/Model+Actions.swift": 80, "/HeadlineFormatter.swift": 150]
+            let limit = switches.first { file.path.hasSuffix($0.key) }?.value ?? 60
             for (start, count) in StyleTests.functions(in: file) where count > limit {
                 wrong.append("\(file.path):\(start): \(count) lines")
             }

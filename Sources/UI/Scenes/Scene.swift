@@ -8,8 +8,8 @@ import TerminalUI
 /// the longest form of a text that it has room for, and folds long logs.
 ///
 /// Logs are referenced rather than copied, and what grows with their length is worked out on
-/// request, so a scene is cheap enough to make for every frame. It never changes, and is a class only
-/// because every part of the table holds it.
+/// request, so a scene is cheap enough to make for every frame. It never changes, and is a class
+/// only because every part of the table holds it.
 package final class Scene: Localizing {
     package let l10n: Localizer
     package let glyphs: Glyphs

@@ -46,10 +46,11 @@ extension GroundTruth {
         case .applied(let index, let nodes):
             return nodes.allSatisfy { isUp($0) && node($0).peer.machine.position.index >= index }
         case .contest(let rivals):
+            let first: NodeID = rivals[0].node
             return rivals.allSatisfy(confirms)
                 && NodeSet(rivals.map(\.node))
                     == nodes {
-                        role($0) == role(rivals[0].node) && raft($0).term == raft(rivals[0].node).term
+                        role($0) == role(first) && raft($0).term == raft(first).term
                     }
         case .requests(let requests):
             let proposals: Int = events.count {

@@ -37,7 +37,7 @@ struct SplitVoteTests {
         press("c", on: &model)
         #expect(newest(model).contains("times out and becomes a candidate in term \(term + 1)"))
         let text = why(model)
-        #expect(text.contains("The votes of term \(term) were split, so"))
+        #expect(text.contains("Nobody won term \(term), so"))
         #expect(text.contains("timeout: ") || text.contains("expired first: "))
         #expect(text.contains("A candidate that has not won before its election timeout"))
         #expect(!text.contains("without hearing from a leader"))

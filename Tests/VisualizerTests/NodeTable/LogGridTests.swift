@@ -112,7 +112,7 @@ private struct GridReader {
     ) {
         let cells: [Cell] = band.rows.flatMap { y in columns.map { buffer[$0, y] } }
         let text = String(String.UnicodeScalarView(cells.map(\.scalar)))
-        let solid: Fill = isGray && model.hasTints ? .pale : .deep
+        let solid: Fill = isGray ? .pale : .deep
         let seen: Seen =
             if text.contains("!") {
                 .conflicting
@@ -142,9 +142,12 @@ private struct GridReader {
                 let first = Int(match.1)
             else { continue }
             let indices = first...(match.2.flatMap { Int($0) } ?? first)
+            // Some folds name only their last index.
+            let isEnd: Bool = row[..<match.range.lowerBound].last == model.glyphs.ellipsis
             expect(
                 axis.columns.contains {
-                    $0.indices == indices && ($0.x..<$0.end).overlaps(x..<x + match.0.count)
+                    (isEnd ? $0.indices.upperBound == first : $0.indices == indices)
+                        && ($0.x..<$0.end).overlaps(x..<x + match.0.count)
                 },
                 "the label \(indices) is above another column")
         }

@@ -123,8 +123,9 @@ struct TableMarkTests {
         let (axis, buffer) = (try #require(table.axis), screen(of: model))
         for (node, index) in [(2, 2), (2, 1), (3, 2)] {
             let cell = buffer[axis.middle(of: index), try #require(table.point(of: NodeID(node))).y]
-            #expect(cell.modifiers.fill == .deep)
-            #expect((cell.style == .term(1)) == (node == 2 && index == 2))
+            let isNamed: Bool = node == 2 && index == 2
+            #expect(cell.modifiers.fill == (isNamed ? .deep : .pale))
+            #expect((cell.style == .term(1)) == isNamed)
         }
         press("x", on: &model)
         #expect(model.focusedPage == nil)

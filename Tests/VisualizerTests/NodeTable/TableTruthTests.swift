@@ -61,7 +61,7 @@ struct TableTruthTests {
         let request = model.world.network.flightsInOrder.first { $0.message.to == NodeID(3) }
         model.setUp("drop m\(try #require(request).number)")
         #expect(try model.band(of: 3).contains("dropped"))
-        model.setUp("run until sent MsgAppend")
+        model.setUp("run until sent MsgApp")
         #expect(try !model.band(of: 3).contains("dropped"))
     }
 
@@ -110,16 +110,16 @@ struct TableTruthTests {
     @Test("a conflict keeps its command in a row of one line")
     func conflictInOneLine() throws {
         let model = model(
-            "cluster nodes=3 rules=paper election=1000; campaign n1; run 50ms; isolate n1; "
+            "cluster nodes=5 rules=paper election=1000; campaign n1; run 50ms; isolate n1; "
                 + "propose n1 put x 1; campaign n2; run 50ms; propose n2 put x 2; run 50ms",
-            height: 13)
+            height: 18)
         #expect(try model.band(of: 1).contains(/t1! ?x=1/))
     }
 
     @Test("three rivals have their columns beside a leader")
     func rivalsOfLeader() throws {
         let model = model(
-            "cluster nodes=5; campaign n4; run 99ms; campaign n1; campaign n3; campaign n5; run 1ms",
+            "cluster nodes=5; campaign n4; run 99ms; campaign n1; campaign n3; campaign n5",
             width: 120, height: 40)
         let rivals: [NodeID] = try model.table.hubs.compactMap(\.campaign?.campaign.candidate)
         #expect(rivals == [1, 3, 5].map { NodeID($0) })

@@ -51,7 +51,7 @@ struct PlaybackTests {
 
     private func check(_ viewer: Viewer, _ story: Comment) {
         for shown in viewer.shown.dropLast() where !shown.wasCutShort {
-            let text = shown.headline.text + shown.headline.more
+            let text = shown.headline.text
             #expect(
                 shown.seconds + 1.5 * Viewer.frame >= Double(text.count) / 20, "\(text): \(story)")
         }
@@ -71,7 +71,7 @@ struct PlaybackTests {
         #expect(viewer.model.headline == Headline(text: "n4 wins the election for term 1"))
     }
 
-    @Test("an action shows at once, and the two lines return when its story is over")
+    @Test("an action shows at once, and the state returns when its story is over")
     func write() throws {
         var viewer = try Viewer(Self.led)
         viewer.act("propose leader put x 1")
@@ -79,7 +79,7 @@ struct PlaybackTests {
         #expect(
             viewer.sentences == [
                 "A client asks n4 to set x to 1", "n4 commits entry 2",
-                "n4 replies \"OK\" to the client",
+                "n4 replies \"OK\" for x=1",
                 "n1, n2, n3 and n5 have applied entry 2",
             ])
         #expect(viewer.shown.dropFirst(5).map(\.headline.text) == ["n4 leads, and all logs match"])

@@ -10,6 +10,8 @@ struct Viewer {
         let headline: Headline
         /// The number of the main event that it tells.
         var event: Int?
+        /// Whether it describes a cluster in which nothing is under way.
+        var isState = false
         var seconds: Double = 0
         var wasCutShort = false
     }
@@ -19,7 +21,7 @@ struct Viewer {
     var model: Model
     private(set) var shown: [Shown] = []
 
-    var sentences: [String] { shown.filter { $0.headline.more.isEmpty }.map(\.headline.text) }
+    var sentences: [String] { shown.filter { !$0.isState }.map(\.headline.text) }
 
     /// Opens a script at its end, and presses some keys and then the one that plays.
     init(_ script: String, keys: String = "") throws {
@@ -35,8 +37,10 @@ struct Viewer {
 
     private mutating func look() {
         let headline: Headline = model.shownHeadline(model.l10n)
-        guard headline != shown.last?.headline else { return }
+        // The second line stays for as long as an obstacle does, and is read only once.
+        guard headline.text != shown.last?.headline.text else { return }
         var next = Shown(headline: headline)
+        if case .state? = model.playback.commentary { next.isState = true }
         if case .event(let told)? = model.playback.commentary { next.event = told.event.number }
         // An action is told at once. If another node does the same in that instant, the next frame
         // adds it to the sentence, which the user then reads in its longer form.

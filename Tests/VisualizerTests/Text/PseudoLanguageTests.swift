@@ -100,6 +100,10 @@ struct PseudoLanguageTests {
         // A crash by key is reported as the equivalent script command.
         let data = PseudoLanguageTests.data(of: screen.session).union(typed.map(String.init))
             .union(["keep"])
-        #expect(PseudoLanguage.english(in: text, data: data) == [], "\(text)")
+        // A cell may cut a value short.
+        let english = PseudoLanguage.english(in: text, data: data).filter { word in
+            !(text.contains(word + "…") && data.contains { $0.hasPrefix(word) })
+        }
+        #expect(english == [], "\(text)")
     }
 }

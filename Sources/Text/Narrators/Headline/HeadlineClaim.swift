@@ -106,6 +106,8 @@ package enum HeadlineClaim: Sendable {
     ) {
         if let write = WriteClaim(subject, in: world, access) {
             self = .write(write)
+        } else if case let requests = world.requests(sentWith: subject), !requests.isEmpty {
+            self = .requests(requests)
         } else if let news = HeadlineEvent(about: subject, in: world, events),
             news.holds(in: world, access)
         {
@@ -122,8 +124,6 @@ package enum HeadlineClaim: Sendable {
             world.isDeposed(subject.node)
         {
             self = .staleVictory(subject, change.term)
-        } else if case let requests = world.requests(sentWith: subject), !requests.isEmpty {
-            self = .requests(requests)
         } else {
             self = .happened(subject)
         }

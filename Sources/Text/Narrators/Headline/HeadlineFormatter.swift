@@ -411,10 +411,9 @@ package struct HeadlineFormatter: Localizing {
         case .acknowledgments(let nodes, let quorum, let next):
             let tally = QuorumFormatter(l10n).tally(.acknowledgments, from: nodes, of: quorum)
             more = say(
-                range.count > 1
-                    ? "headline.firstEntryTally"
-                    : namesLeader ? "headline.leaderTally" : "headline.entryTally",
-                ["tally": tally, "node": leader])
+                range.count == 1 ? "headline.entryTally" : "headline.firstEntryTally",
+                ["tally": tally])
+            if namesLeader { more = say("headline.leaderTally", ["tally": tally, "node": leader]) }
             // A joint tally fills the line by itself.
             if quorum.outgoing == nil { more += clause(next, of: leader) }
         }

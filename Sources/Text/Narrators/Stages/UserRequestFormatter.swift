@@ -50,6 +50,12 @@ package struct UserRequestFormatter: Localizing {
         guard requests.count == 1 else {
             return l10n.say("event.commandsProposed", ["count": requests.count, "node": node])
         }
+        if case .payload(let payload) = requests[0].command,
+            let put = CommandFormatter(l10n).assignment(payload)
+        {
+            return l10n.say(
+                "event.putProposed", ["key": put.key, "value": put.value, "node": node])
+        }
         let command: String = UserRequestFormatter(requests[0], l10n).command
         return l10n.say("headline.sends", ["command": command, "node": node])
     }

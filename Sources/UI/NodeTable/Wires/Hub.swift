@@ -61,17 +61,21 @@ struct HubPlanner {
         let hasLeader: Bool =
             others.contains { scene.leaders.contains($0.node) && $0.hasWires }
             || rivals.contains { $0.isActive && Self.hasCaveat($0.node, in: scene) }
-        // Below a wall, the titles share their row with its words, so past campaigns have none.
-        let isBelowWall: Bool = side != scene.sides.first
         rivals.removeAll { hub in
             let id: Int? = hub.campaign?.campaign.id
-            let isPast: Bool = hub.isPast && id != selected
             let hasReturned: Bool =
                 Self.hasReturned(hub, in: scene) && id != scene.cursor.ballot?.campaign
-            let isOldNews: Bool = hasLeader && (isPast || hasReturned) || isBelowWall && isPast
-            return isOldNews || !shown.contains(hub.node)
+            return hasLeader && (hub.isPast && id != selected || hasReturned)
         }
-        omitted = campaigns.map(\.campaign).filter { !shown.contains($0.candidate) }
+        // Below a wall, the titles share their row with its words, so past campaigns have none.
+        let isBelowWall: Bool = side != scene.sides.first
+        let kept: Int? = selected
+        func lacksRoom(_ hub: Hub) -> Bool {
+            !shown.contains(hub.node)
+                || isBelowWall && hub.isPast && hub.campaign?.campaign.id != kept
+        }
+        omitted = rivals.filter(lacksRoom).compactMap(\.campaign?.campaign)
+        rivals.removeAll(where: lacksRoom)
         let wanted: [Hub] = others.filter {
             $0.hasWires || rivals.isEmpty && scene.leaders.contains($0.node)
         }

@@ -125,7 +125,16 @@ struct PaneCacheKey: Equatable {
         case .why where selection.focus != .log: selection.node = nil
         case .messages where selection.side == .messages:
             (selection.node, selection.row, selection.rowKey) = (nil, nil, nil)
+        case .history where model.hasPlainHistory: selection.node = nil
         case .why, .messages, .snapshots, .history, .log: break
         }
+    }
+}
+
+extension Model {
+    /// Whether nothing in History but its title depends on the selected node.
+    var hasPlainHistory: Bool {
+        selection.focus == .nodes && !selection.isNodeLookedAt && !wantsLadder
+            && selectedCampaign == nil
     }
 }

@@ -33,15 +33,17 @@ struct PanesView: ModelLocalizing {
             let key = PaneCacheKey(of: slot.pane, in: model)
             let old = cache.pane(at: slot, key: key)
             let question = slot.pane == .why ? WhyQuestion.missing(in: present) : nil
-            if let old, old.question == question { return old }
+            if let old, old.question == question {
+                if slot.pane == .history, model.hasPlainHistory {
+                    buffer.fill(slot.rect.row(0))
+                    renderTitle(of: slot, nil, on: &buffer)
+                }
+                return old
+            }
             new.insert(slot.pane)
             let why = slot.pane == .why ? WhyView(model: present, saying: old?.why) : nil
             if cache.screen != nil { buffer.fill(slot.rect) }
-            if let names = ViewNames(of: slot, layout, in: model) {
-                names.render(for: title(of: slot, why), on: &buffer)
-            } else if layout.isTitled(slot.pane) {
-                _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
-            }
+            renderTitle(of: slot, why, on: &buffer)
             let marks = renderContents(of: slot, why, on: &buffer)
             return PaneCache.Entry(
                 slot: slot, key: key, why: why?.viewModel, question: question,
@@ -49,6 +51,16 @@ struct PanesView: ModelLocalizing {
         }
         cache.store(panes, new: new, on: buffer)
         renderStatus(on: &buffer)
+    }
+
+    private func renderTitle(
+        of slot: ScreenLayout.Slot, _ why: WhyView?, on buffer: inout ScreenBuffer
+    ) {
+        if let names = ViewNames(of: slot, layout, in: model) {
+            names.render(for: title(of: slot, why), on: &buffer)
+        } else if layout.isTitled(slot.pane) {
+            _ = title(of: slot, why).render(in: slot.rect, on: &buffer)
+        }
     }
 
     private func title(of card: CardView) -> PaneFrame {

@@ -55,11 +55,12 @@ struct WhyViewModel: Sendable {
         (style, cause) = (viewModel.style, link.cause)
         let lost = LostTermExplainer(subject, in: world, player.history, l10n)
         let retried: String? = race?.lostTerm.map { l10n.say("why.afterLostTerm", ["term": $0]) }
-        let reasons = [lost?.votes, retried, link.explanation].compactMap(\.self)
+        let reasons = [retried, link.explanation].compactMap(\.self)
         hasReason = link.explanation != nil || lost != nil
         let trigger =
             cause.kind == .outside ? link.author : WhyExplainer(l10n).cause(cause, of: subject)
-        causeSentence = reasons.isEmpty ? trigger : reasons.joined(separator: " ")
+        let causes: [String] = reasons.isEmpty ? [trigger] : reasons
+        causeSentence = ((lost.map { [$0.votes] } ?? []) + causes).joined(separator: " ")
         let facts = WhyViewModel.facts(of: row.withoutViolation(in: events), events)
         let decisions = facts.map {
             DecisionExplainer(
