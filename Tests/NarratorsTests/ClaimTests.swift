@@ -304,8 +304,8 @@ private struct Audit {
         case .deletion(_, let lost, _): doomed.formUnion(lost.compactMap(\.position))
         default: break
         }
-        let news = HeadlineTopic.newest(in: truth.events, of: truth.world, access)
-        let number = news.flatMap { $0.topic.isLasting ? nil : $0.event.number }
+        let news = HeadlineEvent.lastStop(in: truth.events, truth.world, access)
+        let number = news.flatMap { $0.topic == .pending ? nil : $0.event.number }
         if let number, !isShowing || number != shown.last {
             // Commands at one instant may undo each other, and so restore an earlier headline.
             let isSameInstant = news?.event.time == truth.world.now

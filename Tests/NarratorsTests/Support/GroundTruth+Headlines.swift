@@ -33,7 +33,7 @@ extension GroundTruth {
                 && voters.allSatisfy {
                     hardState($0).term != term || hardState($0).vote == news.event.node
                 }
-        case .campaign(let campaign): return confirms(campaign)
+        case .campaign(let campaign, _): return confirms(campaign)
         case .vote(let vote):
             let (id, term) = (vote.campaign.node, vote.campaign.term)
             let hasGranted = events.reversed().contains {

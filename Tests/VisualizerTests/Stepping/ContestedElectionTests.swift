@@ -52,7 +52,7 @@ struct ContestedElectionTests {
         _ = user.step()
         let text = screen(of: user.model).text
         let events = user.model.history.events[first...]
-        let defeats = events.filter { HeadlineTopic($0) == .cannotWin }
+        let defeats = events.filter { $0.news.topic == .cannotWin }
         #expect(defeats.count == 3 && text.ranges(of: "resets its timer").count == 3, "\(text)")
         let resets = events.filter {
             if case .fact(.election(.timerReset)) = $0.kind { true } else { false }

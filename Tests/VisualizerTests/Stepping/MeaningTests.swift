@@ -93,6 +93,16 @@ struct MeaningTests {
         #expect(starts.hasSuffix("n1, n2 and n3 were told to campaign at 1.000s."))
     }
 
+    @Test("a stop doesn't announce an election that an earlier one has told")
+    func oldElection() throws {
+        var user = try Stepper(
+            "cluster nodes=5 seed=11 ordered=on\nrun 1s\ncrash n1\ncrash n2\nisolate n3\n"
+                + "run until n3.term == 2\npropose leader put x 1")
+        let stops: [String] = user.stops(limit: 8, reading: \.headline)
+        #expect(!stops.contains("n3 starts an election for term 2"), "\(stops)")
+        #expect(stops.contains("The write x=1 is not committed yet"), "\(stops)")
+    }
+
     @Test("an OK names its write")
     func reply() throws {
         let seen: [Headline] = try headlines(

@@ -26,18 +26,6 @@ package enum Milestone: UInt8, Hashable, Sendable {
         }
     }
 
-    /// Whether it takes the headline even from more important news of an earlier step at its
-    /// instant.
-    package var replacesEarlierNews: Bool {
-        switch self {
-        case .voteGranted, .voteCounted, .leaderAnnounced, .probeSent, .rejectedAsMissing,
-            .rejectedForTerm, .retrySent, .matchSent, .repaired, .commitLearned, .commitReported,
-            .commitSaved:
-            true
-        default: false
-        }
-    }
-
     /// Whether it marks a message that a leader sends after its election or during a repair.
     package var isLeadersMessage: Bool {
         switch self {

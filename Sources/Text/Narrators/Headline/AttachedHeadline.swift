@@ -15,7 +15,7 @@ struct AttachedHeadline: Localizing {
             return format.headline(claim, in: world)
         }
         let news = (subject.map { [$0] } ?? Array(step)).compactMap { event in
-            HeadlineTopic(event).map { HeadlineEvent(topic: $0, event: event) }
+            event.news.topic.map { HeadlineEvent(topic: $0, event: event) }
         }
         let ranked = news.sorted { $0.topic.rawValue < $1.topic.rawValue }
         if let claim = ranked.lazy.compactMap(claim).first {
@@ -50,7 +50,7 @@ struct AttachedHeadline: Localizing {
     /// If the rules allow the next step, says that only the code has yet to take it.
     private func headline(ofState claim: HeadlineClaim) -> Headline {
         var headline = HeadlineFormatter(l10n).headline(claim, in: world)
-        if case .campaign(let campaign) = claim, world.isUnpromoted(campaign.node) {
+        if case .campaign(let campaign, _) = claim, world.isUnpromoted(campaign.node) {
             headline.more = say("live.notPromotedShort")
         }
         if case .backlog(let backlog) = claim, let first = backlog.open?.first.position,
@@ -86,21 +86,8 @@ struct AttachedHeadline: Localizing {
     }
 
     private func stateClaim(isTimeout: Bool) -> HeadlineClaim? {
-        let states = world.states
         let leaders = world.leaders
-        let campaigns = states.compactMap { CampaignProgress(of: $0.id, in: world) }.filter {
-            switch $0.rest {
-            // Once it is no news, a campaign that gets nowhere matters less than the leader.
-            case .isolated, .noMajority, .lost: isTimeout || world.currentLeader == nil
-            default: true
-            }
-        }
-        if let term = campaigns.map({ $0.term }).max(), term > leaders.first?.term ?? 0 {
-            let rivals = campaigns.filter { $0.term == term }
-            let candidates = rivals.filter { !$0.isPreVote }
-            return candidates.count > 1
-                ? .contest(candidates) : .campaign(candidates.first ?? rivals[0])
-        }
+        if let claim = HeadlineClaim.election(in: world, hasJustStarted: isTimeout) { return claim }
         if let claim = HeadlineClaim.challengedLeadership(in: world) { return claim }
         guard leaders.count == 1 else { return nil }
         let leader = world.state(of: leaders[0].id)

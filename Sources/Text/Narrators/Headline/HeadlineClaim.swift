@@ -23,7 +23,8 @@ package enum HeadlineClaim: Sendable {
     case reconnection(HeadlineEvent, FollowerLag?)
     case held(from: NodeID, to: NodeID)
     case victory(HeadlineEvent, voters: NodeSet)
-    case campaign(CampaignProgress)
+    /// - Parameter isNew: whether its start is the news.
+    case campaign(CampaignProgress, isNew: Bool)
     case vote(VoteClaim)
     case stepDown(StepDownAnswer)
     /// Several candidates or several pre-candidates for one term.
@@ -75,26 +76,24 @@ package enum HeadlineClaim: Sendable {
         at subject: StopSubject? = nil
     ) {
         if let news = subject?.news {
-            self.init(about: news, world, access, events)
+            self = HeadlineClaim(about: news, world, access, events)
             return
         }
-        guard let news = HeadlineTopic.newest(in: events, of: world, access) else {
-            self = Self.state(of: world, access)
-            return
+        if let news = HeadlineEvent.lastStop(in: events, world, access) {
+            let claim = HeadlineClaim(news, world, access, events)
+            // At the last change before a lull, an earlier step's news would pass for this step's.
+            if subject == nil || subject?.event.step == news.event.step || claim.tellsOutcome {
+                self = claim
+                return
+            }
         }
-        self.init(news, world, access, events)
-        // At the last change before a lull, an earlier step's news would pass for this step's.
-        if let change = subject?.event, news.event.step != change.step, !sumsUp {
-            self = Self.state(of: world, access)
-        }
+        self = Self.workUnderWay(in: world, access) ?? Self.state(of: world, access)
     }
 
-    /// Whether it says how things stand after its news, rather than what the news was.
-    private var sumsUp: Bool {
+    /// Whether it says what has come of its news, rather than what the news was.
+    private var tellsOutcome: Bool {
         switch self {
-        case .applied, .backlog, .campaign, .contest, .deletion(_, _, hasCaughtUp: true), .held,
-            .transfer, .stalledTransfer, .readWaits, .readResult:
-            true
+        case .applied, .deletion(_, _, hasCaughtUp: true), .readResult: true
         case .stage(.announcement(let announcement)): !announcement.followers.isEmpty
         default: false
         }
@@ -111,14 +110,7 @@ package enum HeadlineClaim: Sendable {
         } else if let news = HeadlineEvent(about: subject, in: world, events),
             news.holds(in: world, access)
         {
-            // A restart with an empty disk is told as the loss of that disk.
-            let newest: HeadlineEvent? =
-                news.topic == .restarted ? HeadlineTopic.newest(in: events, of: world, access) : nil
-            if let loss = newest, loss.topic == .wiped, loss.event.node == subject.node {
-                self.init(loss, world, access, events)
-            } else {
-                self.init(news, world, access, events)
-            }
+            self.init(news, world, access, events)
         } else if case .fact(.election(.roleChanged(let change))) = subject.kind,
             world.leads(subject.node, in: change.term), change.to == .leader,
             world.isDeposed(subject.node)
@@ -137,6 +129,8 @@ package enum HeadlineClaim: Sendable {
             self = .stepDown(answer)
             return
         }
+        let wipe: HeadlineEvent? = news.wipe(in: events)
+        let news: HeadlineEvent = wipe.flatMap { $0.holds(in: world, access) ? $0 : nil } ?? news
         let claim: Self = Self.claim(news, world, access).onlyNewCommits(events)
         self =
             Self.snapshot(interruptedBy: news, in: world).map { .interruption(claim, $0) } ?? claim
@@ -164,7 +158,7 @@ package enum HeadlineClaim: Sendable {
     private func onlyNewCommits(_ events: Window<Event>) -> Self {
         guard case .commit(let leader, let range, let holders) = self, range.count > 1
         else { return self }
-        let earlier = events.suffix(HeadlineTopic.searchLimit).compactMap { event -> LogIndex? in
+        let earlier = events.suffix(HeadlineEvent.searchLimit).compactMap { event -> LogIndex? in
             guard event.node != leader,
                 case .fact(.leader(.commitAdvanced(_, let to, _, _))) = event.kind
             else { return nil }
@@ -225,20 +219,12 @@ package enum HeadlineClaim: Sendable {
             return .victory(news, voters: world.votes(for: node.id)?.granted ?? raft.grants)
         case .asksFirst, .campaigns:
             guard let own = CampaignProgress(of: node.id, in: world) else { return nil }
-            let rivals = CampaignProgress.all(raft.role, in: world).filter { $0.term == own.term }
-            guard rivals.count > 1 else { return .campaign(own) }
-            let isLost: Bool = !own.isPreVote && world.nobodyCanWin(own.term)
-            return isLost ? .election(rivals, canWin: []) : .contest(rivals)
+            var isNew = false
+            if case .fact(.election(.roleChanged)) = news.event.kind { isNew = true }
+            return race(of: own, isNew: isNew, in: world)
         case .pending: return .backlog(UncommittedEntries(of: raft, in: world))
-        case .handsOver where !world.reachable(from: node.id).contains(raft.transferee):
-            return .stalledTransfer(from: node.id, to: raft.transferee)
-        case .handsOver:
-            let match = raft.progress(of: raft.transferee)?.match
-            return .transfer(
-                from: node.id, to: raft.transferee, isCaughtUp: match == raft.log.entries.lastIndex)
-        case .readWaits:
-            let acknowledged = raft.reads.waiting.first?.followers ?? []
-            return .readWaits(node.id, acknowledged: acknowledged, raft.quorum)
+        case .handsOver: return transfer(at: raft, in: world)
+        case .readWaits: return waitingRead(at: raft)
         default: return claim(aboutEntries: news, at: node, world, access)
         }
     }
@@ -294,7 +280,7 @@ package enum HeadlineClaim: Sendable {
 
     // MARK: When there is no news
 
-    private static func state(of world: Simulation, _ access: SimulatorAccess) -> Self {
+    static func state(of world: Simulation, _ access: SimulatorAccess) -> Self {
         if let claim = challengedLeadership(in: world) { return claim }
         guard let node = world.currentLeader.flatMap(world.node) else {
             return withoutLeader(in: world)

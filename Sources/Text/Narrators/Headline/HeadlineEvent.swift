@@ -14,21 +14,6 @@ package struct HeadlineEvent: Sendable {
         return event.node
     }
 
-    /// A stage of an election or a repair is a stop of its own, so it replaces even more important
-    /// news from an earlier step at its instant.
-    fileprivate func isStage(after earlier: Event) -> Bool {
-        event.milestone?.replacesEarlierNews == true && event.step > earlier.step
-    }
-
-    fileprivate var isAboutOneVoter: Bool {
-        switch event.kind {
-        case .fact(.election(.voteGranted)), .fact(.election(.voteRefused)),
-            .fact(.election(.voteIgnored)):
-            true
-        default: topic == .givesUp
-        }
-    }
-
     /// Whether the topic's texts describe the present. Nodes are read field by field here, because
     /// this runs for every frame and a copy of a node is large.
     func holds(in world: Simulation, _ access: SimulatorAccess) -> Bool {
@@ -159,7 +144,7 @@ package struct HeadlineEvent: Sendable {
 extension HeadlineEvent {
     /// - Returns: nil if no topic's texts would tell this very event.
     init?(about subject: Event, in world: Simulation, _ events: Window<Event>) {
-        guard let topic = HeadlineTopic(subject), subject.milestone != .voteLost else { return nil }
+        guard let topic = subject.news.topic, subject.milestone != .voteLost else { return nil }
         // A node that works through its queue may commit several times in one step.
         let sameStep = events.reversed().drop { $0.number >= subject.number }.prefix {
             $0.step == subject.step
@@ -170,106 +155,43 @@ extension HeadlineEvent {
         // A vote that can no longer count would be told as the state of the campaign.
         if subject.milestone == .voteGranted, VoteClaim(self, in: world) == nil { return nil }
     }
-}
 
-extension HeadlineTopic {
     /// How many events to search backward.
     static let searchLimit = 512
 
-    /// The most important news of the latest moment that has any.
-    ///
-    /// Brief news lasts for at most two heartbeat intervals, or until later news replaces it.
-    static func newest(in events: Window<Event>, of world: Simulation, _ access: SimulatorAccess)
+    /// The news of the last stop, if it still holds. It lasts for two heartbeat intervals at most.
+    static func lastStop(in events: Window<Event>, _ world: Simulation, _ access: SimulatorAccess)
         -> HeadlineEvent?
     {
-        let span = world.options.tick * (2 * world.options.heartbeat)
-        var best: HeadlineEvent?
-        var later: HeadlineEvent?
-        for index in (max(events.startIndex, events.endIndex - searchLimit)..<events.endIndex)
-            .reversed()
-        {
-            let event = events[index]
-            // The user expects to see the last action, even if no time has passed since another.
-            // A wipe is part of the restart that follows it.
-            if let best,
-                best.event.time != event.time
-                    || events[index + 1].isAction
-                        && (best.topic != .restarted || event.kind != .cluster(.wiped))
-            {
-                return best
-            }
-            if let best, best.isStage(after: event) { return best }
-            guard let topic = HeadlineTopic(event) else { continue }
-            let isReplaced =
-                later.map {
-                    $0.event.time != event.time || $0.topic.rawValue < topic.rawValue
-                        || $0.isStage(after: event)
-                } ?? false
-            guard topic.isLasting || !isReplaced && world.now - event.time <= span,
-                !events.isReordering(at: index, in: world)
-            else { continue }
-            let news = HeadlineEvent(topic: topic, event: event)
-            if !isReplaced, !topic.endsWithNews { later = news }
-            // A later stage makes an earlier one old news.
-            if topic == .stage, best?.topic == .stage { continue }
-            // Stepping stops at each voter, even if several decide at the same moment.
-            if let best, best.isAboutOneVoter, news.isAboutOneVoter, best.event.step != event.step {
-                continue
-            }
-            // On a tie the earliest event wins, and the later ones are merged into it.
-            if best.map({ topic.rawValue <= $0.topic.rawValue }) ?? true,
-                news.holds(in: world, access)
-            {
-                best = HeadlineEvent(
-                    topic: topic, event: best.flatMap { event.merged(with: $0.event) } ?? event)
-            }
+        let span: Duration = world.options.tick * (2 * world.options.heartbeat)
+        let oldest: Int = max(events.startIndex, events.endIndex - Self.searchLimit)
+        var end: Int = events.endIndex
+        for start in (oldest..<end).reversed() {
+            guard world.now - events[start].time <= span else { break }
+            // An action has the number of the step before it.
+            let beginsMove: Bool =
+                start == oldest || events[start].step != events[start - 1].step
+                || events[start].news.isAction
+            guard beginsMove else { continue }
+            defer { end = start }
+            guard let subject = MoveNews(in: Array(events[start..<end])).subject() else { continue }
+            let news = HeadlineEvent(about: subject, in: world, events)
+            return news?.holds(in: world, access) == true ? news : nil
         }
-        return best
+        return nil
     }
-}
 
-extension Window<Event> {
-    /// Whether an event rejects an AppendEntries that had merely overtaken an earlier one.
-    fileprivate func isReordering(at index: Int, in world: Simulation) -> Bool {
-        let node = self[index].node
-        guard case .fact(.follower(.appendRejected)) = self[index].kind,
-            self[index].milestone == nil,
-            case .network(.delivered(let rejected, _, let leader)) =
-                event(numbered: self[index].cause)?.kind
-        else { return false }
-        // A message that the user was holding at the time does not count as overtaken.
-        func wasOvertaken(_ number: Int) -> Bool {
-            number < rejected
-                && !self[index...].contains {
-                    if case .network(.released(number)) = $0.kind { true } else { false }
-                }
+    /// A restart with an empty disk is told as the loss of that disk.
+    func wipe(in events: Window<Event>) -> HeadlineEvent? {
+        guard topic == .restarted else { return nil }
+        let wipe: Event? = events.reversed().prefix { $0.time == event.time }.first {
+            $0.node == event.node && $0.kind == .cluster(.wiped)
         }
-        let isInFlight = world.network.flights.contains {
-            $0.message.to == node && $0.message.from == leader && $0.message.kind == .append
-                && !$0.isHeld && wasOvertaken($0.number)
-        }
-        return isInFlight
-            || self[index...].contains { event in
-                switch event.kind {
-                case .network(.delivered(let number, .append, leader)):
-                    event.node == node && wasOvertaken(number)
-                case .network(.lost(let number, .append, leader, node, _)): wasOvertaken(number)
-                default: false
-                }
-            }
+        return wipe.map { HeadlineEvent(topic: .wiped, event: $0) }
     }
 }
 
 extension Event {
-    fileprivate var isAction: Bool {
-        switch kind {
-        case .order, .network(.partitioned), .network(.isolated), .network(.healed),
-            .network(.rejoined), .network(.linkChanged), .network(.held):
-            cause == 0
-        default: false
-        }
-    }
-
     /// Merges this commit with a later one by the same node at the same moment.
     /// - Returns: nil for any other two events.
     fileprivate func merged(with later: Event) -> Event? {

@@ -102,7 +102,13 @@ package struct HeadlineFormatter: Localizing {
         case .held(let from, let to): return headline(.held, [("from", from), ("to", to)])
         case .victory(let news, let voters):
             return headline(news, count: voters.count, [("grants", l10n.names(voters))])
-        case .campaign(let campaign): return headline(campaign)
+        case .campaign(let campaign, let isNew):
+            var headline: Headline = headline(campaign)
+            guard !isNew else { return headline }
+            headline.text = say(
+                campaign.isPreVote ? "headline.isPreCandidate" : "headline.isCandidate",
+                ["node": campaign.node, "term": campaign.term])
+            return headline
         case .vote(let vote): return headline(vote)
         case .contest(let rivals): return headline(among: rivals)
         case .commit(let leader, let range, let holders):
@@ -141,7 +147,7 @@ package struct HeadlineFormatter: Localizing {
             return headline
         case .stepDown(let vote):
             let explained: Event = vote.isGranted ? vote.stepDown : vote.answer
-            let reason: Headline? = HeadlineTopic(explained).map {
+            let reason: Headline? = explained.news.topic.map {
                 headline(HeadlineEvent(topic: $0, event: explained))
             }
             return Headline(text: vote.sentence(l10n), more: reason?.more ?? "")
@@ -521,7 +527,7 @@ package struct HeadlineFormatter: Localizing {
     /// The state of a cluster in which nothing has happened yet.
     package func commentary(_ world: Simulation) -> String {
         guard let access = world.access else { return ObservedNarrator(l10n).leadership(world) }
-        return headline(HeadlineClaim(of: world, access, Window())).text
+        return headline(HeadlineClaim.state(of: world, access)).text
     }
 
     /// Describes the candidates of one term, or the pre-candidates.

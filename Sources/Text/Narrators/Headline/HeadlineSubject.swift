@@ -12,7 +12,7 @@ package enum HeadlineSubject: Sendable {
             self = .thisStep
             return
         }
-        guard let news = HeadlineTopic.newest(in: events, of: world, access)?.event else {
+        guard let news = HeadlineEvent.lastStop(in: events, world, access)?.event else {
             self = .state
             return
         }

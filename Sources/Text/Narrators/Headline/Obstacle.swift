@@ -54,7 +54,7 @@ extension HeadlineClaim {
     /// It is empty for a detail about the whole cluster, and nil for a reason.
     var routineSubject: NodeSet? {
         switch self {
-        case .campaign(let campaign): campaign.isRoutine ? [campaign.node] : nil
+        case .campaign(let campaign, _): campaign.isRoutine ? [campaign.node] : nil
         case .vote(let vote):
             !vote.isCounted || vote.campaign.isRoutine ? [vote.campaign.node] : nil
         case .contest(let rivals), .election(let rivals, _): NodeSet(rivals.map { $0.node })

@@ -268,7 +268,7 @@ extension Event {
     package var level: Detail? {
         if milestone?.isStory == true { return .story }
         // Each candidate's defeat resets its timer, which explains who campaigns next.
-        if isRepeat, HeadlineTopic(self) != .cannotWin { return .messages }
+        if isRepeat, news.topic != .cannotWin { return .messages }
         switch kind {
         case .observed(.noted): return nil
         // Settings that precede the first step are setup, not history.

@@ -117,12 +117,12 @@ package struct Timeline: Sendable {
     private mutating func thin(_ l10n: Localizer) {
         let (old, all) = (rows, events)
         let middle = old[old.count / 2].moves.lowerBound
-        turningPoints.removeAll { $0.moves < middle && !$0.event.kind.isTurningPoint }
+        turningPoints.removeAll { $0.moves < middle && !$0.event.news.isTurningPoint }
         // The kept events get fresh indexes, so that no index is ever reused.
         events.restart(at: all.endIndex)
         rows = []
         for (offset, row) in old.enumerated() {
-            let isTurn = all[row.row.headline].kind.isTurningPoint
+            let isTurn = all[row.row.headline].news.isTurningPoint
             if isTurn || offset >= old.count / 2 { append(row.row, of: all, moves: row.moves) }
         }
         maxRows = max(maxRows, rows.count + rows.count / 4)
@@ -185,20 +185,5 @@ package struct Timeline: Sendable {
             keep(row, of: events, moves: start...end, l10n)
         }
         processedMoves = moves
-    }
-}
-
-extension Event.Kind {
-    /// Whether this event is kept however old it is. Commits are not: there are thousands of them.
-    fileprivate var isTurningPoint: Bool {
-        switch self {
-        case .fact(.election(.roleChanged(let change))): change.to != .follower
-        case .order(.crashed), .order(.restarted), .violated, .order(.broke), .order(.wentOn),
-            .fact(.follower(.conflictTruncated)):
-            true
-        case .observed(.became(let role, _)): role != .follower
-        case .observed(.killed), .observed(.started), .observed(.misstep): true
-        default: false
-        }
     }
 }

@@ -25,8 +25,8 @@ package struct MainEvent: Sendable {
     init?(in move: [Event], hasWorkload: Bool) {
         guard let trigger = move.first else { return nil }
         let news = MoveNews(in: move)
-        let best: Event? = news.subject { $0.mainKind(hasWorkload: hasWorkload) != nil }
-        let bestKind: Kind? = best?.mainKind(hasWorkload: hasWorkload)
+        let best: Event? = news.subject { $0.news.played(hasWorkload: hasWorkload) != nil }
+        let bestKind: Kind? = best?.news.played(hasWorkload: hasWorkload)
         followsAction = trigger.isToldAsAction(hasWorkload: hasWorkload)
         if followsAction, bestKind != .victory, bestKind != .campaign {
             kind = .action
@@ -65,82 +65,11 @@ package struct MainEvent: Sendable {
 }
 
 extension Event {
-    /// For the first event of a move, whether it is an action other than the cluster's setup.
+    /// For the first event of a move, whether playback takes it for an action. That leaves out
+    /// the cluster's setup and a workload, and includes a dropped message.
     func isToldAsAction(hasWorkload: Bool) -> Bool {
         if hasWorkload, case .client = kind { return false }
         if case .network(.lost(_, _, _, _, .dropped)) = kind { return true }
-        return isUsersAction && level ?? .phases < .phases
-    }
-
-    /// For an event that is worth a stop, what playback tells it as; nil if it doesn't.
-    fileprivate func mainKind(hasWorkload: Bool) -> MainEvent.Kind? {
-        switch kind {
-        case .fact(.election(let fact)): return fact.mainKind
-        case .fact(.leader(.commitAdvanced)):
-            let commitsOnlyCompaction: Bool = milestone == .compactionCommitted && request == 0
-            return commitsOnlyCompaction ? nil : .commit
-        // Outside a repair, one request has merely overtaken another.
-        case .fact(.follower(.appendRejected)):
-            return milestone == nil && kind.isHarmlessRefusal ? nil : .rejection
-        case .fact(.follower(.conflictTruncated)): return .deletion
-        case .observed(.became(.leader, _)): return .victory
-        case .observed(.became(.candidate, _)): return .campaign
-        case .observed(.became(.preCandidate, _)): return .preVote
-        case .observed(.voted): return .vote
-        case .client where hasWorkload && milestone == nil: return nil
-        default: break
-        }
-        if let milestone {
-            return hasWorkload && milestone.isAboutCompaction ? nil : milestone.mainKind
-        }
-        return kind.isToldByAnotherEvent ? nil : .other(kind.descriptor.name)
-    }
-}
-
-extension ElectionFact {
-    fileprivate var mainKind: MainEvent.Kind? {
-        switch self {
-        case .roleChanged(let change):
-            switch change.to {
-            case .leader: .victory
-            case .candidate: .campaign
-            case .preCandidate: .preVote
-            // The refusals of a pre-vote are no stops, so its defeat stands for them.
-            case .follower where change.from == .preCandidate && change.reason == .voteLost:
-                .refusal
-            case .follower: change.isStepDown ? .stepDown : nil
-            }
-        case .voteGranted: .vote
-        case .voteRefused(_, _, _, _, _, let reason, _):
-            reason == .logBehind || reason == .staleTerm ? .refusal : nil
-        case .voteIgnored, .campaignRefused: .refusal
-        case .voteCounted, .timerReset, .quorumChecked, .earlierRequestRejected: nil
-        }
-    }
-}
-
-extension Milestone {
-    fileprivate var mainKind: MainEvent.Kind? {
-        switch self {
-        case .commitReported: .commit
-        case .voteLost, .forwardLost, .replied, .appliedByFollowers, .repaired, .compactionProposed,
-            .truncated,
-            .generating, .snapshotSent, .received, .loaded, .snapshotFailed:
-            .stage(self)
-        default: nil
-        }
-    }
-}
-
-extension Event.Kind {
-    /// Whether it is a row of the story, but only part of an election, a compaction or a snapshot.
-    fileprivate var isToldByAnotherEvent: Bool {
-        switch self {
-        case .timer, .observed(.became), .fact(.snapshot), .loop, .order(.snapshotTaken),
-            .order(.compacted), .store(.truncated), .store(.snapshotGenerated),
-            .store(.snapshotReceived), .store(.snapshotApplied), .transfer(.transferStarted):
-            true
-        default: false
-        }
+        return news.isAction && level ?? .phases < .phases
     }
 }

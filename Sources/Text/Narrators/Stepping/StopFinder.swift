@@ -65,7 +65,7 @@ package struct StopFinder: Sendable {
     package mutating func read(_ events: [Event]) {
         moves += 1
         guard let trigger = events.first, !postponeOpenStop(to: events, trigger) else { return }
-        if let change = lastChange, trigger.isUsersAction || trigger.time > change.event.time + lull
+        if let change = lastChange, trigger.news.isAction || trigger.time > change.event.time + lull
         {
             finish()
         }
@@ -98,7 +98,7 @@ package struct StopFinder: Sendable {
             openStop(for: news ?? current.stop.event, in: events)
             return true
         }
-        guard news == nil, !trigger.isUsersAction else {
+        guard news == nil, !trigger.news.isAction else {
             closeOpenStop()
             return false
         }
@@ -128,7 +128,7 @@ package struct StopFinder: Sendable {
 
     /// The phase that shows the effect of a move with news.
     private func phase(after trigger: Event) -> LoopEvent? {
-        guard target == .stages, !trigger.isUsersAction else { return nil }
+        guard target == .stages, !trigger.news.isAction else { return nil }
         switch trigger.kind {
         case .loop(.sending): return nil
         case .loop(.applied): return .advanced
@@ -160,16 +160,6 @@ extension Event {
 
     fileprivate func sendsReply(to decision: Int) -> Bool {
         if case .network(.sent) = kind { cause == decision } else { false }
-    }
-
-    /// For the first event of a move, whether a user or a script has acted on the cluster.
-    var isUsersAction: Bool {
-        switch kind {
-        case .network(.sent), .network(.delivered), .network(.lost): false
-        case .order, .cluster, .network, .client(.clientSent): cause == 0
-        case .observed(.killed), .observed(.started), .observed(.tookCommand): true
-        default: false
-        }
     }
 
     /// Whether the user sees this event and an earlier one at the same instant as one.

@@ -38,14 +38,18 @@ def _term_won_in_trial(id: int, truth: Truth) -> int | None:
 
 
 @claim(
-    "headline.news.campaigns", "why.candidateCanWin", "why.candidateCannotWin", "why.asksInTermOf"
+    "headline.news.campaigns",
+    "headline.isCandidate",
+    "why.candidateCanWin",
+    "why.candidateCannotWin",
+    "why.asksInTermOf",
 )
 def is_a_candidate(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s.subject]
     return node.role == "candidate" and node.term == s["term"]
 
 
-@claim("headline.news.asksFirst", "why.asksAboutTerm")
+@claim("headline.news.asksFirst", "headline.isPreCandidate", "why.asksAboutTerm")
 def is_a_pre_candidate(s: Sentence, truth: Truth) -> bool:
     node = truth.nodes[s.subject]
     return node.role == "precandidate" and node.term + 1 == s["term"]

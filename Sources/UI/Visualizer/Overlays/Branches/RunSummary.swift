@@ -106,9 +106,9 @@ struct RunSummary: Sendable {
             if let event = events.first(where: \.mayChangeRole) {
                 noteRoles(in: history.world, at: event.time)
             }
-            if moves > fork, let event = events.last(where: \.isHighlight) {
+            if moves > fork, let event = events.last(where: \.news.isHighlight) {
                 // An action says more than its first consequences.
-                let action = events.first { $0.isHighlight && history.stepCount == steps }
+                let action = events.first { $0.news.isHighlight && history.stepCount == steps }
                 story.append(History.FoundEvent(event: action ?? event, moves: moves))
             }
             for event in events {
@@ -217,12 +217,6 @@ struct RunSummary: Sendable {
 }
 
 extension Event {
-    /// Whether the story tells this event. Of a partition, it does not tell each link.
-    var isHighlight: Bool {
-        if case .network(.linkChanged) = kind, cause > 0 { return false }
-        return kind.level == .story
-    }
-
     fileprivate var mayChangeRole: Bool {
         switch kind {
         case .fact(.election(.roleChanged)), .order, .observed, .cluster, .network(.linkChanged):

@@ -1,0 +1,60 @@
+import RaftSim
+
+/// What has begun and not ended yet. Without news, the headline tells that first.
+extension HeadlineClaim {
+    static func workUnderWay(in world: Simulation, _ access: SimulatorAccess) -> Self? {
+        if let claim = election(in: world, hasJustStarted: false) { return claim }
+        // A stale leader's work is of interest only if the user has given it that.
+        let asked: [NodeID] = world.userRequests.values.filter { $0.isWaiting }.map { $0.node }
+        let isUnchallenged: Bool = challengedLeadership(in: world) == nil
+        for leader in world.leaders where world.nodes[leader.id.arrayIndex].isRunning {
+            guard asked.contains(leader.id) || isUnchallenged || world.reachesMajority(leader.id)
+            else { continue }
+            let raft: Raft = world.nodes[leader.id.arrayIndex].peer(access).raft
+            if let claim = transfer(at: raft, in: world) ?? waitingRead(at: raft) { return claim }
+            if raft.log.entries.lastIndex > raft.settledCommit {
+                return .backlog(UncommittedEntries(of: raft, in: world))
+            }
+        }
+        let held: Message? = world.network.flightsInOrder.last { $0.isHeld }?.message
+        return held.map { .held(from: $0.from, to: $0.to) }
+    }
+
+    /// The campaigns for the highest term, unless that has a leader.
+    /// - Parameter hasJustStarted: if not, a campaign that gets nowhere matters less than a leader.
+    static func election(in world: Simulation, hasJustStarted: Bool) -> Self? {
+        let running = world.nodes.compactMap { CampaignProgress(of: $0.id, in: world) }
+        let campaigns: [CampaignProgress] = running.filter {
+            hasJustStarted || world.currentLeader == nil || world.reachesMajority($0.node)
+        }
+        guard let term = campaigns.map({ $0.term }).max(), term > world.leaders.first?.term ?? 0
+        else { return nil }
+        let rivals: [CampaignProgress] = campaigns.filter { $0.term == term }
+        return race(of: rivals.first { !$0.isPreVote } ?? rivals[0], isNew: hasJustStarted, in: world)
+    }
+
+    /// A campaign, together with its rivals if it has any.
+    static func race(of campaign: CampaignProgress, isNew: Bool, in world: Simulation) -> Self {
+        let role: Role = campaign.isPreVote ? .preCandidate : .candidate
+        let rivals = CampaignProgress.all(role, in: world).filter { $0.term == campaign.term }
+        guard rivals.count > 1 else { return .campaign(campaign, isNew: isNew) }
+        let isLost: Bool = !campaign.isPreVote && world.nobodyCanWin(campaign.term)
+        return isLost ? .election(rivals, canWin: []) : .contest(rivals)
+    }
+
+    static func transfer(at leader: Raft, in world: Simulation) -> Self? {
+        let next: NodeID = leader.transferee
+        guard next != .none else { return nil }
+        guard world.reachable(from: leader.id).contains(next) else {
+            return .stalledTransfer(from: leader.id, to: next)
+        }
+        let isCaughtUp: Bool = leader.progress(of: next)?.match == leader.log.entries.lastIndex
+        return .transfer(from: leader.id, to: next, isCaughtUp: isCaughtUp)
+    }
+
+    static func waitingRead(at leader: Raft) -> Self? {
+        leader.reads.waiting.first.map {
+            .readWaits(leader.id, acknowledged: $0.followers, leader.quorum)
+        }
+    }
+}
